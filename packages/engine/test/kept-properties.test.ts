@@ -4,6 +4,8 @@ import { EngineDriver } from '@grevy/test-support/engine/engine-driver';
 import { modelToXml } from '@grevy/test-support/models/model-language';
 import { describe, expect, it } from 'vitest';
 import { variablesOfJob } from '../src/behaviours/jobs/jobs.js';
+import { isSameDeclaration } from '../src/commands/process-instance-migration/same-declaration.js';
+import { listenerResult } from '@grevy/protocol';
 import { MigrationScene } from './support/migration-scene.js';
 
 const VARIABLES = { a: 'A', b: 'B', n: 1, items: ['i', 'j'], others: ['k'] };
@@ -53,6 +55,14 @@ function sceneOf(source: string, target: string) {
         [property, name, remedy].filter(Boolean).join(' '),
       ),
     jobVariables: () => scene.jobs().map(([, { value }]) => JSON.parse(variablesOfJob(state, value, []))),
+    correct: (variables: object) => {
+      const value = {
+        scopeKey: scene.active('e')[0],
+        updateSemantics: 'LOCAL',
+        variables: JSON.stringify(variables),
+      };
+      expect(partition.send('VARIABLE_DOCUMENT', 'UPDATE', NO_KEY, value).reason).toBeUndefined();
+    },
     task: () => [...state.userTasks.native.entries()][0][1].value,
   };
 }
@@ -71,6 +81,11 @@ it.each([
   [`${JOB} in.body.to="=a"`, `${JOB} in.body.to="=b"`, 'INPUT body RECREATE_JOB'],
   [JOB, `${JOB} in.x="=a"`, 'INPUT x RECREATE_JOB'],
   [`${JOB} in.x="=a"`, JOB, 'INPUT x RECREATE_JOB'],
+  [`${JOB} in.y="=x" in.x="=a"`, `${JOB} in.x="=a" in.y="=x"`, 'INPUT y RECREATE_JOB'],
+  [`${JOB} in.x="=a" in.y="=x"`, `${JOB} in.y="=x" in.x="=a"`, 'INPUT y RECREATE_JOB'],
+  [`${JOB} in.o.y="=x" in.o.x="=a"`, `${JOB} in.o.x="=a" in.o.y="=x"`, 'INPUT o RECREATE_JOB'],
+  [`${JOB} in.x="=(n + n) * n"`, `${JOB} in.x="=n + n * n"`, 'INPUT x RECREATE_JOB'],
+  [`${JOB} header.h="=a+b"`, `${JOB} header.h="=a + b"`, 'HEADER h RECREATE_JOB'],
   [`${JOB} ${LOOP}=i`, `${JOB} ${LOOP}=j`, 'INPUT_ELEMENT RECREATE_JOB'],
   ['endEvent messageThrow=m type=t', 'endEvent messageThrow=m type=t retries=9', 'RETRIES RECREATE_JOB'],
   ['task listeners=start:l', 'task listeners=start:l:9', 'RETRIES RECREATE_JOB'],
@@ -135,8 +150,73 @@ it.each([
   [`${JOB} listeners=start:l`, `${JOB} listeners=start:l retries=9`],
   ['serviceTask type="=missing" in.x="=a"', `${JOB} in.x="=b" header.h=x`],
   [`${TASK} assignee=A`, `${TASK} assignee="=a" taskListeners=completing:l`],
+  [`${TASK} assignee=A`, TASK],
+  [
+    `${JOB} in.x="=a" in.o.p="=x" in.o.q="=b" in.y="=b"`,
+    `${JOB} in.y="=b" in.x="=a" in.o.q="=b" in.o.p="=x"`,
+  ],
+  [`${JOB} in.y="=a" in.a="=a"`, `${JOB} in.a="=a" in.y="=a"`],
+  [`${JOB} in.o.p="=a" in.o.q="=b"`, `${JOB} in.o="={q: b, p: a}"`],
 ])('from %s to %s, nothing is kept', (source, target) => {
   expect(sceneOf(source, target).findings()).toEqual([]);
+});
+
+it.each(
+  [
+    (text) => `${JOB} in.x="=${text}" in.o.y="=${text}"`,
+    (text) => `serviceTask type=first listeners=end:l out.x="=${text}" out.o.y="=${text}"`,
+    (text) => `serviceTask type="=uuid() + ${text}" retries="=string length(${text})"`,
+    (text) => `${JOB} header.resultExpression="=${text}"`,
+    (text) => `${TASK} assignee="=uuid() + ${text}" externalReference="=${text}"`,
+    (text) =>
+      `intermediateCatchEvent timeDuration="=(date(2030,1,2) - date(2030,1,1)) * string length(${text})"`,
+    (text) => `intermediateCatchEvent condition="=a = ${text}"`,
+    (text) => `receiveTask message="=uuid() + ${text}" correlationKey="=uuid() + ${text}"`,
+    (text) => `${JOB} loop.inputCollection="=[${text}]"`,
+    (text) => `scriptTask script="=${text}" result=x listeners=end:l`,
+  ].map((element) => [element('a+b'), element('(a) + b /* both */'), element('b+a')]),
+)('compares the expressions of %s by their meaning', (source, reformatted, changed) => {
+  expect(sceneOf(source, reformatted).findings()).toEqual([]);
+  expect(sceneOf(source, changed).findings()).not.toEqual([]);
+});
+
+it.each([
+  ['LISTENERS', '=f(a,b), x, =c', '=f(a, b) , x, = (c)', '=f(a,b), y, =c'],
+  ['LISTENERS', '=a // why, x', '=a // why, x', '=a // why, y'],
+  ['RESULT', '=a+b (version tag =v)', '=a + b (version tag = v)', '=a+b (version tag =w)'],
+  ['RESULT', '=a // why (latest)', '=a (latest)', '=a // why (deployment)'],
+  ['CONDITION', '=a>1 (on create)', '=a > 1 (on create)', '=a>1 (on update)'],
+  ['TIMER', 'timeDate =a', 'timeDate = a', 'timeCycle =a'],
+])('finds the expressions in the noted %s "%s"', (property, text, same, other) => {
+  expect([same, other].map((each) => isSameDeclaration({ property, name: '' }, text, each))).toEqual([
+    true,
+    false,
+  ]);
+});
+
+it('says which read of a moved input has changed', () => {
+  const { migrate } = sceneOf(`${JOB} in.y="=x" in.x="=a"`, `${JOB} in.x="=a" in.y="=x"`);
+
+  expect(migrate()).toMatchObject([{ kept: '=x (reads the variable x)', target: '=x (reads the input x)' }]);
+});
+
+it('compares the notes of 1.5, which has noted reformatted expressions and only the inputs that differ', () => {
+  const element = `${JOB} retries="=n + n" in.x="=a + b" in.o.id="=uuid()" in.o.to="=b" in.y="=gone"`;
+  const { scene, partition, findings, migrate, jobVariables } = sceneOf(element, element);
+  const [{ o }] = jobVariables();
+  const [ownerKey] = scene.active('e');
+  const keptDeclarations = [
+    ['RETRIES', '', '=n+n'],
+    ['INPUT', 'x', '=a+b'],
+    ['INPUT', 'o', '={id:uuid(),to:a}'],
+    ['INPUT', 'gone', '=a'],
+  ].map(([property, name, text]) => ({ ownerKey, property, name, text }));
+  const { state } = partition;
+  state.elementInstances.put(ownerKey, { ...state.instanceOf(ownerKey), keptDeclarations });
+
+  expect(findings().sort()).toEqual(['INPUT gone RECREATE_JOB', 'INPUT o RECREATE_JOB']);
+  migrate(RECREATE);
+  expect([jobVariables()[0].o, findings()]).toEqual([o, []]);
 });
 
 it('offers no restart for work that is done', () => {
@@ -185,6 +265,66 @@ describe('a job that is created anew', () => {
       expect(scene.jobs()).toEqual(recreated);
     },
   );
+
+  it.each([0, 1, 2])('gets the value of an input that was moved up, %i migrations later', (count) => {
+    const [body, iban] = ['in.body.id="=uuid()" in.body.iban="=iban"', 'in.iban="=a"'];
+    const { scene, migrate, jobVariables } = sceneOf(`${JOB} ${body} ${iban}`, `${JOB} ${iban} ${body}`);
+    const [before] = jobVariables();
+    for (let done = 0; done < count; done += 1) {
+      migrate();
+      scene.deploy(modelOf(`${JOB} in.other="=${done}" ${iban} ${body}`));
+    }
+
+    migrate(RECREATE);
+
+    expect([before.body.iban, jobVariables()[0].body]).toEqual([null, { id: before.body.id, iban: 'A' }]);
+  });
+
+  it('gets the inputs that depend on a changed one through others', () => {
+    const inputs = (to: string) =>
+      `${JOB} in.x="=${to}" in.o.p="=x + x" in.o.q="=p + a" in.f="=function(t) t + o.q" in.y="=f(a)" in.z="=[y]"`;
+    const { migrate, jobVariables } = sceneOf(inputs('a'), inputs('b'));
+
+    migrate(RECREATE);
+
+    expect(jobVariables()).toMatchObject([{ o: { p: 'BB', q: 'BBA' }, y: 'ABBA', z: ['ABBA'] }]);
+  });
+
+  it('gives a changed input the dates of the others as dates', () => {
+    const inputs = (days: number) =>
+      `${JOB} in.due="=date(2030, 1, 1)" in.o.at="=[due]" in.late="=[due, o.at[1]].day[1] + o.at[1].day + ${days}"`;
+    const { migrate, correct, jobVariables } = sceneOf(inputs(1), inputs(100));
+    correct({ due: '2030-01-10' });
+
+    migrate(RECREATE);
+
+    expect(jobVariables()).toMatchObject([{ due: '2030-01-10', late: 111 }]);
+  });
+
+  it('keeps the secrets of unchanged fields, and passes them to changed ones', () => {
+    const inputs = (to: string) => `${JOB} in.o.key="=uuid() + camunda.secrets.KEY" in.o.line="=${to} + key"`;
+    const { scene, partition, migrate, jobVariables } = sceneOf(inputs('a'), inputs('b'));
+    const [{ o }] = jobVariables();
+
+    migrate(RECREATE);
+
+    expect(jobVariables()[0].o).toEqual({ key: o.key, line: `B${o.key}` });
+    expect(partition.state.localVariable(scene.active('e')[0], 'o').secretPlaces).toMatchObject([
+      { path: ['o', 'key'], references: [{ name: 'KEY', offset: 36 }] },
+      { path: ['o', 'line'], references: [{ name: 'KEY', offset: 37 }] },
+    ]);
+  });
+
+  it('takes no corrected text for a secret', () => {
+    const inputs = (to: string) => `${JOB} in.key="=camunda.secrets.KEY" in.line="=${to} + key"`;
+    const { scene, partition, migrate, correct } = sceneOf(inputs('a'), inputs('b'));
+    correct({ key: 'camunda.secrets.OTHER' });
+
+    migrate(RECREATE);
+
+    const { value, secretPlaces } = partition.state.localVariable(scene.active('e')[0], 'line');
+    expect([value, secretPlaces]).toEqual(['"Bcamunda.secrets.OTHER"', []]);
+  });
 
   it('reads the variable around the element, not the old input of the same name', () => {
     const { migrate, jobVariables } = sceneOf(
@@ -257,7 +397,94 @@ describe('a job that is created anew', () => {
   });
 });
 
+describe.each([
+  [JOB, RECREATE],
+  [TASK, UPDATE],
+])('the inputs of a %s', (element, remedy) => {
+  function headersOf({ scene, partition }) {
+    return JSON.parse(partition.state.localVariable(scene.active('e')[0], 'headers').value);
+  }
+
+  it.each(
+    [
+      (to) =>
+        `in.headers.trace.key="=uuid()" in.headers.trace.channel="=${to}" in.headers.sign="=${to} + trace.key"`,
+      (to) => `in.headers="={trace: {key: uuid(), channel: ${to}}, sign: ${to} + trace.key}"`,
+    ].map((inputs) => [inputs('a'), inputs('b')]),
+  )('keep the unchanged fields of %s', (source, target) => {
+    const test = sceneOf(`${element} ${source}`, `${element} ${target}`);
+    const { key } = headersOf(test).trace;
+
+    test.migrate(remedy);
+
+    expect(headersOf(test)).toEqual({ trace: { key, channel: 'B' }, sign: `B${key}` });
+  });
+
+  it.each([
+    [
+      { phone: 'right', channel: 'A', old: 1, note: 'added' },
+      { phone: 'right', channel: 'B', note: 'added' },
+    ],
+    [{ channel: 'A' }, { channel: 'B' }],
+    [null, { phone: 'A', channel: 'B' }],
+  ])('keep the correction %j, but lose a field that the target lacks', (corrected, expected) => {
+    const inputs = (to: string) => `${element} in.headers.phone="=a" in.headers.channel="=${to}"`;
+    const test = sceneOf(`${inputs('a')} in.headers.old="=1"`, inputs('b'));
+    test.correct({ headers: corrected });
+
+    test.migrate(remedy);
+
+    expect(headersOf(test)).toEqual(expected);
+  });
+});
+
 describe('a task that is updated', () => {
+  it.each([
+    ['assignee=ana', 'candidateGroups=finance'],
+    ['assignee=ana', 'candidateGroups=finance assignee="=nobody"'],
+    [
+      'in.o.boss="=a" in.o.x="=a" assignee="=o.boss"',
+      'in.o.boss="=a" in.o.x="=b" assignee="=o.boss" candidateGroups=finance',
+    ],
+  ])('stays with its assignee from %s to %s', (source, target) => {
+    const { partition, findings, task } = sceneOf(`${TASK} ${source}`, `${TASK} ${target}`);
+    partition.send('USER_TASK', 'ASSIGN', task().userTaskKey, { assignee: 'bo' });
+
+    expect(findings({}, 'CHECK')).not.toContain('ASSIGNEE UPDATE_TASK');
+    findings(UPDATE);
+
+    expect(task()).toMatchObject({ assignee: 'bo', candidateGroupsList: ['finance'] });
+    expect(findings()).toEqual([]);
+  });
+
+  it.each([
+    [
+      'updating',
+      (to) => `candidateGroups=${to.toUpperCase()}`,
+      'CANDIDATE_GROUPS',
+      { candidateGroupsList: ['B'] },
+    ],
+    [
+      'updating',
+      (to) => `in.x="=${to}" candidateUsers="=[x]"`,
+      'CANDIDATE_USERS',
+      { candidateUsersList: ['B'] },
+    ],
+    ['assigning', (to) => `assignee="=${to}"`, 'ASSIGNEE', { assignee: 'B' }],
+  ])('can be updated again after an %s listener has denied it (%#)', (event, people, property, expected) => {
+    const target = `${TASK} ${people('b')} taskListeners=${event}:l`;
+    const { scene, findings, task } = sceneOf(`${TASK} ${people('a')}`, target);
+    findings(UPDATE);
+    scene.completeJob('e', { result: listenerResult({ denied: true }) });
+    expect([findings(), findings()]).toEqual([[`${property} UPDATE_TASK`], [`${property} UPDATE_TASK`]]);
+
+    findings(UPDATE);
+    scene.completeJob('e');
+
+    expect(task()).toMatchObject(expected);
+    expect(findings()).toEqual([]);
+  });
+
   it('keeps its key, its claim and what the target has not changed', () => {
     const { partition, migrate, task } = sceneOf(
       `${TASK} candidateGroups=sales priority=10`,

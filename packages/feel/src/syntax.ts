@@ -8,6 +8,7 @@ export {
   type ParseFailure,
   type ParseResult,
 } from './parser/grammar.js';
+export { isSameExpression } from './same-expression.js';
 export { missingFunctions } from './missing-functions.js';
 export { actorCalls, argumentsOf, callsOf, instanceCalls, type TextKind } from './function-calls.js';
 export { COMPLETED_BY, STARTED_BY } from './builtins/actors.js';

@@ -16,10 +16,12 @@ import {
 } from '@grevy/feel';
 import {
   replaceStrings,
+  SECRET_REFERENCE_PREFIX,
   secretReferenceOf,
   stringAt,
   type JsonDocument,
   type JsonPath,
+  type JsonText,
   type SecretPlace,
 } from '@grevy/protocol';
 import { isFailure, Failure } from '../../failure.js';
@@ -33,20 +35,30 @@ import { resultText } from '../variables/result-text.js';
 const MARKER_WORDS = 3;
 const SEARCHED_CHARACTERS_PER_STEP = 32;
 
+/** Looks up inputs of an earlier evaluation, with the given text at the place of each secret. */
+export type StoredInputs = (textOf: (name: string) => string) => Lookup;
+
 /** The two evaluations of the input mappings of one element instance. */
 export class MappingWithSecrets {
   readonly #context: ElementContext;
   readonly #mapping: VariableMapping;
   readonly #variables: EvaluationContext;
+  readonly #storedInputs: StoredInputs | undefined;
   /** Both evaluations get the same random numbers, so that a string with `uuid()` in it is the same. */
   readonly #randomNumbers: number[] = [];
   /** The secrets that the mappings name, and those of the cluster variables that the first evaluation has read. */
   readonly #names = new Set<string>();
 
-  constructor(context: ElementContext, mapping: VariableMapping, variables: EvaluationContext) {
+  constructor(
+    context: ElementContext,
+    mapping: VariableMapping,
+    variables: EvaluationContext,
+    storedInputs?: StoredInputs,
+  ) {
     this.#context = context;
     this.#mapping = mapping;
     this.#variables = variables;
+    this.#storedInputs = storedInputs;
   }
 
   /** Each secret is the text of its reference. */
@@ -101,14 +113,40 @@ export class MappingWithSecrets {
     const { secretNames } = this.#mapping;
     const named =
       secretNames.length === 0 ? undefined : contextOf(secretNames.map((name) => [name, textOf(name)]));
-    const withSecrets: Lookup = (name) =>
-      name === CAMUNDA_VARIABLE && variableOf(state, scopeKey, name) === undefined
-        ? camundaOfScope(state, scopeKey, { named, textOf })
-        : lookup(name);
+    const storedInputs = this.#storedInputs?.(textOf);
+    const withSecrets: Lookup = (name) => {
+      if (name === CAMUNDA_VARIABLE && variableOf(state, scopeKey, name) === undefined)
+        return camundaOfScope(state, scopeKey, { named, textOf });
+      const stored = storedInputs?.(name);
+      return stored === undefined ? lookup(name) : stored;
+    };
     let drawn = 0;
     const random = (): number => (this.#randomNumbers[drawn++] ??= runtime.random());
     return this.#mapping.compiled.evaluate(withSecrets, { ...runtime, random });
   }
+}
+
+/**
+ * A stored value with another text for each secret. A place that has been overwritten has no secret any more.
+ * @param path of the value, beginning with its variable
+ */
+export function withSecretsAs(
+  value: JsonText,
+  path: JsonPath,
+  places: readonly SecretPlace[],
+  textOf: (name: string) => string,
+): JsonText {
+  if (places.length === 0) return value;
+  const byPath = new Map(places.map((place) => [JSON.stringify(place.path), place]));
+  return replaceStrings(value, SECRET_REFERENCE_PREFIX, (text, rest) => {
+    const place = byPath.get(JSON.stringify([...path, ...rest]));
+    if (place?.text !== text) return text;
+    return place.references.reduceRight(
+      (result, { name, offset }) =>
+        result.slice(0, offset) + textOf(name) + result.slice(offset + secretReferenceOf(name).length),
+      text,
+    );
+  });
 }
 
 /** @param pieces other text and the names of secrets, in turns */

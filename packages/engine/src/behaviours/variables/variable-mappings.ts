@@ -16,7 +16,7 @@ import { evaluateFeel, type EvaluationContext, evaluationContextOf, withWarnings
 import { withoutOutputCollections } from '../activities/loop-output.js';
 import { resultText } from './result-text.js';
 import { localDocument } from '../../state/variable-scopes.js';
-import { MappingWithSecrets } from '../jobs/secret-places.js';
+import { MappingWithSecrets, type StoredInputs } from '../jobs/secret-places.js';
 import { mergeLocal, mergePropagating } from './variables.js';
 
 /** Evaluates the input mappings into local variables of the element instance. */
@@ -40,10 +40,12 @@ export function evaluateInputMappings(
   context: ElementContext,
   mappings: VariableMapping,
   variables: EvaluationContext,
+  storedInputs?: StoredInputs,
 ): EvaluatedInputs | Failure {
-  const withSecrets = mappings.compiled.freeNames.includes(CAMUNDA_VARIABLE)
-    ? new MappingWithSecrets(context, mappings, variables)
-    : undefined;
+  const withSecrets =
+    storedInputs !== undefined || mappings.compiled.freeNames.includes(CAMUNDA_VARIABLE)
+      ? new MappingWithSecrets(context, mappings, variables, storedInputs)
+      : undefined;
   const document = documentOf(
     context,
     mappings,

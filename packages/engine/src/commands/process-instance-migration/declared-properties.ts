@@ -14,7 +14,6 @@ import type {
   ThrowEventDefinition,
   UserTaskDefinition,
   UserTaskForm,
-  VariableMapping,
 } from '@grevy/bpmn';
 import type { KeptPropertyName } from '@grevy/protocol';
 import type { ExecutableElement } from '../../elements/element.js';
@@ -27,15 +26,24 @@ export interface Declaration {
   readonly text: string;
 }
 
+/** Stands for a text that is withheld or not known, or for a part of one. */
+export const OMITTED = '…';
+
 /**
  * A function lists what an instance evaluates once, and then keeps. For the other properties, the rule says why none is kept:
  *  - `applied`: the engine reads the property from the model each time that it needs it, or a step of the migration moves it.
  *  - `mapped`: the property is a part of the diagram's structure. The migration follows the mapping, or is rejected.
  *  - `passed`: the property takes effect in a single step, which an instance has either before it or behind it.
  *  - `versioned`: the property selects a version, which the dry run compares with the one that is in use (`keptModels`).
+ *  - `structured`: the property is kept too, but its text does not say all, so input-differences.ts compares it.
  */
 type Rule<Value> =
-  'applied' | 'mapped' | 'passed' | 'versioned' | ((value: NonNullable<Value>) => readonly Declaration[]);
+  | 'applied'
+  | 'mapped'
+  | 'passed'
+  | 'versioned'
+  | 'structured'
+  | ((value: NonNullable<Value>) => readonly Declaration[]);
 
 type KeyOf<Union> = Union extends unknown ? keyof Union : never;
 type ValueAt<Union, Key> = Union extends unknown ? (Key extends keyof Union ? Union[Key] : never) : never;
@@ -126,8 +134,9 @@ const declaredByLoop = declaredBy<LoopCharacteristics>({
 });
 
 export const declaredByElement = declaredBy<ExecutableElement>({
-  inputMappings: mappings('INPUT'),
-  outputMappings: mappings('OUTPUT'),
+  inputMappings: 'structured',
+  outputMappings: ({ targets }) =>
+    targets.flatMap(({ name, source }) => one('OUTPUT', `=${source.trim()}`, name)),
   listeners: ({ start }) => listeners('start', start),
   implementation: (implementation) => one('IMPLEMENTATION', implementation),
   job: declaredByJob,
@@ -208,10 +217,6 @@ export function listeners(event: string, list: readonly JobDefinition[]): readon
 
 function expression(property: KeptPropertyName): (value: Expression) => readonly Declaration[] {
   return (value) => one(property, textOf(value));
-}
-
-function mappings(property: KeptPropertyName): (value: VariableMapping) => readonly Declaration[] {
-  return ({ targets }) => targets.map(({ name, source }) => ({ property, name, text: `=${source.trim()}` }));
 }
 
 function headers(list: readonly TaskHeader[]): readonly Declaration[] {

@@ -11,10 +11,13 @@ import type { ElementContext } from '../../elements/element.js';
 import type { ElementInstance } from '../../state/element-instance.js';
 import type { Declaration } from './declared-properties.js';
 import { eventValue, type Migration } from './migration.js';
+import { isSameDeclaration } from './same-declaration.js';
 
 export interface Difference extends KeptPropertyValue {
   /** The element instance, the job or the subscription that has the property. */
   readonly ownerKey: Key;
+  /** What the element instance notes, if that is not the kept text. */
+  readonly notes?: readonly Declaration[] | undefined;
 }
 
 export interface Comparison {
@@ -34,7 +37,7 @@ export function compare(
   comparison: Comparison,
 ): readonly Difference[] {
   const { ownerKey, elementId, source, target, stored = {}, remedyOf } = comparison;
-  const noted = keptDeclarations.filter((each) => each.ownerKey === ownerKey);
+  const noted = keptDeclarations.filter((each) => each.ownerKey === ownerKey && each.property !== 'INPUT');
   const kept = byIdentity([
     ...[...source, ...noted].filter(({ property }) => stored[property] === undefined),
     ...Object.values(stored).flatMap((each) => each ?? []),
@@ -42,7 +45,9 @@ export function compare(
   const wanted = byIdentity(target);
   return [...new Map([...kept, ...wanted])].flatMap(([identity, declaration]) => {
     const texts = { kept: kept.get(identity)?.text ?? '', target: wanted.get(identity)?.text ?? '' };
-    const remedy = texts.kept === texts.target ? undefined : remedyOf(declaration);
+    const remedy = isSameDeclaration(declaration, texts.kept, texts.target)
+      ? undefined
+      : remedyOf(declaration);
     if (remedy === undefined) return [];
     const { property, name } = declaration;
     return { ownerKey, elementId, property, name, ...texts, remedy, remedyElementId: elementId };
@@ -77,11 +82,20 @@ export function isRemedied(migration: Migration, { remedy, elementId }: Differen
  * those that have a remedy. A job or a task has its headers itself.
  */
 export function noteKeptDeclarations(context: ElementContext, kept: readonly Difference[]): void {
+  const notes = kept
+    .filter(({ remedy, property }) => remedy !== 'NONE' && property !== 'HEADER')
+    .flatMap(({ ownerKey, property, name, kept: text, notes = [{ property, name, text }] }) =>
+      notes.map((note): KeptDeclaration => ({ ownerKey, ...note })),
+    );
+  writeKeptDeclarations(context, notes);
+}
+
+export function writeKeptDeclarations(
+  context: ElementContext,
+  keptDeclarations: readonly KeptDeclaration[],
+): void {
   const { processing, key } = context;
   if (!processing.state.featureLevel.has('GREVY_1_5')) return;
-  const keptDeclarations = kept
-    .filter(({ remedy, property }) => remedy !== 'NONE' && property !== 'HEADER')
-    .map(({ ownerKey, property, name, kept: text }): KeptDeclaration => ({ ownerKey, property, name, text }));
   if (JSON.stringify(keptDeclarations) === JSON.stringify(processing.state.instanceOf(key).keptDeclarations))
     return;
   processing.event('PROCESS_INSTANCE_MIGRATION', 'DECLARATIONS_KEPT', key, {

@@ -5,6 +5,7 @@ import type { ElementContext } from '../../elements/element.js';
 import { jobBasedUserTask } from '../user-task/requested-changes.js';
 import { declaredByElement, one, type Declaration } from './declared-properties.js';
 import { compare, type Comparison, type Difference } from './differences.js';
+import { inputDifferences } from './input-differences.js';
 import { declaredHeaders, givesType, inheritedPriority, ownJobOf, storedOfJob } from './job-differences.js';
 import { restartOf, type MappedInstance, type Migration } from './migration.js';
 import { hasTargetAttribute } from './task-update-plan.js';
@@ -55,7 +56,17 @@ export function elementDifferences(
   const job = migration.processing.state.jobs.get(instance.jobKey)?.value;
   const remedies = remediesAtStage(mapped, context, job);
   const isOwnJob = job?.jobKind === 'BPMN_ELEMENT' || job?.jobKind === 'AD_HOC_SUB_PROCESS';
-  const differences = compare(instance, {
+  const inputs = inputDifferences(mapped, remedies[HOLDERS.INPUT]);
+  // An input that was never evaluated, because its activation has failed, leaves nothing behind.
+  if (instance.state === 'ELEMENT_ACTIVATING' && job === undefined) {
+    return inputs
+      .filter(
+        ({ name, target: text }) =>
+          text === '' && context.processing.state.localVariable(instance.key, name) !== undefined,
+      )
+      .map((each) => ({ ...each, notes: undefined }));
+  }
+  const others = compare(instance, {
     ownerKey: instance.key,
     elementId: target.id,
     source: [...inheritedPriority(migration.source, ownJobOf(source)), ...declaredByElement(source)],
@@ -64,14 +75,7 @@ export function elementDifferences(
     remedyOf: (declaration) =>
       isWithoutEffect(mapped, context, declaration) ? undefined : remedies[HOLDERS[declaration.property]],
   });
-  // An input that was never evaluated, because its activation has failed, leaves nothing behind.
-  if (instance.state !== 'ELEMENT_ACTIVATING' || job !== undefined) return differences;
-  return differences.filter(
-    ({ property, name, target: text }) =>
-      property === 'INPUT' &&
-      text === '' &&
-      context.processing.state.localVariable(instance.key, name) !== undefined,
-  );
+  return [...inputs, ...others];
 }
 
 function remediesAtStage(

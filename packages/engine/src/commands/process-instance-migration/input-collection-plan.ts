@@ -1,4 +1,5 @@
 /** A multi-instance body keeps its input collection, whatever the expression of the target says (spec 30 §8.3). */
+import { isSameExpression } from '@grevy/feel/syntax';
 import type { ValueOf } from '@grevy/protocol';
 import { evaluateInputCollection } from '../../behaviours/activities/loop-input.js';
 import { ELEMENTS } from '../../elements/registry.js';
@@ -14,7 +15,10 @@ export function planInputCollection(
 ): ValueOf<'MULTI_INSTANCE'> | Violation | undefined {
   if (source.elementType !== 'MULTI_INSTANCE_BODY' || target.elementType !== 'MULTI_INSTANCE_BODY')
     return undefined;
-  if (!isActive(instance) || source.loop.inputCollection.text === target.loop.inputCollection.text)
+  if (
+    !isActive(instance) ||
+    isSameExpression(source.loop.inputCollection.text, target.loop.inputCollection.text)
+  )
     return undefined;
 
   const stored = processing.state.inputCollections.get(instance.key);

@@ -1,30 +1,24 @@
 /**
  * Evaluates the input mappings that the target has changed, for a job that is created anew or a task that is updated (spec 30 §8.7).
- * The other inputs keep their values, so a generated idempotency key and a corrected local variable survive.
+ * The other inputs and fields keep their values, so a generated idempotency key and a corrected local variable survive.
  */
-import type { VariableMapping } from '@grevy/bpmn';
-import { CAMUNDA_VARIABLE, compile, fromJson } from '@grevy/feel';
-import {
-  documentEntries,
-  documentFromEntries,
-  JSON_NULL,
-  type JsonText,
-  type SecretPlace,
-} from '@grevy/protocol';
+import { fromJson } from '@grevy/feel';
+import { documentFromEntries, JSON_NULL, type JsonText, type SecretPlace } from '@grevy/protocol';
 import { itemsOf, LOOP_COUNTER } from '../../behaviours/activities/loop-input.js';
 import {
   evaluationContextOf,
   variablesOf,
   type EvaluationContext,
 } from '../../behaviours/variables/expressions.js';
-import { evaluateInputMappings } from '../../behaviours/variables/variable-mappings.js';
 import { mergeLocal } from '../../behaviours/variables/variables.js';
-import type { ElementContext, ExecutableElement } from '../../elements/element.js';
+import type { ElementContext } from '../../elements/element.js';
 import { flowScopeOf } from '../../elements/transitions.js';
 import { Failure, isFailure } from '../../failure.js';
 import { variableOf } from '../../state/variable-scopes.js';
 import type { Difference } from './differences.js';
+import { compareInputs } from './input-differences.js';
 import { eventValue, type MappedInstance, type Violation } from './migration.js';
+import { PartialInputs } from './partial-inputs.js';
 
 export interface InputPlan {
   readonly values: ReadonlyMap<string, JsonText>;
@@ -44,14 +38,16 @@ export function planInputs(
   const { processing, key, value } = context;
   const changes = remedied.filter(({ property }) => property === 'INPUT' || property === 'INPUT_ELEMENT');
   const scope = evaluationContextOf(processing, key);
-  const values = new Map<string, JsonText>();
-  const secretPlaces: SecretPlace[] = [];
-  if (changes.length === 0) return { values, secretPlaces, dropped: [], variables: scope };
+  if (changes.length === 0) return { values: new Map(), secretPlaces: [], dropped: [], variables: scope };
   const failed = ({ message }: Failure) =>
     `the inputs of the element with id '${mapped.target.id}' cannot be evaluated: ${message}`;
 
-  // A mapping reads the scopes around its element, and the inputs before it. So each old input is hidden until its turn.
-  const hidden = oldInputNames(mapped, changes);
+  // A mapping reads the scopes around its element and the inputs before it, so the old inputs are hidden.
+  const comparison = compareInputs(mapped);
+  const hidden = new Set(comparison.kept.map(({ name }) => name));
+  const loopVariables = loopVariablesOf(mapped, context, changes, hidden);
+  if (isFailure(loopVariables)) return failed(loopVariables);
+  const values = new Map(loopVariables);
   const outer = variablesOf(processing, value.flowScopeKey);
   const variables: EvaluationContext = {
     runtime: scope.runtime,
@@ -60,29 +56,22 @@ export function planInputs(
       return text !== undefined ? fromJson(text) : hidden.has(name) ? outer(name) : scope.lookup(name);
     },
   };
-  const loopVariables = loopVariablesOf(mapped, context, changes, hidden);
-  if (isFailure(loopVariables)) return failed(loopVariables);
-  for (const [name, text] of loopVariables) values.set(name, text);
-  const changed = new Set(
-    changes.flatMap((each) => (each.property === 'INPUT' ? each.name : [each.kept, each.target])),
-  );
+  const renamed = changes.flatMap((each) => (each.property === 'INPUT' ? [] : [each.kept, each.target]));
+  const mapping = 'inputMappings' in mapped.target ? mapped.target.inputMappings : undefined;
+  const inputs = mapping && new PartialInputs(context, comparison, renamed).evaluate(mapping, variables);
+  if (isFailure(inputs)) return failed(inputs);
 
-  for (const { name, reads, mapping } of inputsOf(mapped.target)) {
-    if (changed.has(name) || reads.some((read) => changed.has(read))) {
-      const inputs = isFailure(mapping) ? mapping : evaluateInputMappings(context, mapping, variables);
-      if (isFailure(inputs)) return failed(inputs);
-      values.set(name, new Map(documentEntries(inputs.document)).get(name) ?? JSON_NULL);
-      secretPlaces.push(...(inputs.places ?? []).filter(({ path }) => path[0] === name));
-      changed.add(name);
-    } else {
-      values.delete(name);
-    }
+  // From here on, `variables` shows the element instance with its new inputs.
+  for (const { name } of comparison.wanted) {
+    const text = inputs?.values.get(name);
+    if (text === undefined) values.delete(name);
+    else values.set(name, text);
     hidden.delete(name);
   }
   const dropped = [...hidden].filter(
     (name) => !values.has(name) && processing.state.localVariable(key, name) !== undefined,
   );
-  return { values, secretPlaces, dropped, variables };
+  return { values, secretPlaces: inputs?.secretPlaces ?? [], dropped, variables };
 }
 
 /** Exporters know no deleted variables. So a dropped input first takes the value that the element sees from now on. */
@@ -98,18 +87,6 @@ export function migrateInputs(context: ElementContext, { values, secretPlaces, d
       ...eventValue(context),
       droppedInputs: dropped,
     });
-}
-
-/** The targets of the input mappings with which the element instance was activated. */
-function oldInputNames({ target }: MappedInstance, changes: readonly Difference[]): Set<string> {
-  const names = new Set(
-    'inputMappings' in target ? target.inputMappings?.targets.map(({ name }) => name) : [],
-  );
-  for (const { property, name, kept } of changes) {
-    if (property === 'INPUT' && kept === '') names.delete(name);
-    else if (property === 'INPUT') names.add(name);
-  }
-  return names;
 }
 
 /** The loop variables that have a new name, or that an input mapping has overwritten. Hides the old name of the item. */
@@ -141,40 +118,4 @@ function itemOf(inner: ElementContext, loopCounter: number): JsonText | Failure 
   return items !== undefined && loopCounter <= items.length
     ? items.textAt(loopCounter - 1)
     : new Failure('EXTRACT_VALUE_ERROR', `The input collection has no item ${loopCounter} any more.`);
-}
-
-interface Input {
-  readonly name: string;
-  readonly reads: readonly string[];
-  readonly mapping: VariableMapping | Failure;
-}
-
-/** A model has one expression for all of its inputs, and the instances of a loop share their model. */
-const INPUTS = new WeakMap<VariableMapping, readonly Input[]>();
-
-function inputsOf(element: ExecutableElement): readonly Input[] {
-  const whole = 'inputMappings' in element ? element.inputMappings : undefined;
-  if (whole === undefined) return [];
-  const inputs = INPUTS.get(whole) ?? splitMapping(whole);
-  INPUTS.set(whole, inputs);
-  return inputs;
-}
-
-/** The place of a secret is found only within one evaluation, so an input that reads an earlier one with a secret includes that one. */
-function splitMapping(whole: VariableMapping): readonly Input[] {
-  const mappingOf = (targets: VariableMapping['targets']): VariableMapping | Failure => {
-    const text = `{${targets.map(({ name, source }) => `${name}:${source}`).join(',')}}`;
-    const result = compile(text);
-    return result.ok
-      ? { ...whole, text, compiled: result.expression, targets }
-      : new Failure('IO_MAPPING_ERROR', `The mapping '${text}' cannot be evaluated by itself.`);
-  };
-  const withSecrets: VariableMapping['targets'][number][] = [];
-  return whole.targets.map((target) => {
-    const own = mappingOf([target]);
-    const reads = (isFailure(own) ? whole : own).compiled.freeNames;
-    const copiesSecret = withSecrets.some(({ name }) => reads.includes(name));
-    if (copiesSecret || reads.includes(CAMUNDA_VARIABLE)) withSecrets.push(target);
-    return { name: target.name, reads, mapping: copiesSecret ? mappingOf([...withSecrets]) : own };
-  });
 }

@@ -7,6 +7,7 @@ import type { ElementContext, ExecutableElement } from '../../elements/element.j
 import { declaredByJob, listeners, one, textOf, type Declaration } from './declared-properties.js';
 import { compare, type Comparison, type Difference } from './differences.js';
 import { restartOf, type MappedInstance, type Migration } from './migration.js';
+import { isSameText } from './same-declaration.js';
 
 export function ownJobOf(element: ExecutableElement): JobDefinition | undefined {
   const owner = 'event' in element ? element.event : element;
@@ -66,7 +67,9 @@ export function targetDefinitionOf(
   if (sources[position] === undefined || givesType(context, target, job)) return sources[position] && target;
   // A listener that has only moved in its list is still the same, and one that has run must not run again.
   const moved = targets.find((each) => givesType(context, each, job));
-  const hasRun = sources.slice(0, position).some(({ type }) => textOf(type) === textOf(target?.type));
+  const hasRun = sources
+    .slice(0, position)
+    .some(({ type }) => isSameText(textOf(type), textOf(target?.type)));
   return moved ?? (hasRun ? undefined : target);
 }
 

@@ -1,12 +1,12 @@
 /** What the response to a migration says about the properties that are kept (spec 30 §8.6). */
 import type { KeptPropertyValue, ProcessInstanceMigrationValue } from '@grevy/protocol';
 import { KEPT_PROPERTY_REPORT } from '../../limits.js';
+import { OMITTED } from './declared-properties.js';
 import { isOfSubscription } from './differences.js';
 import type { MigrationPlan } from './migration-plan.js';
 
 /** A model may have a password in a header or an input, and reports end up in the logs of pipelines. */
 const CREDENTIAL = /passw|secret|token|credential|auth|api.?key|access.?key|private.?key|:\/\/[^/\s]*@/i;
-const OMITTED = '…';
 const CHARACTERS_BEFORE_DIFFERENCE = 30;
 
 /** Each entry appears once, however many instances of its element are active. */

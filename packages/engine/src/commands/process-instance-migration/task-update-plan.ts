@@ -21,7 +21,7 @@ import type { Violation } from './migration.js';
 import type { UserTaskPlan } from './user-task-plan.js';
 
 /** The property and the expression behind each attribute of a task. */
-const ATTRIBUTES = {
+export const ATTRIBUTES = {
   assignee: { property: 'ASSIGNEE', expression: 'assignee' },
   candidateGroupsList: { property: 'CANDIDATE_GROUPS', expression: 'candidateGroups' },
   candidateUsersList: { property: 'CANDIDATE_USERS', expression: 'candidateUsers' },
@@ -44,11 +44,31 @@ export function hasTargetAttribute(
   const [name, attribute] = Object.entries(ATTRIBUTES).find(([, each]) => each.property === property) ?? [];
   if (name === undefined || attribute === undefined || !('task' in context.element)) return false;
   const evaluated = evaluateOnly(context, context.element.task, [attribute]);
-  return !isFailure(evaluated) && !differingAttributes(task, evaluated).includes(name);
+  return !isFailure(evaluated) && !differingAttributes(task, keepingAssignee(task, evaluated)).includes(name);
+}
+
+/** A task without an assignee in its model may be claimed, so a target that names nobody takes the task from nobody. */
+function keepingAssignee(task: UserTaskValue, target: UserTaskProperties): UserTaskProperties {
+  return target.assignee === '' ? { ...target, assignee: task.assignee } : target;
+}
+
+/** An input may have changed only in fields that the attribute does not read. */
+function followsInputs(
+  context: ElementContext,
+  definition: NativeUserTaskDefinition,
+  attribute: Attribute,
+  inputs: InputPlan,
+): boolean {
+  const declared = definition[attribute.expression];
+  const reads = declared?.kind === 'feel' ? declared.compiled.freeNames : [];
+  if (!reads.some((name) => inputs.values.has(name) || inputs.dropped.includes(name))) return false;
+  const before = evaluateOnly(context, definition, [attribute]);
+  const after = evaluateOnly(context, definition, [attribute], inputs.variables);
+  return isFailure(before) || isFailure(after) || differingAttributes(before, after).length > 0;
 }
 
 /**
- * The plan with the update. An attribute whose expression is the same, and reads no changed input, stays as people have left it.
+ * The plan with the update. An attribute stays as people have left it, unless its expression or the inputs that it reads have changed.
  * @param context the element instance as it is going to be
  */
 export function planTaskUpdate(
@@ -58,14 +78,11 @@ export function planTaskUpdate(
 ): UserTaskPlan | Violation {
   const { processing, element, key } = context;
   if (!('task' in element) || !remedied.some(({ remedy }) => remedy === 'UPDATE_TASK')) return plan;
-  const changed = Object.entries(ATTRIBUTES).filter(([, { property, expression }]) => {
-    const declared = element.task[expression];
-    const reads = declared?.kind === 'feel' ? declared.compiled.freeNames : [];
-    return (
-      remedied.some((each) => each.property === property && each.remedy === 'UPDATE_TASK') ||
-      reads.some((name) => inputs.values.has(name) || inputs.dropped.includes(name))
-    );
-  });
+  const changed = Object.entries(ATTRIBUTES).filter(
+    ([, attribute]) =>
+      remedied.some((each) => each.property === attribute.property && each.remedy === 'UPDATE_TASK') ||
+      followsInputs(context, element.task, attribute, inputs),
+  );
   const evaluated = evaluateOnly(
     context,
     element.task,
@@ -77,7 +94,7 @@ export function planTaskUpdate(
   const task = { ...plan.task, customHeaders: evaluated.customHeaders };
   const updated = withAttributes(
     task,
-    evaluated,
+    keepingAssignee(task, evaluated),
     changed.map(([name]) => name),
   );
   if (plan.replacesJob) return { ...plan, task: updated };

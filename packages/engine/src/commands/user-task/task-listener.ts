@@ -8,6 +8,7 @@ import { continueChange, denyChange } from '../../behaviours/user-tasks/user-tas
 import { ELEMENTS } from '../../elements/registry.js';
 import { contextOf } from '../../elements/transitions.js';
 import type { CommandHandler } from '../handler.js';
+import { noteDeniedUpdate } from '../process-instance-migration/denied-update.js';
 
 export const completeTaskListener: CommandHandler<'USER_TASK'> = {
   process(processing, { key, value }) {
@@ -25,6 +26,9 @@ export const completeTaskListener: CommandHandler<'USER_TASK'> = {
 
 export const denyTaskListener: CommandHandler<'USER_TASK'> = {
   process(processing, { key, value }) {
-    denyChange(processing, processing.state.userTasks.native.getOrThrow(key), value.deniedReason);
+    const task = processing.state.userTasks.native.getOrThrow(key);
+    denyChange(processing, task, value.deniedReason);
+    const instance = processing.state.instanceOf(task.value.elementInstanceKey);
+    noteDeniedUpdate(contextOf(processing, ELEMENTS, instance.key, instance.value), task);
   },
 };

@@ -1,0 +1,22 @@
+/** A task whose listener denies the update of a migration keeps its attributes, so later migrations must find them again (spec 30 §8.8). */
+import { MIGRATION_ACTION, type KeptDeclaration } from '@grevy/protocol';
+import { differingAttributes } from '../../behaviours/user-tasks/user-task-attributes.js';
+import type { ElementContext } from '../../elements/element.js';
+import type { UserTask } from '../../state/user-tasks.js';
+import { writeKeptDeclarations } from './differences.js';
+import { OMITTED } from './declared-properties.js';
+import { ATTRIBUTES } from './task-update-plan.js';
+
+/** The migration has dropped the old declarations, and an attribute may differ only through its inputs. So the notes have no texts. */
+export function noteDeniedUpdate(context: ElementContext, { value, change }: UserTask): void {
+  if (change.value.action !== MIGRATION_ACTION) return;
+  const { processing, key } = context;
+  const denied = differingAttributes(value, change.value);
+  const notes = Object.entries(ATTRIBUTES).flatMap(([name, { property }]): readonly KeptDeclaration[] =>
+    denied.includes(name) ? [{ ownerKey: key, property, name: '', text: OMITTED }] : [],
+  );
+  const others = processing.state
+    .instanceOf(key)
+    .keptDeclarations.filter((each) => !notes.some(({ property }) => property === each.property));
+  writeKeptDeclarations(context, [...others, ...notes]);
+}

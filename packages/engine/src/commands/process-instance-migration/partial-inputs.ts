@@ -1,0 +1,151 @@
+/**
+ * Evaluates some fields of an element's input mappings again, while the others keep their stored values (spec 30 §8.7). All inputs
+ * form one context, as in an activation, so that names, dates and secrets pass from one input to the next in the same way.
+ */
+import { feelTextOf, type MappedTarget, type VariableMapping } from '@grevy/bpmn';
+import { compile, FeelContext, fromJson, isTemporal, type FeelValue } from '@grevy/feel';
+import { readExpression } from '@grevy/feel/syntax';
+import {
+  documentEntries,
+  documentFromEntries,
+  JSON_NULL,
+  type JsonDocument,
+  type JsonText,
+  type SecretPlace,
+} from '@grevy/protocol';
+import { withSecretsAs, type StoredInputs } from '../../behaviours/jobs/secret-places.js';
+import type { EvaluationContext } from '../../behaviours/variables/expressions.js';
+import { resultText } from '../../behaviours/variables/result-text.js';
+import { evaluateInputMappings } from '../../behaviours/variables/variable-mappings.js';
+import type { ElementContext } from '../../elements/element.js';
+import { Failure, isFailure } from '../../failure.js';
+import type { InputComparison } from './input-differences.js';
+
+export interface NewInputs {
+  /** Only the variables in which something was evaluated. */
+  readonly values: ReadonlyMap<string, JsonText>;
+  readonly secretPlaces: readonly SecretPlace[];
+}
+
+export class PartialInputs {
+  /** The targets that are evaluated again, and the contexts around them. */
+  readonly #outdated = new Set<MappedTarget>();
+  readonly #stored = new Map<MappedTarget, JsonText | undefined>();
+  /** By the names under which the expression reads their stored values. */
+  readonly #kept = new Map<string, MappedTarget>();
+
+  /** @param renamedVariables the variables of the element's own scope that have another meaning in the target */
+  constructor(
+    private readonly context: ElementContext,
+    private readonly comparison: InputComparison,
+    private readonly renamedVariables: readonly string[],
+  ) {
+    for (const input of comparison.wanted) this.#mark(input, this.#localOf(input)?.value);
+  }
+
+  /** @param variables those that an activation would see */
+  evaluate(whole: VariableMapping, variables: EvaluationContext): NewInputs | Failure {
+    const written = this.comparison.wanted.filter((input) => this.#outdated.has(input));
+    if (written.length === 0) return { values: new Map(), secretPlaces: [] };
+    const text = this.#contextText(this.comparison.wanted);
+    const result = compile(text);
+    if (!result.ok) return new Failure('IO_MAPPING_ERROR', result.failure.message);
+    const mapping = { ...whole, text, compiled: result.expression };
+    const inputs = evaluateInputMappings(
+      this.context,
+      mapping,
+      variables,
+      this.#keptValues(whole, variables),
+    );
+    if (isFailure(inputs)) return inputs;
+    const evaluated = entriesOf(inputs.document);
+    const values = new Map(
+      written.map((input) => [input.name, this.#merged(input, evaluated?.get(input.name))]),
+    );
+    return { values, secretPlaces: inputs.places?.filter(({ path: [name = ''] }) => values.has(name)) ?? [] };
+  }
+
+  /**
+   * A target reads only earlier ones, so one pass finds all that depend on a change.
+   * @param isForced somebody has replaced the context around the target by another value, so there are no fields to keep
+   */
+  #mark(target: MappedTarget, stored: JsonText | undefined, isForced = false): void {
+    const { fields } = target;
+    const storedFields = fields.length === 0 ? undefined : entriesOf(stored);
+    this.#stored.set(target, stored);
+    for (const field of fields) this.#mark(field, storedFields?.get(field.name), isForced);
+    const readsChange = target.reads.some(({ target: earlier, path: [name = ''] }) =>
+      earlier === undefined ? this.renamedVariables.includes(name) : this.#outdated.has(earlier),
+    );
+    const hasOutdatedField = fields.some((field) => this.#outdated.has(field));
+    if (!(isForced || readsChange || hasOutdatedField || this.comparison.changed.has(target))) return;
+    this.#outdated.add(target);
+    if (storedFields === undefined && !isForced)
+      for (const field of fields) this.#mark(field, undefined, true);
+  }
+
+  #contextText(targets: readonly MappedTarget[]): string {
+    return `{${targets.map((target) => `${feelTextOf(target.name)}:${this.#sourceOf(target)}`).join(',')}}`;
+  }
+
+  /** A function has no stored value. Its readers get it from its source, which may end in a line comment. */
+  #sourceOf(target: MappedTarget): string {
+    if (this.#outdated.has(target) && target.fields.length > 0) return this.#contextText(target.fields);
+    if (this.#outdated.has(target) || this.#stored.get(target) === undefined) return `${target.source}\n`;
+    const name = `kept input ${this.#kept.size + 1}`;
+    this.#kept.set(name, target);
+    return `\`${name}\``;
+  }
+
+  #keptValues(whole: VariableMapping, { lookup, runtime }: EvaluationContext): StoredInputs {
+    const readsKept = [...this.#outdated].some(({ reads }) =>
+      reads.some(({ target }) => target !== undefined),
+    );
+    const evaluation = readsKept ? whole.compiled.evaluate(lookup, runtime) : undefined;
+    const fresh = evaluation?.ok === true ? evaluation.value : undefined;
+    return (textOfSecret) => (name) => {
+      const target = this.#kept.get(name);
+      const stored = target && this.#stored.get(target);
+      if (target === undefined || stored === undefined) return undefined;
+      const places = this.#localOf(target)?.secretPlaces ?? [];
+      const text = withSecretsAs(stored, target.path, places, textOfSecret);
+      return this.#typed(text, target.path.reduce(fieldOf, fresh));
+    };
+  }
+
+  /** A stored date is a string, but the readers of its input expect a date. A fresh evaluation of the input shows the type. */
+  #typed(stored: JsonText, fresh: FeelValue | undefined): FeelValue {
+    if (fresh === undefined) return fromJson(stored);
+    if (resultText(this.context, fresh, 'IO_MAPPING_ERROR') === stored) return fresh;
+    const literal = isTemporal(fresh) ? readExpression(`@${stored}`) : undefined;
+    return literal?.ok === true && literal.node.kind === 'literal' ? literal.node.value : fromJson(stored);
+  }
+
+  /** Fields that a correction has added to the stored value, or removed from it, stay as they are. */
+  #merged(target: MappedTarget, evaluated: JsonText | undefined): JsonText {
+    const [stored, fresh] = [entriesOf(this.#stored.get(target)), entriesOf(evaluated)];
+    if (target.fields.length === 0 || stored === undefined) return evaluated ?? JSON_NULL;
+    const former = this.comparison.formerOf.get(target)?.fields ?? [];
+    const mapped = new Set([...former, ...target.fields].map(({ name }) => name));
+    const fields = target.fields.flatMap((field) => {
+      const { name } = field;
+      const text = this.#outdated.has(field) ? this.#merged(field, fresh?.get(name)) : stored.get(name);
+      return text === undefined ? [] : [[name, text] as const];
+    });
+    const added = former.length === 0 ? [] : [...stored].filter(([name]) => !mapped.has(name));
+    return documentFromEntries([...fields, ...added]);
+  }
+
+  #localOf({ path: [name = ''] }: MappedTarget) {
+    return this.context.processing.state.localVariable(this.context.key, name);
+  }
+}
+
+/** Undefined unless the value is an object. */
+function entriesOf(value: JsonText | undefined): ReadonlyMap<string, JsonText> | undefined {
+  return value?.startsWith('{') === true ? new Map(documentEntries(value as JsonDocument)) : undefined;
+}
+
+function fieldOf(value: FeelValue | undefined, name: string): FeelValue | undefined {
+  return value instanceof FeelContext ? value.get(name) : undefined;
+}

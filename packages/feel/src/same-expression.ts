@@ -1,0 +1,54 @@
+/** Whether two texts are the same expression, apart from blanks, comments and redundant parentheses. */
+import type { ChainNode, Node } from './ast.js';
+import { readExpression } from './parser/grammar.js';
+import { resultType } from './values/result-type.js';
+import { quotedText } from './values/text.js';
+
+/** A text that cannot be parsed is the same only as itself. */
+export function isSameExpression(a: string, b: string): boolean {
+  if (a === b) return true;
+  const tree = canonicalTree(a);
+  return tree !== undefined && tree === canonicalTree(b);
+}
+
+function canonicalTree(text: string): string | undefined {
+  const parsed = readExpression(text);
+  return parsed.ok
+    ? JSON.stringify(parsed.node, (_, part: unknown) => (isNode(part) ? canonical(part) : part))
+    : undefined;
+}
+
+/** The other parts of a tree that have a kind, such as the steps of a chain, pass through `canonical` unchanged. */
+function isNode(part: unknown): part is Node {
+  return typeof part === 'object' && part !== null && 'kind' in part;
+}
+
+/** The parser drops most parentheses. Those around the start of a chain leave a nested node, which is flattened here. */
+function canonical(node: Node): object {
+  switch (node.kind) {
+    case 'literal':
+      return { type: resultType(node.value), literal: quotedText(node.value) };
+    case 'chain':
+      return canonicalChain(node);
+    case 'arithmetic': {
+      // All operators are applied from the left, so the flat list keeps the meaning whatever their precedence.
+      const { first, rest } = node;
+      return first.kind === 'arithmetic' ? canonical({ ...first, rest: [...first.rest, ...rest] }) : node;
+    }
+    case 'and':
+    case 'or': {
+      const flat = (each: Node): readonly Node[] =>
+        each.kind === node.kind && 'operands' in each ? each.operands.flatMap(flat) : [each];
+      return { kind: node.kind, operands: flat(node) };
+    }
+    default:
+      return node;
+  }
+}
+
+/** Parentheses around a range matter, because they turn an argument into a test. */
+function canonicalChain(node: ChainNode): object {
+  const { base, steps } = node;
+  if (base.kind === 'chain') return canonicalChain({ ...base, steps: [...base.steps, ...steps] });
+  return base.kind === 'variable' && steps.length === 0 ? base : node;
+}
