@@ -31,7 +31,7 @@ async function signalAll(processes, signal) {
       if (error.code !== 'ESRCH') throw error;
     }
   }
-  await delay(SIGNAL_GRACE_MS);
+  if (processes.length > 0) await delay(SIGNAL_GRACE_MS);
 }
 
 /** Must run in the main process of Vitest. The workers do not survive it. */

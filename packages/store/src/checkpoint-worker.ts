@@ -54,7 +54,6 @@ class CheckpointWorker {
   #serveCheckpoint(dropsIndexes: boolean): WriterReply {
     let reply: WriterReply = { type: 'aborted' };
     try {
-      // A repeated call would make LMDB forget the list that it has loaded.
       if (!this.#isSeeded) seedFreeList(this.#environment);
       this.#isSeeded = true;
       this.#environment.transactionSync(() => {

@@ -9,6 +9,12 @@ export const DATA_FILE = 'data.mdb';
 export const LOCK_FILE = 'lock.mdb';
 
 /**
+ * lmdb 3.5 can save a list of free pages that it has retained from an earlier commit only in part, and then fails the commit with
+ * `MDB_BAD_TXN` (ADR 330). The library reads this option, but does not declare it.
+ */
+const FREE_LIST_OPTIONS = { maxFreeSpaceToRetain: 0 };
+
+/**
  * Opens the environment; both threads of a store do. Committing waits until everything is on disk: a commit
  * that overlaps with the next transaction would have to be told apart at recovery.
  */
@@ -21,6 +27,7 @@ export function openEnvironment(directory: string, mapSizeBytes: number): Enviro
     overlappingSync: false,
     mapSize: mapSizeBytes,
     maxDbs: 1,
+    ...FREE_LIST_OPTIONS,
   });
 }
 

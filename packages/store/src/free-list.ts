@@ -1,9 +1,9 @@
 /**
- * Avoids an out-of-bounds read of lmdb 3.5, which fails a commit or kills the process.
+ * Avoids an out-of-bounds read of lmdb 3.5, which fails a commit or kills the process (ADR 330).
  *
  * LMDB loads its records of free pages on demand, from the newest to the oldest. A commit also needs pages to write those records.
  * If it has to load older records for that, `mdb_page_alloc` can read a key from a leaf that the commit has just emptied. LMDB
- * stops searching backwards once it has reached the oldest record, and remembers that until a transaction ends without a write.
+ * stops searching backwards once it has reached the oldest record.
  */
 import { ABORT } from 'lmdb';
 import { HEADER_KEY } from './entry-key.js';
