@@ -414,6 +414,9 @@ describe.each([
   )('keep the unchanged fields of %s', (source, target) => {
     const test = sceneOf(`${element} ${source}`, `${element} ${target}`);
     const { key } = headersOf(test).trace;
+    test.scene.create('p', VARIABLES);
+    const other = test.partition.state.localVariable(test.scene.active('e')[1], 'headers').value;
+    expect(JSON.parse(other).trace.key).not.toBe(key);
 
     test.migrate(remedy);
 

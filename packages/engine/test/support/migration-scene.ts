@@ -11,7 +11,10 @@ export class MigrationScene {
   readonly cluster: TestCluster;
 
   constructor(partitionCount = 1) {
-    this.cluster = new TestCluster(partitionCount);
+    // With the driver's constant random number, a `uuid()` that is evaluated again would pass for a kept one.
+    let draws = 0;
+    const random = () => ((draws += 1) * Math.SQRT2) % 1;
+    this.cluster = new TestCluster(partitionCount, {}, undefined, { environment: { random } });
   }
 
   deploy(...models: readonly string[]): void {
