@@ -1,5 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { leavesOf, mappedTargetsOf, originOf, outerReadsOf } from '../../src/index.js';
+import {
+  leavesOf,
+  mappedTargetsOf,
+  originOf,
+  outerReadsOf,
+  type MappedRead,
+  type MappedTarget,
+} from '../../src/index.js';
 import { nodeOf, processFile, processOf, serviceTask } from '../files.js';
 
 /** Each line is `target source`. */
@@ -15,11 +22,11 @@ function targetsOf(...lines: string[]) {
   return mappedTargetsOf(nodeOf(processOf(processFile(task)), 't', 'SERVICE_TASK').inputMappings);
 }
 
-const byLeaf = (lines: string[], describeLeaf: (leaf: any) => unknown) =>
+const byLeaf = (lines: string[], describeLeaf: (leaf: MappedTarget) => unknown) =>
   Object.fromEntries(leavesOf(targetsOf(...lines)).map((leaf) => [leaf.path.join('.'), describeLeaf(leaf)]));
 
 /** An earlier target is written in angle brackets. */
-const format = ({ target, rest }: any) =>
+const format = ({ target, rest }: MappedRead) =>
   [...(target ? [`<${target.path.join('.')}>`] : []), ...rest].join('.');
 const reads = (...lines: string[]) => byLeaf(lines, (leaf) => leaf.reads.map(format));
 
