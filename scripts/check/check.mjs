@@ -8,8 +8,8 @@ import { TestRun } from '../test/test-run.mjs';
 import { testFiles } from '../test/tiers.mjs';
 import { ROOT } from '../workspace.mjs';
 
-/** A longer list may not fit on a command line. */
-const MAX_NAMED_FILES = 100;
+/** A longer list may not fit on a command line, which is shortest on Windows. */
+const MAX_NAMED_FILES = process.platform === 'win32' ? 100 : 1_000;
 /** A change of the rules concerns every file. */
 const RULES = /^(\.oxlintrc|\.prettier|eslint\.config|package-lock)/;
 
