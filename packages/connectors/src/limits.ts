@@ -57,16 +57,10 @@ export const MAX_SQL_ROWS = 100_000;
 /** PostgreSQL takes no more. */
 export const MAX_SQL_PARAMETERS = 65_535;
 
-/** A shorter secret is masked only where it is a whole string, because it occurs in most texts by chance. */
-export const MIN_MASKED_PART_CHARACTERS = 4;
-/** A shorter credential is masked in results only as a whole word, because longer words may contain it by chance. */
-export const MIN_UNIQUE_CHARACTERS = 11;
 /** Of a listener that keeps fetching tokens, the credentials that were used last are masked. */
 export const MAX_MASKED_CREDENTIALS = 100;
-/** A token or another credential. Its masking patterns take seconds to compile at this length. */
+/** A token or another credential. Each is kept in memory, and searched for in every result. */
 export const MAX_CREDENTIAL_CHARACTERS = 32 * 1024;
-/** Secrets whose search patterns are kept. */
-export const MAX_CACHED_SECRET_PATTERNS = 256;
 /** Compiled expressions that are kept. */
 export const MAX_CACHED_EXPRESSIONS = 1_000;
 /** Process definitions whose models are kept. */

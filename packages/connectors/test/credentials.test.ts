@@ -85,6 +85,12 @@ describe('a result', () => {
     expect((await rest(inputs, { A: VALUE }, [VALUE])).body).toEqual([VALUE]);
   });
 
+  it('keeps a token that has a credential in its claims', async () => {
+    const token = ['{"alg":"none"}', `{"key":"${VALUE}"}`, 'signature'].map(base64).join('.');
+
+    expect((await rest(basic('ann', A), { A: VALUE }, { token })).body).toEqual({ token });
+  });
+
   it('keeps a token that the process has in a variable anyway', async () => {
     const inputs = { authentication: { type: 'bearer', token: 'session-4711' } };
 

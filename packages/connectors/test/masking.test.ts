@@ -3,7 +3,6 @@ import { expect, it, vi } from 'vitest';
 import { RecentCache } from '../src/recent-cache.js';
 import { CredentialMask } from '../src/secrets/credential-mask.js';
 import { ErrorMask, maskingWarning } from '../src/secrets/secret-mask.js';
-import { patternsOf } from '../src/secrets/secret-patterns.js';
 import { UsedSecrets } from '../src/secrets/used-secrets.js';
 
 const [SECRET, GENERATED] = ['s-1', 'f3a9c0d17be24c55'];
@@ -73,15 +72,16 @@ it.each([
   [[' '], '', ''],
   [['a-1'], 'is a-1 or YS0x', 'is a-1 or YS0x'],
   [['a-12'], 'is a-12', 'is ***', 'is ***'],
-  [['word'], 'a word, d29yZA==', 'a word, ***', 'a ***, ***'],
+  [['word'], ['a word, d29yZA==', 'd29yZA=='], ['a word, d29yZA==', '***'], ['a ***, ***', '***']],
   [['a-34567890'], 'xa-34567890', 'xa-34567890', 'x***'],
   [['abcdefghijk'], 'xabcdefghijk', 'x***'],
   [['a-12', 'a-12-34'], 'is a-12-34', 'is ***'],
   [['a/b "ä'], 'a\\/b+\\"\\u00E4, a%252fb%20%22%C3%A4, a/b "Ã¤', '***, ***, ***'],
-  [['???>>>'], 'Pz8/Pj4+ Pz8_Pj4-', '*** ***'],
+  [['???>>>'], ['Pz8/Pj4+', 'Pz8_Pj4-'], ['***', '***']],
   // The characters that have bits of a neighbour stay.
   [
     ['sesame-123'],
+    ['', 'x', 'xy'].map((before) => btoa(`${before}sesame-123!`)),
     ['', 'x', 'xy'].map((before) => btoa(`${before}sesame-123!`)),
     ['***yE=', 'eH***Mh', 'eHl***IQ=='],
   ],
@@ -103,12 +103,6 @@ it.each([
   expect(onMasked).toHaveBeenCalledTimes(String(inResults).includes('***') ? 1 : 0);
 });
 
-it('searches for a long secret in equal pieces', () => {
-  const [first, second] = ['a'.repeat(129), 'b'.repeat(128)];
-  const pieces = patternsOf(first + second, 'anywhere').slice(0, 2);
-  expect(pieces.map((piece) => (first + second).match(piece))).toEqual([[first], [second]]);
-});
-
 it('masks the 100 credentials that were used last', () => {
   const onMasked = vi.fn();
   const mask = new CredentialMask(onMasked);
@@ -127,7 +121,7 @@ it('warns of the first masking, the tenth and the hundredth', () => {
   expect(counts).toEqual([undefined, '10', '100']);
 });
 
-it('caches the patterns that were used last', () => {
+it('caches the values that were used last', () => {
   const cache = new RecentCache(2);
   for (const [at, key] of [...'abac'].entries()) cache.get(key, () => key + at);
   expect(cache.values()).toEqual(['a0', 'c3']);
@@ -136,7 +130,8 @@ it('caches the patterns that were used last', () => {
 it.each(['&amp;Lm4&lt;&uuml;', '&#38;Lm4&#x3C;&#252;', '&#x26;Lm4&#060;ü'])(
   'finds a secret that an HTML page quotes with %s',
   (escaped) => {
-    const [pattern] = patternsOf('tok_Zq8x&Lm4<üYw9', 'anywhere');
-    expect(`<p>Bad key tok_Zq8x${escaped}Yw9</p>`.replace(pattern, '***')).toBe('<p>Bad key ***</p>');
+    const mask = new ErrorMask();
+    mask.add('tok_Zq8x&Lm4<üYw9');
+    expect(mask.text(`<p>Bad key tok_Zq8x${escaped}Yw9</p>`)).toBe('<p>Bad key ***</p>');
   },
 );

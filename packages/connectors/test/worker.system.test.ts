@@ -87,7 +87,8 @@ it('replaces the secret of the model, not that of a variable, and masks its echo
   expect(target.requests.at(-1)?.body.toString()).toBe('p@ss word/1 and {{secrets.KEY}}');
   expect(end.variables.result).toEqual({
     echo: '*** and {{secrets.KEY}}',
-    encoded: expect.stringMatching(/^\*\*\*/),
+    // Longer base64 may be a file or a token, and stays intact.
+    encoded: btoa('p@ss word/1 and {{secrets.KEY}}'),
   });
 });
 

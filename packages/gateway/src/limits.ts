@@ -408,12 +408,6 @@ export const MIN_MASKED_TENANT_SECRET_LENGTH = 12;
 /** How long those secrets are used before they are listed again, in ms. */
 export const SECRET_LISTING_TTL_MS = 1000;
 
-/** A shorter value is not masked in a worker's report, because it would occur by chance. */
-export const MIN_MASKED_SECRET_LENGTH = 4;
-
-/** In variables, a shorter value is masked only where it is a whole string. */
-export const MIN_MASKED_SECRET_PART_LENGTH = 8;
-
 /** References in one request to resolve secrets, as in Camunda. */
 export const MAX_RESOLVED_SECRETS = 20;
 

@@ -148,13 +148,19 @@ describe('an encoded value', () => {
     new URLSearchParams({ k: VALUE }).toString().slice(2),
     encodeURIComponent(VALUE).replace(/%../g, (escape) => escape.toLowerCase()),
     encodeURIComponent(VALUE).replace('%2F', '/'),
-    base64(VALUE),
-    encodeURIComponent(base64(VALUE)),
   ])('is masked as %s', (encoded) => {
     expect(mask.string(`https://erp/%C3%A4?é=%zz&k=${encoded}&n=1+2`)).toBe(
       `https://erp/%C3%A4?é=%zz&k=${REFERENCE}&n=1+2`,
     );
   });
+
+  it.each([base64(VALUE), base64(VALUE, 'base64url'), encodeURIComponent(base64(VALUE))])(
+    'is masked as %s in an error, and in variables as a whole string',
+    (encoded) => {
+      expect(mask.message(`k=${encoded}&n=1`)).toBe(`k=${REFERENCE}&n=1`);
+      expect([encoded, `k=${encoded}`].map((text) => mask.string(text))).toEqual([REFERENCE, `k=${encoded}`]);
+    },
+  );
 
   it.each(['&quot;&#39;', '&#34;&#x27;', `"'`])('is masked in HTML that writes quotes as %s', (quotes) => {
     const page = `<p>Bad key tok_Zq8x&amp;Lm4&lt;Rt2${quotes}Yw9</p>`;
@@ -174,5 +180,67 @@ describe('an encoded value', () => {
   it('is left alone if it is short, and part of other data', () => {
     const data = base64('a document with s3cr3t in it');
     expect(mask.string(data)).toBe(data);
+  });
+});
+
+describe("a worker's result", () => {
+  const BASE = 'https://erp.example.com/api/v2';
+  const HOOK = 'https://hooks.example.com/services/T01/B02/Zq8Xv3Lm4Rt2Yw9K';
+  const secrets = {
+    CLIENT_ID: 'shop-backend-4711',
+    CLIENT_SECRET: 'Zq8x-Lm4Rt2-Yw9',
+    ERP: BASE,
+    ERP_HOST: 'erp.internal:8443',
+    CHAT: HOOK,
+    DB_URL: 'postgres://ann:pw-4711@db/shop',
+    SECRET_ID: 'f3a9c0d17be24c55',
+    WORD: 'sunshine',
+    PIN: '4711',
+  };
+  const mask = new ReportMask(Object.entries(secrets));
+  const base64 = (text: string) => Buffer.from(text).toString('base64url');
+  const shown = (value: unknown) => JSON.parse(mask.variables(JSON.stringify({ value }))).value;
+
+  it.each([
+    ...['', 'x', 'xy'].map((pad) =>
+      ['{"alg":"RS256"}', `{"a":"${pad}","azp":"${secrets.CLIENT_ID}"}`, 'signature'].map(base64).join('.'),
+    ),
+    base64(`A file that has ${secrets.CLIENT_SECRET} in it`),
+    `${BASE}/orders?page=2`,
+    `https://erp.internal:8443/clients/${secrets.CLIENT_ID}`,
+    'A day of sunshine',
+    'Basic plan',
+    { amount: 4711, sunshine: true },
+  ])('keeps %j', (value) => {
+    expect(shown(value)).toEqual(value);
+  });
+
+  it.each([
+    [BASE, 'camunda.secrets.ERP'],
+    [`${BASE}/orders?key=${secrets.CLIENT_SECRET}`, `${BASE}/orders?key=camunda.secrets.CLIENT_SECRET`],
+    [`Basic ${btoa(`${secrets.CLIENT_ID}:${secrets.CLIENT_SECRET}`)}`, 'Basic camunda.secrets.CLIENT_SECRET'],
+    [btoa(`ann:${secrets.CLIENT_SECRET}`), 'camunda.secrets.CLIENT_SECRET'],
+    [`POST ${HOOK} is done`, 'POST camunda.secrets.CHAT is done'],
+    [`to ${secrets.DB_URL}`, 'to camunda.secrets.DB_URL'],
+    [`as ${secrets.SECRET_ID}`, 'as camunda.secrets.SECRET_ID'],
+    [
+      'amqp://ann:sunshine@mq password=sunshine',
+      'amqp://ann:camunda.secrets.WORD@mq password=camunda.secrets.WORD',
+    ],
+    [
+      { pin: 4711, [secrets.CLIENT_SECRET]: 1 },
+      { pin: 'camunda.secrets.PIN', 'camunda.secrets.CLIENT_SECRET': 1 },
+    ],
+  ])('loses the secret in %j', (value, expected) => {
+    expect(shown(value)).toEqual(expected);
+  });
+
+  it('keeps a long token that only begins as the secret one does, while an error loses that beginning', () => {
+    const head = Array.from({ length: 200 }, (_, index) => index).join('/');
+    const long = new ReportMask([['TOKEN', `${head}-old`]]);
+
+    expect(long.string(`Bearer ${head}-new`)).toBe(`Bearer ${head}-new`);
+    expect(long.string(`k=${encodeURIComponent(`${head}-old`)}&`)).toBe('k=camunda.secrets.TOKEN&');
+    expect(long.message(`Bearer ${head.slice(0, 256)}…`)).toBe('Bearer camunda.secrets.TOKEN…');
   });
 });

@@ -108,3 +108,18 @@ export const LONG_POLL_GRACE_MS = 10_000;
 
 /** The average pause after a request of a long poll has failed, in ms. */
 export const LONG_POLL_RETRY_MS = 1_000;
+
+/** A shorter secret is masked only where it is a whole string, because it occurs in most texts by chance. */
+export const MIN_MASKED_PART_CHARACTERS = 4;
+
+/** A shorter credential is masked in results only as a whole word, because longer words may contain it by chance. */
+export const MIN_UNIQUE_CHARACTERS = 11;
+
+/** The longest user name that is expected before a secret password, in a URL or in base64. */
+export const MAX_BASIC_USER_CHARACTERS = 256;
+
+/** A longer secret is compared piece by piece, because V8 refuses very large patterns. */
+export const SECRET_PATTERN_CHARACTERS = 128;
+
+/** The search patterns of secrets that are kept. A secret has up to seven. */
+export const MAX_CACHED_SECRET_PATTERNS = 1536;

@@ -3,11 +3,11 @@
  * found. Values keep their characters and blanks, and escapes are decoded, so that the server recognizes masked variables.
  */
 import type { JsonValue } from '@grevy/client';
+import { isCredentialName } from '@grevy/runtime/secrets/credential-names';
 import { isJsonList, isJsonObject, jsonText, parseJson } from '../json.js';
 import { MAX_EXCERPT_CHARACTERS } from '../limits.js';
-import { isCredentialName } from '../secrets/credential-names.js';
+import { MASK } from '../secrets/credential-mask.js';
 import type { SecretMask } from '../secrets/secret-mask.js';
-import { MASK } from '../secrets/secret-patterns.js';
 import type { HttpResponse } from './http-message.js';
 import { markupText } from './markup-text.js';
 

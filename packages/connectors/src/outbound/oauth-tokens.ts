@@ -5,7 +5,7 @@ import { input } from '../input.js';
 import { isJsonObject } from '../json.js';
 import { MAX_CACHED_TOKENS } from '../limits.js';
 import { RecentCache } from '../recent-cache.js';
-import { checkCredentialLength } from '../secrets/secret-patterns.js';
+import { checkCredentialLength } from '../secrets/credential-mask.js';
 import { bodyOf, statusError } from './rest-response.js';
 import { hashOf, missingToken, type Token, type TokenCall, tokenOf } from './token-cache.js';
 

@@ -7,7 +7,7 @@ import { MAX_CACHED_TOKENS, TOKEN_EXPIRY_MARGIN_MS } from '../limits.js';
 import { FailedCall, statusLineOf } from '../network/failed-call.js';
 import type { HttpRequest, HttpResponse } from '../network/http-message.js';
 import { RecentCache } from '../recent-cache.js';
-import { checkCredentialLength } from '../secrets/secret-patterns.js';
+import { checkCredentialLength } from '../secrets/credential-mask.js';
 
 export interface Token {
   readonly value: string;

@@ -1,12 +1,17 @@
 /** Finds out which values a job or a listener uses as credentials: from its inputs, and from the requests that it sends (ADR 157). */
 import { unescape } from 'node:querystring';
 import type { JsonValue } from '@grevy/client';
+import {
+  isCredentialName,
+  isSettingName,
+  isUserName,
+  labelBefore,
+} from '@grevy/runtime/secrets/credential-names';
+import { isOrdinary } from '@grevy/runtime/secrets/secret-masking';
 import { FUNCTION_KEY, GITHUB_APP_FUNCTION } from '../frame/document-functions.js';
 import { isJsonList, isJsonObject } from '../json.js';
 import { MAX_MASKED_CREDENTIALS } from '../limits.js';
-import { type CredentialMask, isOrdinary } from './credential-mask.js';
-import { isCredentialName, isSettingName, isUserName, labelBefore } from './credential-names.js';
-import { checkCredentialLength } from './secret-patterns.js';
+import { checkCredentialLength, type CredentialMask } from './credential-mask.js';
 
 /** Whatever a connector puts into such a header is a credential, also a token that it has fetched itself. */
 const AUTHORIZATION = /(authorization|token|api-?key)$/i;

@@ -1,18 +1,32 @@
-/**
- * Masks credentials in results, events and documents. These are business data, so the less a credential stands out from
- * ordinary text, the fewer places are taken for an echo of it (ADR 157).
- */
+/** Masks credentials in results, events and documents, by the rule that the gateway applies to workers too (ADR 157). */
 import type { JsonValue } from '@grevy/client';
+import { isCredentialName } from '@grevy/runtime/secrets/credential-names';
+import {
+  isEchoedNumber,
+  isOrdinary,
+  type MaskedSecret,
+  withoutCredentials,
+  withoutEchoes,
+} from '@grevy/runtime/secrets/secret-masking';
+import { ConnectorInputError } from '../errors.js';
 import { isJsonList, isJsonObject } from '../json.js';
-import { MAX_MASKED_CREDENTIALS, MIN_MASKED_PART_CHARACTERS, MIN_UNIQUE_CHARACTERS } from '../limits.js';
-import { isCredentialName, labelBefore } from './credential-names.js';
-import { MASK, patternsOf } from './secret-patterns.js';
+import { MAX_CREDENTIAL_CHARACTERS, MAX_MASKED_CREDENTIALS } from '../limits.js';
+
+export const MASK = '***';
+
+/** For a credential from a response or a variable. @throws ConnectorInputError if it is too long to be masked */
+export function checkCredentialLength(subject: string, credential: string): void {
+  if (credential.length <= MAX_CREDENTIAL_CHARACTERS) return;
+  throw new ConnectorInputError(
+    `${subject} has more than ${MAX_CREDENTIAL_CHARACTERS} characters (MAX_CREDENTIAL_CHARACTERS).`,
+  );
+}
 
 export class CredentialMask {
   /** In the order of their last use. */
   readonly #credentials = new Set<string>();
   readonly #userNames = new Set<string>();
-  #longestFirst: readonly string[] | undefined;
+  #masked: readonly MaskedSecret[] | undefined;
 
   /** @param onMasked is called for each result that has changed */
   constructor(private readonly onMasked: () => void) {}
@@ -24,7 +38,7 @@ export class CredentialMask {
   add(credential: string): void {
     const trimmed = credential.trim();
     if (trimmed === '') return;
-    if (!this.#credentials.delete(trimmed)) this.#longestFirst = undefined;
+    if (!this.#credentials.delete(trimmed)) this.#masked = undefined;
     this.#credentials.add(trimmed);
     const [oldest = ''] = this.#credentials;
     if (this.#credentials.size > MAX_MASKED_CREDENTIALS) this.#credentials.delete(oldest);
@@ -59,33 +73,15 @@ export class CredentialMask {
     return result;
   }
 
-  /** An amount may equal a PIN. */
   #maskedNumber(number: number | bigint, name: string): JsonValue {
     const digits = String(number);
-    return this.#credentials.has(digits) && (!isOrdinary(digits) || isCredentialName(name)) ? MASK : number;
+    return this.#credentials.has(digits) && isEchoedNumber(digits, name) ? MASK : number;
   }
 
   /** @param name the key under which the text stands */
   #maskedText(text: string, name: string): string {
-    if (this.#credentials.has(text) && (!this.#userNames.has(text) || isCredentialName(name))) return MASK;
-    // The longest goes first, because it may contain another.
-    this.#longestFirst ??= [...this.#credentials].sort((a, b) => b.length - a.length);
-    return this.#longestFirst.reduce((masked, credential) => maskedIn(masked, credential), text);
+    this.#masked ??= [...this.#credentials].map((value) => ({ value, replacement: MASK }));
+    const isUserName = this.#userNames.has(text) && !isCredentialName(name);
+    return (isUserName ? withoutEchoes : withoutCredentials)(text, this.#masked);
   }
-}
-
-function maskedIn(text: string, credential: string): string {
-  const isWord = isOrdinary(credential);
-  const replace = (found: string, offset: number, whole: string): string => {
-    if (!isWord) return MASK;
-    if (found !== credential) return credential.length >= MIN_MASKED_PART_CHARACTERS ? MASK : found;
-    return isCredentialName(labelBefore(whole, offset) ?? '') ? MASK : found;
-  };
-  return patternsOf(credential, 'words').reduce((masked, pattern) => masked.replace(pattern, replace), text);
-}
-
-/** Whether business data may have the value by chance: it is very short, or looks like a word or a number. */
-export function isOrdinary(value: string): boolean {
-  if (value.length >= MIN_UNIQUE_CHARACTERS) return false;
-  return value.length < MIN_MASKED_PART_CHARACTERS || /^(\p{L}\p{Ll}*|\p{Lu}+|\d+)$/u.test(value);
 }

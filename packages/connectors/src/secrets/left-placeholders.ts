@@ -1,8 +1,8 @@
 /** A placeholder that was not replaced is never sent as a credential or as a part of an address (spec 34 §2.4). */
 import type { JsonValue } from '@grevy/client';
+import { isCredentialName } from '@grevy/runtime/secrets/credential-names';
 import { ConnectorInputError } from '../errors.js';
 import { childrenOf } from '../json.js';
-import { isCredentialName } from './credential-names.js';
 import { PLACEHOLDER, type UsedSecrets } from './used-secrets.js';
 
 const ADDRESS = /(url|uri|endpoint|host|servers)$/i;

@@ -1,10 +1,9 @@
 /** Replaces secrets by `***`. Errors and log lines lose every secret; results lose only credentials (ADR 157). */
 import type { JsonValue } from '@grevy/client';
+import { MIN_MASKED_PART_CHARACTERS, withoutSecrets } from '@grevy/runtime/secrets/secret-masking';
 import { isJsonList, isJsonObject } from '../json.js';
-import { MIN_MASKED_PART_CHARACTERS } from '../limits.js';
 import type { Log } from '../log.js';
-import { CredentialMask } from './credential-mask.js';
-import { MASK, patternsOf } from './secret-patterns.js';
+import { CredentialMask, MASK } from './credential-mask.js';
 
 export interface SecretMask {
   /** Adds a credential, such as a fetched token. It is masked in results too. */
@@ -48,14 +47,8 @@ export class ErrorMask implements SecretMask {
 
   #masker(): (text: string) => string {
     const all = new Set([...this.secrets, ...this.credentials.all]);
-    // The longest goes first, because it may contain another.
-    const patterns = [...all]
-      .map((secret) => secret.trim())
-      .filter((secret) => secret.length >= MIN_MASKED_PART_CHARACTERS)
-      .sort((a, b) => b.length - a.length)
-      .flatMap((secret) => patternsOf(secret, 'anywhere'));
-    return (text) =>
-      all.has(text) ? MASK : patterns.reduce((masked, pattern) => masked.replace(pattern, MASK), text);
+    const secrets = [...all].map((secret) => ({ value: secret.trim(), replacement: MASK }));
+    return (text) => (all.has(text) ? MASK : withoutSecrets(text, secrets));
   }
 }
 

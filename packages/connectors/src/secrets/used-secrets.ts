@@ -1,8 +1,9 @@
 /** The secrets of one job or listener: it replaces their placeholders, and remembers what to mask and where they may go. */
 import { unescape } from 'node:querystring';
 import { secretVariableOf } from '@grevy/runtime/secret-layout';
+import { MIN_UNIQUE_CHARACTERS } from '@grevy/runtime/secrets/secret-masking';
 import { ConnectorInputError } from '../errors.js';
-import { MAX_CREDENTIAL_CHARACTERS, MIN_UNIQUE_CHARACTERS } from '../limits.js';
+import { MAX_CREDENTIAL_CHARACTERS } from '../limits.js';
 import { ADDRESS_NOT_ALLOWED } from '../network/address-guard.js';
 import { type Endpoint, formatEndpoint, matchesHost } from '@grevy/runtime/outgoing/host-pattern';
 import { CredentialFinder } from './credential-finder.js';

@@ -3,93 +3,70 @@
  * quotes a request in an error (ADR 225).
  */
 import { type JobResultValue, type JsonDocument, NO_JOB_RESULT, secretReferenceOf } from '@grevy/protocol';
-import { MIN_MASKED_SECRET_LENGTH, MIN_MASKED_SECRET_PART_LENGTH } from '../limits.js';
+import { isSetting } from '@grevy/runtime/secrets/credential-names';
+import {
+  isEchoedNumber,
+  type MaskedSecret,
+  MIN_MASKED_PART_CHARACTERS,
+  withoutCredentials,
+  withoutEchoes,
+  withoutSecrets,
+} from '@grevy/runtime/secrets/secret-masking';
 import { parseVariables } from '../variables.js';
 import type { NamedValue } from './secret-source.js';
-import { spellingsOf, splitAt } from './spellings.js';
 
-/** A string of canonical JSON text, be it a key or a value. */
-const JSON_STRING = /"[^"\\]*(?:\\.[^"\\]*)*"/g;
-
-const BASIC_CREDENTIALS = /\bBasic [\w+/=-]+/gi;
-
-interface Spelling {
-  readonly text: string;
-  readonly reference: string;
-  /** Whether the value is long enough not to be part of other data by chance. */
-  readonly isLong: boolean;
-}
+/** A string of canonical JSON text, be it a key or a value, or a number. */
+const JSON_SCALAR = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
 
 export type Mask = Pick<ReportMask, 'message' | 'string' | 'variables' | 'result'>;
 
 export class ReportMask {
-  /** The longest goes first, because it may contain another. */
-  readonly #spellings: readonly Spelling[];
-  readonly #longSpellings: readonly Spelling[];
-  readonly #shortSpellings: readonly Spelling[];
+  readonly #secrets: readonly MaskedSecret[];
 
+  /** The gateway cannot see how a worker uses a secret, so each is a credential unless its name or value says otherwise. */
   constructor(values: Iterable<NamedValue>) {
-    this.#spellings = [...values]
-      .filter(([, value]) => value.length >= MIN_MASKED_SECRET_LENGTH)
-      .flatMap(([name, value]) =>
-        spellingsOf(value).map((text) => ({
-          text,
-          reference: secretReferenceOf(name),
-          isLong: value.length >= MIN_MASKED_SECRET_PART_LENGTH,
-        })),
-      )
-      .sort((one, other) => other.text.length - one.text.length);
-    this.#longSpellings = this.#spellings.filter(({ isLong }) => isLong);
-    this.#shortSpellings = this.#spellings.filter(({ isLong }) => !isLong);
+    this.#secrets = [...values]
+      .filter(([, value]) => value.length >= MIN_MASKED_PART_CHARACTERS)
+      .map(([name, value]) => ({
+        value,
+        replacement: secretReferenceOf(name),
+        isSetting: isSetting(name, value),
+      }));
   }
 
   message(text: string): string {
-    return masked(text, this.#spellings);
+    return withoutSecrets(text, this.#secrets);
   }
 
-  /** For data, where a short value that is part of a string is taken for chance, except in Basic credentials. */
   string(text: string): string {
-    if (this.#spellings.length === 0) return text;
-    const whole = this.#spellings.find((spelling) => spelling.text === text);
-    if (whole !== undefined) return whole.reference;
-    return masked(text, this.#longSpellings, (piece) =>
-      piece.replace(BASIC_CREDENTIALS, (credentials) => masked(credentials, this.#shortSpellings)),
-    );
+    return this.#secrets.length === 0 ? text : withoutCredentials(text, this.#secrets);
   }
 
   variables(document: JsonDocument): JsonDocument {
-    if (this.#spellings.length === 0) return document;
-    const text = document.replace(JSON_STRING, (literal, offset: number) => {
+    if (this.#secrets.length === 0) return document;
+    let fieldName = '';
+    const text = document.replace(JSON_SCALAR, (literal, offset: number) => {
+      if (!literal.startsWith('"')) return this.#number(literal, fieldName);
       const string = JSON.parse(literal) as string;
-      const isKey = document[offset + literal.length] === ':';
-      return JSON.stringify(isKey ? masked(string, this.#longSpellings) : this.string(string));
+      if (document[offset + literal.length] !== ':') return JSON.stringify(this.string(string));
+      fieldName = string;
+      return JSON.stringify(withoutEchoes(string, this.#secrets));
     });
     return parseVariables(text);
   }
 
+  #number(digits: string, fieldName: string): string {
+    const secret = this.#secrets.find(({ value, isSetting }) => value === digits && isSetting !== true);
+    return secret && isEchoedNumber(digits, fieldName) ? JSON.stringify(secret.replacement) : digits;
+  }
+
   result(result: JobResultValue): JobResultValue {
-    if (this.#spellings.length === 0 || result === NO_JOB_RESULT) return result;
+    if (this.#secrets.length === 0 || result === NO_JOB_RESULT) return result;
     const activateElements = result.activateElements.map((each) => ({
       ...each,
       variables: this.variables(each.variables),
     }));
     return { ...result, activateElements };
-  }
-}
-
-/** A reference that has been put in is not searched again, since it may contain a shorter value. */
-function masked(
-  text: string,
-  spellings: readonly Spelling[],
-  maskRest = (piece: string) => piece,
-  index = 0,
-): string {
-  for (let at = index; ; at += 1) {
-    const spelling = spellings[at];
-    if (spelling === undefined) return maskRest(text);
-    const pieces = splitAt(text, spelling.text);
-    if (pieces.length > 1)
-      return pieces.map((piece) => masked(piece, spellings, maskRest, at + 1)).join(spelling.reference);
   }
 }
 

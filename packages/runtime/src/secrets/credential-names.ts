@@ -1,4 +1,5 @@
 /** Tells from the name of a field, a header, a parameter or a secret whether its value is a credential (ADR 157). */
+import { MIN_UNIQUE_CHARACTERS } from '../limits.js';
 
 /** Only the last word counts: `accessToken` is a credential, and `tokenUrl` is not. */
 const CREDENTIAL =
@@ -25,6 +26,22 @@ export function isUserName(name: string): boolean {
 /** Whether the name is that of something which is known to be no credential. */
 export function isSettingName(name: string): boolean {
   return SETTING.test(wordsOf(name));
+}
+
+/**
+ * Whether a secret is known to be no credential, for a caller that cannot see how it is used: a base URL, or a host, a user or an
+ * ID that its name announces. A URL with a password, a query or a generated part in its path may grant access.
+ */
+export function isSetting(name: string, value: string): boolean {
+  if (/hook/i.test(name)) return false;
+  const [, path] = /^[a-z][\w+:]*:\/\/[\w.:[\]-]+((?:\/[\w.~/-]*)?)$/i.exec(value) ?? [];
+  if (path !== undefined) return !isCredentialName(name) && !path.split('/').some(isGenerated);
+  const namesCredential = /secret|token|key|pass|session/i.test(name);
+  return isSettingName(name) && !namesCredential && /^[\w.-]+(?:@[\w.-]+|:\d+)?$/.test(value);
+}
+
+function isGenerated(segment: string): boolean {
+  return segment.length >= MIN_UNIQUE_CHARACTERS && /\d.*\d|[A-Z].*[A-Z]/.test(segment);
 }
 
 export function labelBefore(text: string, offset: number): string | undefined {

@@ -1,0 +1,147 @@
+/**
+ * The two rules by which the gateway and the connectors replace secrets (ADR 157). An error loses a secret wherever it is. A result
+ * is business data, so the less a credential stands out from ordinary text, the fewer places are taken for an echo of it.
+ */
+import { unescape } from 'node:querystring';
+import { MAX_BASIC_USER_CHARACTERS, MIN_MASKED_PART_CHARACTERS, MIN_UNIQUE_CHARACTERS } from '../limits.js';
+import { isCredentialName, labelBefore } from './credential-names.js';
+import { base64OccurrencesIn, type Occurrence, occurrencesIn } from './secret-finder.js';
+
+export { MIN_MASKED_PART_CHARACTERS, MIN_UNIQUE_CHARACTERS };
+
+export interface MaskedSecret {
+  readonly value: string;
+  readonly replacement: string;
+  /** A base URL or a user name, which a result keeps inside a longer string. */
+  readonly isSetting?: boolean;
+}
+
+interface Replacement {
+  readonly from: number;
+  readonly until: number;
+  readonly text: string;
+}
+
+const WORD_CHARACTER = /[A-Za-z\d\u00c0-\u024f]/;
+/** An escape such as `%20` or `\n` ends in a letter or a digit, but separates words. */
+const ENDING_ESCAPE = /(?:%(?:25)?[\dA-Fa-f]{2}|\\[nrt]|\\u[\dA-Fa-f]{4})$/;
+const LONGEST_ESCAPE = 6;
+
+/** Base64 may be URL-encoded in turn, and JSON may escape its slashes. */
+const WHOLE_BASE64 = /^[\w+/=%-]+$/;
+const BASIC_CREDENTIALS = /(Basic(?: +|\+|%20))([\w+/%-]+(?:\\\/[\w+%-]*){0,99}={0,2})/gi;
+/** A character has up to three bytes, and each may be URL-encoded before and after it is put into base64. */
+const MAX_BASE64_PER_CHARACTER = 36;
+
+/** For an error message or a log line. */
+export function withoutSecrets(text: string, secrets: readonly MaskedSecret[]): string {
+  const found = secrets
+    .filter(({ value }) => value.length >= MIN_MASKED_PART_CHARACTERS)
+    .flatMap(({ value, replacement }) =>
+      [...occurrencesIn(text, value), ...base64OccurrencesIn(text, value)].map(({ from, until }) => ({
+        from,
+        until,
+        text: replacement,
+      })),
+    );
+  return replaced(text, found);
+}
+
+/** For a string of a result. Base64 counts only as the whole string or after `Basic`, so that tokens and files stay intact. */
+export function withoutCredentials(text: string, secrets: readonly MaskedSecret[]): string {
+  const whole = secrets.find(({ value }) => value === text) ?? secretInWholeBase64(text, secrets);
+  return whole?.replacement ?? withoutEchoes(text, secrets);
+}
+
+/** As `withoutCredentials`, but a credential that is the whole string is judged as one inside a string. */
+export function withoutEchoes(text: string, secrets: readonly MaskedSecret[]): string {
+  const echoes = secrets
+    .filter(({ isSetting }) => isSetting !== true)
+    .flatMap(({ value, replacement }) =>
+      occurrencesIn(text, value)
+        .filter((occurrence) => isEcho(text, occurrence, value))
+        .map(({ from, until }) => ({ from, until, text: replacement })),
+    );
+  return replaced(text, [...echoes, ...basicCredentialsIn(text, secrets)]);
+}
+
+/** Whether a number of a result that equals a credential is an echo of it. An amount may equal a PIN. */
+export function isEchoedNumber(digits: string, fieldName: string): boolean {
+  return !isOrdinary(digits) || isCredentialName(fieldName);
+}
+
+/** Whether business data may have the value by chance: it is very short, or looks like a word or a number. */
+export function isOrdinary(value: string): boolean {
+  if (value.length >= MIN_UNIQUE_CHARACTERS) return false;
+  return value.length < MIN_MASKED_PART_CHARACTERS || /^(\p{L}\p{Ll}*|\p{Lu}+|\d+)$/u.test(value);
+}
+
+function isEcho(text: string, { from, until, isComplete }: Occurrence, credential: string): boolean {
+  // Two tokens of one issuer begin alike.
+  if (credential.length >= MIN_UNIQUE_CHARACTERS) return isComplete;
+  const before = text.slice(Math.max(0, from - LONGEST_ESCAPE), from).replace(ENDING_ESCAPE, ' ');
+  if (WORD_CHARACTER.test(before.slice(-1) + (text[until] ?? ''))) return false;
+  if (!isOrdinary(credential)) return true;
+  if (text.slice(from, until) !== credential) return credential.length >= MIN_MASKED_PART_CHARACTERS;
+  return isCredentialName(labelBefore(text, from) ?? '') || isPasswordOfUrl(text, from, until);
+}
+
+function isPasswordOfUrl(text: string, from: number, until: number): boolean {
+  const before = text.slice(Math.max(0, from - MAX_BASIC_USER_CHARACTERS), from);
+  return text[until] === '@' && /:\/\/[^\s/:@]*:$/.test(before);
+}
+
+function basicCredentialsIn(text: string, secrets: readonly MaskedSecret[]): readonly Replacement[] {
+  return [...text.matchAll(BASIC_CREDENTIALS)].flatMap(({ 0: all, 1: scheme = '', 2: token = '', index }) => {
+    const login = decoded(token);
+    const secret = preferringCredentials(secrets).find(({ value }) =>
+      value.length < MIN_UNIQUE_CHARACTERS
+        ? isPartOfLogin(login, value)
+        : occurrencesIn(login, value).length > 0,
+    );
+    if (secret === undefined) return [];
+    return { from: index + scheme.length, until: index + all.length, text: secret.replacement };
+  });
+}
+
+function secretInWholeBase64(text: string, secrets: readonly MaskedSecret[]): MaskedSecret | undefined {
+  const candidates = secrets.filter(
+    ({ value: { length } }) =>
+      length >= MIN_MASKED_PART_CHARACTERS &&
+      length < text.length &&
+      text.length <= (length + MAX_BASIC_USER_CHARACTERS) * MAX_BASE64_PER_CHARACTER,
+  );
+  if (candidates.length === 0 || !WHOLE_BASE64.test(text)) return undefined;
+  const login = decoded(text);
+  return preferringCredentials(candidates).find(({ value }) => isPartOfLogin(login, value));
+}
+
+/** Whether the secret is all of the text, or the user or the password of `user:password`. */
+function isPartOfLogin(login: string, secret: string): boolean {
+  return occurrencesIn(login, secret).some(({ from, until, isComplete }) => {
+    const [before, after] = [login.slice(0, from), login.slice(until)];
+    return (
+      isComplete && (before === '' ? /^(?::\S*)?$/.test(after) : after === '' && /^[^\n":]*:$/.test(before))
+    );
+  });
+}
+
+function preferringCredentials(secrets: readonly MaskedSecret[]): readonly MaskedSecret[] {
+  return [...secrets].sort((one, other) => Number(one.isSetting === true) - Number(other.isSetting === true));
+}
+
+/** The result has one character for each byte, which is a form that the finder knows. */
+function decoded(base64: string): string {
+  return Buffer.from(unescape(base64), 'base64').toString('latin1');
+}
+
+/** Secrets that overlap share the replacement of the first and longest one. A replacement is not searched again. */
+function replaced(text: string, found: readonly Replacement[]): string {
+  let result = '';
+  let copiedUntil = 0;
+  for (const each of [...found].sort((one, other) => one.from - other.from || other.until - one.until)) {
+    if (each.from >= copiedUntil) result += text.slice(copiedUntil, each.from) + each.text;
+    copiedUntil = Math.max(copiedUntil, each.until);
+  }
+  return result + text.slice(copiedUntil);
+}
