@@ -1,5 +1,6 @@
 /** What all connectors of a process share, outbound and inbound. */
 import type { GrevyClient } from '@grevy/client';
+import { withoutResponse } from '@grevy/runtime/response-status';
 import type { JobServices } from './frame/run-job.js';
 import type { Definitions } from './gateway/definitions.js';
 import type { RestGateway } from './gateway/rest-gateway.js';
@@ -17,5 +18,5 @@ export interface ConnectorServices extends JobServices {
 
 /** The error message of a job or an instance, as the log may show it. */
 export function loggedError({ hidesErrorMessages }: ConnectorServices, message: string): string {
-  return hidesErrorMessages === true ? '(hidden)' : message;
+  return hidesErrorMessages === true ? '(hidden)' : withoutResponse(message);
 }

@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import type { NewIncident } from '@grevy/read-model';
 import { INCIDENT_LINES_PER_PERIOD, INCIDENT_LOG_PERIOD_MS } from '../src/limits.js';
 import { IncidentLog } from '../src/logging/incident-log.js';
+import { ServerAlertSource } from '../src/notifications/server-alert-source.js';
 
 it('names the first incidents of a minute, counts the others, and leaves old ones out', () => {
   const lines: string[] = [];
@@ -53,4 +54,19 @@ it.each([
     );
   });
   expect(line.split(': ').at(-1)).toBe(message);
+});
+
+it("ends a connector's message at the status, in the log and in an alert", async () => {
+  const status = 'POST bank.test responded with 400 Bad Request';
+  const errorMessage = `${status}: {"name":"Ann Roth"}`;
+  const lines: string[] = [];
+  new IncidentLog({ warn: (_fields, text) => lines.push(text) }, () => 0).report({
+    named: [{ errorType: 'JOB_NO_RETRIES', errorMessage, createdMs: 0 }],
+    count: 1,
+  });
+  const alerts = new ServerAlertSource({ readModel: { find: async () => ({ errorMessage }) } }, []);
+
+  expect(lines[0].split(': ').at(-1)).toBe(`"${status}"`);
+  for (const condition of [{ incident: { key: '1' } }, { jobKey: '1' }])
+    expect(await alerts.errorMessage(condition)).toMatchObject({ text: status });
 });

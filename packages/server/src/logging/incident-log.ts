@@ -1,4 +1,4 @@
-/** Logs new incidents at a limited rate, and without the values of masked variables. */
+/** Logs new incidents at a limited rate, without the values of masked variables and the responses that connectors quote. */
 import type { BrokerLogger } from '@grevy/broker';
 import { FULL_ACCESS } from '@grevy/protocol';
 import {
@@ -10,6 +10,7 @@ import {
 } from '@grevy/read-model';
 import { incidentInPlainWords } from '@grevy/api/plain-words';
 import { LogWindow } from '@grevy/runtime/log-rate';
+import { withoutResponse } from '@grevy/runtime/response-status';
 import { INCIDENT_LINES_PER_PERIOD, INCIDENT_LOG_PERIOD_MS } from '../limits.js';
 
 export class IncidentLog {
@@ -56,7 +57,7 @@ export class IncidentLog {
     const { incidentKey, processInstanceKey, processDefinitionId, elementId, errorType, errorMessage } =
       incident;
     // Line breaks in a message would look like lines of their own.
-    const message = JSON.stringify(incidentInPlainWords(errorType, errorMessage));
+    const message = JSON.stringify(incidentInPlainWords(errorType, withoutResponse(errorMessage)));
     this.logger.warn(
       { incidentKey, processInstanceKey },
       `Incident ${incidentKey}: ${errorType} at ${elementId} in instance ${processInstanceKey} of ${processDefinitionId}: ${message}`,

@@ -4,6 +4,7 @@ import { summaryOf } from '@grevy/api/error-messages';
 import type { AlertSource, Condition, ConditionReading, ErrorMessage } from '@grevy/notifications';
 import { FULL_ACCESS, type ProblemKind } from '@grevy/protocol';
 import { HIDDEN_TEXT } from '@grevy/read-model';
+import { withoutResponse } from '@grevy/runtime/response-status';
 import { MAX_STORED_ALERT_MESSAGE_LENGTH } from '../limits.js';
 import { checkProblems } from '../problems/check-problems.js';
 import type { Finding, ProblemSources } from '../problems/problem-check.js';
@@ -35,7 +36,7 @@ export class ServerAlertSource implements AlertSource {
     const message = (await this.sources.readModel.find(incident ? 'incidents' : 'jobs', key, access))
       ?.errorMessage;
     return typeof message === 'string'
-      ? { text: summaryOf(message), isMasked: message.includes(HIDDEN_TEXT) }
+      ? { text: summaryOf(withoutResponse(message)), isMasked: message.includes(HIDDEN_TEXT) }
       : undefined;
   }
 }

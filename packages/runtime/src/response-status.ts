@@ -1,0 +1,23 @@
+/** Cuts the error message of a connector off at the status, for alerts and logs. The response after it may have personal data. */
+import { STATUS_CODES } from 'node:http';
+
+/** As in `POST bank.example.com responded with 400 Bad Request`. The server chooses the reason phrase too. */
+const STATUS_LINE = /(?:\b[A-Z]+ \S+(?: \(redirected to \S+\))?|The server) responded with (\d{3})\b/;
+
+/** The other sentences of connectors that go on with the words of a service, a database or a mail server. */
+const QUOTING_SENTENCE = new RegExp(
+  [
+    String.raw`responded with (?:status \d{3}|SQLSTATE \w{5})(?=:)`,
+    String.raw`^The request to the MCP server \S+ failed(?=: (?:MCP error|Streamable HTTP error|SSE error|Error POSTing))`,
+    String.raw`^The e-mail could not be sent through \S+ \(encryption: [\w-]+\): (?:[^\n]*?: [45]\d\d\b)`,
+    '^The mail server rejected the recipients',
+  ].join('|'),
+);
+
+export function withoutResponse(message: string): string {
+  const sentence = QUOTING_SENTENCE.exec(message);
+  const text = sentence === null ? message : message.slice(0, sentence.index + sentence[0].length);
+  const line = STATUS_LINE.exec(text);
+  if (line === null) return text;
+  return `${text.slice(0, line.index + line[0].length)} ${STATUS_CODES[line[1] ?? ''] ?? ''}`.trimEnd();
+}
