@@ -383,6 +383,13 @@ describe('HTTP polling', () => {
       });
     });
 
+    it('takes the word for ordinary text if the server has no masks', async () => {
+      rest.send = async () => ({ body: Buffer.from('{"hasMasks":false}') });
+      expect(await polled({ url: '="https://shop.test/" + iban' }, { variables })).toMatchObject({
+        requests: ['/(hidden) 0', '/(hidden) 6'],
+      });
+    });
+
     it('uses the parts of a variable that are not masked', async () => {
       expect(await polled({ url: '="https://shop.test/" + payees[1].id' }, { variables })).toMatchObject({
         requests: ['/p1 0', '/p1 6'],

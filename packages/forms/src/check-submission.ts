@@ -22,8 +22,8 @@ export interface Submission {
   /** A JSON object. For the JSON Pointer to each placeholder in `submitted`, it has the pointer to a masked value in `shown`. */
   readonly keptValues?: string;
   readonly runtime: FeelRuntime;
-  /** Whether the pages get a placeholder for a variable or property of this name. By default, nothing is masked. */
-  readonly isMasked?: (name: string) => boolean;
+  /** Whether the pages get a placeholder for a variable or property of this name. Without masks, it is undefined. */
+  readonly isMasked?: ((name: string) => boolean) | undefined;
 }
 
 /** The browser's time zone is not known. One of these has the same date. */
@@ -49,17 +49,20 @@ function violationsOf({
   submitted,
   keptValues = '{}',
   runtime,
-  isMasked = () => false,
+  isMasked,
 }: Submission): readonly Violation[] {
   const budget = new FormBudget(runtime.budget?.onSpent);
   const layout = layoutOf(form, budget);
   if (layout === undefined) return [{ field: '', message: 'the form is invalid' }];
-  const before = memoized((name: string) => readVariable(name, shown(name), budget, { isMasked }));
+  const hasMasks = isMasked !== undefined || keptValues !== '{}';
+  const options = { hasMasks, ...(isMasked && { isMasked }) };
+  const before = memoized((name: string) => readVariable(name, shown(name), budget, options));
   const keptValueAt = keptValuesIn(before, keptValues, budget);
   let malformed: Violation | undefined;
   const sent = readValue(submitted, budget, {
     onDuplicate: (name) => (malformed ??= { field: name, message: 'occurs twice' }),
     onPlaceholder: (pointer) => {
+      if (!hasMasks) return PLACEHOLDER;
       const kept = keptValueAt(pointer);
       if (!(kept instanceof Masked) || kept instanceof MaskedPart)
         malformed ??= { field: '', message: `they have the placeholder "${PLACEHOLDER}"` };

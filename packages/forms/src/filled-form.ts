@@ -22,11 +22,15 @@ export class FilledForm {
   /** In document order, without the rows of hidden lists. */
   fields: readonly FilledField[] = [];
 
-  /** @throws Error for a form that is invalid or takes too long */
+  /**
+   * @param hasMasks without masks, the placeholder is ordinary text
+   * @throws Error for a form that is invalid or takes too long
+   */
   constructor(
     json: string,
     readonly variables: Variables,
     runtime: FeelRuntime,
+    readonly hasMasks = true,
   ) {
     const budget = new FormBudget();
     budget.steps = FORM_UPDATE_STEPS;
@@ -35,7 +39,7 @@ export class FilledForm {
       throw new Error('The form is no JSON object, is nested too deeply, or binds a variable twice');
     this.layout = layout;
     this.feel = new FormFeel(budget, runtime.nowMs, runtime.zone);
-    const read = memoized((name: string) => readVariable(name, variables.get(name), budget));
+    const read = memoized((name: string) => readVariable(name, variables.get(name), budget, { hasMasks }));
     const openedForm = new OpenedForm(this.feel);
     const opened = new Scope(openedForm, layout, new LazyContext(read, () => [...variables.keys()]));
     this.root = new FilledRow({ openedForm, random: () => runtime.random() }, opened);

@@ -74,16 +74,17 @@ export function readValue(json: string, budget: FormBudget, options: ReadOptions
   return read(0, options.pointer ?? '');
 }
 
-/** Reads a variable, in which masked names and placeholders become `Masked`. */
+/** Reads a variable, in which masked names become `Masked`, and so do placeholders if the server has masks. */
 export function readVariable(
   name: string,
   json: string | undefined,
   budget: FormBudget,
-  options: ReadOptions = {},
+  { hasMasks = true, ...options }: ReadOptions & { readonly hasMasks?: boolean } = {},
 ): Value {
   if (json === undefined) return undefined;
   const pointer = pointerTo(name);
-  const value = readValue(json, budget, { onPlaceholder: (at) => new Masked(at), ...options, pointer });
+  const placeholders = hasMasks && { onPlaceholder: (at: string) => new Masked(at) };
+  const value = readValue(json, budget, { ...placeholders, ...options, pointer });
   return options.isMasked?.(name) === true ? new Masked(pointer, value) : value;
 }
 

@@ -28,4 +28,4 @@ export type { BrokenRule } from './validation-rules.js';
 
 // Checking a submission
 export { checkSubmission, formatViolations, withKeptValues, type Violation } from './check-submission.js';
-export { withStoredValues } from './stored-values.js';
+export { type Masks, withStoredValues } from './stored-values.js';

@@ -28,3 +28,9 @@ export const FORM_UPDATE_STEPS = 20 * FORM_CHECK_STEPS.total;
 
 /** A changed row with masked values is recognized by the fields that it has kept, if at most so many rows share the rarest one. */
 export const MAX_COMPARED_ROWS = 1_000;
+
+/** The read model does not look for a shorter masked value inside a string. */
+export const MIN_HIDDEN_PART_LENGTH = 3;
+
+/** The read model also hides the beginning of a longer masked value, if it has this length. */
+export const MIN_HIDDEN_BEGINNING_LENGTH = 16;

@@ -38,7 +38,10 @@ export function sentVariables(form: FilledForm, latestVariables: Variables = for
   const sent = new Map<string, FeelValue>();
   for (const [name, node] of form.layout.tree) {
     const [original, latest] = [form.variables, latestVariables].map((variables) =>
-      readVariable(name, variables.get(name), form.feel.budget, { keepsNumberTexts: true }),
+      readVariable(name, variables.get(name), form.feel.budget, {
+        keepsNumberTexts: true,
+        hasMasks: form.hasMasks,
+      }),
     );
     const patch = patchOf(node, form.root, original, latest);
     if (patch === undefined) continue;
@@ -60,9 +63,9 @@ export function sentVariables(form: FilledForm, latestVariables: Variables = for
   return { variables, keptValues };
 }
 
-function hasHiddenPart(json: string | undefined, { feel }: FilledForm): boolean {
+function hasHiddenPart(json: string | undefined, { feel, hasMasks }: FilledForm): boolean {
   let isFound = false;
-  if (json?.includes(PLACEHOLDER) === true)
+  if (hasMasks && json?.includes(PLACEHOLDER) === true)
     readValue(json, feel.budget, { onHiddenPart: () => (isFound = true) });
   return isFound;
 }

@@ -7,11 +7,22 @@ import { problemOfRows, type RowProblem } from './edited-rows.js';
 import { FormBudget } from './form-budget.js';
 import { pathOfPointer, PLACEHOLDER, pointerTo, readValue, writeValue } from './form-json.js';
 import { childOf, itemsOf, type Value } from './form-values.js';
+import { isShownAs } from './hidden-parts.js';
 
-/** The edited value of a variable with the stored values in place of its placeholders, or the reason why that is not safe. */
+export interface Masks {
+  readonly names: RegExp;
+  /** The strings and numbers under those names, the longest first. */
+  readonly values: readonly string[];
+}
+
+/**
+ * The edited value of a variable with the stored values in place of its placeholders, or the reason why that is not safe.
+ * @param masks with the name of the variable; without them, a placeholder may stand for any part of a stored string
+ */
 export function withStoredValues(
   edited: string,
   stored: string | undefined,
+  masks?: Masks & { readonly name: string },
 ): string | { readonly problem: 'NO_STORED_VALUE' | 'TOO_LARGE' | RowProblem } {
   try {
     const options = { keepsNumberTexts: true };
@@ -19,7 +30,11 @@ export function withStoredValues(
     const sources: Value[] = [];
     const placeholders = new Set<string>();
     const rowsByList = new Map<string, Set<number>>();
-    const onPlaceholder = (pointer: string): FeelValue => {
+    const budget = new FormBudget();
+    const hasMaskedName = (pointer: string) =>
+      masks !== undefined && [masks.name, ...pathOfPointer(pointer)].some((name) => masks.names.test(name));
+    const storedAt = (pointer: string) => pathOfPointer(pointer).reduce<Value>(childOf, before);
+    const keep = (pointer: string): FeelValue => {
       let [value, at]: [Value, string] = [before, ''];
       for (const name of pathOfPointer(pointer)) {
         if (itemsOf(value) !== undefined)
@@ -30,11 +45,17 @@ export function withStoredValues(
       placeholders.add(at);
       return value ?? null;
     };
+    const onPlaceholder = (pointer: string): FeelValue => {
+      const old = storedAt(pointer);
+      const isRepetition = typeof old === 'string' && old !== PLACEHOLDER && !hasMaskedName(pointer);
+      if (isRepetition && !isShownAs(old, PLACEHOLDER, masks?.values, budget)) sources.push(undefined);
+      return keep(pointer);
+    };
     const onHiddenPart = (pointer: string, text: string): FeelValue => {
-      const old = pathOfPointer(pointer).reduce<Value>(childOf, before);
+      const old = storedAt(pointer);
       // Where nothing can have been hidden, the text is the person's own.
       if (typeof old !== 'string' || old === text) return text;
-      if (isShownAs(old, text)) return onPlaceholder(pointer);
+      if (!hasMaskedName(pointer) && isShownAs(old, text, masks?.values, budget)) return keep(pointer);
       if (!old.includes(PLACEHOLDER)) sources.push(undefined);
       return text;
     };
@@ -52,17 +73,4 @@ export function withStoredValues(
     if (error instanceof LimitExceeded) return { problem: 'TOO_LARGE' };
     throw error;
   }
-}
-
-/** Whether hiding parts of a stored string can give the shown one. */
-function isShownAs(stored: string, shown: string): boolean {
-  const [first = '', ...others] = shown.split(PLACEHOLDER);
-  const last = others.pop() ?? '';
-  let at = first.length;
-  for (const part of others) {
-    const found = stored.indexOf(part, at + 1);
-    if (found < 0) return false;
-    at = found + part.length;
-  }
-  return stored.startsWith(first) && stored.endsWith(last) && at < stored.length - last.length;
 }

@@ -4,6 +4,7 @@
  */
 import { type Access, PHYSICAL_TENANT_HEADER, unknownPhysicalTenant, warningTrailers } from '@grevy/protocol';
 import { GREVY_VERSION, GREVY_VERSION_TRAILER } from '@grevy/protocol/grevy-version';
+import { MASKS_TRAILER } from '@grevy/protocol/masked-placeholder';
 import { COPY_TRAILER, INSTALLATION_HEADER } from '@grevy/protocol/restored-copy';
 import { messageOf } from '@grevy/protocol/message-of';
 import { estimatedBytes } from '@grevy/runtime/memory';
@@ -11,6 +12,7 @@ import type { AuditedChange } from './audit/audited-change.js';
 import { auditIfRefused, handleStreaming, handleUnary } from './audit/audited-rpcs.js';
 import { changeOfRpc } from './audit/rpc-changes.js';
 import { installationIdOf } from './installation-id.js';
+import { masksOfGateway } from './settings.js';
 import type { Authentication } from './auth/authentication.js';
 import type { AuthenticationSettings } from './auth/authentication-settings.js';
 import { bearerTokenOf, claimsOf } from './auth/claims.js';
@@ -105,6 +107,7 @@ function unaryMethod<N extends keyof UnaryCalls>(rpc: UnaryRpc<N>, services: Gat
         const topology = services.bus.topology();
         call.addTrailers({
           [GREVY_VERSION_TRAILER]: GREVY_VERSION,
+          [MASKS_TRAILER]: String(masksOfGateway(services.settings).length > 0),
           [INSTALLATION_HEADER]: installationIdOf(topology),
           ...(topology?.isCopy === true && { [COPY_TRAILER]: 'true' }),
         });

@@ -38,12 +38,21 @@ export interface GatewaySettings {
   readonly identityData?: IdentityDataSettings | undefined;
   /** The budget of an expression that a caller has evaluated, as for those of the engine. */
   readonly expressionTimeoutMs?: number | undefined;
-  /** Whether `"(hidden)"` keeps the stored value also over gRPC. It is on if `grevy.rest.maskedVariables` is set. */
+  /** The masks of the REST API, which hide nothing here. With them, `"(hidden)"` keeps a stored value or is rejected also over gRPC. */
+  readonly hiddenNames?: readonly string[] | undefined;
+  /** For an embedding program that does not give `hiddenNames`: any variable may be masked. */
   readonly keepsHiddenValues?: boolean | undefined;
   /** Where the values of `camunda.secrets.NAME` are. */
   readonly secrets?: SecretSettings | undefined;
   /** Those of the exporter of traces; with them, jobs have the custom header `traceparent`. */
   readonly tracing?: TracingSettings | undefined;
+}
+
+export function masksOfGateway(
+  settings: Pick<GatewaySettings, 'hiddenNames' | 'keepsHiddenValues'>,
+): readonly string[] {
+  const { hiddenNames = [], keepsHiddenValues = false } = settings;
+  return hiddenNames.length === 0 && keepsHiddenValues ? ['*'] : hiddenNames;
 }
 
 /**

@@ -1,8 +1,19 @@
 /** The `variables` of requests. */
-import { type Access, type JsonDocument, parseDocument } from '@grevy/protocol';
-import { mayHaveHiddenPart } from '@grevy/protocol/masked-placeholder';
+import {
+  type Access,
+  documentEntries,
+  type JsonDocument,
+  parseDocument,
+  patternOfMaskedNames,
+} from '@grevy/protocol';
+import {
+  mayHaveHiddenPart,
+  PLACEHOLDER,
+  PLACEHOLDER_REJECTION,
+  scalarsOf,
+} from '@grevy/protocol/masked-placeholder';
 import { invalidArgument } from './errors.js';
-import type { GatewaySettings } from './settings.js';
+import { type GatewaySettings, masksOfGateway } from './settings.js';
 
 /** The JSON text of a client, or a document that was read with the rest of its request and need not be checked again. */
 export type GivenVariables = string | { readonly document: JsonDocument };
@@ -18,9 +29,54 @@ export function parseVariables(given: GivenVariables): JsonDocument {
   return parsed.document;
 }
 
+/** The variables of a command that has no stored value for a placeholder to keep. @throws GrpcError (INVALID_ARGUMENT) */
+export function parseNewVariables(
+  given: GivenVariables,
+  access: Access,
+  settings: GatewaySettings,
+): JsonDocument {
+  const variables = parseVariables(given);
+  if (hasMaskedValues(variables, access, settings))
+    rejectMaskedPlaceholder(documentEntries(variables), access, settings);
+  return variables;
+}
+
+/** Under another name, the placeholder may be a program's own data. @throws GrpcError (INVALID_ARGUMENT) */
+export function rejectMaskedPlaceholder(
+  variables: readonly (readonly [name: string, json: string])[],
+  access: Access,
+  settings: GatewaySettings,
+): void {
+  const masks = masksOf(access, settings);
+  if (masks.length === 0) return;
+  const suspects = variables.filter(([, json]) => mayHaveHiddenPart(json));
+  for (const { variable, text, isMasked } of scalarsOf(suspects, patternOfMaskedNames(masks)))
+    if (isMasked && text === PLACEHOLDER)
+      throw invalidArgument(`In the variable '${variable}', ${PLACEHOLDER_REJECTION}`);
+}
+
 /** Without masks, the placeholder is an ordinary string. */
 export function hasMaskedValues(variables: JsonDocument, access: Access, settings: GatewaySettings): boolean {
-  return (
-    (settings.keepsHiddenValues === true || access.maskedVariables.length > 0) && mayHaveHiddenPart(variables)
-  );
+  return masksOf(access, settings).length > 0 && mayHaveHiddenPart(variables);
+}
+
+/**
+ * The masks, if the engine needs them to tell an unchanged string from an edited one. That is so unless each placeholder is a
+ * whole value under a masked name.
+ */
+export function masksForEngine(
+  documents: readonly JsonDocument[],
+  { maskedVariables }: Access,
+  settings: GatewaySettings,
+): readonly string[] {
+  const masks = maskedVariables.length > 0 ? maskedVariables : (settings.hiddenNames ?? []);
+  if (masks.length === 0) return [];
+  const suspects = documents.filter(mayHaveHiddenPart).flatMap((each) => documentEntries(each));
+  for (const { text, isMasked } of scalarsOf(suspects, patternOfMaskedNames(masks)))
+    if (text === PLACEHOLDER ? !isMasked : text.includes(PLACEHOLDER)) return masks;
+  return [];
+}
+
+function masksOf({ maskedVariables }: Access, settings: GatewaySettings): readonly string[] {
+  return maskedVariables.length > 0 ? maskedVariables : masksOfGateway(settings);
 }

@@ -17,7 +17,7 @@ export interface Access {
   readonly sender: Sender | undefined;
   readonly tenants: TenantAccess;
   readonly permissions: Permissions;
-  /** Names of the variables whose values the caller must not see, in any case; `*` stands for any characters. */
+  /** Names of the variables whose values the caller must not see, in any case; `*` stands for any characters. See also `masksWith`. */
   readonly maskedVariables: readonly string[];
 }
 
@@ -52,15 +52,35 @@ export function narrowedToTenant(access: Access, tenantId: string): Access {
   return { ...access, tenants: listedTenants(hasAccessToTenant(access, tenantId) ? [tenantId] : []) };
 }
 
-/** Matches the names of the variables that `maskedVariables` stands for. */
-export function patternOfMaskedNames(names: readonly string[]): RegExp {
-  const alternatives = names.map((name) =>
-    name
-      .split('*')
-      .map((part) => part.replace(/[\\^$.*+?()[\]{}|/-]/g, '\\$&'))
-      .join('[^]*'),
-  );
-  return new RegExp(`^(?:${alternatives.join('|')})$`, 'i');
+/** Settings are trimmed, so none of their entries begins like this. */
+const BY_NAME_ONLY = ' by name only: ';
+
+/**
+ * The list for `maskedVariables`. An entry that hides by name only is in it twice: as itself, and with a mark. A broker of 1.5 takes
+ * the marked entry for an odd name, and so hides more and never less.
+ * @param byNameOnly entries of `names`
+ */
+export function masksWith(names: readonly string[], byNameOnly: readonly string[]): readonly string[] {
+  return [...names, ...byNameOnly.map((name) => BY_NAME_ONLY + name)];
+}
+
+/**
+ * Matches the names of the variables that `maskedVariables` stands for. Its only group captures a name that no other entry matches
+ * than those which hide by name only.
+ */
+export function patternOfMaskedNames(masks: readonly string[]): RegExp {
+  const isMarked = (entry: string) => entry.startsWith(BY_NAME_ONLY);
+  const byNameOnly = masks.filter(isMarked).map((entry) => entry.slice(BY_NAME_ONLY.length));
+  const others = masks.filter((entry) => !isMarked(entry) && !byNameOnly.includes(entry));
+  const group = byNameOnly.length === 0 ? [] : [`(${byNameOnly.map(patternOfName).join('|')})`];
+  return new RegExp(`^(?:${[...others.map(patternOfName), ...group].join('|')})$`, 'i');
+}
+
+function patternOfName(name: string): string {
+  return name
+    .split('*')
+    .map((part) => part.replace(/[\\^$.*+?()[\]{}|/-]/g, '\\$&'))
+    .join('[^]*');
 }
 
 /** The same tenants with every variable visible, for results that do not reach the caller. */

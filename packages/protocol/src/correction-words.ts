@@ -12,7 +12,7 @@ export interface OptionSyntax {
 }
 
 const PLACEHOLDER_PROBLEMS: Readonly<Record<PlaceholderProblem, string>> = {
-  NO_STORED_VALUE: 'no value is stored in its place. Enter the real value',
+  NO_STORED_VALUE: 'no value is stored in its place, or its string was edited. Enter the real value',
   MOVED_ROWS: 'the items of its list may have been removed or reordered. Enter the real value',
   UNRECOGNIZED_ROW:
     'a changed item of its list cannot be told from the others. Change one item at a time and keep their order, or enter the real values',

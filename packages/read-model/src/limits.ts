@@ -18,6 +18,12 @@ export const MAX_MASKED_WORD_LENGTH = 5;
 /** A longer value is recognized by this many of its first characters, since messages shorten what they quote. */
 export const MASKED_PREFIX_LENGTH = 16;
 
+/** A longer string under a masked name in a connector's error stays hidden. */
+export const MAX_SHOWN_SENTENCE_LENGTH = 1000;
+
+/** The sentences of an instance's errors stay hidden if their number times that of its masked values is larger. */
+export const MAX_COMPARED_SENTENCE_VALUES = 100_000;
+
 /** A pattern with more `?` finds no text that has a hidden part. */
 export const MAX_WILDCARDS_IN_MASKED_TEXT = 32;
 

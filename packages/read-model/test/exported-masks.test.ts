@@ -1,5 +1,5 @@
 // The rows that have been exported follow the masks of their process instance.
-import { keyFromText, NO_KEY } from '@grevy/protocol';
+import { keyFromText, masksWith, NO_KEY } from '@grevy/protocol';
 import { discountDecision } from '@grevy/test-support/models/discount-decision';
 import { field, Scenario } from '@grevy/test-support/read-model/scenario';
 import { describe, expect, it } from 'vitest';
@@ -42,7 +42,11 @@ process failing
   j1: known -> failed`;
 
 const IBAN = 'DE-4711-0815';
-const RULES = { maskedVariables: ['iban'], includeVariables: [], excludeVariables: [] };
+const RULES = {
+  maskedVariables: masksWith(['iban', 'year'], ['year']),
+  includeVariables: [],
+  excludeVariables: [],
+};
 
 function exporting(processId: string, variables: object = {}) {
   const scenario = new Scenario();
@@ -86,6 +90,13 @@ function exporting(processId: string, variables: object = {}) {
 
 it('leaves out an object that has a masked value as a key', () => {
   expect(exporting('order', { iban: IBAN, copy: { [IBAN]: 1 } }).exportCopies()).toEqual([null]);
+});
+
+it('hides no repetition of a value that is masked by name only', () => {
+  const copy = { year: 1984, invoice: 'INV-1984-07' };
+  expect(exporting('order', { year: 1984, copy }).exportCopies()).toEqual([
+    '{"year":"(hidden)","invoice":"INV-1984-07"}',
+  ]);
 });
 
 describe('a copy in a called instance is masked', () => {

@@ -69,7 +69,8 @@ const MOCK_HASHING: PasswordHashing = {
 function serverOptions(options: Options) {
   const { isReadable = true, partitionCount = 2, isClockAdjustable = false, gatewayPort = 0 } = options;
   const { port = 0, mayUseOtherPort = false, maskedVariables = [], isReadOnly = false } = options;
-  const { settings, authenticate } = options;
+  const { authenticate } = options;
+  const settings = { hiddenNames: maskedVariables, ...options.settings };
   const hasSignIn = authenticate !== undefined;
   return {
     ...{ host: HOST, port: gatewayPort, managementPort: 0, logger },

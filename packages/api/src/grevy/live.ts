@@ -41,6 +41,8 @@ export const serverHealth = object({
   missingHistory: optional(listOf(missingHistory)),
   disk: nullable(object({ freeBytes: int64, neededBytes: int64 })),
   isReadOnly: flag,
+  /** Whether variables are masked. If not, `(hidden)` is ordinary text. */
+  hasMasks: flag,
   /** Null where nobody needs to sign in. `groups` has ids and names, since a task may name a group by either. */
   user: nullable(
     object({

@@ -28,6 +28,8 @@ export interface CaseSources {
   readonly businessId: string | null;
   /** The variables of the process instance itself. */
   readonly variables: readonly CaseVariable[];
+  /** False if the values are not masked. Otherwise a string with a hidden part names nothing. */
+  readonly isMasked?: boolean;
 }
 
 /**
@@ -39,28 +41,34 @@ export function instanceCaseName(
   sources: CaseSources,
   localVariables: readonly CaseVariable[],
 ): string | null {
-  return caseNameOf(displayNameIn(sources.variables) ?? displayNameIn(localVariables), sources);
+  return caseNameOf(
+    displayNameIn(sources.variables, sources) ?? displayNameIn(localVariables, sources),
+    sources,
+  );
 }
 
 /** The name of a user task's case. A local display name of the task comes before that of the instance. */
 export function taskCaseName(sources: CaseSources, taskVariables: readonly CaseVariable[]): string | null {
-  return caseNameOf(displayNameIn(taskVariables) ?? displayNameIn(sources.variables), sources);
+  return caseNameOf(
+    displayNameIn(taskVariables, sources) ?? displayNameIn(sources.variables, sources),
+    sources,
+  );
 }
 
 function caseNameOf(displayName: string | undefined, sources: CaseSources): string | null {
   return displayName ?? sources.businessId ?? identifierOf(sources) ?? null;
 }
 
-function displayNameIn(variables: readonly CaseVariable[]): string | undefined {
+function displayNameIn(variables: readonly CaseVariable[], { isMasked }: CaseSources): string | undefined {
   const value = variables.find(({ name }) => name === DISPLAY_NAME)?.value;
-  return value === undefined ? undefined : namingText(value)?.slice(0, MAX_CASE_NAME_LENGTH);
+  return value === undefined ? undefined : namingText(value, isMasked)?.slice(0, MAX_CASE_NAME_LENGTH);
 }
 
 /**
  * The variable `businessKey`; else the one that is named like the process, such as `orderId` in `order`; else the first in the
  * alphabet that is named like an ID or a number.
  */
-function identifierOf({ variables, processDefinitionId }: CaseSources): string | undefined {
+function identifierOf({ variables, processDefinitionId, isMasked }: CaseSources): string | undefined {
   const process = processDefinitionId.toLowerCase();
   const rankOf = (name: string) => {
     const stem = NAMED_LIKE_IDENTIFIER.exec(name)?.[1]?.toLowerCase();
@@ -69,7 +77,7 @@ function identifierOf({ variables, processDefinitionId }: CaseSources): string |
   const [best] = variables
     .flatMap(({ name, value }) => {
       const rank = rankOf(name);
-      const text = rank === undefined ? undefined : namingText(value);
+      const text = rank === undefined ? undefined : namingText(value, isMasked);
       return rank === undefined || text === undefined || text.length > MAX_IDENTIFIER_LENGTH
         ? []
         : [{ name, text, rank }];
@@ -79,9 +87,9 @@ function identifierOf({ variables, processDefinitionId }: CaseSources): string |
 }
 
 /** The text of a string or an integer. Other values, empty strings and strings with a hidden part name nothing. */
-export function namingText(json: string): string | undefined {
+export function namingText(json: string, isMasked = true): string | undefined {
   if (/^-?\d+$/.test(json)) return json;
-  if (mayHaveHiddenPart(json) || !json.startsWith('"')) return undefined;
+  if ((isMasked && mayHaveHiddenPart(json)) || !json.startsWith('"')) return undefined;
   try {
     return String(JSON.parse(json)).trim() || undefined;
   } catch {

@@ -1,13 +1,14 @@
 /** Arguments that hold a JSON object: the text itself, `@FILE`, or `-` for standard input. */
 import { decodeText, UndecodableText } from '@grevy/runtime/text-file';
 import { canonicalJson, parseDocument, type JsonDocument } from '@grevy/protocol';
-import { hasPlaceholder, PLACEHOLDER_REJECTION } from '@grevy/protocol/masked-placeholder';
+import { PLACEHOLDER_REJECTION } from '@grevy/protocol/masked-placeholder';
 import { messageOf } from '@grevy/protocol/message-of';
 import { readAll } from '@grevy/runtime/memory';
 import { open, type FileHandle } from 'node:fs/promises';
 import { MAX_ARGUMENT_BYTES } from '../limits.js';
 import { UsageFailure } from './failure.js';
 import { jsonMistake } from './json-mistake.js';
+import { type Server, wouldStorePlaceholder } from './placeholder.js';
 
 /**
  * The object of an argument as canonical JSON text, so integers keep all their digits.
@@ -30,10 +31,15 @@ export async function jsonObjectArgument(argument: string, option: string): Prom
 }
 
 /** `--variables` of a command that stores them as they are. */
-export async function variablesArgument(argument = '{}'): Promise<JsonDocument> {
+export async function variablesArgument(argument = '{}', server?: Server): Promise<JsonDocument> {
   const variables = await jsonObjectArgument(argument, '--variables');
-  if (hasPlaceholder(variables)) throw new UsageFailure(`--variables: ${PLACEHOLDER_REJECTION}`);
+  await rejectPlaceholder(variables, server);
   return variables;
+}
+
+export async function rejectPlaceholder(variables: JsonDocument, server: Server | undefined): Promise<void> {
+  if (await wouldStorePlaceholder(variables, server))
+    throw new UsageFailure(`--variables: ${PLACEHOLDER_REJECTION}`);
 }
 
 function adviceFor(argument: string, option: string): string {

@@ -12,7 +12,7 @@ export const broadcastSignal: ZbctlCommand = {
   prepare: (args) => {
     const signalName = single(args);
     return async ({ client, flags }) => {
-      const variables = await variablesOrFileOf(flags);
+      const variables = await variablesOrFileOf(flags, client);
       printJson(await client.broadcastSignal({ signalName, variables }));
     };
   },

@@ -16,7 +16,7 @@ export const completeJob: ZbctlCommand = {
   prepare: (args) => {
     const jobKey = singleKey(args);
     return async ({ client, flags }) => {
-      const variables = variablesOf(flags);
+      const variables = await variablesOf(flags, client);
       const businessId = flags.text('businessId');
       const response = await client.completeJob({
         jobKey,

@@ -21,7 +21,7 @@ export const createInstance: ZbctlCommand = {
   prepare: (args) => {
     const process = idOrKey(single(args));
     return async ({ client, flags, requestTimeoutMs, progress }) => {
-      const variables = variablesOf(flags);
+      const variables = await variablesOf(flags, client);
       const request =
         'key' in process
           ? { processDefinitionKey: process.key, variables }

@@ -15,7 +15,7 @@ export const evaluateDecision: ZbctlCommand = {
   prepare: (args) => {
     const decision = idOrKey(single(args));
     return async ({ client, flags }) => {
-      const variables = await variablesOrFileOf(flags);
+      const variables = await variablesOrFileOf(flags, client);
       const response = await client.evaluateDecision({
         variables,
         ...('key' in decision ? { decisionKey: decision.key } : { decisionId: decision.id }),

@@ -30,7 +30,7 @@ export const publishMessage: ZbctlCommand = {
   prepare: (args) => {
     const name = single(args);
     return async ({ client, flags }) => {
-      const variables = await variablesOrFileOf(flags);
+      const variables = await variablesOrFileOf(flags, client);
       const businessId = flags.text('businessId');
       printJson(
         await client.publishMessage({

@@ -1,9 +1,11 @@
 /** The flag `--variables`: a JSON object, and for some commands a file that holds one. */
-import { hasPlaceholder, PLACEHOLDER_REJECTION } from '@grevy/protocol/masked-placeholder';
+import type { GrevyClient } from '@grevy/client';
+import { PLACEHOLDER_REJECTION } from '@grevy/protocol/masked-placeholder';
 import { decodeText, UndecodableText } from '@grevy/runtime/text-file';
 import { readFile } from 'node:fs/promises';
 import type { FlagValues } from '../terminal/flag-options.js';
 import type { Flag } from '../terminal/flag.js';
+import { wouldStorePlaceholder } from '../terminal/placeholder.js';
 import { jsonProblem } from './json-problem.js';
 import { ZbctlFailure } from './zbctl-command.js';
 
@@ -23,8 +25,8 @@ export const VARIABLES_OR_FILE_FLAG: Flag = {
  * The text as given, which is a JSON object.
  * @throws ZbctlFailure
  */
-export function variablesOf(flags: FlagValues): string {
-  return withoutPlaceholder(editedVariablesOf(flags));
+export async function variablesOf(flags: FlagValues, client: GrevyClient): Promise<string> {
+  return withoutPlaceholder(editedVariablesOf(flags), client);
 }
 
 /** As `variablesOf`, for the command with which the server keeps masked values. */
@@ -33,11 +35,11 @@ export function editedVariablesOf(flags: FlagValues): string {
 }
 
 /** As `variablesOf`; a text that is no JSON object is the path of a file. */
-export async function variablesOrFileOf(flags: FlagValues): Promise<string> {
+export async function variablesOrFileOf(flags: FlagValues, client: GrevyClient): Promise<string> {
   const text = flags.text('variables');
-  if (problemOf(text) === undefined) return withoutPlaceholder(text);
+  if (problemOf(text) === undefined) return withoutPlaceholder(text, client);
   const content = await readFile(text).catch(() => undefined);
-  if (content !== undefined) return withoutPlaceholder(checked(decoded(content, text)));
+  if (content !== undefined) return withoutPlaceholder(checked(decoded(content, text)), client);
   try {
     return checked(text);
   } catch (error) {
@@ -46,8 +48,8 @@ export async function variablesOrFileOf(flags: FlagValues): Promise<string> {
   }
 }
 
-function withoutPlaceholder(variables: string): string {
-  if (hasPlaceholder(variables)) throw new ZbctlFailure(PLACEHOLDER_REJECTION);
+async function withoutPlaceholder(variables: string, client: GrevyClient): Promise<string> {
+  if (await wouldStorePlaceholder(variables, client)) throw new ZbctlFailure(PLACEHOLDER_REJECTION);
   return variables;
 }
 

@@ -2,6 +2,7 @@
 import type { LookupFunction } from 'node:net';
 import { ClientConnection } from '@grevy/http2';
 import { GREVY_VERSION_TRAILER } from '@grevy/protocol/grevy-version';
+import { MASKS_TRAILER } from '@grevy/protocol/masked-placeholder';
 import { COPY_TRAILER, INSTALLATION_HEADER } from '@grevy/protocol/restored-copy';
 import { warningsOfTrailers } from '@grevy/protocol/model-warnings';
 import { WHOLE_DESCRIPTION_FIELD } from '@grevy/protocol/whole-description';
@@ -165,13 +166,15 @@ function withWholeDescription(error: Error, message: Buffer | undefined, trailer
     : error;
 }
 
-/** The release and the installation are not enumerable, so that a topology still prints and compares as the protocol's message. */
+/** The release, the installation and the masks are not enumerable, so that a topology still prints and compares as the protocol's message. */
 function withTrailers<Response extends object>(response: Response, trailers: ResponseHeaders): Response {
   const value = trailers[GREVY_VERSION_TRAILER];
   if (value !== undefined) Object.defineProperty(response, 'grevyVersion', { value });
   const installationId = trailers[INSTALLATION_HEADER];
   if (installationId !== undefined)
     Object.defineProperty(response, 'installationId', { value: installationId });
+  const masks = trailers[MASKS_TRAILER];
+  if (masks !== undefined) Object.defineProperty(response, 'hasMasks', { value: masks === 'true' });
   if (trailers[COPY_TRAILER] !== undefined) Object.assign(response, { isCopy: true });
   return Object.assign(response, warningsOfTrailers(trailers));
 }

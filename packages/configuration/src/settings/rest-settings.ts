@@ -38,9 +38,13 @@ export const REST_SETTINGS = {
   }),
   'grevy.rest.maskedVariables': list({
     topic: 'access',
-    field: 'rest.maskedVariables',
     documentation:
       'Names of variables whose values the REST API and the monitor hide; `*` is a wildcard. Workers still get the values.',
+  }),
+  'grevy.rest.maskedByNameOnly': list({
+    topic: 'access',
+    documentation:
+      'Entries of `grevy.rest.maskedVariables` whose values are hidden only under that name, and not where they are repeated.',
   }),
   'grevy.rest.readOnly': toggle({
     topic: 'access',

@@ -2,13 +2,13 @@
 import { randomUUID } from 'node:crypto';
 import type { JsonValue } from '@grevy/client';
 import { FeelContext, type FeelValue, fromJson, isList } from '@grevy/feel';
+import { PLACEHOLDER } from '@grevy/protocol/masked-placeholder';
 import { ConnectorInputError } from '../errors.js';
 import { isJsonList, isJsonObject } from '../json.js';
 
 /** The code of the error for an expression that reads a masked value. Its message has only names. */
 export const MASKED_VARIABLE = 'MASKED_VARIABLE';
 
-const PLACEHOLDER = '(hidden)';
 /** Unlike the placeholder, it cannot occur in an event, which the same expressions read. */
 const MARKER = `(hidden ${randomUUID()})`;
 

@@ -1,12 +1,13 @@
 /** HTTP polling: each instance that waits at the element repeats a request, whose responses are events (spec 34 §4.4). */
 import { setTimeout as pause } from 'node:timers/promises';
 import { GatewayError, type JsonObject } from '@grevy/client';
+import { mayHaveHiddenPart } from '@grevy/protocol/masked-placeholder';
 import { messageOf } from '@grevy/protocol/message-of';
 import { ConnectorError, ConnectorInputError } from '../errors.js';
 import { markMasked } from '../frame/masked-values.js';
 import type { RestGateway } from '../gateway/rest-gateway.js';
 import { ACTIVATION_CONDITION_NOT_MET } from '../inbound-connector.js';
-import { parseJson } from '../json.js';
+import { isJsonObject, parseJson } from '../json.js';
 import { DEFAULT_POLLING_INTERVAL_MS, LASTING_POLLING_FAILURE, MAX_CONCURRENT_POLLS } from '../limits.js';
 import { callRest, REST_CREDENTIALS, REST_INPUTS } from '../outbound/rest.js';
 import { UsedSecrets } from '../secrets/used-secrets.js';
@@ -209,6 +210,19 @@ async function variablesOf(rest: RestGateway, subscription: Subscription): Promi
     filter: { processInstanceKey, effectiveIn: elementInstanceKey },
   });
   const entries = [];
-  for await (const { name, value } of found) entries.push([name, markMasked(parseJson(value))] as const);
-  return Object.fromEntries(entries);
+  for await (const { name, value } of found) entries.push([name, value] as const);
+  const isMasked = entries.some(([, value]) => mayHaveHiddenPart(value)) && (await hasMasks(rest));
+  return Object.fromEntries(
+    entries.map(([name, value]) => [name, isMasked ? markMasked(parseJson(value)) : parseJson(value)]),
+  );
+}
+
+/** Unless the server denies it, which one of 1.5 cannot, the placeholder may stand for a masked value. */
+async function hasMasks(rest: RestGateway): Promise<boolean> {
+  try {
+    const health = parseJson((await rest.send({ method: 'GET', path: '/grevy/health' })).body.toString());
+    return !isJsonObject(health) || health.hasMasks !== false;
+  } catch {
+    return true;
+  }
 }

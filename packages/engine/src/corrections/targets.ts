@@ -8,7 +8,7 @@ import {
   keyToText,
   type ValueOf,
 } from '@grevy/protocol';
-import { keepMaskedValues } from '../behaviours/variables/masked-values.js';
+import { keepMaskedValues, masksAt } from '../behaviours/variables/masked-values.js';
 import { variableOf } from '../state/variable-scopes.js';
 import { inputCopiesOf } from './copies.js';
 import { type FailedStep, scopeOf } from './failed-step.js';
@@ -145,7 +145,8 @@ export class Targets {
     const [, variable] = /^([^.[]+)[.[]/.exec(name) ?? [];
     if (stored === undefined && variable !== undefined)
       return new CorrectionRejection({ kind: 'PATH_AS_NAME', name, variable });
-    return this.correction.keepsMaskedValues ? keepMaskedValues(name, text, stored) : text;
+    const masks = masksAt(scope.processing.state, scope.key, this.correction);
+    return this.correction.keepsMaskedValues ? keepMaskedValues(name, text, stored, masks) : text;
   }
 
   /** A name refers to the copy that the step sees. A hidden namesake counts only if a refreshed copy reads it. */

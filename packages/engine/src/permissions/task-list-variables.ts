@@ -82,7 +82,7 @@ export function submissionRejection(
       submitted,
       keptValues,
       runtime: feelRuntime,
-      isMasked: (name) => masked.test(name),
+      isMasked: maskedVariables.length === 0 ? undefined : (name) => masked.test(name),
     });
   return violations.length === 0
     ? undefined

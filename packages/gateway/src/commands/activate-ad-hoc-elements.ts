@@ -1,9 +1,10 @@
 /** Activates elements in an ad-hoc sub-process (spec 30 §4.7). */
-import { type AdHocActivation, perResource, VALUE_TYPES } from '@grevy/protocol';
+import { type Access, type AdHocActivation, perResource, VALUE_TYPES } from '@grevy/protocol';
 import type { UnaryCommand } from '../command.js';
 import { invalidArgument } from '../errors.js';
 import type { GivenKey } from '../given-key.js';
-import { parseVariables } from '../variables.js';
+import type { GatewaySettings } from '../settings.js';
+import { parseNewVariables } from '../variables.js';
 
 export interface GivenActivation {
   readonly elementId: string;
@@ -18,8 +19,8 @@ export interface ActivateAdHocElements {
 
 export const activateAdHocElements: UnaryCommand<ActivateAdHocElements> = {
   permission: perResource('PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE'),
-  execute: (request, caller, { commands }) => {
-    const activateElements = request.elements.map(parseActivation);
+  execute: (request, caller, { commands, settings }) => {
+    const activateElements = request.elements.map((each) => parseActivation(each, caller.access, settings));
     const { cancelRemainingInstances } = request;
     return commands.sendByKey(
       {
@@ -44,7 +45,11 @@ export const activateAdHocElements: UnaryCommand<ActivateAdHocElements> = {
 };
 
 /** @throws GrpcError (INVALID_ARGUMENT) without an id, or if the variables are no JSON object */
-export function parseActivation({ elementId, variables = '' }: GivenActivation): AdHocActivation {
+export function parseActivation(
+  { elementId, variables = '' }: GivenActivation,
+  access: Access,
+  settings: GatewaySettings,
+): AdHocActivation {
   if (elementId.trim() === '') throw invalidArgument('No elementId provided for an element to activate.');
-  return { elementId, variables: parseVariables(variables) };
+  return { elementId, variables: parseNewVariables(variables, access, settings) };
 }

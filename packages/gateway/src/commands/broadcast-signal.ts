@@ -8,7 +8,7 @@ import {
   VALUE_TYPES,
 } from '@grevy/protocol';
 import type { UnaryCommand } from '../command.js';
-import { parseVariables } from '../variables.js';
+import { parseNewVariables } from '../variables.js';
 import { authorize } from '../authorize.js';
 
 export interface BroadcastSignal {
@@ -27,8 +27,8 @@ export const broadcastSignal: UnaryCommand<
   { readonly key: Key; readonly tenantId: string }
 > = {
   permission: perResource(...RECEIVING),
-  execute: async (request, caller, { commands, tenants }) => {
-    const variables = parseVariables(request.variables);
+  execute: async (request, caller, { commands, tenants, settings }) => {
+    const variables = parseNewVariables(request.variables, caller.access, settings);
     const tenantId = tenants.ofRequest('BroadcastSignal', request.tenantId, caller.access);
     // The partition that answers may not be the one on which an instance waits.
     if (!RECEIVING.some((each) => isPermittedAnywhere(caller.access.permissions, each)))

@@ -23,6 +23,7 @@ import type { IdentityDirectory } from '../identity/identity-directory.js';
 import { MAX_CLUSTER_VARIABLE_NAME_LENGTH, MAX_METADATA_ENTRIES, MAX_METADATA_LENGTH } from '../limits.js';
 import { FIRST_PARTITION } from '../routing/round-robin.js';
 import { authorize } from '../authorize.js';
+import { rejectMaskedPlaceholder } from '../variables.js';
 
 type Metadata = ReadonlyMap<string, string | number>;
 
@@ -45,7 +46,7 @@ const LEGAL_NAME = /^[a-zA-Z0-9_~@.+-]+$/;
 
 export const changeClusterVariable: UnaryCommand<ChangeClusterVariable, ValueOf<'CLUSTER_VARIABLE'>> = {
   permission: perResource('CLUSTER_VARIABLE.CREATE', 'CLUSTER_VARIABLE.UPDATE', 'CLUSTER_VARIABLE.DELETE'),
-  execute: async (request, caller, { commands, identity }) => {
+  execute: async (request, caller, { commands, identity, settings }) => {
     const { intent, name, tenantId } = request;
     authorize(caller.access, `CLUSTER_VARIABLE.${intent}`, name);
     if (name.length > MAX_CLUSTER_VARIABLE_NAME_LENGTH || !LEGAL_NAME.test(name)) {
@@ -69,6 +70,7 @@ export const changeClusterVariable: UnaryCommand<ChangeClusterVariable, ValueOf<
       ...(request.intent !== 'DELETE' && contentOf(request, caller.access)),
       ...(tenantId !== undefined && { scope: 'TENANT', tenantId }),
     });
+    rejectMaskedPlaceholder([[name, variable.value]], caller.access, settings);
     const command = { valueType: 'CLUSTER_VARIABLE', intent, key: NO_KEY, value: variable } as const;
     const sender = tenantId === undefined ? caller : narrowedCaller(caller, tenantId);
     return (await commands.sendTo(FIRST_PARTITION, command, sender)).value;

@@ -1,5 +1,6 @@
 /** A worker has done a job. */
 import {
+  type Access,
   EMPTY_DOCUMENT,
   type GivenListenerResult,
   isPermitted,
@@ -15,7 +16,8 @@ import type { UnaryCommand } from '../command.js';
 import { invalidArgument, UpgradeNotFinishedError } from '../errors.js';
 import type { GivenKey } from '../given-key.js';
 import { type JobReport, sendReport } from '../jobs/job-report.js';
-import { type GivenVariables, parseVariables } from '../variables.js';
+import type { GatewaySettings } from '../settings.js';
+import { type GivenVariables, parseNewVariables } from '../variables.js';
 import { type GivenActivation, parseActivation } from './activate-ad-hoc-elements.js';
 
 export interface CompleteJob extends JobReport {
@@ -40,10 +42,10 @@ const UPDATE = 'PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE';
 
 export const completeJob: UnaryCommand<CompleteJob> = {
   permission: perResource(UPDATE),
-  execute: (request, caller, { commands, jobStreams, reportMasks }) => {
+  execute: (request, caller, { commands, jobStreams, reportMasks, settings }) => {
     jobStreams.reported(request.jobKey);
-    const variables = parseVariables(request.variables);
-    const result = parseResult(request.result);
+    const variables = parseNewVariables(request.variables, caller.access, settings);
+    const result = parseResult(request.result, caller.access, settings);
     if (request.businessId === '') throw invalidArgument('Expected the business id not to be empty.');
     const { businessId = '' } = request;
     const hasText = variables !== EMPTY_DOCUMENT || result !== NO_JOB_RESULT || businessId !== '';
@@ -88,7 +90,11 @@ export const completeJob: UnaryCommand<CompleteJob> = {
 };
 
 /** Without a type, its fields say which kind it is: a worker that forgets the type would otherwise wait forever. */
-function parseResult(given: GivenJobResult | undefined): JobResultValue {
+function parseResult(
+  given: GivenJobResult | undefined,
+  access: Access,
+  settings: GatewaySettings,
+): JobResultValue {
   if (given === undefined) return NO_JOB_RESULT;
   if (given.type === 'userTask') return listenerResult(given);
   if (given.type && given.type !== 'adHocSubProcess') {
@@ -96,7 +102,9 @@ function parseResult(given: GivenJobResult | undefined): JobResultValue {
       `Expected the type of the job result to be 'userTask' or 'adHocSubProcess', but was '${given.type}'.`,
     );
   }
-  const activateElements = (given.activateElements ?? []).map(parseActivation);
+  const activateElements = (given.activateElements ?? []).map((each) =>
+    parseActivation(each, access, settings),
+  );
   const completionConditionFulfilled = given.isCompletionConditionFulfilled === true;
   const cancelRemainingInstances = given.isCancelRemainingInstances === true;
   if (activateElements.length === 0 && !completionConditionFulfilled && !cancelRemainingInstances)

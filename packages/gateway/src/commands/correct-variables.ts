@@ -13,7 +13,7 @@ import { formatCorrectionReason } from '@grevy/protocol/correction-words';
 import type { Referenced, UnaryCommand } from '../command.js';
 import { invalidArgument, RejectionError, UpgradeNotFinishedError } from '../errors.js';
 import type { GivenKey } from '../given-key.js';
-import { hasMaskedValues, parseVariables } from '../variables.js';
+import { hasMaskedValues, masksForEngine, parseVariables } from '../variables.js';
 
 export interface CorrectVariables extends Referenced {
   readonly incidentKey: GivenKey;
@@ -50,6 +50,11 @@ export const correctVariables: UnaryCommand<CorrectVariables, readonly VariableC
       otherIncidentKeys: request.otherIncidentKeys.map((key) => possibleKey(key, 'incident')),
       scopeId: request.scopeId,
       refresh: request.refresh,
+      maskedVariables: masksForEngine(
+        [variables, ...localVariables.map((each) => each.variables)],
+        caller.access,
+        settings,
+      ),
       keepsMaskedValues: [{ variables }, ...localVariables].some((each) =>
         hasMaskedValues(each.variables, caller.access, settings),
       ),

@@ -12,7 +12,7 @@ import {
 } from '@grevy/protocol';
 import type { UnaryCommand } from '../command.js';
 import { notFound, RejectionError } from '../errors.js';
-import { parseVariables } from '../variables.js';
+import { parseNewVariables } from '../variables.js';
 
 export interface CorrelateMessage {
   readonly name: string;
@@ -31,8 +31,8 @@ export const correlateMessage: UnaryCommand<CorrelateMessage, MessageCorrelation
     'PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE',
     'PROCESS_DEFINITION.CREATE_PROCESS_INSTANCE',
   ),
-  execute: async (request, caller, { commands, tenants }) => {
-    const variables = parseVariables(request.variables);
+  execute: async (request, caller, { commands, tenants, settings }) => {
+    const variables = parseNewVariables(request.variables, caller.access, settings);
     const tenantId = tenants.ofRequest('CorrelateMessage', request.tenantId, caller.access);
     const { name, correlationKey, businessId = '', inbound = NO_INBOUND_EVENT, tool } = request;
     const value = VALUE_TYPES.MESSAGE_CORRELATION.value.create({

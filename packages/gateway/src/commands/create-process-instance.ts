@@ -18,8 +18,9 @@ import { rejected } from '../errors.js';
 import { definitionKeyOf, type GivenKey, givenKeyText } from '../given-key.js';
 import { MAX_TIMER_MS } from '../limits.js';
 import type { RecordCommand } from '../routing/command-sender.js';
+import type { GatewaySettings } from '../settings.js';
 import type { Tenants } from '../tenants.js';
-import { type GivenVariables, parseVariables } from '../variables.js';
+import { type GivenVariables, parseNewVariables } from '../variables.js';
 
 export interface CreateProcessInstance extends Referenced {
   /** Empty if the key names the definition. */
@@ -50,7 +51,7 @@ export const createProcessInstance: UnaryCommand<
   ValueOf<'PROCESS_INSTANCE_CREATION'>
 > = {
   permission: perResource('PROCESS_DEFINITION.CREATE_PROCESS_INSTANCE'),
-  execute: async (request, caller, { commands, tenants }) => {
+  execute: async (request, caller, { commands, tenants, settings }) => {
     const { bpmnProcessId, businessId } = request;
     const overload = commands.rejectionOfCreation({
       tenantId: tenants.ofRequest(REQUEST_NAMES.CREATE, request.tenantId, caller.access),
@@ -59,7 +60,7 @@ export const createProcessInstance: UnaryCommand<
       businessId,
     });
     if (overload !== undefined) throw overload;
-    const creation = creationOf('CREATE', request, [], caller.access, tenants);
+    const creation = creationOf('CREATE', request, [], caller.access, tenants, settings);
     return (await commands.create('PROCESS_INSTANCE_CREATION', creation, caller)).value;
   },
 };
@@ -78,6 +79,7 @@ export const createProcessInstanceWithResult: UnaryCommand<
       fetchVariables,
       caller.access,
       tenants,
+      settings,
     );
     // It gets the time of an ordinary call even with a token about to expire: the client cannot safely send it again.
     const allowedMs = Math.max(tokenTimeLeftMs(caller, runtime), settings.requestTimeoutMs);
@@ -109,9 +111,10 @@ function creationOf(
   fetchVariables: readonly string[],
   access: Access,
   tenants: Tenants,
+  settings: GatewaySettings,
 ): RecordCommand<'PROCESS_INSTANCE_CREATION'> {
   const tenantId = tenants.ofRequest(REQUEST_NAMES[intent], request.tenantId, access);
-  const variables = parseVariables(request.variables);
+  const variables = parseNewVariables(request.variables, access, settings);
   const { bpmnProcessId, version, startInstructions, operationReference } = request;
   const processDefinitionKey = definitionKeyOf(request.processDefinitionKey, bpmnProcessId);
   if (processDefinitionKey === undefined) {

@@ -3,7 +3,7 @@ import { type ConditionalEvaluationValue, type Key, NO_KEY, perResource, VALUE_T
 import type { UnaryCommand } from '../command.js';
 import { rejected } from '../errors.js';
 import { definitionKeyOf, type GivenKey, givenKeyText } from '../given-key.js';
-import { parseVariables } from '../variables.js';
+import { parseNewVariables } from '../variables.js';
 
 export interface EvaluateConditional {
   /** Undefined: the latest version of every process. */
@@ -20,8 +20,8 @@ export interface ConditionalEvaluation {
 
 export const evaluateConditional: UnaryCommand<EvaluateConditional, ConditionalEvaluation> = {
   permission: perResource('PROCESS_DEFINITION.CREATE_PROCESS_INSTANCE'),
-  execute: async (request, caller, { commands, tenants }) => {
-    const variables = parseVariables(request.variables);
+  execute: async (request, caller, { commands, tenants, settings }) => {
+    const variables = parseNewVariables(request.variables, caller.access, settings);
     const tenantId = tenants.ofRequest('EvaluateConditional', request.tenantId, caller.access);
     const givenKey = request.processDefinitionKey ?? NO_KEY;
     const processDefinitionKey = definitionKeyOf(givenKey, '');

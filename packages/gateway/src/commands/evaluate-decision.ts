@@ -11,7 +11,7 @@ import type { UnaryCommand } from '../command.js';
 import { rejected, RejectionError } from '../errors.js';
 import { definitionKeyOf, type GivenKey, givenKeyText } from '../given-key.js';
 import { FIRST_PARTITION } from '../routing/round-robin.js';
-import { parseVariables } from '../variables.js';
+import { parseNewVariables } from '../variables.js';
 
 export interface EvaluateDecision {
   /** Empty if the key names the decision. */
@@ -29,8 +29,8 @@ export interface Evaluated {
 
 export const evaluateDecision: UnaryCommand<EvaluateDecision, Evaluated> = {
   permission: perResource('DECISION_DEFINITION.CREATE_DECISION_INSTANCE'),
-  execute: async (request, caller, { commands, tenants }) => {
-    const variables = parseVariables(request.variables);
+  execute: async (request, caller, { commands, tenants, settings }) => {
+    const variables = parseNewVariables(request.variables, caller.access, settings);
     const tenantId = tenants.ofRequest('EvaluateDecision', request.tenantId, caller.access);
     const { decisionId } = request;
     const decisionKey = definitionKeyOf(request.decisionKey, decisionId);

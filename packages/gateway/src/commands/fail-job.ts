@@ -4,7 +4,7 @@ import type { UnaryCommand } from '../command.js';
 import { saturatedDurationMs } from '../durations.js';
 import type { GivenKey } from '../given-key.js';
 import { type JobReport, sendReport } from '../jobs/job-report.js';
-import { parseVariables } from '../variables.js';
+import { parseNewVariables } from '../variables.js';
 
 export interface FailJob extends JobReport {
   readonly jobKey: GivenKey;
@@ -16,9 +16,9 @@ export interface FailJob extends JobReport {
 
 export const failJob: UnaryCommand<FailJob> = {
   permission: perResource('PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE'),
-  execute: (request, caller, { commands, jobStreams, reportMasks }) => {
+  execute: (request, caller, { commands, jobStreams, reportMasks, settings }) => {
     jobStreams.reported(request.jobKey);
-    const variables = parseVariables(request.variables);
+    const variables = parseNewVariables(request.variables, caller.access, settings);
     const { retries, errorMessage } = request;
     const retryBackoff = saturatedDurationMs(request.retryBackoffMs);
     const hasText = variables !== EMPTY_DOCUMENT || errorMessage !== '';

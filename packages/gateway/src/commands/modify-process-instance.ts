@@ -1,9 +1,9 @@
 /** Activates and terminates elements of a running process instance, and moves its tokens. */
-import { type Key, NO_KEY, perResource, VALUE_TYPES, type ValueOf } from '@grevy/protocol';
+import { type JsonDocument, type Key, NO_KEY, perResource, VALUE_TYPES, type ValueOf } from '@grevy/protocol';
 import type { Referenced, UnaryCommand } from '../command.js';
 import type { GivenKey } from '../given-key.js';
 import { PlaceholderKeys } from '../routing/placeholder-keys.js';
-import { parseVariables } from '../variables.js';
+import { parseNewVariables } from '../variables.js';
 
 export interface ModifyProcessInstance extends Referenced {
   readonly processInstanceKey: GivenKey;
@@ -47,11 +47,12 @@ export const modifyProcessInstance: UnaryCommand<
   ValueOf<'PROCESS_INSTANCE_MODIFICATION'>
 > = {
   permission: perResource('PROCESS_DEFINITION.MODIFY_PROCESS_INSTANCE'),
-  execute: async (request, caller, { commands }) => {
+  execute: async (request, caller, { commands, settings }) => {
+    const parse: ParseVariables = (text) => parseNewVariables(text, caller.access, settings);
     const keys = new PlaceholderKeys();
-    const activateInstructions = request.activateInstructions.map((each) => activationOf(each, keys));
+    const activateInstructions = request.activateInstructions.map((each) => activationOf(each, keys, parse));
     const terminateInstructions = request.terminateInstructions.map((each) => terminationOf(each, keys));
-    const moveInstructions = request.moveInstructions.map((each) => moveOf(each, keys));
+    const moveInstructions = request.moveInstructions.map((each) => moveOf(each, keys, parse));
     const modified = commands.sendByKey(
       {
         valueType: 'PROCESS_INSTANCE_MODIFICATION',
@@ -81,11 +82,13 @@ export const modifyProcessInstance: UnaryCommand<
   },
 };
 
-function activationOf(instruction: ActivateInstruction, keys: PlaceholderKeys) {
+type ParseVariables = (text: string) => JsonDocument;
+
+function activationOf(instruction: ActivateInstruction, keys: PlaceholderKeys, parse: ParseVariables) {
   return {
     elementId: instruction.elementId,
     ancestorScopeKey: optionalKey(instruction.ancestorElementInstanceKey, keys),
-    variableInstructions: instruction.variableInstructions.map(variablesOf),
+    variableInstructions: instruction.variableInstructions.map((each) => variablesOf(each, parse)),
     ancestorScopeKeys: [],
   };
 }
@@ -95,20 +98,20 @@ function terminationOf({ elementInstanceKey: key, elementId }: TerminateInstruct
   return { elementInstanceKey: elementId === '' ? keys.keyOf(key) : optionalKey(key, keys), elementId };
 }
 
-function moveOf(instruction: MoveInstruction, keys: PlaceholderKeys) {
+function moveOf(instruction: MoveInstruction, keys: PlaceholderKeys, parse: ParseVariables) {
   return {
     sourceElementId: instruction.sourceElementId,
     sourceElementInstanceKey: optionalKey(instruction.sourceElementInstanceKey, keys),
     targetElementId: instruction.targetElementId,
-    variableInstructions: instruction.variableInstructions.map(variablesOf),
+    variableInstructions: instruction.variableInstructions.map((each) => variablesOf(each, parse)),
     ancestorScopeKey: optionalKey(instruction.ancestorElementInstanceKey, keys),
     inferAncestorScopeFromSourceHierarchy: instruction.inferAncestorScopeFromSourceHierarchy,
     useSourceParentKeyAsAncestorScopeKey: instruction.useSourceParentKeyAsAncestorScopeKey,
   };
 }
 
-function variablesOf({ variables, scopeId }: VariableInstruction) {
-  return { variables: parseVariables(variables), elementId: scopeId };
+function variablesOf({ variables, scopeId }: VariableInstruction, parse: ParseVariables) {
+  return { variables: parse(variables), elementId: scopeId };
 }
 
 function optionalKey(key: GivenKey, keys: PlaceholderKeys): Key {

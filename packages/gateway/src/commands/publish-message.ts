@@ -9,7 +9,7 @@ import {
 } from '@grevy/protocol';
 import type { UnaryCommand } from '../command.js';
 import { saturatedDurationMs } from '../durations.js';
-import { type GivenVariables, parseVariables } from '../variables.js';
+import { type GivenVariables, parseNewVariables } from '../variables.js';
 import { authorize } from '../authorize.js';
 
 export interface PublishMessage {
@@ -26,9 +26,9 @@ export interface PublishMessage {
 export const publishMessage: UnaryCommand<PublishMessage, { readonly key: Key; readonly tenantId: string }> =
   {
     permission: perResource('MESSAGE.CREATE'),
-    execute: async (request, caller, { commands, tenants }) => {
+    execute: async (request, caller, { commands, tenants, settings }) => {
       authorize(caller.access, 'MESSAGE.CREATE', request.name);
-      const variables = parseVariables(request.variables);
+      const variables = parseNewVariables(request.variables, caller.access, settings);
       const tenantId = tenants.ofRequest('PublishMessage', request.tenantId, caller.access);
       const { name, correlationKey, messageId, businessId = '', inbound = NO_INBOUND_EVENT } = request;
       const timeToLive = saturatedDurationMs(request.timeToLiveMs);

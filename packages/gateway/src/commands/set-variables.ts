@@ -2,7 +2,7 @@
 import { type Key, perResource, VALUE_TYPES } from '@grevy/protocol';
 import type { Referenced, UnaryCommand } from '../command.js';
 import type { GivenKey } from '../given-key.js';
-import { hasMaskedValues, parseVariables } from '../variables.js';
+import { hasMaskedValues, masksForEngine, parseVariables } from '../variables.js';
 
 export interface SetVariables extends Referenced {
   readonly elementInstanceKey: GivenKey;
@@ -28,6 +28,7 @@ export const setVariables: UnaryCommand<SetVariables, { readonly key: Key }> = {
             updateSemantics,
             variables,
             keepsMaskedValues,
+            maskedVariables: masksForEngine([variables], caller.access, settings),
           }),
         unknownKey: (elementInstanceKey) => ({
           rejectionType: 'NOT_FOUND',

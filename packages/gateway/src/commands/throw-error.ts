@@ -3,7 +3,7 @@ import { perResource, VALUE_TYPES } from '@grevy/protocol';
 import type { UnaryCommand } from '../command.js';
 import type { GivenKey } from '../given-key.js';
 import { type JobReport, sendReport } from '../jobs/job-report.js';
-import { parseVariables } from '../variables.js';
+import { parseNewVariables } from '../variables.js';
 
 export interface ThrowError extends JobReport {
   readonly jobKey: GivenKey;
@@ -14,9 +14,9 @@ export interface ThrowError extends JobReport {
 
 export const throwError: UnaryCommand<ThrowError> = {
   permission: perResource('PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE'),
-  execute: (request, caller, { commands, jobStreams, reportMasks }) => {
+  execute: (request, caller, { commands, jobStreams, reportMasks, settings }) => {
     jobStreams.reported(request.jobKey);
-    const variables = parseVariables(request.variables);
+    const variables = parseNewVariables(request.variables, caller.access, settings);
     return reportMasks.withMask(request, true, caller, (mask) =>
       sendReport(request, (lease) =>
         commands.sendByKey(

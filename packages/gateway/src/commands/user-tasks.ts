@@ -16,7 +16,8 @@ import type { CommandServices, UnaryCommand } from '../command.js';
 import { invalidArgument, UpgradeNotFinishedError } from '../errors.js';
 import type { GivenKey } from '../given-key.js';
 import { areUsersStored } from '../identity/management-rules.js';
-import { parseVariables } from '../variables.js';
+import type { GatewaySettings } from '../settings.js';
+import { parseNewVariables, parseVariables } from '../variables.js';
 import { completeJob } from './complete-job.js';
 
 interface UserTaskRequest {
@@ -119,13 +120,13 @@ export const assignUserTaskToGroup = userTaskCommand(({ groupId }: AssignUserTas
   };
 });
 
-const complete = userTaskCommand((request: CompleteUserTask, { access }) => {
+const complete = userTaskCommand((request: CompleteUserTask, { access }, settings) => {
   const keptValues = parseVariables(request.keptValues ?? '');
-  const maskedVariables = keptValues === EMPTY_DOCUMENT ? [] : access.maskedVariables;
-  return {
-    intent: 'COMPLETE',
-    value: { variables: parseVariables(request.variables), keptValues, maskedVariables },
-  };
+  const value =
+    keptValues === EMPTY_DOCUMENT
+      ? { variables: parseNewVariables(request.variables, access, settings) }
+      : { variables: parseVariables(request.variables), keptValues, maskedVariables: access.maskedVariables };
+  return { intent: 'COMPLETE', value };
 });
 
 export const completeUserTask: UnaryCommand<CompleteUserTask> = {
@@ -153,12 +154,12 @@ interface TaskCommand {
 }
 
 function userTaskCommand<Request extends UserTaskRequest>(
-  commandOf: (request: Request, caller: Caller) => TaskCommand,
+  commandOf: (request: Request, caller: Caller, settings: GatewaySettings) => TaskCommand,
 ): UnaryCommand<Request> {
   return {
     permission: perResource('PROCESS_DEFINITION.UPDATE_USER_TASK', 'USER_TASK.UPDATE'),
-    execute: (request, caller, { commands }) => {
-      const { intent, value } = commandOf(request, caller);
+    execute: (request, caller, { commands, settings }) => {
+      const { intent, value } = commandOf(request, caller, settings);
       if (request.action === GROUP_ASSIGNMENT_ACTION)
         throw invalidArgument(`The action '${GROUP_ASSIGNMENT_ACTION}' is reserved. Use another word.`);
       const action = value.action ?? request.action ?? '';

@@ -7,6 +7,7 @@ import { getText } from '../server/request.js';
 import { ofInstance, useQuery } from '../server/use-query.js';
 import { callText, commandLine } from '../format/commands.js';
 import { HIDDEN } from '../format/json.js';
+import { hasMasks } from '../server/masks.js';
 import { ActionFoot } from './action-foot.js';
 
 export function MakeTest({ processInstanceKey }: { processInstanceKey: string }) {
@@ -37,7 +38,7 @@ export function MakeTest({ processInstanceKey }: { processInstanceKey: string })
         <>
           <h3>1. Download the history</h3>
           <p class="soft">The file includes the process and the variables.</p>
-          {records?.includes(HIDDEN) === true && (
+          {hasMasks() && records?.includes(HIDDEN) === true && (
             <p class="soft">Masked values are not included. The test may need them.</p>
           )}
           <h3>2. Generate the test</h3>

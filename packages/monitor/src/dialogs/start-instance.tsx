@@ -1,6 +1,5 @@
 /** Starts an instance: with its start form, or with the variables that the last one was started with. */
 import type { InstanceAt, InstanceSteps, ProcessDefinition, ProcessInstance, SearchPage } from '@grevy/api';
-import { mayHaveHiddenPart } from '@grevy/protocol/masked-placeholder';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { go, toInstance } from '../address.js';
 import { SameAs } from '../parts/copy.js';
@@ -14,6 +13,7 @@ import {
   validationErrorOfNewValue,
   validationErrorOfVariables,
 } from '../format/json.js';
+import { hasHiddenPart } from '../server/masks.js';
 import { formatRejection } from '../format/rejections.js';
 import { startFormOf } from '../forms/form-content.js';
 import { collectFrom } from '../forms/form-view.js';
@@ -201,7 +201,7 @@ async function lastVariables(processDefinitionKey: string): Promise<readonly Fie
   return variables
     .filter(({ scopeKey, value }) => scopeKey === key && validationErrorOf(value) === undefined)
     .map(({ name, value }) => {
-      const old = mayHaveHiddenPart(value) ? '' : prettyJson(value);
+      const old = hasHiddenPart(value) ? '' : prettyJson(value);
       return { name, old, value: old };
     });
 }

@@ -1,6 +1,7 @@
 /** Values that people type and read. */
-import { hasPlaceholder, PLACEHOLDER_REJECTION } from '@grevy/protocol/masked-placeholder';
+import { PLACEHOLDER_REJECTION } from '@grevy/protocol/masked-placeholder';
 import { MAX_JSON_INDENT } from '../limits.js';
+import { hasHiddenPart } from '../server/masks.js';
 
 export { HIDDEN } from '@grevy/api/search';
 
@@ -29,12 +30,12 @@ export function typeChangeOf(old: string, text: string): string | undefined {
 
 /** For a value that is stored as it is. Only the edit of an existing variable can keep a masked value. */
 export function validationErrorOfNewValue(text: string): string | undefined {
-  return hasPlaceholder(text) ? PLACEHOLDER_REJECTION : validationErrorOf(text);
+  return hasHiddenPart(text) ? PLACEHOLDER_REJECTION : validationErrorOf(text);
 }
 
 /** What is wrong with the variables of a command, which are a JSON object. */
 export function validationErrorOfVariables(text: string): string | undefined {
-  return hasPlaceholder(text) ? PLACEHOLDER_REJECTION : validationErrorOfObject(text);
+  return hasHiddenPart(text) ? PLACEHOLDER_REJECTION : validationErrorOfObject(text);
 }
 
 export function validationErrorOfObject(text: string): string | undefined {

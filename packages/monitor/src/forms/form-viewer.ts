@@ -7,12 +7,12 @@ import {
   isExpression,
   HiddenPartSent,
   OutdatedForm,
-  PLACEHOLDER,
   propertyOf,
   sentVariables,
   syntaxErrorOf,
 } from '@grevy/forms';
 import { JsonText, parseExactly } from '../server/json-text.js';
+import { hasHiddenPart, hasMasks } from '../server/masks.js';
 import { texts } from '../texts/texts.js';
 import { drawnValueOf } from './drawn-values.js';
 import type { FileRegistry } from './fields/bound-field.js';
@@ -76,7 +76,7 @@ export class FormViewer {
     if (schema === undefined) throw new FormFailure(texts.form.missing);
     this.#reload = reload;
     this.#schema = drawnSchemaOf(withNamesOfPeople(schemaOf(schema), people));
-    this.#filled = new FilledForm(schema, variables, browserRuntime());
+    this.#filled = new FilledForm(schema, variables, browserRuntime(), hasMasks());
     this.#entries = new FormEntries(this.#filled);
     const options = {
       container,
@@ -175,7 +175,8 @@ export class FormViewer {
     if (focused instanceof HTMLElement && this.container.contains(focused)) focused.blur();
     this.#redraw();
     const { fields } = this.#filled;
-    if (fields.some(({ change }) => change === PLACEHOLDER)) throw new Error(texts.form.hasPlaceholder);
+    if (fields.some(({ change }) => typeof change === 'string' && hasHiddenPart(change)))
+      throw new Error(texts.form.hasPlaceholder);
     const invalid = fields.filter((field) => !this.#entries.isValid(field));
     if (invalid.length === 0) return;
     for (const field of invalid) this.#visited.add(field);

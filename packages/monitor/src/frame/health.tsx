@@ -6,6 +6,7 @@ import { SameAs } from '../parts/copy.js';
 import { Dialog } from '../parts/dialog.js';
 import { Icon, type IconName } from '../parts/icon.js';
 import { onConnection } from '../server/changes.js';
+import { noteMasks } from '../server/masks.js';
 import { get, Rejection } from '../server/request.js';
 import { useDeniedText } from '../sign-in/denial.js';
 import { NEEDS } from '../sign-in/needs.js';
@@ -55,6 +56,7 @@ export function useHealth(): Health {
       get<ServerHealth>('/grevy/health').then(
         (health) => {
           if (health.user?.name) noteSignedIn(health.user.name);
+          noteMasks(health.hasMasks);
           connected();
           setQueryState(health);
           setRejection(undefined);

@@ -2,7 +2,8 @@
 import type { Items, VariableChange } from '@grevy/api';
 import { useMemo, useState } from 'preact/hooks';
 import { authorText } from '../format/authors.js';
-import { HIDDEN, prettyJson } from '../format/json.js';
+import { prettyJson } from '../format/json.js';
+import { isHiddenValue } from '../server/masks.js';
 import { Icon } from '../parts/icon.js';
 import { Time } from '../parts/time.js';
 import { get } from '../server/request.js';
@@ -34,7 +35,7 @@ interface VariableRowProps {
 export function VariableRow({ variable, isChanged, context }: VariableRowProps) {
   const [isOpen, setOpen] = useState(false);
   const { name, value } = variable;
-  const isHidden = value === HIDDEN;
+  const isHidden = isHiddenValue(value);
   return (
     <div class="var">
       <button type="button" class="var-name" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>

@@ -1,6 +1,7 @@
 /** The variables of a task without a form or of a request, for people who do not read JSON. */
 import type { Variable } from '@grevy/api';
-import { DISPLAY_NAME, HIDDEN } from '@grevy/api/search';
+import { DISPLAY_NAME } from '@grevy/api/search';
+import { isHiddenValue } from '../server/masks.js';
 import type { ComponentChildren } from 'preact';
 import { isDocument } from '../forms/documents.js';
 import type { People } from '../forms/named-people.js';
@@ -38,7 +39,7 @@ export function VariableTable({ variables, fields, people }: VariableTableProps)
 }
 
 function valueOf({ value, isTruncated }: ShownVariable): unknown {
-  if (value === HIDDEN) return texts.task.hidden;
+  if (isHiddenValue(value)) return texts.task.hidden;
   if (!isTruncated) return parseExactly(value);
   return value.startsWith('"') ? `${value.slice(1, SHOWN_OF_LONG_TEXT)}…` : texts.task.tooLong;
 }

@@ -9,6 +9,7 @@ import {
   STORED_ONLY_SINCE_1_3,
   STORED_ONLY_SINCE_1_4,
   STORED_ONLY_SINCE_1_5,
+  STORED_ONLY_SINCE_1_6,
 } from '../schema/since.js';
 
 const scopeVariables = object((field) => ({
@@ -52,6 +53,8 @@ export const variableDocument = object(
     reportsOutcome: field.boolean(false, STORED_ONLY_SINCE_1_5),
     /** Only in the response to such a command. */
     changes: field.listOf(variableChange, STORED_ONLY_SINCE_1_5),
+    /** Only with `keepsMaskedValues`, and only if a placeholder stands for a repetition: the masks of the sender. */
+    maskedVariables: field.identifiers(STORED_ONLY_SINCE_1_6),
   }),
   { tenantId: DEFAULT_TENANT_JSON },
 );

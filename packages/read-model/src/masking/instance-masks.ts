@@ -6,6 +6,7 @@ import { INSTANCE_MASKS_PER_READ, MAX_CALL_DEPTH, MAX_KEPT_INSTANCE_MASKS } from
 import { RESULT_LIMIT_BYTES, resultTooLarge, ResultTooLargeError } from '../result-size.js';
 import type { Database } from '../storage/sqlite.js';
 import { TERMINATED } from '../storage/states.js';
+import { isConnectorError, repetitionsIn, type ShownSentence, splitAtSentences } from './error-sentences.js';
 import { independentTextsIn } from './independent-texts.js';
 import { scalarsIn } from './json-tokens.js';
 import type { MaskedNames } from './masked-names.js';
@@ -19,6 +20,8 @@ export interface InstanceMask {
   readonly values: readonly string[];
   /** The texts that contain a masked value without being a copy of it. */
   readonly independentTexts?: readonly string[];
+  /** The sentences that the errors of connectors have under masked names. A broker of 1.5 has none, so they stay hidden. */
+  readonly sentences?: readonly ShownSentence[];
   readonly isTooLarge?: true;
 }
 
@@ -64,7 +67,7 @@ export class InstanceMasks {
     // The mask is kept with the object that is built from it, whose private fields `estimatedBytes` cannot see.
     const mask = this.of(key, false);
     // If the independent texts are too large, every repetition is hidden.
-    const built = new MaskedValues(mask.values, () => this.of(key).independentTexts ?? []);
+    const built = new MaskedValues(mask.values, () => this.of(key).independentTexts ?? [], mask.sentences);
     return { mask, built: mask.isTooLarge ? UNKNOWN_VALUES : built };
   });
   readonly #instance = remembering((key) => this.#readInstance(key));
@@ -99,8 +102,8 @@ export class InstanceMasks {
     try {
       return this.#readMask(key, withIndependentTexts);
     } catch (error) {
-      if (error instanceof ResultTooLargeError) return TOO_LARGE_MASK;
-      throw error;
+      if (!(error instanceof ResultTooLargeError)) throw error;
+      return this.names.hidesAnyRepetitions ? TOO_LARGE_MASK : { values: [] };
     }
   }
 
@@ -115,9 +118,10 @@ export class InstanceMasks {
     if (top === undefined) return { values: [] };
     // A gap or an older release has left no trace of the caller, so any value that it has passed may be a masked one.
     const passed = top.parent === null ? [] : top.written.filter(({ isInitial }) => isInitial === 1);
-    const masked = [...chain.flatMap((each) => each.masked), ...passed, ...this.#thrownValues(top.root)];
+    const { own, sentences } = this.#withoutSentences(chain, passed);
+    const masked = this.names.hidesAnyRepetitions ? [...own, ...passed, ...this.#thrownValues(top.root)] : [];
     const values = distinctValues(masked);
-    if (values.length === 0 || !withIndependentTexts) return { values };
+    if (values.length === 0 || !withIndependentTexts) return { values, ...(sentences && { sentences }) };
 
     const { constants, computedNames, textsOfPeople } = this.#hierarchy(top.root);
     const finder = finderOf(values);
@@ -130,10 +134,40 @@ export class InstanceMasks {
     const fromOutside = finderOf(distinctValues(masked.filter(({ origin }) => origin !== 'process')));
     return {
       values,
+      ...(sentences && { sentences }),
       independentTexts: [
         ...containing([...ofVariables, ...textsOfPeople], finder),
         ...containing(constants, fromOutside),
       ],
+    };
+  }
+
+  /** A sentence is no masked value, but each part of it that repeats one is. The message of the incident quotes these parts too. */
+  #withoutSentences(
+    chain: readonly Instance[],
+    passed: readonly WrittenValue[],
+  ): { readonly own: readonly WrittenValue[]; readonly sentences?: readonly ShownSentence[] } {
+    const { names } = this;
+    const asStored = { own: chain.flatMap((each) => each.masked) };
+    const stored = new Set<string>();
+    const written = chain
+      .flatMap((each) => each.written)
+      .map((each) => {
+        if (!isConnectorError(each.value) || names.has(each.name)) return each;
+        const { sentences, rest } = splitAtSentences(each.value, names);
+        for (const sentence of sentences) stored.add(sentence);
+        return { ...each, value: rest };
+      });
+    if (stored.size === 0) return asStored;
+    const own = written.flatMap((each) => maskedIn(each, names));
+    const known = written.flatMap(({ name, value }) => names.allValuesIn(name, value));
+    const ofAll = repetitionsIn([...stored], [...known, ...distinctValues(passed)]);
+    const ofRepeated = repetitionsIn([...stored], distinctValues([...own, ...passed]));
+    if (ofAll === undefined || ofRepeated === undefined) return asStored;
+    const parts = ofRepeated.flatMap((each) => each.parts);
+    return {
+      own: [...own, ...parts.map((value) => ({ name: '', value, origin: 'worker', isInitial: 0 }) as const)],
+      sentences: ofAll.map(({ sentence }) => sentence),
     };
   }
 
@@ -180,9 +214,7 @@ export class InstanceMasks {
     if (row === undefined) return undefined;
     const written =
       row.kept === null ? writtenValuesOf(this.database, key) : (JSON.parse(row.kept) as WrittenValue[]);
-    const masked = written.flatMap((each) =>
-      this.names.valuesIn(each.name, each.value).map((value) => ({ ...each, value })),
-    );
+    const masked = written.flatMap((each) => maskedIn(each, this.names));
     return { parent: row.parent, root: row.root, written, masked, bytes: estimatedBytes(written) };
   }
 
@@ -207,6 +239,10 @@ export class InstanceMasks {
       .get(key);
     return row && modelSourcesOf(row.content, this.names);
   }
+}
+
+function maskedIn(written: WrittenValue, names: MaskedNames): readonly WrittenValue[] {
+  return names.valuesIn(written.name, written.value).map((value) => ({ ...written, value }));
 }
 
 function distinctValues(written: readonly WrittenValue[]): readonly string[] {

@@ -1,9 +1,10 @@
 /** The names of the variables and fields whose values the API does not show. */
 import { patternOfMaskedNames } from '@grevy/protocol';
+import { PLACEHOLDER } from '@grevy/protocol/masked-placeholder';
 import { splitAtFields } from './json-tokens.js';
 
 /** What stands in place of a value within a text. */
-export const HIDDEN_TEXT = '(hidden)';
+export const HIDDEN_TEXT: string = PLACEHOLDER;
 
 /** What stands in place of a whole value, as JSON text. */
 export const HIDDEN = JSON.stringify(HIDDEN_TEXT);
@@ -34,13 +35,33 @@ export class MaskedNames {
     return this.pattern.test(name);
   }
 
-  /** The whole value of a masked variable, or else the values of its masked fields. */
+  /** Whether the name is masked, and by an entry that hides repetitions too. */
+  hidesRepetitions(name: string): boolean {
+    const match = this.pattern.exec(name);
+    return match !== null && match[1] === undefined;
+  }
+
+  /** False if every entry hides by name only. The group of those entries comes last in the pattern. */
+  get hidesAnyRepetitions(): boolean {
+    return !this.pattern.source.startsWith('^(?:(');
+  }
+
+  /** The values whose repetitions are hidden: the whole value of a masked variable, or else those of its masked fields. */
   valuesIn(name: string, json: string): readonly string[] {
-    return this.has(name) ? [json] : splitAtFields(json, (field) => this.has(field)).fields;
+    return valuesUnder(name, json, (each) => this.hidesRepetitions(each));
+  }
+
+  /** As `valuesIn`, but with the values that are hidden by name only. */
+  allValuesIn(name: string, json: string): readonly string[] {
+    return valuesUnder(name, json, (each) => this.has(each));
   }
 
   /** The other fields stay, or a caller could hide a whole object by adding one field to it. */
   hideFieldsIn(json: string): string {
     return splitAtFields(json, (field) => this.has(field)).around.join(HIDDEN);
   }
+}
+
+function valuesUnder(name: string, json: string, isSelected: (name: string) => boolean): readonly string[] {
+  return isSelected(name) ? [json] : splitAtFields(json, isSelected).fields;
 }

@@ -3,6 +3,7 @@
  * the message of an incident, in a correlation key, or in another variable.
  */
 import { MIN_MASKED_VALUE_LENGTH } from '../limits.js';
+import { isConnectorError, type ShownSentence, withSentences } from './error-sentences.js';
 import { withoutCopies } from './hidden-copies.js';
 import { isStructure, propertyNamesIn, scalarsIn } from './json-tokens.js';
 import { HIDDEN, HIDDEN_TEXT, type MaskedNames } from './masked-names.js';
@@ -15,6 +16,7 @@ export class MaskedValues {
   readonly #jsonTexts: readonly string[];
   readonly #masked: TextFinder;
   readonly #readIndependentTexts: () => readonly string[];
+  readonly #sentences: ReadonlyMap<string, string>;
   #independent: TextFinder | undefined;
   #structures: ReturnType<typeof structuresAmong> | undefined;
 
@@ -22,8 +24,14 @@ export class MaskedValues {
    * @param jsonTexts whole values, or their beginnings
    * @param readIndependentTexts gives the texts that contain such a value without being a copy of it (ADR 149). They take longer to
    * read than the values, so they are read only when a text contains a value.
+   * @param sentences those of connectors' errors that are shown under a masked name
    */
-  constructor(jsonTexts: readonly string[], readIndependentTexts: () => readonly string[] = () => []) {
+  constructor(
+    jsonTexts: readonly string[],
+    readIndependentTexts: () => readonly string[] = () => [],
+    sentences: readonly ShownSentence[] = [],
+  ) {
+    this.#sentences = new Map(sentences);
     this.#masked = new TextFinder(jsonTexts.flatMap(scalarsIn), { findsCutStrings: true });
     this.#jsonTexts = jsonTexts;
     this.#readIndependentTexts = readIndependentTexts;
@@ -48,7 +56,8 @@ export class MaskedValues {
 
   /** A JSON text without its masked fields, and with a placeholder wherever the rest repeats one of the values. */
   hideInJson(json: string, names: MaskedNames): string {
-    const rest = names.hideFieldsIn(json);
+    const hasSentences = this.#sentences.size > 0 && isConnectorError(json);
+    const rest = hasSentences ? withSentences(json, names, this.#sentences) : names.hideFieldsIn(json);
     if (!this.areIn(rest)) return rest;
     const { texts, lengths, values } = (this.#structures ??= structuresAmong(this.#jsonTexts));
     // A changed copy of a masked object or list also has those of its values that are too short to be recognized.

@@ -70,7 +70,8 @@ export class Masking {
     if (found.some(({ isTooLarge }) => isTooLarge)) return this.#without(result, UNKNOWN_VALUES);
     const values = [...new Set(found.flatMap((each) => each.values))];
     const independentTexts = found.flatMap((each) => each.independentTexts ?? []);
-    return this.#without(result, new MaskedValues(values, () => independentTexts));
+    const sentences = found.flatMap((each) => each.sentences ?? []);
+    return this.#without(result, new MaskedValues(values, () => independentTexts, sentences));
   }
 
   async #valuesOf(keys: readonly unknown[], onlyValues = false) {
@@ -114,14 +115,18 @@ function masksOf(
   // The instances that one caller has started mostly have the same values, which may be many.
   const built = new Map<string, MaskedValues>();
   const byInstance = new Map<unknown, MaskedValues>();
-  for (const { processInstanceKey, values, independentTexts = [], isTooLarge } of found) {
-    const id = JSON.stringify([values, independentTexts]);
+  for (const { processInstanceKey, values, independentTexts = [], sentences, isTooLarge } of found) {
+    const id = JSON.stringify([values, independentTexts, sentences]);
     const mask: MaskedValues =
       built.get(id) ??
-      new MaskedValues(values, () => {
-        onRepetition?.(mask);
-        return independentTexts;
-      });
+      new MaskedValues(
+        values,
+        () => {
+          onRepetition?.(mask);
+          return independentTexts;
+        },
+        sentences,
+      );
     built.set(id, mask);
     byInstance.set(processInstanceKey, isTooLarge ? UNKNOWN_VALUES : mask);
   }

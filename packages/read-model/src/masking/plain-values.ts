@@ -12,6 +12,7 @@ import { RESULT_LIMIT_BYTES, ResultTooLargeError } from '../result-size.js';
 import { type Columns, manyRows, rowsOfText, textOfManyRows } from '../storage/many-rows.js';
 import type { Database } from '../storage/sqlite.js';
 import { TERMINATED } from '../storage/states.js';
+import { isConnectorError } from './error-sentences.js';
 import type { MaskedNames } from './masked-names.js';
 
 interface PlainInstance {
@@ -82,7 +83,8 @@ export function plainValuesOf(
   const rows = valueRowsOf(database, names, [...instances.keys()]);
   if (rows === undefined) return new Map();
   for (const { instance, name, value, isTruncated } of rows) {
-    if (isTruncated === 1) instances.delete(instance);
+    const mayHaveSentences = isConnectorError(value) && names.allValuesIn(name, value).length > 0;
+    if (isTruncated === 1 || mayHaveSentences) instances.delete(instance);
     instances.get(instance)?.values.push(...names.valuesIn(name, value));
   }
   const found = new Map<number, readonly string[]>();

@@ -25,8 +25,7 @@ export function addShownValue(connection: Database): void {
       const values = current.masks.valuesOf(Number(instance));
       const shown = values.hideInJson(String(json), names);
       if (shown === json || shown === HIDDEN) return shown;
-      if (searched !== null) return searchableText(shown, String(searched));
-      return shown === names.hideFieldsIn(String(json)) ? shown : HIDDEN;
+      return searched === null ? shown : searchableText(shown, String(searched));
     } catch (error) {
       return interrupt(error);
     }
@@ -45,7 +44,7 @@ export function isShownMatch(
 ): Condition {
   lastCondition += 1;
   const shown = `shownValue(${value}, variables.instance, ?, ?)`;
-  // A range or a negation would tell something about the hidden part of a string, so it finds no variable that has a copy.
+  // A range or a negation would tell something about a hidden part, so `matches` has to skip each string that has one.
   const searched =
     operator === '$like' ? String(operand) : operator === '$eq' || operator === '$in' ? '' : null;
   const { sql, parameters } = matches(shown);

@@ -48,7 +48,7 @@ function variableValues(
   const found: VariableValues[] = [];
   for (const processInstanceKey of onlyValues ? masks.readingAhead(visible, keyOf) : visible) {
     const mask = masks.of(keyOf(processInstanceKey), !onlyValues);
-    if (mask.values.length === 0 && !mask.isTooLarge) continue;
+    if (mask.values.length === 0 && !mask.isTooLarge && mask.sentences === undefined) continue;
     const bytes = estimatedBytes(mask);
     // Half stays free, so that the small masks of later instances still fit.
     const fits = bytes <= freeBytes / 2;

@@ -238,7 +238,7 @@ function unmasked(
   const names = database.prepare<NameRow>('SELECT id, name FROM names').all();
   const ids = names.filter(({ name }) => pattern.test(name)).map(({ id }) => id);
   const isShown = isShownMatch(WHOLE_VALUE, maskedNames, comparison, (shown) =>
-    hasValue(shown, { fields, comparison }),
+    hasValue(shown, { fields, comparison, isMasked: true }),
   );
   return { ...isShown, sql: `name NOT IN (${ids.join(', ')}) AND ${isShown.sql}` };
 }

@@ -2,6 +2,7 @@
 import type { ValueFilter } from '@grevy/api';
 import { isDate, positionIn, type WrittenTime, writtenTimeOf } from '@grevy/api/written-time';
 import { MAX_KEPT_VALUE_MATCHES } from '../limits.js';
+import { HIDDEN_TEXT } from '../masking/masked-names.js';
 import { checkInterruption } from '../storage/interruption.js';
 import type { Database } from '../storage/sqlite.js';
 import { interruptibleLike } from './pattern.js';
@@ -11,6 +12,8 @@ export interface ValueMatch {
   /** The fields that lead to the value, through any item of a list; null for a value at any depth. */
   readonly fields: readonly string[] | null;
   readonly comparison: ValueFilter['comparison'];
+  /** Whether the text is masked. A string with a hidden part then meets no range and no negation. */
+  readonly isMasked?: boolean;
 }
 
 type Comparison = ValueMatch['comparison'];
@@ -32,7 +35,7 @@ export function addValueMatching(database: Database): void {
   });
 }
 
-function testOf({ fields, comparison }: ValueMatch): Test {
+function testOf({ fields, comparison, isMasked = false }: ValueMatch): Test {
   const { operator, value: operand } = comparison;
   const isMet = scalarTest(comparison);
   const asksForPresence = operator === '$exists' || (operator === '$like' && operand === '*');
@@ -50,7 +53,9 @@ function testOf({ fields, comparison }: ValueMatch): Test {
       if (Array.isArray(value)) for (const item of value) open.push([item, depth]);
       else if (typeof value !== 'object' || value === null) {
         checkInterruption();
-        if (field === undefined && isMet(value)) return !isNegation;
+        if (isMasked && String(value).includes(HIDDEN_TEXT)) {
+          if (isNegation) return false;
+        } else if (field === undefined && isMet(value)) return !isNegation;
       } else if (fields === null) for (const item of Object.values(value)) open.push([item, depth]);
       else if (field !== undefined && Object.hasOwn(value, field)) {
         open.push([Reflect.get(value, field), depth + 1]);

@@ -24,7 +24,7 @@ export function addWordMatching(database: Database): void {
     if (pattern !== null && masked?.pattern.source !== pattern)
       masked = MaskedNames.ofPattern(String(pattern));
     const shown = (pattern === null ? undefined : masked?.hideFieldsIn(json)) ?? json;
-    return Number(partWith(shown, String(word)) !== undefined);
+    return Number(partWith(shown, String(word), pattern !== null) !== undefined);
   });
 }
 
@@ -51,8 +51,8 @@ export function hasWord(
 }
 
 /** The first string or number with the word, shortened to the text around that word. */
-export function matchIn(name: string, json: string, word: string): ValueMatch | undefined {
-  const found = partWith(json, word);
+export function matchIn(name: string, json: string, word: string, isMasked = false): ValueMatch | undefined {
+  const found = partWith(json, word, isMasked);
   if (found === undefined) return undefined;
   const { path, part } = found;
   const [from, until] = (part.length > MATCH_CONTEXT_LENGTH ? spanOfWord(part, word) : undefined) ?? [0, 0];
@@ -66,9 +66,15 @@ export function matchIn(name: string, json: string, word: string): ValueMatch | 
 }
 
 /** The placeholder of a masked value matches nothing, or a search for its letters would reveal that the value has them too. */
-function partWith(json: string, word: string): { path: readonly string[]; part: string } | undefined {
+function partWith(
+  json: string,
+  word: string,
+  isMasked: boolean,
+): { path: readonly string[]; part: string } | undefined {
   for (const { path, text } of scalarsWithPaths(json)) {
-    const part = text.split(HIDDEN_TEXT).find((each) => comparableText(each).includes(word));
+    const part = (isMasked ? text.split(HIDDEN_TEXT) : [text]).find((each) =>
+      comparableText(each).includes(word),
+    );
     if (part !== undefined) return { path: path(), part };
   }
   return undefined;

@@ -1,6 +1,6 @@
 /** The arguments of a tool call as JSON text, so that keys and the numbers in variables keep every digit. */
 import { type Access, documentEntries, type JsonDocument, JsonList, type JsonText } from '@grevy/protocol';
-import { hasPlaceholder, PLACEHOLDER_REJECTION } from '@grevy/protocol/masked-placeholder';
+import { mayHaveHiddenPart, PLACEHOLDER_REJECTION } from '@grevy/protocol/masked-placeholder';
 import { parseJson } from '../http/request-body.js';
 import { invalidArgument } from '../problem.js';
 
@@ -50,5 +50,6 @@ function rejectRoundedKeys(name: string, json: JsonText): void {
 
 /** A language model may copy the variables of a masked result into a new instance, which has no stored value to keep. */
 export function rejectPlaceholder(variables: string, { maskedVariables }: Access): void {
-  if (maskedVariables.length > 0 && hasPlaceholder(variables)) throw invalidArgument(PLACEHOLDER_REJECTION);
+  if (maskedVariables.length > 0 && mayHaveHiddenPart(variables))
+    throw invalidArgument(PLACEHOLDER_REJECTION);
 }

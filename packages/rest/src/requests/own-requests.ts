@@ -96,12 +96,13 @@ async function readRequests(
 /** Each field is named, so that nothing else of the query's result can reach the caller. */
 function resultOf(found: FoundRequest, call: Call): OwnRequest {
   const { processDefinitionId, businessId, variables, localVariables, startedMs } = found;
+  const isMasked = call.access.maskedVariables.length > 0;
   return {
     processInstanceKey: found.processInstanceKey,
     processDefinitionId,
     processName: found.processName,
     tenantId: found.tenantId,
-    caseName: instanceCaseName({ processDefinitionId, businessId, variables }, localVariables),
+    caseName: instanceCaseName({ processDefinitionId, businessId, variables, isMasked }, localVariables),
     startDate: startedMs === 0 ? null : new Date(startedMs).toISOString(),
     endDate: found.endDate,
     state: found.state,

@@ -226,9 +226,11 @@ export class BrokerBackend implements ServedBackend {
         this.options.cluster.settings.tls.certificateChainPath,
       );
     const clusterId = gateway?.settings?.clusterId;
-    // A broker without the REST API knows only that some variables are masked, so its log hides all values.
+    // An embedding program may say only that some variables are masked, and then the log hides all values.
     const maskedVariables =
-      this.options.rest?.maskedVariables ?? (gateway?.settings?.keepsHiddenValues === true ? ['*'] : []);
+      this.options.rest?.maskedVariables ??
+      gateway?.settings?.hiddenNames ??
+      (gateway?.settings?.keepsHiddenValues === true ? ['*'] : []);
     const { broker } = await this.#engine.start(
       {
         clusterId,

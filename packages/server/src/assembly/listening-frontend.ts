@@ -113,10 +113,12 @@ export class ListeningFrontend implements Frontend<RunningServedBackend, Omit<Se
   async #startGateways(backend: RunningServedBackend): Promise<RunningGateways> {
     const { host, port, gateway, logger, gatewayLogger = logger, loggers } = this.options;
     const { bus, registry } = backend;
-    const { processes = 1, ...settings } = gateway ?? {};
+    const { processes = 1, ...configured } = gateway ?? {};
+    // An embedding program may give the masks only to the REST API.
+    const settings = { hiddenNames: this.options.rest?.maskedVariables, ...configured.settings };
     const observer = new GatewayMetrics(registry);
     const gateways = await startGateways(
-      { ...gatewayOptionsOf(backend), host, port, logger: gatewayLogger, observer, ...settings },
+      { ...gatewayOptionsOf(backend), host, port, logger: gatewayLogger, observer, ...configured, settings },
       processes,
     );
     registerGatewayLoad(registry, gateways.load);

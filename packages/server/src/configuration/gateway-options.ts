@@ -21,6 +21,7 @@ import { usableCores } from '@grevy/runtime';
 import { REPORTED_VERSIONS } from '../compatible-version.js';
 import { gatewayProcesses } from './gateway-processes.js';
 import { identityDataSettings } from './identity-options.js';
+import { maskedVariablesOf } from './mask-options.js';
 import { roleSettings } from './role-settings.js';
 import { tlsKeys } from './tls-keys.js';
 
@@ -38,7 +39,7 @@ export interface ConfiguredGateway {
 export function gatewayOptions(configuration: Configuration): ConfiguredGateway {
   const { gateway, tls: tlsFiles } = sectionsOf(configuration);
   const tls = tlsKeys(tlsFiles);
-  const maskedVariables = configuration.value(SETTINGS['grevy.rest.maskedVariables']);
+  const maskedVariables = maskedVariablesOf(configuration);
   checkSecretDirectory(gateway.secrets.directory);
   return {
     processes: gatewayProcesses(configuration, usableCores()),
@@ -51,7 +52,7 @@ export function gatewayOptions(configuration: Configuration): ConfiguredGateway 
       clusterId:
         configuration.value(SETTINGS['zeebe.broker.cluster.clusterId']) ?? clusterName(configuration),
       maxMessageSizeBytes: configuration.value(SETTINGS['zeebe.broker.network.maxMessageSize']),
-      ...(maskedVariables.length > 0 && { keepsHiddenValues: true }),
+      ...(maskedVariables.length > 0 && { hiddenNames: maskedVariables }),
       multiTenancyEnabled: checksTenants(configuration),
       authentication: authentication(configuration),
       identityData: identityDataSettings(configuration, authentication(configuration)),

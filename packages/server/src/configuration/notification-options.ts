@@ -13,6 +13,7 @@ import { isLoopback } from '../loopback.js';
 import { isEmailAddress } from '../notifications/email-address.js';
 import type { ConfiguredAddresses, NotificationSettings } from '../notifications/notification-settings.js';
 import { publicAddressOptions } from './public-address-options.js';
+import { maskedVariablesOf } from './mask-options.js';
 
 const SERVER_ADDRESS = 'grevy.monitor.signIn.serverAddress';
 const ALERT_RECIPIENTS = 'grevy.notifications.email.alertRecipients';
@@ -42,7 +43,7 @@ export function notificationOptions(configuration: Configuration): NotificationS
     tasklistUrl: `${publicUrl(configuration)}/tasklist`,
     userAddresses: configuredAddresses(configuration, 'grevy.notifications.email.userAddresses'),
     groupAddresses: configuredAddresses(configuration, 'grevy.notifications.email.groupAddresses'),
-    maskedVariables: configuration.value(SETTINGS['grevy.rest.maskedVariables']),
+    maskedVariables: maskedVariablesOf(configuration),
   };
 }
 

@@ -6,6 +6,7 @@ import {
   type PostgresqlOptions,
   SettingError,
 } from '@grevy/exporter-postgresql/settings';
+import { maskedVariablesOf } from './mask-options.js';
 
 /**
  * Undefined for no export.
@@ -21,7 +22,7 @@ export function postgresqlOptions(configuration: Configuration): PostgresqlOptio
     retentionMs: configuration.value(SETTINGS['grevy.postgresql.retention']),
     auditRetentionMs: configuration.value(SETTINGS['grevy.audit.retention']) ?? null,
     maxOutageMs: configuration.value(SETTINGS['grevy.postgresql.maxOutage']) ?? null,
-    maskedVariables: configuration.value(SETTINGS['grevy.rest.maskedVariables']),
+    maskedVariables: maskedVariablesOf(configuration),
     includeVariables: configuration.value(SETTINGS['grevy.postgresql.includeVariables']),
     excludeVariables: configuration.value(SETTINGS['grevy.postgresql.excludeVariables']),
   };

@@ -14,6 +14,7 @@ import { publicAddressOptions } from './public-address-options.js';
 import { restTls } from './rest-tls.js';
 import { roleSettings } from './role-settings.js';
 import { browserSignIn, sessionSecret } from './sign-in-options.js';
+import { maskedVariablesOf } from './mask-options.js';
 
 /**
  * Undefined when it is not served.
@@ -28,6 +29,7 @@ export function restOptions(
   return {
     ...sectionsOf(configuration).rest,
     ...publicAddressOptions(configuration),
+    maskedVariables: maskedVariablesOf(configuration),
     host: restHost(configuration, { isContainer, hasSignIn: requiresCredentials(configuration) }),
     mayUseOtherPort: configuration.given(SETTINGS['grevy.rest.port']) === undefined,
     hasSignIn: requiresCredentials(configuration),

@@ -55,7 +55,7 @@ export class SubmittedForms {
   ): JsonDocument {
     if (json === undefined) throw new Error(`The ${owner} has no linked or embedded form.`);
     if (typeof json !== 'string') throw new Error(`The form of the ${owner} is not deployed.`);
-    const form = new FilledForm(json, new Map(documentEntries(variables)), this.runtime());
+    const form = new FilledForm(json, new Map(documentEntries(variables)), this.runtime(), false);
     const violations = fillIn(form, documentOf(entries));
     if (violations.length > 0)
       throw new Error(`The form of the ${owner} cannot be submitted. ${formatViolations(violations)}.`);

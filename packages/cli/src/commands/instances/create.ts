@@ -6,7 +6,7 @@ import { restClientOf } from '../../rest/with-rest.js';
 import { CommandFailure, isGatewayError, UsageFailure } from '../../terminal/failure.js';
 import type { FlagValues } from '../../terminal/flag-options.js';
 import { GREVY_CLIENT, gatewayOptions, withClient } from '../../terminal/gateway-options.js';
-import { variablesArgument } from '../../terminal/json-argument.js';
+import { jsonObjectArgument, rejectPlaceholder } from '../../terminal/json-argument.js';
 import { isInteger, keyArgument } from '../../terminal/key-argument.js';
 import { ProgressLine } from '../../terminal/progress-line.js';
 import { printResult, type OutputOptions } from '../../terminal/output.js';
@@ -25,7 +25,7 @@ export interface CreateOptions extends OutputOptions {
 
 /** @param process id of the process, or the key of one of its versions */
 export async function create(process: string, flags: FlagValues, options: CreateOptions): Promise<void> {
-  const variables = await variablesArgument(options.variables);
+  const variables = await jsonObjectArgument(options.variables ?? '{}', '--variables');
   const version = versionOf(options.version);
   if (isInteger(process) && options.version !== undefined) {
     throw new UsageFailure('--version requires a process id; a key already identifies one version');
@@ -45,11 +45,12 @@ export async function create(process: string, flags: FlagValues, options: Create
     tags: listOf(options.tags),
     ...(businessId === undefined ? {} : { businessId }),
   };
-  await withClient(gatewayOptions(flags), GREVY_CLIENT, (client) =>
-    options.withResult === true
+  await withClient(gatewayOptions(flags), GREVY_CLIENT, async (client) => {
+    await rejectPlaceholder(variables, client);
+    return options.withResult === true
       ? createWithResult(client, request, options, () => restClientOf(flags, client))
-      : createOnly(client, request, options),
-  );
+      : createOnly(client, request, options);
+  });
 }
 
 type CreateRequest = Parameters<GrevyClient['createProcessInstance']>[0];

@@ -22,7 +22,7 @@ export async function setVariables(
   rest: RestClient,
   options: SetVariablesOptions,
 ): Promise<void> {
-  const entries = documentEntries(await variablesArgument(options.variables));
+  const entries = documentEntries(await variablesArgument(options.variables, rest));
   if (entries.length === 0) throw new UsageFailure('--variables names no variable.');
   const names = entries.map(([name]) => name);
   const isCertain = words.length === 1 && words.every(isInt64);

@@ -84,7 +84,7 @@ export async function completeTask(
   options: CompleteTaskOptions,
 ): Promise<void> {
   const userTaskKey = keyArgument(key);
-  const variables = await variablesArgument(options.variables);
+  const variables = await variablesArgument(options.variables, rest);
   // As text, so that numbers keep their digits.
   const body = `{"variables":${variables},"action":${JSON.stringify(options.action ?? 'complete')}}`;
   await rest.sendText('POST', `/user-tasks/${userTaskKey}/completion`, body);

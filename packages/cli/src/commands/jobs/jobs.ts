@@ -102,7 +102,7 @@ export interface EndJobOptions extends OutputOptions {
 /** Does what a worker would, also while a worker has a lease on the job. */
 export async function endJob(key: string, rest: RestClient, options: EndJobOptions): Promise<void> {
   const jobKey = keyArgument(key);
-  const variables = await variablesArgument(options.variables);
+  const variables = await variablesArgument(options.variables, rest);
   const { path, fields, done } = outcomeOf(options);
   // The variables stay text, so that numbers keep their digits.
   const body = `{"variables":${variables},${JSON.stringify({ ...fields, ignoreLease: true }).slice(1)}`;

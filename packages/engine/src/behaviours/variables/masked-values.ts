@@ -1,15 +1,46 @@
 /** Replaces the placeholders of masked values in a variable that an operator sets (spec 13 §9.7). */
-import { withStoredValues } from '@grevy/forms';
-import type { JsonText } from '@grevy/protocol';
-import { mayHaveHiddenPart } from '@grevy/protocol/masked-placeholder';
+import { type Masks, withStoredValues } from '@grevy/forms';
+import { type JsonText, type Key, patternOfMaskedNames, type ValueOf } from '@grevy/protocol';
+import { mayHaveHiddenPart, scalarsOf } from '@grevy/protocol/masked-placeholder';
 import { CorrectionRejection } from '../../corrections/rejection.js';
+import type { EngineState } from '../../state/engine-state.js';
+
+type MaskedCommand = Pick<ValueOf<'VARIABLE_DOCUMENT'>, 'maskedVariables'>;
+
+/** A command may set thousands of variables in one scope. */
+const MASKS_OF_COMMANDS = new WeakMap<MaskedCommand, Map<Key, Masks>>();
+
+/** The masked values of a scope, of the scopes around it and of its callers. Undefined if the command names no masks. */
+export function masksAt(state: EngineState, scopeKey: Key, command: MaskedCommand): Masks | undefined {
+  if (command.maskedVariables.length === 0) return undefined;
+  const known = MASKS_OF_COMMANDS.get(command) ?? new Map<Key, Masks>();
+  MASKS_OF_COMMANDS.set(command, known);
+  const masks = known.get(scopeKey) ?? readMasks(state, scopeKey, command);
+  known.set(scopeKey, masks);
+  return masks;
+}
+
+function readMasks(state: EngineState, scopeKey: Key, { maskedVariables }: MaskedCommand): Masks {
+  const names = patternOfMaskedNames(maskedVariables);
+  const outerOf = (key: Key) =>
+    state.parentScopeOf(key) ?? state.elementInstances.get(key)?.value.parentElementInstanceKey;
+  const values = new Set<string>();
+  for (let key: Key | undefined = scopeKey; key !== undefined; key = outerOf(key)) {
+    const variables = state.localVariables(key).map(({ name, value }) => [name, value] as const);
+    for (const { text, isMasked } of scalarsOf(variables, names)) if (isMasked) values.add(text);
+  }
+  return { names, values: [...values].sort((one, other) => other.length - one.length) };
+}
 
 export function keepMaskedValues(
   name: string,
   given: JsonText,
   stored: JsonText | undefined,
+  masks?: Masks,
 ): JsonText | CorrectionRejection {
-  const kept = mayHaveHiddenPart(given) ? withStoredValues(given, stored) : given;
+  const kept = mayHaveHiddenPart(given)
+    ? withStoredValues(given, stored, masks && { ...masks, name })
+    : given;
   // Canonical values are written again in their canonical form.
   if (typeof kept === 'string') return kept as JsonText;
   return new CorrectionRejection({ kind: 'UNRESOLVED_PLACEHOLDER', name, problem: kept.problem });

@@ -7,7 +7,7 @@ import {
   VALUE_TYPES,
   type ValueOf,
 } from '@grevy/protocol';
-import { keepMaskedValues } from '../../behaviours/variables/masked-values.js';
+import { keepMaskedValues, masksAt } from '../../behaviours/variables/masked-values.js';
 import { mergeDocument } from '../../behaviours/variables/variables.js';
 import type { Processing } from '../../kernel/processing.js';
 import { notFound, Rejection } from '../../kernel/rejection.js';
@@ -47,11 +47,17 @@ export const updateVariables = guarded<'VARIABLE_DOCUMENT', ElementInstance>({
 
 function withMaskedValues(
   { state }: Processing,
-  { scopeKey, updateSemantics, variables }: ValueOf<'VARIABLE_DOCUMENT'>,
+  document: ValueOf<'VARIABLE_DOCUMENT'>,
 ): ValueOf<'VARIABLE_DOCUMENT'> | Rejection {
+  const { scopeKey, updateSemantics, variables } = document;
   const entries: DocumentEntry[] = [];
   for (const [name, given] of documentEntries(variables)) {
-    const value = keepMaskedValues(name, given, variableOf(state, scopeKey, name));
+    const value = keepMaskedValues(
+      name,
+      given,
+      variableOf(state, scopeKey, name),
+      masksAt(state, scopeKey, document),
+    );
     if (value instanceof Rejection) return value;
     entries.push([name, value]);
   }

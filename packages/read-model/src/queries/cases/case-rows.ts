@@ -158,11 +158,15 @@ export class CaseRows {
   }
 }
 
+/** The row has stored values, and none that is masked or repeats a masked one. */
 export function caseNameOf(
   kind: CaseKind,
   row: CaseSources & Pick<CaseRow, 'localVariables'>,
 ): string | null {
-  return (kind === 'user-tasks' ? taskCaseName : instanceCaseName)(row, row.localVariables);
+  return (kind === 'user-tasks' ? taskCaseName : instanceCaseName)(
+    { ...row, isMasked: false },
+    row.localVariables,
+  );
 }
 
 /** The names from the model by which a user task is found too. */

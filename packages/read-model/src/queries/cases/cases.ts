@@ -106,7 +106,7 @@ export function cases(
 function everyTextOf(row: CaseRow): string {
   let text = `${labelsOf(row)} ${row.businessId ?? ''}`;
   for (const { value } of row.variables.concat(row.localVariables))
-    text += ` ${value.includes('\\') ? (namingText(value) ?? '') : value}`;
+    text += ` ${value.includes('\\') ? (namingText(value, false) ?? '') : value}`;
   return text;
 }
 

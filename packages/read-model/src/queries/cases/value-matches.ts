@@ -97,7 +97,7 @@ export class ValueMatches {
       const row = this.database.prepare<{ name: string; json: string }>(VARIABLE).get(source.variable);
       if (row === undefined) continue;
       const shown = this.masks?.valuesOf(instance).hideInJson(row.json, this.masks.names) ?? row.json;
-      const match = matchIn(row.name, shown, word);
+      const match = matchIn(row.name, shown, word, this.masks !== undefined);
       if (match !== undefined) return match;
     }
     return undefined;

@@ -76,6 +76,7 @@ export const LIVE_OPERATIONS = [
         missingHistory,
         disk: server.disk() ?? null,
         isReadOnly,
+        hasMasks: access.maskedVariables.length > 0,
         user: user ?? null,
       };
     },

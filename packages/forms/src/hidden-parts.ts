@@ -1,0 +1,49 @@
+/** Tells whether a string with placeholders is the stored one as it was shown, or an edit of it that cannot be applied. */
+import type { FormBudget } from './form-budget.js';
+import { PLACEHOLDER } from './form-json.js';
+import { MIN_HIDDEN_BEGINNING_LENGTH, MIN_HIDDEN_PART_LENGTH } from './limits.js';
+
+const SEPARATOR = /[\s,;|]/;
+
+/**
+ * Whether hiding masked values in a stored string gives the shown one.
+ * @param maskedValues the longest first; undefined if they are unknown, so that a placeholder may stand for any text
+ */
+export function isShownAs(
+  stored: string,
+  shown: string,
+  maskedValues: readonly string[] | undefined,
+  budget: FormBudget,
+): boolean {
+  // A changed copy of a masked object has lost its short values too.
+  if (shown === PLACEHOLDER && stored.length < MIN_HIDDEN_PART_LENGTH) return true;
+  const [first = '', ...others] = shown.split(PLACEHOLDER);
+  if (!stored.startsWith(first)) return false;
+  let at = first.length;
+  for (const [index, next] of others.entries()) {
+    budget.spend('value', maskedValues?.length ?? 0);
+    const lastEnd = index === others.length - 1 ? stored.length - next.length : undefined;
+    const canEndAt = (end: number) => end > at && (lastEnd ?? end) === end && stored.startsWith(next, end);
+    const value = maskedValues?.find((each) => stored.startsWith(each, at) && canEndAt(at + each.length));
+    const end = value === undefined ? (lastEnd ?? stored.indexOf(next, at + 1)) : at + value.length;
+    if (!canEndAt(end)) return false;
+    if (value === undefined && maskedValues !== undefined) {
+      budget.spend('character', (end - at) * maskedValues.length);
+      if (!mayBeHidden(stored.slice(at, end), next, maskedValues)) return false;
+    }
+    at = end + next.length;
+  }
+  return true;
+}
+
+/**
+ * For a part that equals no masked value. It may be the beginning of one, or a former value that only the history has. A former
+ * value is accepted if it is a single word, because then it cannot include a neighbour that the person has deleted.
+ */
+function mayBeHidden(part: string, next: string, maskedValues: readonly string[]): boolean {
+  const isCut = next.startsWith('…') || part.length >= MIN_HIDDEN_BEGINNING_LENGTH;
+  if (isCut && maskedValues.some((value) => value.startsWith(part))) return true;
+  const overlaps = (value: string) =>
+    value.includes(part) || (value.length >= MIN_HIDDEN_PART_LENGTH && part.includes(value));
+  return !SEPARATOR.test(part) && !maskedValues.some(overlaps);
+}

@@ -1,0 +1,16 @@
+/** The masks of a configuration, in the form in which every part of the server takes them. */
+import { type Configuration, ConfigurationError, SETTINGS } from '@grevy/configuration';
+import { masksWith } from '@grevy/protocol';
+
+/** @throws ConfigurationError if an entry hides by name only, but would show its values on a broker of 1.5 */
+export function maskedVariablesOf(configuration: Configuration): readonly string[] {
+  const names = configuration.value(SETTINGS['grevy.rest.maskedVariables']);
+  const byNameOnly = configuration.value(SETTINGS['grevy.rest.maskedByNameOnly']).map((entry) => {
+    const listed = names.find((name) => name.toLowerCase() === entry.toLowerCase());
+    if (listed !== undefined) return listed;
+    throw new ConfigurationError([
+      `grevy.rest.maskedByNameOnly has '${entry}', which is no entry of grevy.rest.maskedVariables. List it in both.`,
+    ]);
+  });
+  return masksWith(names, byNameOnly);
+}
