@@ -351,3 +351,9 @@ export const MAX_COMPARED_LOOP_ITEMS = 32;
 /** The response to a correction names so many changed variables, and for each so many fields that it has lost. */
 export const MAX_REPORTED_CHANGES = 1_000;
 export const MAX_REPORTED_LOST_FIELDS = 50;
+
+/** How long an idempotency key stays taken after its start, unless a setting says otherwise (ADR 120). */
+export const DEFAULT_IDEMPOTENCY_KEY_RETENTION_MS = 24 * 3_600_000;
+
+/** Requests that wait for the result of one instance. A partition does not learn that a client has left, so the oldest gives way. */
+export const MAX_WAITS_FOR_RESULT = 32;

@@ -14,7 +14,15 @@ export interface AllowedCommand<Field = string> {
   readonly actions?: readonly string[];
 }
 
-const START = ['bpmnProcessId', 'processDefinitionKey', 'version', 'tenantId', 'variables'] as const;
+const START = [
+  'bpmnProcessId',
+  'processDefinitionKey',
+  'version',
+  'tenantId',
+  'variables',
+  'idempotencyHash',
+  'requestHash',
+] as const;
 const ASSIGNMENT = ['userTaskKey', 'assignee'] as const;
 
 export const TASK_LIST_COMMANDS: {

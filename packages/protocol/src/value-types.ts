@@ -13,6 +13,7 @@ import {
   STORED_ONLY_SINCE_1_1,
   STORED_ONLY_SINCE_1_2,
   STORED_ONLY_SINCE_1_3,
+  STORED_ONLY_SINCE_1_6,
   STORED_ONLY_SINCE_8_10,
   STORED_ONLY_SINCE_8_9,
   STORED_ONLY_SINCE_HARDENING,
@@ -93,6 +94,7 @@ import { lowestKey, lowestKeyIntents } from './values/lowest-key.js';
 import { compactionPoint, compactionPointIntents } from './values/compaction-point.js';
 import { messageQueue, messageQueueIntents } from './values/message-queue.js';
 import { message, messageIntents } from './values/message.js';
+import { idempotencyKey, idempotencyKeyIntents } from './values/idempotency-key.js';
 import { messageBatch, messageBatchIntents } from './values/message-batch.js';
 import { messageCorrelation, messageCorrelationIntents } from './values/message-correlation.js';
 import {
@@ -783,6 +785,14 @@ export const VALUE_TYPES = {
     value: businessIdClaim,
     intents: businessIdClaimIntents,
     since: STORED_ONLY_SINCE_1_1,
+    owner: 'none',
+    consumers: [],
+  },
+  IDEMPOTENCY_KEY: {
+    id: 231,
+    value: idempotencyKey,
+    intents: idempotencyKeyIntents,
+    since: STORED_ONLY_SINCE_1_6,
     owner: 'none',
     consumers: [],
   },

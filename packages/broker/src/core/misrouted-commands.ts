@@ -3,7 +3,7 @@
  * know the routing, and would be processed without an error but with a wrong result.
  */
 import { isReadyPartition, type DueCommand, type Engine } from '@grevy/engine';
-import { subscriptionPartition, type CommandOutcome } from '@grevy/protocol';
+import { routingKeyOfStart, subscriptionPartition, type CommandOutcome } from '@grevy/protocol';
 
 type Failure = Extract<CommandOutcome, { readonly kind: 'failed' }>;
 
@@ -25,5 +25,5 @@ export function misrouted(engine: Engine, command: DueCommand): Failure | undefi
 
 function hashedKeyOf({ valueType, value }: DueCommand): string | undefined {
   if (valueType === 'MESSAGE' || valueType === 'MESSAGE_CORRELATION') return value.correlationKey;
-  return valueType === 'PROCESS_INSTANCE_CREATION' && value.businessId !== '' ? value.businessId : undefined;
+  return valueType === 'PROCESS_INSTANCE_CREATION' ? routingKeyOfStart(value) : undefined;
 }

@@ -50,6 +50,7 @@ export class ScheduledChecks {
   #distributionBarrier: DeliveryBarrier;
   readonly #distributions: Period;
   readonly #jobTimeouts: Period;
+  /** Idempotency keys are released in the same period. */
   readonly #messageExpiry: Period;
   readonly #state: EngineState;
   readonly #termCommands: TermCommands;
@@ -138,7 +139,10 @@ export class ScheduledChecks {
     for (const name of continuing) this.#run(name, at);
     if (this.#distributions.isOver(at)) this.#repeatDistributions();
     if (this.#jobTimeouts.isOver(at)) this.#run('TIME_OUT', at);
-    if (this.#messageExpiry.isOver(at)) this.#run('EXPIRE', at);
+    if (this.#messageExpiry.isOver(at)) {
+      this.#run('EXPIRE', at);
+      this.#run('RELEASE', at);
+    }
     this.#repeater.check(at);
     this.#batchOperations.check(at);
     this.#draining.check(at);
@@ -186,11 +190,12 @@ export class ScheduledChecks {
 
   #restUntilDue(at: Moment): number {
     if (this.#continuing.size > 0) return 0;
-    const { jobDeadlines, messages } = this.#state;
+    const { jobDeadlines, messages, idempotencyKeys } = this.#state;
     return Math.min(
       this.#restUntilDueDate(at),
       restUntil(jobDeadlines.earliest, this.#jobTimeouts, at),
       restUntil(messages.deadlines.earliest, this.#messageExpiry, at),
+      restUntil(idempotencyKeys.deadlines.earliest, this.#messageExpiry, at),
       this.#batchOperations.restMs(at),
       this.#draining.restMs(at),
     );

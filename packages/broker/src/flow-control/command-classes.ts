@@ -83,6 +83,7 @@ const CLASSES: { readonly [V in ValueType as CommandIntentOf<V> extends never ? 
   CATCH_UP: ['finishing'],
   COMPENSATION_SUBSCRIPTION: ['finishing'],
   CONDITIONAL_SUBSCRIPTION: ['finishing'],
+  IDEMPOTENCY_KEY: ['finishing'],
   JOB_PERMIT: ['finishing'],
   JOB_QUEUE: ['finishing'],
   MESSAGE_BATCH: ['finishing'],

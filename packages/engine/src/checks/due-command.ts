@@ -33,6 +33,7 @@ export type DueCheck = (
 
 /** The keys of the due things that a command is about. */
 export function dueKeysOf(command: DueCommand | AnyRecord): readonly Key[] {
+  if (command.valueType === 'IDEMPOTENCY_KEY') return command.value.expiredKeys;
   return command.valueType === 'MESSAGE_BATCH' ? command.value.messageKeys : [command.key];
 }
 

@@ -4,6 +4,7 @@ import { waitsForEvent } from '../behaviours/events/event-triggers.js';
 import type { EngineState } from '../state/engine-state.js';
 import { instanceOfTimer } from '../state/timers.js';
 import type { DueCheck } from './due-command.js';
+import { expiredIdempotencyKeys } from './idempotency-key-expiry.js';
 import { dueJobBackoffs } from './job-backoffs.js';
 import { dueJobTimeouts } from './job-timeouts.js';
 import { expiredMessages } from './message-expiry.js';
@@ -12,7 +13,7 @@ import { dueTimers } from './timers.js';
 export interface ScheduledWork {
   /** The first time at which the check finds the work, in epoch milliseconds. */
   readonly dueDate: number;
-  /** NO_KEY for a message or a start timer. */
+  /** NO_KEY for a message, an idempotency key or a start timer. */
   readonly processInstanceKey: Key;
   /** The command would be rejected or dropped, and only an event of the process instance can change that. */
   readonly isBlocked: boolean;
@@ -63,6 +64,13 @@ export const SCHEDULED_KINDS = {
     workOf(state, key) {
       const message = state.messages.table.get(key);
       return message && work(state, message.value.deadline, NO_KEY);
+    },
+  },
+  RELEASE: {
+    findDue: expiredIdempotencyKeys,
+    workOf(state, key) {
+      const taken = state.idempotencyKeys.table.get(key);
+      return taken && work(state, taken.deadline, NO_KEY);
     },
   },
 } as const satisfies Readonly<Record<string, ScheduledKind>>;

@@ -54,6 +54,7 @@ import { recordAuditEntry } from './audit-entry/record.js';
 import { deleteDefinitionHistory } from './history-deletion/delete-definition.js';
 import { importHistory } from './history/import.js';
 import { deleteHistory } from './history-deletion/delete.js';
+import { releaseIdempotencyKeys } from './idempotency-key/release.js';
 import { containerHandlers, createInitialAdmin, identityHandlers } from './identity/change.js';
 import { initializeIdentities } from './identity/initialize.js';
 import { changePassword } from './identity/password.js';
@@ -266,6 +267,7 @@ const HANDLERS: { readonly [V in WithCommands]: HandlersByIntent<V> } = {
   JOB_RECOVERY: { RETRY: startJobRecovery, RELEASE: startJobRecovery, CONTINUE: continueJobRecovery },
   MESSAGE: { PUBLISH: publishMessage, EXPIRE: expireMessage },
   MESSAGE_BATCH: { EXPIRE: expireMessages },
+  IDEMPOTENCY_KEY: { RELEASE: releaseIdempotencyKeys },
   MESSAGE_CORRELATION: { CORRELATE: correlateMessageWithResult },
   MESSAGE_QUEUE: { DELIVER: deliverQueuedMessage, FLUSH: flushForQueue },
   CATCH_UP: { CONTINUE: continueCatchUp, FLUSH: flushForCatchUp },

@@ -25,6 +25,7 @@ import {
   claimEnqueued,
   claimReleased,
 } from './business-id-claim.js';
+import { idempotencyKeysReleased, idempotencyKeyTaken } from './idempotency-key.js';
 import {
   catchUpEnded,
   catchUpJoined,
@@ -338,6 +339,7 @@ export const APPLIERS: { readonly [V in WithEvents]: AppliersByIntent<V> } = {
     FLUSHED: [noChange],
     ENDED: [catchUpEnded],
   },
+  IDEMPOTENCY_KEY: { TAKEN: [idempotencyKeyTaken], RELEASED: [idempotencyKeysReleased] },
   BUSINESS_ID_CLAIM: {
     REQUESTED: [claimBecomes('REQUESTED')],
     GRANTED: [claimBecomes('GRANTED')],

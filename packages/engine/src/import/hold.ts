@@ -53,6 +53,7 @@ const IS_ALLOWED: Readonly<Record<WithCommands, boolean>> = {
   DEPLOYMENT_DISTRIBUTION: false,
   HISTORY: false,
   HISTORY_DELETION: false,
+  IDEMPOTENCY_KEY: false,
   INCIDENT: false,
   JOB: false,
   JOB_BATCH: false,

@@ -53,6 +53,7 @@ export const IMPORT_RULES = {
   // An export lists a banned instance as a finding. No correlation is open while the partitions are at rest.
   'banned-instances': 'not moved',
   'deleted-resources': 'not moved',
+  'idempotency-keys': 'not moved',
   'message-correlations': 'not moved',
   'catch-ups': 'not moved',
   'missed-events': 'not moved',

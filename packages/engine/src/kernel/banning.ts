@@ -12,7 +12,7 @@ import { latestEventVersion } from '../events/apply-event.js';
 import { bannedRejection } from '../permissions/banned-instances.js';
 import type { EngineState } from '../state/engine-state.js';
 import type { EngineEnvironment } from './environment.js';
-import type { AwaitedResult, Processing } from './processing.js';
+import { type AwaitedResult, type Processing, waitsOf } from './processing.js';
 import type { EngineResponse } from './responses.js';
 
 /** Returns whether the command belongs to a banned process instance, and is not to be processed. */
@@ -92,13 +92,11 @@ export function resultOfBanned(
 ): readonly EngineResponse[] {
   if (awaited?.valueType !== 'PROCESS_INSTANCE_CREATION') return [];
   const { type: rejectionType, reason } = bannedRejection(processInstanceKey);
-  return [
-    {
-      kind: 'rejected',
-      requestId: awaited.requestId,
-      intent: 'CREATE_WITH_AWAITING_RESULT',
-      rejectionType,
-      reason,
-    },
-  ];
+  return waitsOf(awaited).map(({ requestId }) => ({
+    kind: 'rejected',
+    requestId,
+    intent: 'CREATE_WITH_AWAITING_RESULT',
+    rejectionType,
+    reason,
+  }));
 }

@@ -12,6 +12,10 @@ export interface EngineSettings {
   readonly allowsStraightThroughLoops?: boolean;
   /** Whether a creation is rejected while an instance of the process with the same business id is active (spec 30 §7.2). */
   readonly enforcesUniqueBusinessIds?: boolean;
+  /** How long a business id stays taken after a client has started an instance with it; 0 or absent for not at all (ADR 120). */
+  readonly businessIdRetentionMs?: number | undefined;
+  /** How long an idempotency key stays taken after its start (ADR 120). */
+  readonly idempotencyKeyRetentionMs?: number | undefined;
   /** Whether tasks with `zeebe:userTask` run as jobs in the definitions that are deployed from now on (spec 31 §9). */
   readonly runsUserTasksAsJobs?: boolean;
   /** Whether all data may be purged although the clock is not controlled (ADR 154). */

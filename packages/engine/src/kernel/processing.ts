@@ -55,6 +55,14 @@ export interface AwaitedResult {
   readonly fetchVariables: readonly string[];
   /** The response, if it is known already and only waits for later batches. */
   readonly response?: ResponseRecord | undefined;
+  /** The requests that this one has repeated, oldest first. Their clients may still be waiting. */
+  readonly earlierWaits?: readonly Wait[] | undefined;
+}
+
+type Wait = Pick<AwaitedResult, 'requestId' | 'fetchVariables'>;
+
+export function waitsOf({ earlierWaits = [], requestId, fetchVariables }: AwaitedResult): Wait[] {
+  return [...earlierWaits, { requestId, fetchVariables }];
 }
 
 /** On whose behalf a command is processed. */
@@ -300,14 +308,18 @@ export class Processing {
   }
 
   /** Remembers that the client of the current command waits for the process instance, message, user task or operation with this key. */
-  awaitResult(key: Key, fetchVariables: readonly string[], response?: ResponseRecord): void {
+  awaitResult(
+    key: Key,
+    fetchVariables: readonly string[],
+    more?: Pick<AwaitedResult, 'response' | 'earlierWaits'>,
+  ): void {
     if (this.requestId !== undefined) {
       this.newAwaitedResults ??= new Map();
       this.newAwaitedResults.set(key, {
         requestId: this.requestId,
         valueType: this.initialCommand.valueType,
         fetchVariables,
-        response,
+        ...more,
       });
     }
   }

@@ -32,6 +32,7 @@ import { form } from './form.js';
 import { GlobalListeners } from './global-listeners.js';
 import { GroupNames } from './group-names.js';
 import { HistoryDeletions } from './history-deletions.js';
+import { IdempotencyKeys } from './idempotency-keys.js';
 import { Identities } from './identities.js';
 import { Imports } from './imports.js';
 import { Inbox } from './inbox.js';
@@ -155,6 +156,7 @@ export class EngineState {
   readonly suspensions: Suspensions;
   readonly drainingDefinitions: DrainingDefinitions;
   readonly businessIds: BusinessIds;
+  readonly idempotencyKeys: IdempotencyKeys;
   readonly runtimeInstructions;
   readonly messages: Messages;
   readonly messageSubscriptions: MessageSubscriptions;
@@ -256,6 +258,7 @@ export class EngineState {
     this.inbox = new Inbox(tables);
     this.compensationSubscriptions = new CompensationSubscriptions(tables);
     this.businessIds = new BusinessIds(tables);
+    this.idempotencyKeys = new IdempotencyKeys(tables);
     this.resources = tables.table('resources', entityCodec(resource));
     this.resourceVersions = tables.stringTable('resource-versions', entityCodec(numberedVersions));
     this.taggedVersions = new TaggedVersions(tables);

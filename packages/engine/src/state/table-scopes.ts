@@ -70,6 +70,7 @@ export const TABLE_SCOPES = {
   'element-instances': 'local',
   'history-deletion-count': 'local',
   'history-deletions': 'local',
+  'idempotency-keys': 'local',
   'import-parts': 'local',
   'import-receipts': 'local',
   'import-status': 'local',

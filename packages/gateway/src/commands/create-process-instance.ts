@@ -57,6 +57,7 @@ export const createProcessInstance: UnaryCommand<
       bpmnProcessId,
       processDefinitionKey: definitionKeyOf(request.processDefinitionKey, bpmnProcessId) ?? NO_KEY,
       businessId,
+      idempotencyHash: '',
     });
     if (overload !== undefined) throw overload;
     const creation = creationOf('CREATE', request, [], caller.access, tenants);

@@ -15,7 +15,7 @@ import {
   type ValueOf,
   type ValueType,
 } from '@grevy/protocol';
-import { NO_KEY, partitionOfKey, senderOfCommand } from '@grevy/protocol';
+import { NO_KEY, partitionOfKey, routingKeyOfStart, senderOfCommand } from '@grevy/protocol';
 import type { Caller } from '../caller.js';
 import {
   allPartitionsFailed,
@@ -64,7 +64,7 @@ export type AnswerOf<V extends ValueType> = Extract<ResponseRecord, { readonly v
 
 type CreationTarget = Pick<
   ValueOf<'PROCESS_INSTANCE_CREATION'>,
-  'tenantId' | 'bpmnProcessId' | 'processDefinitionKey' | 'businessId'
+  'tenantId' | 'bpmnProcessId' | 'processDefinitionKey' | 'businessId' | 'idempotencyHash'
 >;
 
 export class CommandSender {
@@ -183,8 +183,8 @@ export class CommandSender {
 
   /** The error that `create` would throw at once under overload. A caller that asks first need not parse the variables. */
   rejectionOfCreation(value: CreationTarget): GrpcError | undefined {
-    const { businessId } = value;
-    const owner = businessId === '' ? undefined : this.partitions.current()?.ownerOf(businessId);
+    const routingKey = routingKeyOfStart(value);
+    const owner = routingKey === undefined ? undefined : this.partitions.current()?.ownerOf(routingKey);
     return this.#waiting
       .find(owner ?? ANY_PARTITION, { valueType: 'PROCESS_INSTANCE_CREATION', value })
       ?.rejection();
@@ -192,8 +192,8 @@ export class CommandSender {
 
   /**
    * Creates a process instance on the next partition, or on the first one after it that takes the command; if all are
-   * busy or without leader, on the first that has capacity or a leader in time. With a business id, only the partition of
-   * its hash is tried, since no other knows whether the id is taken. `answer` is the value type of the expected response.
+   * busy or without leader, on the first that has capacity or a leader in time. With a business id or an idempotency key,
+   * only the partition of its hash is tried, since no other knows whether it is taken. `answer` is the value type of the response.
    * @throws GrpcError if the command is rejected, times out, or every partition refuses it.
    */
   async create<V extends ValueType>(
@@ -212,8 +212,8 @@ export class CommandSender {
         throw noTopologyForCreate();
       }
       const attempts: Failed[] = [];
-      const { businessId } = command.value;
-      const owner = businessId === '' ? undefined : table.ownerOf(businessId);
+      const routingKey = routingKeyOfStart(command.value);
+      const owner = routingKey === undefined ? undefined : table.ownerOf(routingKey);
       const target = owner ?? ANY_PARTITION;
       const turn = refused === undefined ? this.#waiting.find(target, command)?.join() : undefined;
       if (turn !== undefined) {

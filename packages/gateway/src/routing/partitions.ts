@@ -12,7 +12,7 @@ export interface PartitionTable {
 export interface RoutingTable extends PartitionTable {
   /** The partitions that take new instances, signals and decisions: those that are still being added do not. */
   readonly forRequests: PartitionTable;
-  /** The partition of a correlation key or a business id. It stays the same when partitions are added (ADR 165). */
+  /** The partition of a correlation key, a business id or an idempotency key. It stays the same when partitions are added (ADR 165). */
   ownerOf(hashedKey: string): number;
 }
 

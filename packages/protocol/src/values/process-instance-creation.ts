@@ -5,7 +5,7 @@ import { NO_KEY } from '../key.js';
 import type { Infer } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
-import { SINCE_8_9, STORED_ONLY, STORED_ONLY_SINCE_8_10 } from '../schema/since.js';
+import { SINCE_8_9, STORED_ONLY, STORED_ONLY_SINCE_1_6, STORED_ONLY_SINCE_8_10 } from '../schema/since.js';
 
 /** An element to start at. */
 export const processInstanceCreationStartInstruction = object((field) => ({
@@ -39,6 +39,9 @@ export const processInstanceCreation = object((field) => ({
   runtimeInstructions: field.listOf(processInstanceCreationRuntimeInstruction, SINCE_8_9),
   /** Selects the newest version that has this tag; empty for none. */
   versionTag: field.identifier('', STORED_ONLY_SINCE_8_10),
+  /** Only in commands, and empty unless the start can be repeated. IDEMPOTENCY_KEY describes both hashes. */
+  idempotencyHash: field.string('', STORED_ONLY_SINCE_1_6),
+  requestHash: field.string('', STORED_ONLY_SINCE_1_6),
 }));
 export type ProcessInstanceCreationValue = Infer<typeof processInstanceCreation>;
 

@@ -1,5 +1,8 @@
 /** Answers clients that wait for the result of the process they created (spec 10 §3.2). */
+import { type Key, keyToText } from '@grevy/protocol';
 import type { ElementContext } from '../../elements/element.js';
+import { type Processing, waitsOf } from '../../kernel/processing.js';
+import { MAX_WAITS_FOR_RESULT } from '../../limits.js';
 import { visibleVariables } from '../../state/variable-scopes.js';
 
 /** Called while the process completes: after ELEMENT_COMPLETING, before its variables go with ELEMENT_COMPLETED. */
@@ -7,14 +10,34 @@ export function answerAwaitedResult(context: ElementContext): void {
   const { processing, key, value } = context;
   const awaited = processing.takeAwaitedResult(key);
   if (awaited === undefined) return;
-  processing.respondTo(awaited.requestId, 'PROCESS_INSTANCE_RESULT', 'COMPLETED', key, {
-    bpmnProcessId: value.bpmnProcessId,
-    processDefinitionKey: value.processDefinitionKey,
-    version: value.version,
-    processInstanceKey: key,
-    variables: visibleVariables(processing.state, key, awaited.fetchVariables),
-    tenantId: value.tenantId,
-    tags: value.tags,
-    businessId: value.businessId,
-  });
+  for (const { requestId, fetchVariables } of waitsOf(awaited))
+    processing.respondTo(requestId, 'PROCESS_INSTANCE_RESULT', 'COMPLETED', key, {
+      bpmnProcessId: value.bpmnProcessId,
+      processDefinitionKey: value.processDefinitionKey,
+      version: value.version,
+      processInstanceKey: key,
+      variables: visibleVariables(processing.state, key, fetchVariables),
+      tenantId: value.tenantId,
+      tags: value.tags,
+      businessId: value.businessId,
+    });
+}
+
+/** The client of the current command has repeated a start, and waits beside those who wait already (spec 30 §7.4). */
+export function joinWaitForResult(processing: Processing, key: Key, fetchVariables: readonly string[]): void {
+  const { state, awaitedResults } = processing;
+  const started = `The idempotency key has already started process instance '${keyToText(key)}'`;
+  const awaited = awaitedResults.get(key);
+  // The original request may wait for an instance whose activation is still on the log.
+  if (state.isBanned(key) || (awaited === undefined && !state.elementInstances.has(key))) {
+    const reason = `${started}, which is no longer running. Its result is not kept: look the instance up by this key`;
+    return processing.respondRejected('ALREADY_EXISTS', reason);
+  }
+  const earlierWaits = awaited === undefined ? [] : waitsOf(awaited);
+  const oldest = earlierWaits.length < MAX_WAITS_FOR_RESULT ? undefined : earlierWaits.shift();
+  if (oldest !== undefined) {
+    const reason = `${started}, and ${MAX_WAITS_FOR_RESULT} later requests wait for its result`;
+    processing.respondRejectedTo(oldest.requestId, 'CREATE_WITH_AWAITING_RESULT', 'ALREADY_EXISTS', reason);
+  }
+  processing.awaitResult(key, fetchVariables, { earlierWaits });
 }

@@ -2,19 +2,30 @@
  * PROCESS_INSTANCE_CREATION CREATE and CREATE_WITH_AWAITING_RESULT: a client starts a process (spec 10 §3.1, §3.2, §3.3).
  */
 import { businessIdViolation } from '@grevy/bpmn';
-import { isPermitted, keyToText, VALUE_TYPES, type Key, type ValueOf } from '@grevy/protocol';
+import {
+  type IdempotencyKeyValue,
+  isPermitted,
+  keyToText,
+  VALUE_TYPES,
+  type Key,
+  type ValueOf,
+} from '@grevy/protocol';
 import { senderOf } from '../../behaviours/user-tasks/actors.js';
 import { verifyHolder } from '../../behaviours/instances/business-id-claims.js';
 import { holderOfBusinessId } from '../../behaviours/instances/business-ids.js';
+import { earlierStart, takeIdempotencyKey } from '../../behaviours/instances/idempotency-keys.js';
 import { ScopeSubscriptionError } from '../../behaviours/tokens/element-activation.js';
 import { mergeLocal } from '../../behaviours/variables/variables.js';
 import { ELEMENTS } from '../../elements/registry.js';
 import { valueForProcess } from '../../elements/transitions.js';
 import type { Processing } from '../../kernel/processing.js';
 import { notFound, Rejection } from '../../kernel/rejection.js';
-import { forbidden, guarded, type NeededPermission, onProcess } from '../../permissions/guarded.js';
+import { forbidden, guarded, onProcess } from '../../permissions/guarded.js';
 import { startRejection } from '../../permissions/task-list-commands.js';
 import type { ProcessDefinition } from '../../state/process-definition.js';
+import type { CommandHandler } from '../handler.js';
+import { repeatStart } from './repetition.js';
+import { retainBusinessId, retainedBusinessIdRejection } from './retained-business-ids.js';
 import { runtimeInstructionViolation } from './runtime-instruction-rules.js';
 import { startInstructionViolation } from './start-instruction-rules.js';
 import { activateStartInstructions } from './start-instructions.js';
@@ -22,31 +33,50 @@ import { distinctTags, tagViolation } from './tags.js';
 
 type Creation = ValueOf<'PROCESS_INSTANCE_CREATION'>;
 
-export const createProcessInstance = guarded<'PROCESS_INSTANCE_CREATION', ProcessDefinition>({
-  find: (processing, { value }) => findProcess(processing, value),
-  needs: toStart,
-  checkForTaskList: (processing, definition, { value }) =>
-    startRejection(processing, definition, value.variables),
-  process(processing, definition, { value }) {
-    const created = create(processing, definition, value);
-    if (created !== undefined)
-      processing.respond('PROCESS_INSTANCE_CREATION', 'CREATED', created.key, created.value);
-  },
-  onError: rejectIfScopeCannotSubscribe,
-});
+/** The definition to start, or the earlier start that has taken the idempotency key. */
+type Target = ProcessDefinition | { readonly earlier: IdempotencyKeyValue };
+
+interface Created {
+  readonly key: Key;
+  readonly value: Creation;
+}
+
+export const createProcessInstance = creationHandler((processing, { key, value }) =>
+  processing.respond('PROCESS_INSTANCE_CREATION', 'CREATED', key, value),
+);
 
 /** The client is answered when the process completes, not now. */
-export const createProcessInstanceWithResult = guarded<'PROCESS_INSTANCE_CREATION', ProcessDefinition>({
-  find: (processing, { value }) => findProcess(processing, value),
-  needs: toStart,
-  checkForTaskList: (processing, definition, { value }) =>
-    startRejection(processing, definition, value.variables),
-  process(processing, definition, { value }) {
-    const created = create(processing, definition, value);
-    if (created !== undefined) processing.awaitResult(created.value.processInstanceKey, value.fetchVariables);
-  },
-  onError: rejectIfScopeCannotSubscribe,
-});
+export const createProcessInstanceWithResult = creationHandler((processing, { value }) =>
+  processing.awaitResult(value.processInstanceKey, value.fetchVariables),
+);
+
+function creationHandler(
+  respond: (processing: Processing, created: Created) => void,
+): CommandHandler<'PROCESS_INSTANCE_CREATION'> {
+  return guarded<'PROCESS_INSTANCE_CREATION', Target>({
+    find(processing, { value }) {
+      const earlier = earlierStart(processing, value);
+      return earlier === undefined ? findProcess(processing, value) : { earlier };
+    },
+    needs: (target) => [
+      onProcess('CREATE_PROCESS_INSTANCE', 'earlier' in target ? target.earlier : target.value),
+    ],
+    // The original has passed this check, which a newer version of the process would fail.
+    checkForTaskList: (processing, target, { value }) =>
+      'earlier' in target ? undefined : startRejection(processing, target, value.variables),
+    process(processing, target, { value }) {
+      if ('earlier' in target) return repeatStart(processing, target.earlier, value);
+      const retained = retainedBusinessIdRejection(processing, target, value.businessId);
+      if (retained !== undefined) return processing.rejectWith(retained);
+      const created = create(processing, target, value);
+      if (created === undefined) return;
+      takeIdempotencyKey(processing, value, created.value);
+      retainBusinessId(processing, created.value);
+      respond(processing, created);
+    },
+    onError: rejectIfScopeCannotSubscribe,
+  });
+}
 
 /** A scope of a start instruction that cannot subscribe to its events: the client's model or variables are wrong. */
 function rejectIfScopeCannotSubscribe(processing: Processing, _command: unknown, error: unknown): boolean {
@@ -55,15 +85,7 @@ function rejectIfScopeCannotSubscribe(processing: Processing, _command: unknown,
   return true;
 }
 
-function toStart({ value }: ProcessDefinition): readonly NeededPermission[] {
-  return [onProcess('CREATE_PROCESS_INSTANCE', value)];
-}
-
-function create(
-  processing: Processing,
-  definition: ProcessDefinition,
-  value: Creation,
-): { readonly key: Key; readonly value: Creation } | undefined {
+function create(processing: Processing, definition: ProcessDefinition, value: Creation): Created | undefined {
   const { processDefinitionKey, bpmnProcessId, version } = definition.value;
   const process = processing.state.processModel(processDefinitionKey);
   if (process.noneStartEvent === undefined && value.startInstructions.length === 0) {
@@ -120,6 +142,8 @@ function create(
     processDefinitionKey,
     processInstanceKey,
     tags,
+    idempotencyHash: '',
+    requestHash: '',
   });
   return { key: processing.newEvent('PROCESS_INSTANCE_CREATION', 'CREATED', created), value: created };
 }

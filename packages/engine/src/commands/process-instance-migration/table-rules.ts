@@ -46,6 +46,8 @@ export const MIGRATION_RULES = {
 
   'batch-operation-chunks': 'keys only',
   'history-deletions': 'keys only',
+  // A repetition gets the original response, which names the version that was started.
+  'idempotency-keys': 'keys only',
   'catch-ups': 'keys only',
   'missed-events': 'keys only',
   suspensions: 'keys only',

@@ -34,7 +34,7 @@ export function startRepair(
   const wasSuspended = suspensions.has(instance.key);
   if (!wasSuspended) SUSPENDING.write(processing, instance, BY_THE_ENGINE);
   const key = processing.newKey();
-  processing.awaitResult(key, [], response);
+  processing.awaitResult(key, [], { response });
   const repair = {
     ...referenceTo(instance.key),
     sourceDefinitionKey: instance.value.processDefinitionKey,

@@ -25,7 +25,7 @@ import { currentPartitionCount, readyPartitionCount } from '../../behaviours/par
 import { dueListenerConfiguration } from '../../checks/global-listeners.js';
 import { OUTLASTING_COMMANDS } from '../../events/purge.js';
 import { editedPolicies } from '../../job-policies/configured-policies.js';
-import type { Processing } from '../../kernel/processing.js';
+import { type Processing, waitsOf } from '../../kernel/processing.js';
 import type { EngineState } from '../../state/engine-state.js';
 import type { CommandHandler } from '../handler.js';
 
@@ -161,10 +161,11 @@ function completePurge(processing: Processing, key: Key, changeId: number): Purg
 function deleteState(processing: Processing, event: 'CLEARED' | 'PURGED', key: Key, changeId: number): void {
   const commandPosition = processing.initialCommand.position;
   processing.event('PURGE', event, key, { changeId, clearKey: NO_KEY, commandPosition });
-  for (const [awaitedKey, { requestId, valueType }] of processing.awaitedResults) {
-    if (OUTLASTING_COMMANDS.has(valueType)) continue;
+  for (const [awaitedKey, awaited] of processing.awaitedResults) {
+    if (OUTLASTING_COMMANDS.has(awaited.valueType)) continue;
     processing.takeAwaitedResult(awaitedKey);
     const reason = 'Expected to wait for the result, but the cluster was purged';
-    processing.respondRejectedTo(requestId, 'PURGE', 'NOT_FOUND', reason);
+    for (const { requestId } of waitsOf(awaited))
+      processing.respondRejectedTo(requestId, 'PURGE', 'NOT_FOUND', reason);
   }
 }

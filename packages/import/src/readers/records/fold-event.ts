@@ -61,6 +61,7 @@ type Unfolded =
   | 'GROUP_NAMES'
   | 'HISTORY'
   | 'HISTORY_DELETION'
+  | 'IDEMPOTENCY_KEY'
   | 'IDENTITY_QUERY'
   | 'IDENTITY_SETUP'
   | 'IMPORT'

@@ -9,6 +9,7 @@ import {
   AUDITED_OPERATIONS,
   type AuditedOperation,
   formatAuditDescription,
+  isRepeatedStart,
   makeKey,
   MAX_KEY_COUNTER,
   tenantForAudit,
@@ -210,7 +211,9 @@ export class AuditLog {
     for (const part of parts) auditLog.put(Object.assign(part, { deployment: outcome.deployment ?? null }));
   }
 
-  #keepsRejection({ row, command }: OpenEntry, { rejectionType }: AnyRecord): boolean {
+  #keepsRejection({ row, command }: OpenEntry, rejection: AnyRecord): boolean {
+    if (isRepeatedStart(rejection)) return false;
+    const { rejectionType } = rejection;
     // The gateway reports every refusal, also that of a partition, within one rate limit (ADR 127).
     if (rejectionType === 'FORBIDDEN') return false;
     if (row.entityType !== USER_TASK) return true;

@@ -26,5 +26,8 @@ export function valueErasure(table: string, isOfInstance: string, isFailure: str
 
 /** The entry of a rejected creation belongs to no instance, so no deletion would reach it. The reason names the id's holder instead. */
 export function withoutBusinessId(reason: string): string {
-  return reason.replace(/ with business id '.*', but an active /s, ' with a business id, but an active ');
+  return reason.replace(
+    / with business id '.*', but an (?=active |instance )/s,
+    ' with a business id, but an ',
+  );
 }

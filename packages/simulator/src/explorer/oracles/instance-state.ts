@@ -11,7 +11,7 @@ const LASTING_TABLES = new RegExp(
     'decisions|forms|resources|deleted-resources',
     // The rows of instances are told from those of start events by their owners.
     'message-start-event-subscriptions|(signal|conditional)-subscriptions|timers|paused-schedules',
-    'messages|ended-.*|batch-operations|history-deletion.*|cluster-variables.*|global-listeners',
+    'messages|idempotency-keys|ended-.*|batch-operations|history-deletion.*|cluster-variables.*|global-listeners',
     'job-(policies.*|queues|permit-.*)',
     'identity-.*|initial-entries|group-names.*|sign-outs|webhook-claims',
     'clock|compaction-point|feature-level|import-status|lowest-key|scaling|inbox|outbox-.*|pending-distributions',

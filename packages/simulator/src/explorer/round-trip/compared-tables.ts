@@ -39,7 +39,7 @@ export const INSTANCE_TABLES: Readonly<Record<string, (state: EngineState) => Ro
 
 /** These are about one installation, and are emptied on both sides. The verification of the import compares identity data. */
 const UNMOVED_TABLES =
-  /^(identity-.*|initial-entries|group-names.*|sign-outs|webhook-claims|batch-operation.*|history-deletion.*|deleted-resources|banned-instances|import-.*|inbox|outbox-.*|pending-distributions|lowest-key|compaction-point|cluster-variables-last-change)$/;
+  /^(identity-.*|initial-entries|group-names.*|sign-outs|webhook-claims|idempotency-keys|batch-operation.*|history-deletion.*|deleted-resources|banned-instances|import-.*|inbox|outbox-.*|pending-distributions|lowest-key|compaction-point|cluster-variables-last-change)$/;
 
 /** These have the keys of the commands that filled them, or the numbers of versions that only the first partition needs. */
 const UNCOMPARED_TABLES = /^(cluster-variables|scaling|feature-level|(process|form|resource)-versions)$/;

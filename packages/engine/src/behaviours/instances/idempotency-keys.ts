@@ -1,0 +1,65 @@
+/**
+ * Makes a start repeatable (spec 30 §7.4, ADR 120). The hashes are opaque here, so any command that starts an instance can bring its own.
+ *
+ * Invariant: a key is taken in the batch that creates its instance, so a rejected start takes none.
+ */
+import { type IdempotencyKeyValue, type Key, repetitionReason, VALUE_TYPES } from '@grevy/protocol';
+import type { Processing } from '../../kernel/processing.js';
+import { DEFAULT_IDEMPOTENCY_KEY_RETENTION_MS } from '../../limits.js';
+
+export type StartHashes = Pick<IdempotencyKeyValue, 'idempotencyHash' | 'requestHash'>;
+
+export type StartedInstance = Pick<
+  IdempotencyKeyValue,
+  'tenantId' | 'bpmnProcessId' | 'processDefinitionKey' | 'version' | 'processInstanceKey'
+>;
+
+/** The process is named by its ID, or else by the key of any of its versions. */
+type RequestedStart = Pick<
+  IdempotencyKeyValue,
+  'idempotencyHash' | 'tenantId' | 'bpmnProcessId' | 'processDefinitionKey'
+>;
+
+/** The start that has taken the key in this process. Its instance may have ended, and its definition may have been deleted. */
+export function earlierStart(
+  { state, now }: Processing,
+  start: RequestedStart,
+): IdempotencyKeyValue | undefined {
+  if (start.idempotencyHash === '') return undefined;
+  const taken = state.idempotencyKeys.takenWith(start, now);
+  const { processDefinitionKey } = start;
+  const bpmnProcessId =
+    start.bpmnProcessId === ''
+      ? state.processDefinitions.get(processDefinitionKey)?.value.bpmnProcessId
+      : start.bpmnProcessId;
+  return taken.find((each) =>
+    bpmnProcessId === undefined
+      ? each.processDefinitionKey === processDefinitionKey
+      : each.bpmnProcessId === bpmnProcessId,
+  );
+}
+
+export function takeIdempotencyKey(
+  processing: Processing,
+  { idempotencyHash, requestHash }: StartHashes,
+  { tenantId, bpmnProcessId, processDefinitionKey, version, processInstanceKey }: StartedInstance,
+  retentionMs = processing.environment.idempotencyKeyRetentionMs ?? DEFAULT_IDEMPOTENCY_KEY_RETENTION_MS,
+): void {
+  if (idempotencyHash === '') return;
+  const taken = VALUE_TYPES.IDEMPOTENCY_KEY.value.create({
+    idempotencyHash,
+    requestHash,
+    tenantId,
+    bpmnProcessId,
+    processDefinitionKey,
+    version,
+    processInstanceKey,
+    deadline: processing.now + retentionMs,
+  });
+  processing.newEvent('IDEMPOTENCY_KEY', 'TAKEN', taken);
+}
+
+/** Ends the current command on the log without an event, so that nothing counts a second start. The caller responds to the client. */
+export function recordRepetition(processing: Processing, processInstanceKey: Key): void {
+  processing.reject('ALREADY_EXISTS', repetitionReason(processInstanceKey));
+}

@@ -1,0 +1,38 @@
+/** A start whose idempotency key is taken gets the response of the original start, and changes nothing (spec 30 §7.4). */
+import {
+  EMPTY_DOCUMENT,
+  type IdempotencyKeyValue,
+  keyToText,
+  VALUE_TYPES,
+  type ValueOf,
+} from '@grevy/protocol';
+import { recordRepetition } from '../../behaviours/instances/idempotency-keys.js';
+import { joinWaitForResult } from '../../behaviours/instances/process-results.js';
+import type { Processing } from '../../kernel/processing.js';
+import { distinctTags } from './tags.js';
+
+type Creation = ValueOf<'PROCESS_INSTANCE_CREATION'>;
+
+export function repeatStart(processing: Processing, earlier: IdempotencyKeyValue, value: Creation): void {
+  const { bpmnProcessId, processDefinitionKey, version, processInstanceKey } = earlier;
+  if (earlier.requestHash !== value.requestHash) {
+    return processing.rejectAndRespond(
+      'INVALID_ARGUMENT',
+      `Expected the idempotency key to be new or the request to be the same, but the key has started process instance ` +
+        `'${keyToText(processInstanceKey)}' with another request. Use a new key for a new instance`,
+    );
+  }
+  recordRepetition(processing, processInstanceKey);
+  if (processing.command.intent === 'CREATE_WITH_AWAITING_RESULT')
+    return joinWaitForResult(processing, processInstanceKey, value.fetchVariables);
+  // The requests are equal, so the repetition brings the business id and the tags, which the entry does not store.
+  const created = VALUE_TYPES.PROCESS_INSTANCE_CREATION.value.with(value, {
+    bpmnProcessId,
+    processDefinitionKey,
+    version,
+    processInstanceKey,
+    variables: EMPTY_DOCUMENT,
+    tags: distinctTags(value.tags),
+  });
+  processing.respond('PROCESS_INSTANCE_CREATION', 'CREATED', processInstanceKey, created);
+}

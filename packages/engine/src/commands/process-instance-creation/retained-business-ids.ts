@@ -1,0 +1,54 @@
+/** With a setting, a client's start keeps its business id taken for a period, as if that were an idempotency key (spec 30 §7.4). */
+import { keyToText, upgradeNotFinishedMessage, utf8Bytes } from '@grevy/protocol';
+import { sha256 } from '@noble/hashes/sha2.js';
+import { bytesToHex } from '@noble/hashes/utils.js';
+import {
+  earlierStart,
+  type StartedInstance,
+  takeIdempotencyKey,
+} from '../../behaviours/instances/idempotency-keys.js';
+import type { Processing } from '../../kernel/processing.js';
+import { Rejection } from '../../kernel/rejection.js';
+import type { ProcessDefinition } from '../../state/process-definition.js';
+
+export function retainedBusinessIdRejection(
+  processing: Processing,
+  { value: definition }: ProcessDefinition,
+  businessId: string,
+): Rejection | undefined {
+  if (!isRetained(processing, businessId)) return undefined;
+  if (!processing.state.featureLevel.has('GREVY_1_6'))
+    return new Rejection('INVALID_STATE', upgradeNotFinishedMessage('The retention of business IDs'));
+  const { tenantId, bpmnProcessId, processDefinitionKey } = definition;
+  const idempotencyHash = hashOf(businessId);
+  const earlier = earlierStart(processing, {
+    idempotencyHash,
+    tenantId,
+    bpmnProcessId,
+    processDefinitionKey,
+  });
+  if (earlier === undefined) return undefined;
+  return new Rejection(
+    'ALREADY_EXISTS',
+    `Expected to create an instance of process '${bpmnProcessId}' with business id '${businessId}', ` +
+      `but an instance with this business id was started recently (key ${keyToText(earlier.processInstanceKey)})`,
+  );
+}
+
+export function retainBusinessId(
+  processing: Processing,
+  started: StartedInstance & { readonly businessId: string },
+): void {
+  if (!isRetained(processing, started.businessId)) return;
+  const hashes = { idempotencyHash: hashOf(started.businessId), requestHash: '' };
+  takeIdempotencyKey(processing, hashes, started, processing.environment.businessIdRetentionMs);
+}
+
+function isRetained({ environment }: Processing, businessId: string): boolean {
+  return businessId !== '' && (environment.businessIdRetentionMs ?? 0) > 0;
+}
+
+/** The entry outlasts an erasure of the instance, so it must not have the id itself. */
+function hashOf(businessId: string): string {
+  return bytesToHex(sha256(utf8Bytes(businessId)).subarray(0, 16));
+}
