@@ -77,6 +77,19 @@ export async function useFeatures(
   for (let count = 0; count <= INSTANCES; count += 1) {
     await call('POST', '/process-instances', { processDefinitionId: name, variables: { count } });
   }
+  // The previous release ignores the key, so only an upgraded cluster knows a repetition.
+  const startWithKey = () =>
+    fetch(`http://${server.restAddress}/v2/process-instances`, {
+      method: 'POST',
+      headers: { 'content-type': 'application/json', 'idempotency-key': name },
+      body: JSON.stringify({ processDefinitionId: `${name}-packing` }),
+    }).then(async (response) => ({ status: response.status, body: await response.json() }));
+  let keyed;
+  await expect
+    .poll(async () => (keyed = await startWithKey()).status, EVENTUALLY)
+    .toBe(stage === 'upgrading' ? 409 : 200);
+  if (stage === 'upgrading') expect(keyed.body.detail).toContain('An Idempotency-Key cannot be used');
+  if (stage === 'upgraded') await expect.poll(startWithKey, EVENTUALLY).toEqual(keyed);
   const byTag = { processDefinitionId: name, processDefinitionVersionTag: 'unused' };
   const startByTag = () => send(server, 'POST', '/process-instances', { body: byTag });
   await expect.poll(async () => (await startByTag()).status, EVENTUALLY).toBe(404);

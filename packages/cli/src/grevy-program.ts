@@ -331,6 +331,7 @@ function addGatewayCommands(program: Command): void {
     .option('--variables <json>', 'variables: a JSON object, @FILE, or - for standard input')
     .option('--version <number>', 'version of the process; the latest by default')
     .option('--business-id <id>', 'id by which your business knows the instance, such as an order number')
+    .option('--idempotency-key <key>', 'make the command safe to repeat: the same key starts nothing twice')
     .option('--tags <tags>', 'tags of the instance and its jobs, separated by commas')
     .option('--with-result', 'wait for the end and print the variables')
     .option('--fetch-variables <names>', 'print only these variables, separated by commas')

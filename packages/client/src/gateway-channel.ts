@@ -9,7 +9,7 @@ import type { ClientSettings } from './client-settings.js';
 import { GatewayError, type StatusName } from './gateway-error.js';
 import type { CallInfo, CallName } from './instrumentation.js';
 import { sharedSignal, unlessAborted } from './abort-signals.js';
-import { Retries } from './retries.js';
+import { type Repeatability, Retries } from './retries.js';
 import { isRepeatable, repeatWindowMs, retryPolicy, type RetryPolicy } from './retry-policy.js';
 import type { Attempt, Transport } from './transport.js';
 
@@ -64,12 +64,12 @@ export class GatewayChannel {
   call<T>(
     name: CallName,
     send: (attempt: Attempt) => Promise<T>,
-    isIdempotent: boolean,
+    isIdempotent: Repeatability,
     options: CallOptions = {},
     windowMs = Infinity,
   ): Promise<T> {
     sharedSignal(options.signal);
-    const mayRepeat = options.isRepeatable ?? isIdempotent;
+    const mayRepeat = options.isRepeatable === false ? false : isIdempotent || options.isRepeatable === true;
     const info = this.#info(name);
     const { tracing } = this.settings;
     if (tracing.aroundCall === undefined)
@@ -134,7 +134,7 @@ export class GatewayChannel {
   async #untilAnswered<T>(
     send: (attempt: Attempt) => Promise<T>,
     info: CallInfo,
-    mayRepeat: boolean,
+    mayRepeat: Repeatability,
     windowMs: number,
     { timeoutMs = this.settings.requestTimeoutMs, signal, retry }: CallOptions,
   ): Promise<T> {

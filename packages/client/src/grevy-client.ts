@@ -17,6 +17,7 @@ import {
   type JsonValue,
   type Variables,
 } from './json-mapper.js';
+import { KeyedStarts, type StartName } from './keyed-starts.js';
 import { WAITING_CALL_GRACE_MS } from './limits.js';
 import type { DeploymentWarnings } from '@grevy/protocol/model-warnings';
 import type * as messages from '@grevy/protocol/gateway-messages/client';
@@ -66,6 +67,7 @@ export class GrevyClient implements JobGateway {
   readonly userTasks: UserTaskClient;
   readonly documents: DocumentClient;
   readonly #channel: GatewayChannel;
+  readonly #keyedStarts: KeyedStarts;
   readonly #rest: RestCaller;
   readonly #workers = new Set<JobWorker>();
   #isClosing = false;
@@ -73,7 +75,9 @@ export class GrevyClient implements JobGateway {
   /** Nothing is connected before the first call. */
   constructor(options: ClientOptions = {}) {
     this.settings = resolveSettings(options);
-    this.#channel = new GatewayChannel(this.settings, options.transport ?? new GrpcTransport(this.settings));
+    const transport = options.transport ?? new GrpcTransport(this.settings);
+    this.#channel = new GatewayChannel(this.settings, transport);
+    this.#keyedStarts = new KeyedStarts(this.#channel, transport);
     this.#rest = new RestCaller(this.#channel, this.settings, options.transport);
     this.userTasks = new UserTaskClient(this.#rest, this.settings);
     this.documents = new DocumentClient(this.#rest, this.jsonMapper);
@@ -126,7 +130,7 @@ export class GrevyClient implements JobGateway {
     request: typed.Creation<P>,
     options?: CallOptions,
   ): Answer<'CreateProcessInstance'> {
-    return this.call('CreateProcessInstance', this.#creation(request), options);
+    return this.#start('CreateProcessInstance', this.#creation(request), request.idempotencyKey, options);
   }
 
   /**
@@ -144,9 +148,10 @@ export class GrevyClient implements JobGateway {
     options?: CallOptions,
   ): Promise<messages.CreateProcessInstanceWithResultResponse & WithResult<ProcessResult<P, Fetched>>> {
     const { requestTimeout = this.settings.requestTimeoutMs, fetchVariables = [], ...creation } = request;
-    const response = await this.call(
+    const response = await this.#start(
       'CreateProcessInstanceWithResult',
       { request: this.#creation(creation), requestTimeout, fetchVariables },
+      request.idempotencyKey,
       { timeoutMs: requestTimeout + WAITING_CALL_GRACE_MS, ...options },
     );
     return withResult(response, () => this.parseVariables(response.variables));
@@ -386,7 +391,20 @@ export class GrevyClient implements JobGateway {
     return unfinished.flat();
   }
 
-  #creation(request: typed.Creation<string>): messages.CreateProcessInstanceRequest {
+  #start<N extends StartName>(
+    name: N,
+    request: messages.UnaryCalls[N]['request'],
+    idempotencyKey: string | undefined,
+    options: CallOptions | undefined,
+  ): Promise<messages.UnaryCalls[N]['response']> {
+    if (idempotencyKey === undefined) return this.call(name, request, options);
+    return this.#keyedStarts.send(name, request, idempotencyKey, options);
+  }
+
+  #creation({
+    idempotencyKey: _,
+    ...request
+  }: typed.Creation<string>): messages.CreateProcessInstanceRequest {
     return { version: -1, ...this.#withText(request), ...this.#tenant(request) };
   }
 

@@ -1,7 +1,10 @@
 /** The attempts of one call: whether its retry policy allows another one, and when. */
 import type { Runtime } from '@grevy/protocol';
 import type { GatewayError } from './gateway-error.js';
-import { isRetryable, type RetryPolicy } from './retry-policy.js';
+import { isKeyedStartRetryable, isRetryable, type RetryPolicy } from './retry-policy.js';
+
+/** Whether a request may reach the gateway twice. */
+export type Repeatability = boolean | 'keyed start';
 
 export class Retries {
   readonly #startedMs: number;
@@ -11,8 +14,7 @@ export class Retries {
 
   constructor(
     private readonly policy: RetryPolicy,
-    /** Whether the request may reach the gateway twice. */
-    private readonly isRepeatable: boolean,
+    private readonly repeatability: Repeatability,
     private readonly runtime: Runtime,
     /** A request that may have arrived is not sent again later than this after the first attempt. */
     private readonly repeatWindowMs = Infinity,
@@ -32,7 +34,9 @@ export class Retries {
   /** The pause before the next attempt, in ms; undefined when there is none. */
   delayAfter(error: GatewayError): number | undefined {
     const { backoff, maxAttempts, maxTotalMs } = this.policy;
-    if (!isRetryable(error, this.isRepeatable)) return undefined;
+    const { repeatability } = this;
+    if (!(repeatability === 'keyed start' ? isKeyedStartRetryable(error) : isRetryable(error, repeatability)))
+      return undefined;
     this.#delayMs = backoff(this.#delayMs);
     if (this.#attempts >= maxAttempts || this.elapsedMs + this.#delayMs > maxTotalMs) return undefined;
     this.#mayHaveArrived ||= !isRetryable(error, false);

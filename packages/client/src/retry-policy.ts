@@ -90,6 +90,18 @@ export function isRetryable(error: GatewayError, isRepeatableRequest: boolean): 
   }
 }
 
+/**
+ * The same for a start with an idempotency key. Its repetition gets the original response, so an unknown outcome is retried too. A wait
+ * for a result that the gateway has ended has used the time that its caller gave it.
+ */
+export function isKeyedStartRetryable(error: GatewayError): boolean {
+  const isWaitOver =
+    error.call === 'CreateProcessInstanceWithResult' &&
+    error.code === 'DEADLINE_EXCEEDED' &&
+    error.description.startsWith('Time out between gateway and broker');
+  return error.code === 'ABORTED' || (isRetryable(error, true) && !isWaitOver);
+}
+
 /** A message beyond the size limit has the code of a busy gateway, but the call may have been done. */
 export function isTooLarge({ description }: GatewayError): boolean {
   return /larger than|exceeds maximum size/i.test(description);

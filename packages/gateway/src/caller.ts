@@ -46,6 +46,8 @@ export interface Caller extends AccessLifetime {
   readonly access: Access;
   /** Whether the client has gone away, so that nobody waits for the answer. */
   readonly gone: boolean;
+  /** The header `Idempotency-Key` as it was sent. Only a start reads it. */
+  readonly idempotencyHeader?: string | undefined;
   /** Is told how far a partition's log must be read to see the effect of a command that was accepted. */
   answered?(partitionId: number, position: number): void;
 }

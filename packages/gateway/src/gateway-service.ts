@@ -4,12 +4,14 @@
  */
 import { type Access, PHYSICAL_TENANT_HEADER, unknownPhysicalTenant, warningTrailers } from '@grevy/protocol';
 import { GREVY_VERSION, GREVY_VERSION_TRAILER } from '@grevy/protocol/grevy-version';
+import { IDEMPOTENCY_HEADER, IDEMPOTENCY_TRAILER } from '@grevy/protocol/idempotency-header';
 import { COPY_TRAILER, INSTALLATION_HEADER } from '@grevy/protocol/restored-copy';
 import { messageOf } from '@grevy/protocol/message-of';
 import { estimatedBytes } from '@grevy/runtime/memory';
 import type { AuditedChange } from './audit/audited-change.js';
 import { auditIfRefused, handleStreaming, handleUnary } from './audit/audited-rpcs.js';
 import { changeOfRpc } from './audit/rpc-changes.js';
+import { areKeysAccepted } from './idempotency-keys.js';
 import { installationIdOf } from './installation-id.js';
 import type { Authentication } from './auth/authentication.js';
 import type { AuthenticationSettings } from './auth/authentication-settings.js';
@@ -107,6 +109,7 @@ function unaryMethod<N extends keyof UnaryCalls>(rpc: UnaryRpc<N>, services: Gat
           [GREVY_VERSION_TRAILER]: GREVY_VERSION,
           [INSTALLATION_HEADER]: installationIdOf(topology),
           ...(topology?.isCopy === true && { [COPY_TRAILER]: 'true' }),
+          ...(areKeysAccepted(topology) && { [IDEMPOTENCY_TRAILER]: 'accepted' }),
         });
       }
       calls.answered(begunMs);
@@ -241,6 +244,10 @@ class CallerOf implements Caller {
 
   get gone(): boolean {
     return this.call.cancelled;
+  }
+
+  get idempotencyHeader(): string | undefined {
+    return this.call.header(IDEMPOTENCY_HEADER);
   }
 }
 

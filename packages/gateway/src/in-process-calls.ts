@@ -3,6 +3,7 @@
  * gRPC are; messages stay objects.
  */
 import type { GatewayCalls, LocalCall, LocalStream } from '@grevy/protocol';
+import { markAcceptsIdempotencyKeys } from '@grevy/protocol/idempotency-header';
 import { handleStreaming, handleUnary } from './audit/audited-rpcs.js';
 import type { Caller } from './caller.js';
 import { callerOf, grpcErrorOf, type GatewayServices } from './gateway-service.js';
@@ -11,6 +12,7 @@ import type { ServerStreamingCalls, UnaryCalls } from './grpc/messages.js';
 import { ObservedCalls } from './grpc/observed-method.js';
 import { GrpcError, StatusCode } from './grpc/status.js';
 import type { MethodHandler, ResponseStream } from './grpc/transport.js';
+import { areKeysAccepted } from './idempotency-keys.js';
 import { handleRestCall, isRestCall, type RestCallSources } from './rest-calls.js';
 import { isStreaming, isUnary, STREAMING_RPCS, UNARY_RPCS } from './rpc/rpc-tables.js';
 import { StreamResponses } from './rpc/stream-responses.js';
@@ -39,6 +41,8 @@ export class InProcessCalls implements GatewayCalls {
       begunMs = calls.begun();
       const response = await this.#handle(name, request, caller);
       calls.answered(begunMs);
+      if (name === 'Topology' && areKeysAccepted(services.bus.topology()))
+        markAcceptsIdempotencyKeys(response);
       return response;
     } catch (error) {
       if (begunMs !== undefined) calls.failed(begunMs, error);

@@ -9,7 +9,7 @@ import { pagesOf, usePasswordProblem } from '../src/sign-in/pages.js';
 import { missingPermissionOf } from '../src/sign-in/permissions.js';
 import { draftKeys } from '../src/sign-in/personal-storage.js';
 import { TASKLIST, toStartForm } from '../src/tasklist/address.js';
-import { addNote, changeEach } from '../src/tasklist/commands.js';
+import { addNote, changeEach, newNoteName } from '../src/tasklist/commands.js';
 import { formatAge, formatDate, formatDay, isAhead, morningIn } from '../src/tasklist/dates.js';
 import { removeOldDrafts, useDraft } from '../src/tasklist/drafts.js';
 import { chooseLanguage, startLanguage } from '../src/tasklist/language.js';
@@ -279,7 +279,7 @@ it('changes the other tasks if one fails', async () => {
 
 it('stores a note in the scope of its task', async () => {
   const requests = serve(() => ({}));
-  await addNote({ elementInstanceKey: '5' }, 'ana', 'Called.');
+  await addNote({ elementInstanceKey: '5' }, 'ana', 'Called.', newNoteName());
   expect(requests).toMatchObject([{ line: 'PUT /element-instances/5/variables', body: { local: true } }]);
 });
 

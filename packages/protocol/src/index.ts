@@ -129,6 +129,7 @@ export type * from './values/catch-up.js';
 export type * from './values/business-id-claim.js';
 export type * from './values/idempotency-key.js';
 export { isRepeatedStart, repetitionReason, routingKeyOfStart } from './repeated-start.js';
+export { withSortedProperties } from './sorted-json.js';
 export type * from './values/process-draining.js';
 export type * from './values/process-instance-repair.js';
 export type * from './values/process-instance-suspension.js';

@@ -90,3 +90,6 @@ export const MAX_THROWN_OBJECT_DEPTH = 2;
 
 /** The incidents of one correction. Their refreshed copies have to fit into one batch. */
 export const MAX_CORRECTED_INCIDENTS = 5_000;
+
+/** Characters of the idempotency key of a start. */
+export const MAX_IDEMPOTENCY_KEY_LENGTH = 255;

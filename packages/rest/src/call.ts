@@ -56,6 +56,7 @@ export interface CallOrigin extends AccessLifetime {
   readonly heard: number | undefined;
   /** The positions that the request's own commands reach. */
   readonly reached: Positions;
+  readonly idempotencyHeader: string | undefined;
   /** The URL at which the caller reaches this server, without a trailing slash. */
   readonly serverUrl: () => string;
   readonly isFromThisMachine: () => boolean;
@@ -105,6 +106,15 @@ export class Call implements Caller {
   withAllPermissions(): Call {
     const access = withAllPermissions(this.access);
     return access === this.access ? this : new Call(this.services, { ...this.origin, access });
+  }
+
+  get idempotencyHeader(): string | undefined {
+    return this.origin.idempotencyHeader;
+  }
+
+  /** For a tool of MCP, whose key is an argument. */
+  withIdempotencyHeader(idempotencyHeader: string): Call {
+    return new Call(this.services, { ...this.origin, idempotencyHeader });
   }
 
   get isFromThisMachine(): boolean {

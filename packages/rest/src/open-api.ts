@@ -27,7 +27,7 @@ export function openApi(operations: readonly Operation[], version: string, baseP
 }
 
 function described(operation: Operation, components: Components): Shape {
-  const { method, path, summary, body, pathParameters, queryParameters } = operation;
+  const { method, path, summary, body, pathParameters, queryParameters, headers } = operation;
   return {
     operationId: operationId(method, path),
     tags: [path.split('/')[path.startsWith('/grevy/') ? 2 : 1]],
@@ -35,6 +35,12 @@ function described(operation: Operation, components: Components): Shape {
     parameters: [
       ...parameters('path', pathParameters, components),
       ...parameters('query', queryParameters, components),
+      ...Object.entries(headers).map(([name, description]) => ({
+        name,
+        in: 'header',
+        description,
+        schema: { type: 'string' },
+      })),
     ],
     ...(body.contentType === undefined
       ? {}

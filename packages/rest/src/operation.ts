@@ -57,6 +57,8 @@ interface Definition<P extends string, Q extends Fields, B> extends RequiredAcce
   /** The resource for which a plain permission must hold; without this, it must hold for all of its type. */
   readonly resourceId?: (request: OperationRequest<P, Q, B>) => string;
   readonly query?: Q;
+  /** The optional request headers that `handle` reads from the call, with their descriptions. */
+  readonly headers?: Readonly<Record<string, string>>;
   readonly body?: BodyReader<B>;
   readonly response: ResponseSpec;
   /**
@@ -83,6 +85,7 @@ export interface Operation {
   readonly permission: RequiredPermission;
   readonly pathParameters: Fields;
   readonly queryParameters: Fields;
+  readonly headers: Readonly<Record<string, string>>;
   readonly body: BodyReader<unknown>;
   readonly response: ResponseSpec;
   /** Whether several callers may get the same response. */
@@ -148,6 +151,7 @@ export function operation<P extends string, B = undefined, Q extends Fields = Re
     permission,
     pathParameters,
     queryParameters,
+    headers: definition.headers ?? {},
     body,
     response,
     isShared: definition.isShared === true,

@@ -3,7 +3,8 @@
  * streams that hold the logs, and the network between them, all of which fail.
  *
  * What must hold: every instance whose creation and message were confirmed ends, and once; every job whose completion was
- * confirmed was completed, and once; no key is created twice; every message, signal, deployment and deletion takes effect
+ * confirmed was completed, and once; no key is created twice; a start with an idempotency key that is repeated through any gateway
+ * starts one instance, and always gets the same response; every message, signal, deployment and deletion takes effect
  * exactly once; every batch operation ends, and executes each item at most once and only while it runs; replicas have the same
  * state at the same position, and in the end they are all at the same one, with the same history. Under a lasting
  * fault, readiness is true and the rest works steadily (lasting-faults.ts). Every third seed also has a job policy (limited-jobs.ts).
@@ -92,6 +93,7 @@ class SimulatedCluster {
     this.#clients = ['gateway1', 'gateway2'].map(
       (name) => new SimulatedClients(name, runtime, this.#network),
     );
+    for (const clients of this.#clients) clients.peers = this.#clients;
     const reader = new SimulatedProcess(runtime);
     for (let partitionId = 1; partitionId <= SIZE.partitions; partitionId++) {
       this.#events.follow(this.#brokers.log(partitionId, reader)).catch(fail);
@@ -140,6 +142,7 @@ class SimulatedCluster {
     // Before further failovers, because a new leader would recover a lost permit.
     if (limited !== undefined) await this.#drive(limited.conclude());
     for (let nodeId = 0; nodeId < SIZE.brokers; nodeId++) await this.#leadAlone(nodeId);
+    await this.#drive(Promise.all(this.#clients.map((clients) => clients.repeatStarts())));
     await this.#drive(this.#endureLastingFault());
     await this.#until(() => this.#problem() ?? this.#brokers.difference());
     for (let partitionId = 1; partitionId <= SIZE.partitions; partitionId++) {

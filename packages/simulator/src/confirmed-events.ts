@@ -15,6 +15,8 @@ export class ConfirmedEvents {
   /** Of all partitions, each in its order. */
   readonly records: AnyRecord[] = [];
   readonly #created = new Set<string>();
+  /** The variables of the orders, which all differ. */
+  readonly #orders = new Set<string>();
 
   constructor(
     readonly deliveries: DeliveredCommands,
@@ -38,11 +40,20 @@ export class ConfirmedEvents {
     this.deliveries.note(record);
     this.batchOperations.note(record);
     this.records.push(record);
+    this.#noteOrder(record);
     const seen = this.#eventsLike(record);
     if (seen === undefined) return;
     const key = keyToText(record.key);
     if (seen.has(key)) throw new Error(`Key ${key} was created, completed or ended twice.`);
     seen.add(key);
+  }
+
+  #noteOrder({ valueType, intent, value }: AnyRecord): void {
+    if (valueType !== 'PROCESS_INSTANCE_CREATION' || intent !== 'CREATED' || value.bpmnProcessId !== 'order')
+      return;
+    if (this.#orders.has(value.variables))
+      throw new Error(`An order was started twice: ${value.variables.slice(0, 40)}`);
+    this.#orders.add(value.variables);
   }
 
   #eventsLike({ valueType, intent, value }: AnyRecord): Set<string> | undefined {

@@ -57,6 +57,12 @@ const POLL_MS = 5_000;
 /** Long enough for the log to refer to it (ADR 244). */
 const noteOf = (id: string): string => `für ${id}, `.repeat(80);
 
+interface KeyedStart {
+  readonly bpmnProcessId: string;
+  readonly variables: Record<string, string>;
+  readonly idempotencyKey: string;
+}
+
 export class SimulatedClients {
   readonly process: SimulatedProcess;
   readonly gateway: ClusteredGateway;
@@ -66,10 +72,14 @@ export class SimulatedClients {
   readonly completedJobs: string[] = [];
   readonly broadcaster: SimulatedBroadcaster;
   readonly operator: SimulatedOperator;
+  /** Those of all gateways, through which a start with a key is repeated. */
+  peers: readonly SimulatedClients[] = [this];
   readonly #client: GrevyClient;
   readonly #services: GatewayServices;
   #orders = 0;
   #wrongJob: string | undefined;
+  readonly #keyedStarts: { readonly request: KeyedStart; readonly response: string }[] = [];
+  #wrongResponse: string | undefined;
 
   constructor(
     private readonly name: string,
@@ -110,6 +120,7 @@ export class SimulatedClients {
   /** Something that they were told, and that the logs do not show yet. */
   lossIn({ ended, completed }: ConfirmedEvents): string | undefined {
     if (this.#wrongJob !== undefined) return `Job ${this.#wrongJob} came without the note of its order.`;
+    if (this.#wrongResponse !== undefined) return this.#wrongResponse;
     const lostJob = this.completedJobs.find((key) => !completed.has(key));
     if (lostJob !== undefined) return `The completion of job ${lostJob} was confirmed and is lost.`;
     const open = this.confirmed.find((key) => !ended.has(key));
@@ -140,9 +151,23 @@ export class SimulatedClients {
     await Promise.all(ids.map((id) => (this.process.random() < 0.3 ? this.#remind() : this.#order(id))));
   }
 
+  /** Repeats every start that had a key, as if its response had been lost. Most of the instances have ended by now. */
+  async repeatStarts(): Promise<void> {
+    await Promise.all(
+      this.#keyedStarts.map(async ({ request, response }) => {
+        const repeated = JSON.stringify(await this.#startThroughAnyGateway(request));
+        if (repeated !== response)
+          this.#wrongResponse ??= `A start got ${response}, and its repetition ${repeated}.`;
+      }),
+    );
+  }
+
   /** Sends the instance its message until that is confirmed. */
   async #order(id: string): Promise<void> {
-    const key = await this.#create('order', { id, note: noteOf(id) });
+    const variables = { id, note: noteOf(id) };
+    const key = await (this.process.random() < 0.5
+      ? this.#createWithKey('order', variables, id)
+      : this.#create('order', variables));
     if (key === undefined) return;
     const message = { name: 'paid', correlationKey: id, messageId: id, timeToLive: DAY_MS };
     await this.#untilDone(() => this.#client.publishMessage(message));
@@ -160,6 +185,29 @@ export class SimulatedClients {
       ({ processInstanceKey }) => processInstanceKey,
       () => undefined,
     );
+  }
+
+  /** `ConfirmedEvents` fails if the repetitions start an order twice. */
+  async #createWithKey(
+    bpmnProcessId: string,
+    variables: Record<string, string>,
+    idempotencyKey: string,
+  ): Promise<string> {
+    const request = { bpmnProcessId, variables, idempotencyKey };
+    const response = await this.#startThroughAnyGateway(request);
+    this.#keyedStarts.push({ request, response: JSON.stringify(response) });
+    return response.processInstanceKey;
+  }
+
+  async #startThroughAnyGateway(request: KeyedStart): Promise<{ readonly processInstanceKey: string }> {
+    for (;;) {
+      const peer = this.peers[Math.floor(this.#upTo(this.peers.length))] ?? this;
+      const response = await peer.#client
+        .createProcessInstance(request, { retry: { maxAttempts: 2 } })
+        .catch(() => undefined);
+      if (response !== undefined) return response;
+      await this.process.sleep(200);
+    }
   }
 
   /** What is refused because it was done already is done. */

@@ -51,6 +51,8 @@ export function engineParts(
     partitionCount,
     limits: engineLimits(settings),
     enforcesUniqueBusinessIds: settings.businessIdUniquenessEnabled,
+    businessIdRetentionMs: settings.businessIdRetentionMs,
+    idempotencyKeyRetentionMs: settings.idempotencyKeyRetentionMs,
     runsUserTasksAsJobs: settings.runUserTasksAsJobs,
     messageExpiryPeriodMs: settings.messageExpiryPeriodMs,
     defaultJobBackoff: files.defaultJobBackoff,

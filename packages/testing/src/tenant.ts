@@ -45,6 +45,8 @@ export interface StartOptions<P extends string = string> extends ActorOption {
   readonly tags?: readonly string[];
   /** Called instances inherit it. */
   readonly businessId?: string;
+  /** A repetition with the same key gives the same instance, also after it has ended. */
+  readonly idempotencyKey?: string;
 }
 
 /** The variables are required if one of them is. */
@@ -118,7 +120,7 @@ export class Tenant {
     variables: Variables | undefined,
     options: StartOptions | undefined,
   ): Promise<ProcessInstance> {
-    const { at = [], until = [], tags = [], businessId, as } = options ?? {};
+    const { at = [], until = [], tags = [], businessId, idempotencyKey, as } = options ?? {};
     const sender = senderOf({ as });
     const client = sender === undefined ? this.client : this.engine.clientOf(sender);
     const { processInstanceKey } = await client.createProcessInstance({
@@ -126,6 +128,7 @@ export class Tenant {
       startInstructions: at.map((elementId) => ({ elementId })),
       runtimeInstructions: until.map((afterElementId) => ({ terminate: { afterElementId } })),
       tags,
+      idempotencyKey,
       ...(businessId === undefined ? {} : { businessId }),
       ...(variables === undefined ? {} : { variables }),
     });

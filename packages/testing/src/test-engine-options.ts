@@ -38,6 +38,10 @@ export interface ServerSettings {
   readonly maxProcessDepth?: number;
   /** `camunda.process-instance-creation.business-id-uniqueness-enabled` */
   readonly businessIdUniquenessEnabled?: boolean;
+  /** `grevy.starts.businessIdRetention`, in ms */
+  readonly businessIdRetentionMs?: number;
+  /** `grevy.starts.idempotencyKeyRetention`, in ms */
+  readonly idempotencyKeyRetentionMs?: number;
   /** Whether a deleted version with running instances drains, as over REST and from `grevy.compatibility` 8.9 on. */
   readonly drainsDeletedVersions?: boolean;
   /** `grevy.userTasks.runAsJobs` */

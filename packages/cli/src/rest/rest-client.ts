@@ -5,7 +5,7 @@ import type { CorrectionReason } from '@grevy/protocol/correction-reason';
 import { isTransient, longPoll, type PollTimes } from '@grevy/runtime/long-poll';
 import { SYSTEM_RUNTIME } from '@grevy/runtime/system-runtime';
 import { credentialsAdvice } from '../terminal/credentials-advice.js';
-import { CommandFailure } from '../terminal/failure.js';
+import { CommandFailure, LOST_RESPONSE_ADVICE } from '../terminal/failure.js';
 
 export type Method = RestRequest['method'];
 
@@ -118,22 +118,33 @@ export class RestClient {
   #responseTo(request: RestRequest): Promise<RestResponse> {
     const isRepeatable = request.method === 'GET' || request.path.endsWith('/search');
     return this.transport.send({ ...request, isRepeatable }).catch((error: unknown) => {
-      throw error instanceof GatewayError ? failureWithoutResponse(this.transport.root, error) : error;
+      if (!(error instanceof GatewayError)) throw error;
+      const isLost = request.method === 'POST' && !isRepeatable && !error.isUnsent;
+      throw failureWithoutResponse(this.transport.root, error, isLost);
     });
   }
 }
 
-/** @param root as in `http://localhost:8080/v2` */
+/**
+ * @param root as in `http://localhost:8080/v2`
+ * @param mayHaveChanged whether a request that is not safe to repeat may have reached the server
+ */
 export function failureWithoutResponse(
   root: string,
   { code, description, cause }: GatewayError,
+  mayHaveChanged = false,
 ): CommandFailure {
+  const warning = mayHaveChanged ? `\n${LOST_RESPONSE_ADVICE}` : '';
   if (code === 'DEADLINE_EXCEEDED')
-    return new CommandFailure(`${description}.\nAllow more time with --requestTimeout, for example 1m.`);
+    return new CommandFailure(
+      `${description}.${warning}\nAllow more time with --requestTimeout, for example 1m.`,
+    );
   if (code === 'OUT_OF_RANGE') return new CommandFailure(`${description}; request fewer rows with --limit.`);
   const reason =
     cause instanceof Error ? ('code' in cause ? String(cause.code) : cause.message) : description;
-  return new CommandFailure(`The REST API is not reachable at ${root} (${reason}).\n${ADDRESS_ADVICE}`);
+  return new CommandFailure(
+    `The REST API is not reachable at ${root} (${reason}).${warning}\n${ADDRESS_ADVICE}`,
+  );
 }
 
 export function failureOfResponse(root: string, status: number, answer: unknown): CommandFailure {
@@ -141,7 +152,8 @@ export function failureOfResponse(root: string, status: number, answer: unknown)
   if (title === undefined || detail === undefined) {
     return new CommandFailure(`The server at ${root} is not a Grevy server.\n${ADDRESS_ADVICE}`);
   }
-  const advice = status === 401 ? `\n${credentialsAdvice(detail)}` : '';
+  const lost = status === 502 || status === 504 ? `\n${LOST_RESPONSE_ADVICE}` : '';
+  const advice = status === 401 ? `\n${credentialsAdvice(detail)}` : lost;
   return new RestFailure(`${inPlainWords(detail)} (${title})${advice}`, status, title, reason);
 }
 

@@ -48,11 +48,32 @@ export function isGatewayError(error: unknown): error is GatewayError {
   return error instanceof Error && error.name === 'GatewayError';
 }
 
+export const LOST_RESPONSE_ADVICE =
+  'If the command changes something, that may have happened all the same. Check before you repeat it.';
+
+const LOST_START_ADVICE =
+  'The instance may have been started all the same. Check with "grevy instances" before you repeat the command, ' +
+  'unless it had an --idempotency-key.';
+
+/** A repetition of these calls may do their work twice. */
+const UNREPEATABLE_CALL =
+  /^(CreateProcessInstance|ModifyProcessInstance|PublishMessage|BroadcastSignal|EvaluateConditional)/;
+
+/** A gateway that responds with UNAVAILABLE has written nothing, but a connection that breaks has the same code. */
+function isOutcomeUnknown({ code, description, isUnsent }: GatewayError): boolean {
+  if (code === 'UNAVAILABLE') return !isUnsent && !/^(Expected to|The (gateway|server) is)/.test(description);
+  return !isUnsent && (code === 'DEADLINE_EXCEEDED' || code === 'ABORTED');
+}
+
 function gatewayText(error: GatewayError): string {
   const { code } = error;
   const description = error.description.trimEnd();
   if (/no tenant identifiers? (was|were) provided/.test(description))
     return `${description} (${code})\nSet ZEEBE_DEFAULT_TENANT_ID to the tenant, such as '<default>'.`;
+  if (UNREPEATABLE_CALL.test(error.call) && isOutcomeUnknown(error)) {
+    const advice = error.call.startsWith('CreateProcessInstance') ? LOST_START_ADVICE : LOST_RESPONSE_ADVICE;
+    return `No response arrived: ${description} (${code})\n${advice}`;
+  }
   switch (code) {
     case 'UNAVAILABLE':
       return unavailableText(description);

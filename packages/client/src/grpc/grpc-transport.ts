@@ -2,6 +2,7 @@
 import type { LookupFunction } from 'node:net';
 import { ClientConnection } from '@grevy/http2';
 import { GREVY_VERSION_TRAILER } from '@grevy/protocol/grevy-version';
+import { IDEMPOTENCY_TRAILER, markAcceptsIdempotencyKeys } from '@grevy/protocol/idempotency-header';
 import { COPY_TRAILER, INSTALLATION_HEADER } from '@grevy/protocol/restored-copy';
 import { warningsOfTrailers } from '@grevy/protocol/model-warnings';
 import { WHOLE_DESCRIPTION_FIELD } from '@grevy/protocol/whole-description';
@@ -172,6 +173,7 @@ function withTrailers<Response extends object>(response: Response, trailers: Res
   const installationId = trailers[INSTALLATION_HEADER];
   if (installationId !== undefined)
     Object.defineProperty(response, 'installationId', { value: installationId });
+  if (trailers[IDEMPOTENCY_TRAILER] !== undefined) markAcceptsIdempotencyKeys(response);
   if (trailers[COPY_TRAILER] !== undefined) Object.assign(response, { isCopy: true });
   return Object.assign(response, warningsOfTrailers(trailers));
 }

@@ -5,6 +5,7 @@
  */
 import type { CallFailure, GatewayCalls, RestCallName, Runtime } from '@grevy/protocol';
 import type { ServerStreamingCalls, UnaryCalls } from '@grevy/protocol/gateway-messages/client';
+import { acceptsIdempotencyKeys, markAcceptsIdempotencyKeys } from '@grevy/protocol/idempotency-header';
 import { warningsOfAnswer } from '@grevy/protocol/model-warnings';
 import { answerForm } from '../answer-form.js';
 import { callTypes } from '../contract.js';
@@ -43,8 +44,12 @@ class InProcessTransport implements Transport {
   ): (attempt: Attempt) => Promise<UnaryCalls[N]['response']> {
     const types = callTypes(name);
     const message = withDefaults(types.request, wireMessage(types.request, request, name));
-    const responseOf = (answer: object): UnaryCalls[N]['response'] =>
-      Object.assign(answerForm(types.response, answer), warningsOfAnswer(answer));
+    const responseOf = (answer: object): UnaryCalls[N]['response'] => {
+      const response = Object.assign(answerForm(types.response, answer), warningsOfAnswer(answer));
+      return name === 'Topology' && acceptsIdempotencyKeys(answer)
+        ? markAcceptsIdempotencyKeys(response)
+        : response;
+    };
     return (attempt) => this.#call(name, message, attempt, responseOf);
   }
 

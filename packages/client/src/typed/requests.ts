@@ -40,7 +40,10 @@ export type Creation<P extends string> = Sending<
       readonly terminate?: { readonly afterElementId?: ProcessTypes<P>['elementId'] };
     }[];
   }
->;
+> & {
+  /** Makes the start safe to repeat, so the client retries it. A repetition gets the original response, for 24 hours by default. */
+  readonly idempotencyKey?: string | undefined;
+};
 
 export type Publication<M extends string> = Sending<
   messages.PublishMessageRequest,

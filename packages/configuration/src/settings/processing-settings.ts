@@ -8,6 +8,7 @@ import {
 import {
   DEFAULT_CACHED_DECISION_MODELS,
   DEFAULT_LIMITS,
+  DEFAULT_IDEMPOTENCY_KEY_RETENTION_MS,
   DEFAULT_MAX_CALL_DEPTH,
   DEFAULT_MAX_LOOP_STEPS,
   DEFAULT_EXPRESSION_TIMEOUT_MS,
@@ -306,6 +307,22 @@ export const PROCESSING_SETTINGS = {
     default: false,
     documentation:
       'Whether a new process instance is rejected while an active root instance of the same process and tenant has the same business ID. Give all brokers the same value.',
+  }),
+  'grevy.starts.idempotencyKeyRetention': duration({
+    topic: 'engine',
+    field: 'partitions.engine.idempotencyKeyRetentionMs',
+    default: DEFAULT_IDEMPOTENCY_KEY_RETENTION_MS,
+    ...POSITIVE,
+    documentation:
+      'How long a start with an `Idempotency-Key` can be repeated. Give all brokers the same value.',
+  }),
+  'grevy.starts.businessIdRetention': duration({
+    topic: 'engine',
+    field: 'partitions.engine.businessIdRetentionMs',
+    default: 0,
+    min: 0,
+    documentation:
+      'How long after a start request its business ID is rejected in other start requests of the process and tenant, even if the instance has ended. 0 turns this off. Give all brokers the same value.',
   }),
   'camunda.cluster.global-listeners.user-task': tree({
     topic: 'engine',

@@ -1,24 +1,25 @@
 /**
- * Starts a process instance on the next partition (spec 01 §3.3) or on that of its business id (spec 30 §7.2), and waits for its
- * result if the client wants it (spec 01 §5).
+ * Starts a process instance on the next partition (spec 01 §3.3), or on that of its business id or its idempotency key (spec 30 §7.2,
+ * §7.4), and waits for its result if the client wants it (spec 01 §5).
  */
 import {
-  type Access,
+  type CommandIntentOf,
   EMPTY_DOCUMENT,
   isPermitted,
   NO_KEY,
   perResource,
   unlimitedPermissions,
+  upgradeNotFinishedMessage,
   VALUE_TYPES,
   type ValueOf,
 } from '@grevy/protocol';
 import { tokenTimeLeftMs, unlessRevoked } from '../auth/open-calls.js';
 import type { Referenced, UnaryCommand } from '../command.js';
-import { rejected } from '../errors.js';
+import { rejected, UpgradeNotFinishedError } from '../errors.js';
 import { definitionKeyOf, type GivenKey, givenKeyText } from '../given-key.js';
+import { requestHashOf, type ScopedKey, scopedKeyOf } from '../idempotency-keys.js';
 import { MAX_TIMER_MS } from '../limits.js';
 import type { RecordCommand } from '../routing/command-sender.js';
-import type { Tenants } from '../tenants.js';
 import { type GivenVariables, parseVariables } from '../variables.js';
 
 export interface CreateProcessInstance extends Referenced {
@@ -52,16 +53,19 @@ export const createProcessInstance: UnaryCommand<
   permission: perResource('PROCESS_DEFINITION.CREATE_PROCESS_INSTANCE'),
   execute: async (request, caller, { commands, tenants }) => {
     const { bpmnProcessId, businessId } = request;
+    const tenantId = tenants.ofRequest('CreateProcessInstance', request.tenantId, caller.access);
+    const scopedKey = scopedKeyOf(caller, tenantId);
     const overload = commands.rejectionOfCreation({
-      tenantId: tenants.ofRequest(REQUEST_NAMES.CREATE, request.tenantId, caller.access),
+      tenantId,
       bpmnProcessId,
       processDefinitionKey: definitionKeyOf(request.processDefinitionKey, bpmnProcessId) ?? NO_KEY,
       businessId,
-      idempotencyHash: '',
+      idempotencyHash: scopedKey?.idempotencyHash ?? '',
     });
     if (overload !== undefined) throw overload;
-    const creation = creationOf('CREATE', request, [], caller.access, tenants);
-    return (await commands.create('PROCESS_INSTANCE_CREATION', creation, caller)).value;
+    const creation = creationOf('CREATE', request, [], tenantId, scopedKey);
+    const created = commands.create('PROCESS_INSTANCE_CREATION', creation, caller);
+    return (await (scopedKey === undefined ? created : created.catch(nameKeyDuringUpgrade))).value;
   },
 };
 
@@ -73,19 +77,18 @@ export const createProcessInstanceWithResult: UnaryCommand<
   permission: perResource('PROCESS_DEFINITION.CREATE_PROCESS_INSTANCE'),
   execute: async (request, caller, { commands, tenants, settings, runtime }) => {
     const { fetchVariables, requestTimeoutMs: requestedMs } = request;
-    const creation = creationOf(
-      'CREATE_WITH_AWAITING_RESULT',
-      request,
-      fetchVariables,
-      caller.access,
-      tenants,
-    );
-    // It gets the time of an ordinary call even with a token about to expire: the client cannot safely send it again.
+    const tenantId = tenants.ofRequest('CreateProcessInstanceWithResult', request.tenantId, caller.access);
+    const scopedKey = scopedKeyOf(caller, tenantId);
+    const creation = creationOf('CREATE_WITH_AWAITING_RESULT', request, fetchVariables, tenantId, scopedKey);
+    // It gets the time of an ordinary call even with a token about to expire: without a key, the client cannot safely send it again.
     const allowedMs = Math.max(tokenTimeLeftMs(caller, runtime), settings.requestTimeoutMs);
     const timeoutMs =
       requestedMs > 0 ? Math.min(requestedMs, allowedMs, MAX_TIMER_MS) : settings.requestTimeoutMs;
     const result = commands.create('PROCESS_INSTANCE_RESULT', creation, caller, timeoutMs);
-    const { value } = await unlessRevoked(caller, result);
+    const { value } = await unlessRevoked(
+      caller,
+      scopedKey === undefined ? result : result.catch(nameKeyDuringUpgrade),
+    );
     // A requester learns that the instance has ended, but gets none of its data (ADR 205).
     const unlimited = unlimitedPermissions(caller.access.permissions);
     return isPermitted(unlimited, 'PROCESS_DEFINITION.CREATE_PROCESS_INSTANCE', value.bpmnProcessId)
@@ -94,24 +97,19 @@ export const createProcessInstanceWithResult: UnaryCommand<
   },
 };
 
-/** What error messages call the request of each intent. */
-const REQUEST_NAMES = {
-  CREATE: 'CreateProcessInstance',
-  CREATE_WITH_AWAITING_RESULT: 'CreateProcessInstanceWithResult',
-} as const;
+function nameKeyDuringUpgrade(error: unknown): never {
+  if (!(error instanceof UpgradeNotFinishedError)) throw error;
+  throw new UpgradeNotFinishedError(upgradeNotFinishedMessage('An Idempotency-Key'));
+}
 
-/**
- * Checks the tenant, then the variables.
- * @throws GrpcError if one is invalid; also NOT_FOUND for a definition key that no definition can have.
- */
+/** @throws GrpcError if the variables are invalid; also NOT_FOUND for a definition key that no definition can have. */
 function creationOf(
-  intent: keyof typeof REQUEST_NAMES,
+  intent: CommandIntentOf<'PROCESS_INSTANCE_CREATION'>,
   request: CreateProcessInstance,
   fetchVariables: readonly string[],
-  access: Access,
-  tenants: Tenants,
+  tenantId: string,
+  scopedKey: ScopedKey | undefined,
 ): RecordCommand<'PROCESS_INSTANCE_CREATION'> {
-  const tenantId = tenants.ofRequest(REQUEST_NAMES[intent], request.tenantId, access);
   const variables = parseVariables(request.variables);
   const { bpmnProcessId, version, startInstructions, operationReference } = request;
   const processDefinitionKey = definitionKeyOf(request.processDefinitionKey, bpmnProcessId);
@@ -122,7 +120,7 @@ function creationOf(
       reason: `Expected to find process definition with key '${givenKeyText(request.processDefinitionKey)}', but none found`,
     });
   }
-  const value = VALUE_TYPES.PROCESS_INSTANCE_CREATION.value.create({
+  const start = VALUE_TYPES.PROCESS_INSTANCE_CREATION.value.create({
     bpmnProcessId,
     processDefinitionKey,
     version,
@@ -138,5 +136,13 @@ function creationOf(
     tags: request.tags,
     businessId: request.businessId,
   });
+  const value =
+    scopedKey === undefined
+      ? start
+      : {
+          ...start,
+          idempotencyHash: scopedKey.idempotencyHash,
+          requestHash: requestHashOf(scopedKey, start),
+        };
   return { valueType: 'PROCESS_INSTANCE_CREATION', intent, key: NO_KEY, value, operationReference };
 }

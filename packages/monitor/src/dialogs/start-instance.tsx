@@ -7,6 +7,7 @@ import { SameAs } from '../parts/copy.js';
 import { Dialog } from '../parts/dialog.js';
 import { JsonText, jsonOf } from '../server/json-text.js';
 import { get, post } from '../server/request.js';
+import { startInstance } from '../server/start-attempts.js';
 import { callText, commandInTenant } from '../format/commands.js';
 import {
   prettyJson,
@@ -55,8 +56,14 @@ export function StartInstance(props: StartInstanceProps) {
     async () => ({ form: await startFormOf(definition) }),
     never,
   );
-  if (!wantsForm) return <StartWithVariables {...props} />;
-  const send = async () => start({ processDefinitionKey, tenantId, ...(await collectFrom(viewer)) }, opensIt);
+  const pendingKey = useRef<string | undefined>(undefined);
+  const start = async (body: object): Promise<Notice> => {
+    const processInstanceKey = await startInstance(body, pendingKey);
+    if (opensIt) go(toInstance(processInstanceKey, { play: 'on' }));
+    return { text: 'Instance started.', link: { to: toInstance(processInstanceKey), text: 'View instance' } };
+  };
+  if (!wantsForm) return <StartWithVariables {...props} start={start} />;
+  const send = async () => start({ processDefinitionKey, tenantId, ...(await collectFrom(viewer)) });
   return (
     <Dialog
       {...titlesOf(definition)}
@@ -86,13 +93,11 @@ function titlesOf({ name, processDefinitionId, version }: ProcessDefinition) {
   return { title: `Start ${name ?? processDefinitionId}`, subtitle: `Version ${version}` };
 }
 
-async function start(body: object, opensIt: boolean): Promise<Notice> {
-  const { processInstanceKey } = await post<ProcessInstance>('/process-instances', body);
-  if (opensIt) go(toInstance(processInstanceKey, { play: 'on' }));
-  return { text: 'Instance started.', link: { to: toInstance(processInstanceKey), text: 'View instance' } };
+interface StartWithVariablesProps extends StartInstanceProps {
+  readonly start: (body: object) => Promise<Notice>;
 }
 
-function StartWithVariables({ definition, example = '{}', opensIt = false }: StartInstanceProps) {
+function StartWithVariables({ definition, example = '{}', start }: StartWithVariablesProps) {
   const { processDefinitionKey, processDefinitionId, version, tenantId } = definition;
   const namedTenant = useNamedTenant(tenantId);
   const [fields, setFields] = useState<readonly Field[]>([]);
@@ -117,7 +122,7 @@ function StartWithVariables({ definition, example = '{}', opensIt = false }: Sta
   return (
     <Dialog
       {...titlesOf(definition)}
-      foot={<ActionFoot action="Start instance" isReady={!isWrong} send={() => start(body, opensIt)} />}
+      foot={<ActionFoot action="Start instance" isReady={!isWrong} send={() => start(body)} />}
     >
       {isForm ? (
         <>

@@ -2,7 +2,7 @@
 import { formatCorrectionReason } from '@grevy/protocol/correction-words';
 import { messageOf } from '@grevy/protocol/message-of';
 import { inPlainWords } from '@grevy/api/plain-words';
-import { Rejection } from '../server/request.js';
+import { LOST_RESPONSE_ADVICE, Rejection } from '../server/request.js';
 import type { Need } from '../sign-in/permissions.js';
 import { texts } from '../texts/texts.js';
 import { alreadyDoneText } from './already-done.js';
@@ -12,6 +12,7 @@ export function formatRejection(error: unknown): string {
   if (error.reason !== undefined) return formatCorrectionReason(error.reason);
   if (error.status === 503 && error.message.startsWith('The server is on hold')) return error.message;
   if (error.status === 503 || error.status === 429) return 'The server is busy. Try again in a moment.';
+  if (error.status === 502) return `The response was lost. ${LOST_RESPONSE_ADVICE}`;
   if (error.status === 403) return `You are not allowed to do this. ${error.message}`;
   return alreadyDoneText(error.message) ?? inPlainWords(error.message);
 }

@@ -2,6 +2,7 @@
 
 import type { BatchedResponse } from '@grevy/api';
 import type { CorrectionReason } from '@grevy/protocol/correction-reason';
+import { IDEMPOTENCY_HEADER } from '@grevy/protocol/idempotency-header';
 import { PAGE_HEADERS } from '../address.js';
 import { BASE_PATH } from '../base-path.js';
 import { noteSignInOf } from '../sign-in/signed-in.js';
@@ -23,6 +24,8 @@ export class Rejection extends Error {
 
 /** Nobody answered. */
 export class Unreachable extends Error {}
+
+export const LOST_RESPONSE_ADVICE = 'The change may have been made all the same. Check before you repeat it.';
 
 const ROOT = `${BASE_PATH}/v2`;
 const SEARCH = /\/(search|count|next-step)$|\/statistics\/|^\/grevy\/answers$/;
@@ -61,6 +64,15 @@ export async function post<QueryState = void>(
   signal?: AbortSignal,
 ): Promise<QueryState> {
   return (await answered('POST', path, body ?? {}, signal)) as QueryState;
+}
+
+/** @throws Rejection or Unreachable */
+export async function postWithKey<Result>(
+  path: string,
+  body: unknown,
+  idempotencyKey: string,
+): Promise<Result> {
+  return (await answered('POST', path, body, undefined, { [IDEMPOTENCY_HEADER]: idempotencyKey })) as Result;
 }
 
 /** @throws Refusal or Unreachable */
@@ -112,6 +124,7 @@ async function answered(
   path: string,
   body?: unknown,
   signal?: AbortSignal,
+  moreHeaders?: Readonly<Record<string, string>>,
 ): Promise<unknown> {
   const isForm = body instanceof FormData;
   const isQuery = method === 'GET' || SEARCH.test(path);
@@ -123,7 +136,9 @@ async function answered(
     if (status !== 202) throw new Rejection(status, detail ?? '');
   }
   const json = body === undefined || isForm ? undefined : jsonOf(body);
+  const noResponse = `The server does not respond.${isQuery ? '' : ` ${LOST_RESPONSE_ADVICE}`}`;
   let response: Response;
+  let text: string;
   try {
     response = await fetch(`${ROOT}${path}`, {
       method,
@@ -131,6 +146,7 @@ async function answered(
         ...(body !== undefined && !isForm && { 'content-type': 'application/json' }),
         ...PAGE_HEADERS,
         ...heard,
+        ...moreHeaders,
       },
       ...(json !== undefined && { body: json }),
       ...(isForm && { body }),
@@ -138,16 +154,18 @@ async function answered(
       keepalive: !isQuery && !isForm && new Blob([json ?? '']).size < MAX_KEEPALIVE_BYTES,
       ...(signal === undefined ? {} : { signal }),
     });
+    text = await response.text();
   } catch (error) {
     if (signal?.aborted === true) throw error;
-    throw new Unreachable('The server does not respond.', { cause: error });
+    throw new Unreachable(noResponse, { cause: error });
   }
   if (!isQuery) lastCommandMs = performance.now();
-  const text = await response.text();
   noteSignInOf(response);
   if (!response.ok) {
-    const { detail = response.statusText, reason } = problemOf(text);
-    throw new Rejection(response.status, detail, reason);
+    const { detail, reason } = problemOf(text);
+    // Grevy's own 503 means that nothing was changed. That of a proxy, which has no detail, does not.
+    if (response.status === 503 && detail === undefined && !isQuery) throw new Unreachable(noResponse);
+    throw new Rejection(response.status, detail ?? response.statusText, reason);
   }
   const isJson = response.headers.get('content-type')?.startsWith('application/json') === true;
   return isJson && text !== '' ? (JSON.parse(text) as unknown) : text;

@@ -7,7 +7,7 @@ import { Dialog } from '../parts/dialog.js';
 import { Field } from '../parts/field.js';
 import { CurrentUser } from '../sign-in/permissions.js';
 import { texts } from '../texts/texts.js';
-import { addNote, changeEach } from './commands.js';
+import { addNote, newNoteName, changeEach } from './commands.js';
 import { mayAddNote } from './permissions.js';
 import { nameOf } from './task-facts.js';
 
@@ -40,6 +40,7 @@ export function ChangeDialog({
   children,
 }: ChangeDialogProps) {
   const [note, setNote] = useState('');
+  const [noteName] = useState(newNoteName);
   const user = useContext(CurrentUser);
   const [first] = tasks;
   const send = async () => {
@@ -48,7 +49,7 @@ export function ChangeDialog({
       throw new Error(texts.actions.incompleteDate);
     const changeWithNote: Change = async (task) => {
       await change(task);
-      if (note.trim() !== '') await addNote(task, username, note.trim());
+      if (note.trim() !== '') await addNote(task, username, note.trim(), noteName);
     };
     const notice = await changeEach(tasks, changeWithNote, formatSuccess);
     onDone?.();

@@ -50,9 +50,13 @@ export function complete(task: UserTask, submission: FormSubmission): Promise<vo
   return post(`${pathOf(task)}/completion`, submission);
 }
 
-export function addNote(task: UserTask, author: string, text: string): Promise<unknown> {
+export function newNoteName(): string {
+  return `${NOTE_PREFIX}${Date.now()}_${crypto.getRandomValues(new Uint16Array(1)).join()}`;
+}
+
+/** @param name stays the same when the person tries again, so that a lost response does not add the note twice */
+export function addNote(task: UserTask, author: string, text: string, name: string): Promise<unknown> {
   const note: Note = { author, date: new Date().toISOString(), text };
-  const name = `${NOTE_PREFIX}${Date.now()}_${crypto.getRandomValues(new Uint16Array(1)).join()}`;
   const body = { variables: { [name]: note }, local: true };
   return send('PUT', `/element-instances/${task.elementInstanceKey}/variables`, body);
 }

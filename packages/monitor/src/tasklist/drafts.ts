@@ -1,6 +1,7 @@
 /** What people have entered and not submitted. It is kept in their browser, for each person and form (ADR 139). */
 import { useMemo, useState } from 'preact/hooks';
 import type { Draft } from '../forms/form-viewer.js';
+import type { PendingKey } from '../server/start-attempts.js';
 import { DRAFT_PREFIX, draftKeys, readStored, store } from '../sign-in/personal-storage.js';
 
 const KEPT_MS = 30 * 24 * 3_600_000;
@@ -40,6 +41,23 @@ export function useDraft(username: string, formId: string): DraftState {
       setGeneration(generation + 1);
     },
   };
+}
+
+/** The key of an unconfirmed start outlasts a reload, as the draft of its form does, and is removed with the drafts. */
+export function usePendingKey(username: string, formId: string): PendingKey {
+  const name = `${DRAFT_PREFIX}${JSON.stringify([username, formId, 'pending key'])}` as const;
+  return useMemo(() => {
+    let key = readStored<{ readonly key: string }>(name)?.key;
+    return {
+      get current() {
+        return key;
+      },
+      set current(next) {
+        key = next;
+        store(name, next === undefined ? undefined : { key, savedMs: Date.now() });
+      },
+    };
+  }, [name]);
 }
 
 /** Drafts of tasks that others have completed would otherwise fill the storage. */

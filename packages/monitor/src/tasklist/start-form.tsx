@@ -1,17 +1,18 @@
 /** The start form of one version of a process. */
-import type { ProcessInstance, StartableProcess } from '@grevy/api';
+import type { StartableProcess } from '@grevy/api';
 import { useRef, useState } from 'preact/hooks';
 import { startFormOf } from '../forms/form-content.js';
 import { collectFrom, FormView } from '../forms/form-view.js';
 import type { FormViewer } from '../forms/form-viewer.js';
 import { WriteButton } from '../parts/write-button.js';
-import { post, Rejection } from '../server/request.js';
+import { Rejection } from '../server/request.js';
+import { startInstance } from '../server/start-attempts.js';
 import { never, useQuery } from '../server/use-query.js';
 import { NEEDS } from '../sign-in/needs.js';
 import { texts } from '../texts/texts.js';
 import { START } from './address.js';
-import { useDraft } from './drafts.js';
-import { DraftMessage, Problem } from './messages.js';
+import { useDraft, usePendingKey } from './drafts.js';
+import { DraftMessage, Message, Problem } from './messages.js';
 import { Page } from './page.js';
 import type { Person } from './person.js';
 import { formatProblem } from './problems.js';
@@ -25,7 +26,9 @@ export function StartForm({ process, person }: { process: StartableProcess; pers
   const viewer = useRef<FormViewer>(null);
   const [isFormOpen, setFormOpen] = useState(false);
   const isReady = value !== undefined && (value.form === undefined || isFormOpen);
-  const draft = useDraft(person.username, `start ${tenantId} ${processDefinitionId}`);
+  const formId = `start ${tenantId} ${processDefinitionId}`;
+  const draft = useDraft(person.username, formId);
+  const pendingKey = usePendingKey(person.username, formId);
   const isSending = useRef(false);
   const [isPending, setPending] = useState(false);
   const [problem, setProblem] = useState<string>();
@@ -37,7 +40,7 @@ export function StartForm({ process, person }: { process: StartableProcess; pers
     try {
       const variables = value?.form === undefined ? {} : (await collectFrom(viewer)).variables;
       const body = { processDefinitionKey, tenantId, variables };
-      const { processInstanceKey } = await post<ProcessInstance>('/process-instances', body);
+      const processInstanceKey = await startInstance(body, pendingKey);
       draft.remove();
       await showStarted(processInstanceKey, processNameOf(process), person);
     } catch (error) {
@@ -45,6 +48,10 @@ export function StartForm({ process, person }: { process: StartableProcess; pers
       setPending(false);
       setProblem(formatStartProblem(error));
     }
+  };
+  const startAnother = () => {
+    pendingKey.current = undefined;
+    void start();
   };
   return (
     <Page
@@ -66,6 +73,14 @@ export function StartForm({ process, person }: { process: StartableProcess; pers
     >
       {rejection !== undefined && <Problem text={formatProblem(rejection)} />}
       {problem !== undefined && <Problem text={problem} />}
+      {pendingKey.current !== undefined && problem === undefined && !isPending && (
+        <Message isWarning>
+          <p>{texts.start.lastUnconfirmed}</p>
+          <button type="button" disabled={!isReady} onClick={startAnother}>
+            {texts.start.startAnother}
+          </button>
+        </Message>
+      )}
       <DraftMessage draft={draft} />
       {value !== undefined && value.form === undefined && <p class="soft">{texts.start.noForm}</p>}
       {value?.form !== undefined && (

@@ -9,7 +9,7 @@ import { ofInstance, useQuery } from '../server/use-query.js';
 import { NEEDS } from '../sign-in/needs.js';
 import { CurrentUser } from '../sign-in/permissions.js';
 import { texts } from '../texts/texts.js';
-import { addNote, NOTE_PREFIX } from './commands.js';
+import { addNote, newNoteName, NOTE_PREFIX } from './commands.js';
 import { formatDate } from './dates.js';
 import { Field } from '../parts/field.js';
 import { Problem } from './messages.js';
@@ -55,13 +55,15 @@ export function TaskHistory({ task, username }: { task: UserTask; username: stri
 
 function NewNote({ task, username }: { task: UserTask; username: string }) {
   const [text, setText] = useState('');
+  const [name, setName] = useState(newNoteName);
   const [isSending, setSending] = useState(false);
   const [problem, setProblem] = useState<string>();
   const add = async () => {
     setSending(true);
     setProblem(undefined);
     try {
-      await addNote(task, username, text.trim());
+      await addNote(task, username, text.trim(), name);
+      setName(newNoteName());
       setText('');
     } catch (error) {
       setProblem(formatProblem(error));

@@ -258,6 +258,14 @@ export const ENGLISH = {
     versionDeleted: 'This version of the process was removed. Reload the page; what you typed is kept.',
     choose: 'Choose a process from the list.',
     noForm: 'This process needs no input.',
+    unconfirmed: 'The server has not confirmed the start. Try again here: the process will not start twice.',
+    mayHaveStarted:
+      'The server has not confirmed the start. Check whether the process has started before you try again.',
+    startedEarlier: (reference: string) =>
+      `Your earlier attempt has started the process, with the input of that time. Reference: ${reference}. Start again only if you want a second one.`,
+    lastUnconfirmed:
+      'Your last attempt was not confirmed, and may have started this process. “Start” repeats that attempt.',
+    startAnother: 'Start a separate one',
     start: 'Start',
     started: (name: string, reference: string) => `Started: ${name}. Reference: ${reference}`,
   },

@@ -332,6 +332,15 @@ export const GERMAN: Texts = {
       'Diese Version des Prozesses wurde entfernt. Laden Sie die Seite neu; Ihre Eingaben bleiben erhalten.',
     choose: 'Wählen Sie einen Prozess aus der Liste.',
     noForm: 'Dieser Prozess braucht keine Eingaben.',
+    unconfirmed:
+      'Der Server hat den Start nicht bestätigt. Versuchen Sie es hier noch einmal: Der Prozess startet nicht doppelt.',
+    mayHaveStarted:
+      'Der Server hat den Start nicht bestätigt. Prüfen Sie, ob der Prozess gestartet ist, bevor Sie es noch einmal versuchen.',
+    startedEarlier: (reference) =>
+      `Ihr früherer Versuch hat den Prozess gestartet, mit den damaligen Eingaben. Referenz: ${reference}. Starten Sie nur erneut, wenn Sie einen zweiten möchten.`,
+    lastUnconfirmed:
+      'Ihr letzter Versuch wurde nicht bestätigt und hat diesen Prozess vielleicht gestartet. „Starten“ wiederholt diesen Versuch.',
+    startAnother: 'Einen weiteren starten',
     start: 'Starten',
     started: (name, reference) => `Gestartet: ${name}. Referenz: ${reference}`,
   },

@@ -21,6 +21,7 @@ import {
   TrustedProxies,
   installationIdOf,
 } from '@grevy/gateway';
+import { IDEMPOTENCY_HEADER } from '@grevy/protocol/idempotency-header';
 import { INSTALLATION_HEADER } from '@grevy/protocol/restored-copy';
 import { type Access, ownerOf } from '@grevy/protocol';
 import { type IncomingRequest, listen, serveRequests } from '@grevy/runtime';
@@ -273,6 +274,7 @@ export class RestServer {
         followed: heard === undefined ? this.#recentCommands.of(peer.address) : new Positions(),
         heard,
         reached,
+        idempotencyHeader: request.headers[IDEMPOTENCY_HEADER]?.toString(),
         serverUrl: () => address.baseUrl,
         tokenCookies: (token) => tokenCookies(token, request.headers, address),
         isFromThisMachine: () => isFromThisMachine(request, this.settings, this.#proxies),

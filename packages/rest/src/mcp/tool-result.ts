@@ -40,7 +40,7 @@ function adviceOn({ status }: Problem, { writes }: Tool): readonly string[] {
   if (status === 403) return ['Calling again will not help. Tell the user what is not allowed.'];
   if (status >= 500 && writes) {
     return [
-      'The change may have been made all the same. Search for its effect before you call the tool again.',
+      'The change may have been made all the same. Search for its effect before you call the tool again, unless the call had an idempotencyKey.',
     ];
   }
   return [];

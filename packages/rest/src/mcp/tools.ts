@@ -66,9 +66,11 @@ export const TOOLS: readonly Tool[] = [
     name: 'createProcessInstance',
     description:
       'Start a process instance. Give either processDefinitionId (the latest version by default) or processDefinitionKey. ' +
-      'With awaitCompletion, wait up to requestTimeout milliseconds for its end and return its variables; after a timeout it keeps running.',
+      'With awaitCompletion, wait up to requestTimeout milliseconds for its end and return its variables; after a timeout it keeps running. ' +
+      'Give each new instance its own idempotencyKey: a call that is repeated with the same key starts nothing twice.',
     operation: operationAt('POST', '/process-instances'),
     run: createProcessInstance,
+    moreArguments: { idempotencyKey: { type: 'string' } },
   }),
   searchTool(
     'searchUserTasks',

@@ -34,6 +34,9 @@ export const PROCESS_INSTANCE_OPERATIONS = [
     summary: 'Start a process instance, and wait for its result if asked to',
     writes: true,
     permission: perResource('PROCESS_DEFINITION.CREATE_PROCESS_INSTANCE'),
+    headers: {
+      'Idempotency-Key': 'A repetition with the same key gets the original response, and starts nothing.',
+    },
     body: jsonBody(processInstanceCreationInstruction),
     response: ok(createProcessInstanceResult),
     handle: ({ body }, call) => createProcessInstance(body, call),

@@ -23,7 +23,11 @@ export interface Installation {
   readonly environment?: Readonly<Record<string, string>> | undefined;
 }
 
-export interface RestRequest {
+interface RequestHeaders {
+  readonly idempotencyKey?: string;
+}
+
+export interface RestRequest extends RequestHeaders {
   readonly api: 'rest';
   /** The row of the table of operations, such as `POST /jobs/{jobKey}/completion`. */
   readonly operation: string;
@@ -35,7 +39,7 @@ export interface RestRequest {
   readonly parts?: readonly { readonly name: string; readonly fileName?: string; readonly text: string }[];
 }
 
-export interface GrpcRequest {
+export interface GrpcRequest extends RequestHeaders {
   readonly api: 'grpc';
   /** The name of the RPC, such as `CompleteJob`. */
   readonly operation: string;

@@ -139,6 +139,7 @@ class SimulatedChange {
     await this.#until(() => this.#idlePartition());
     this.#isOrdering = false;
     await ordering;
+    await this.#clients.repeatStarts();
     await limited?.conclude();
     await this.#until(() => this.#clients.lossIn(this.#events) ?? this.#brokers.difference());
     return plan.plannedChanges.length;

@@ -64,6 +64,8 @@ export interface MemoryPartitionOptions {
   readonly jobStreams: OpenJobStreams;
   readonly allowsStraightThroughLoops?: boolean | undefined;
   readonly enforcesUniqueBusinessIds?: boolean | undefined;
+  readonly businessIdRetentionMs?: number | undefined;
+  readonly idempotencyKeyRetentionMs?: number | undefined;
   readonly runsUserTasksAsJobs?: boolean | undefined;
   readonly defaultJobBackoff?: EngineSettings['defaultJobBackoff'];
   readonly maxRecordsWithoutRest: number;
@@ -108,6 +110,8 @@ export class MemoryPartition implements CommandTarget {
       zone: options.zone,
       random: options.random,
       enforcesUniqueBusinessIds: options.enforcesUniqueBusinessIds === true,
+      businessIdRetentionMs: options.businessIdRetentionMs,
+      idempotencyKeyRetentionMs: options.idempotencyKeyRetentionMs,
       runsUserTasksAsJobs: options.runsUserTasksAsJobs === true,
       ...(options.defaultJobBackoff && { defaultJobBackoff: options.defaultJobBackoff }),
       ...(options.allowsStraightThroughLoops === true ? { allowsStraightThroughLoops: true } : {}),

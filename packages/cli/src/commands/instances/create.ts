@@ -1,5 +1,6 @@
 /** `grevy create ID`: starts a process instance, and waits for its result if asked to. */
 import type { GrevyClient } from '@grevy/client';
+import { IDEMPOTENCY_KEY_RULE, isIdempotencyKey } from '@grevy/protocol/idempotency-header';
 import type { RestClient } from '../../rest/rest-client.js';
 import { unfinishedInstance } from '../../rest/unfinished-instance.js';
 import { restClientOf } from '../../rest/with-rest.js';
@@ -16,6 +17,7 @@ export interface CreateOptions extends OutputOptions {
   readonly variables?: string;
   readonly version?: string;
   readonly businessId?: string;
+  readonly idempotencyKey?: string;
   /** Separated by commas. */
   readonly tags?: string;
   readonly withResult?: boolean;
@@ -35,14 +37,17 @@ export async function create(process: string, flags: FlagValues, options: Create
       '--fetch-variables needs --with-result, because variables are only returned with the result',
     );
   }
-  const { businessId } = options;
+  const { businessId, idempotencyKey } = options;
   if (businessId === '') throw new UsageFailure('--business-id needs a value');
+  if (idempotencyKey !== undefined && !isIdempotencyKey(idempotencyKey))
+    throw new UsageFailure(`--idempotency-key needs ${IDEMPOTENCY_KEY_RULE}`);
   const request = {
     ...(isInteger(process)
       ? { processDefinitionKey: keyArgument(process) }
       : { bpmnProcessId: process, version }),
     variables,
     tags: listOf(options.tags),
+    idempotencyKey,
     ...(businessId === undefined ? {} : { businessId }),
   };
   await withClient(gatewayOptions(flags), GREVY_CLIENT, (client) =>

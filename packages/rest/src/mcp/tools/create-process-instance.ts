@@ -2,12 +2,24 @@
  * The tool `createProcessInstance`. The REST API gives the variables of a result to programs as they are. Here they go to
  * a language model, so they are masked, and left out if they are too large.
  */
-import { documentEntries, documentFromEntries, JSON_NULL, type JsonDocument } from '@grevy/protocol';
+import {
+  documentEntries,
+  documentFromEntries,
+  JSON_NULL,
+  type JsonDocument,
+  type JsonText,
+} from '@grevy/protocol';
+import {
+  IDEMPOTENCY_KEY_RULE,
+  idempotencyHeaderOf,
+  isIdempotencyKey,
+} from '@grevy/protocol/idempotency-header';
 import { maskedDocument } from '@grevy/read-model';
 import type { Call } from '../../call.js';
 import { JsonPart } from '../../json-value.js';
 import { MAX_TOOL_RESULT_LENGTH } from '../../limits.js';
 import type { Operation } from '../../operation.js';
+import { invalidArgument } from '../../problem.js';
 import type { CreatedInstance } from '../../process-instances/creation.js';
 import { callOperation } from '../call-operation.js';
 import { rejectPlaceholder, scalarOf, stringsOf, type ToolArguments } from '../tool-arguments.js';
@@ -25,7 +37,21 @@ export const createProcessInstance: RunTool = async (operation, given, call) => 
 };
 
 async function create(operation: Operation, given: ToolArguments, call: Call): Promise<CreatedInstance> {
-  return (await callOperation(operation, given, call)) as CreatedInstance;
+  const body = new Map(given);
+  body.delete('idempotencyKey');
+  return (await callOperation(
+    operation,
+    body,
+    withKey(call, given.get('idempotencyKey')),
+  )) as CreatedInstance;
+}
+
+function withKey(call: Call, json: JsonText | undefined): Call {
+  if (json === undefined) return call;
+  const key = scalarOf(json);
+  if (!json.startsWith('"') || !isIdempotencyKey(key))
+    throw invalidArgument(`Request property [idempotencyKey] must be a string of ${IDEMPOTENCY_KEY_RULE}.`);
+  return call.withIdempotencyHeader(idempotencyHeaderOf(key));
 }
 
 /** It fetches all variables, because the copy of a masked value is only recognized beside the original. */

@@ -8,6 +8,7 @@ import { errorsOracle } from './errors.js';
 import { jobActivationsOracle } from './job-activations.js';
 import { jobPoliciesOracle } from './job-policies.js';
 import { problemsOracle } from './problems.js';
+import { repeatedStartsOracle } from './repeated-starts.js';
 import { replayOracle } from './replay.js';
 import { searchesOracle } from './searches/searches-oracle.js';
 import { secretsOracle } from './secrets.js';
@@ -34,6 +35,8 @@ export const SINGLE_RUN_ORACLES: readonly CreateOracle[] = [
   problemsOracle,
   stuckInstancesOracle,
   deadEndsOracle,
+  // After the oracle of dead ends, so that its last repetitions meet instances that have ended.
+  repeatedStartsOracle,
   searchesOracle,
 ];
 

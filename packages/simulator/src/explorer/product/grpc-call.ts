@@ -13,7 +13,7 @@ const ENDLESS_RPC = 'StreamActivatedJobs';
 
 export function sendGrpc(
   methods: readonly GuardedMethod[],
-  { operation, body }: GrpcRequest,
+  { operation, body, idempotencyKey }: GrpcRequest,
   authorization: string | undefined,
   reader?: MessageReader,
 ): OpenCall {
@@ -22,7 +22,11 @@ export function sendGrpc(
   if (contract === undefined || method === undefined) throw new Error(`There is no RPC ${operation}.`);
   const requestType = SERVICE.lookupType(contract.requestType);
   const bytes = requestType.encode(requestType.fromObject(messageOf(requestType, body))).finish();
-  const call = new MemoryCall(SERVICE.lookupType(contract.responseType), authorization, reader);
+  const call = new MemoryCall(
+    SERVICE.lookupType(contract.responseType),
+    { authorization, 'idempotency-key': idempotencyKey },
+    reader,
+  );
   const serve = async (): Promise<Response | undefined> => {
     const handler = await method.admit(call);
     if (handler.kind === 'unary') return success(call.decode(await handler.handle(bytes, call)));
@@ -56,7 +60,7 @@ class MemoryCall implements ResponseStream {
 
   constructor(
     private readonly responseType: protobuf.Type,
-    private readonly authorization: string | undefined,
+    private readonly headers: Readonly<Record<string, string | undefined>>,
     private readonly reader: MessageReader | undefined,
   ) {
     this.ended = new Promise((resolve) => (this.#resolve = resolve));
@@ -76,7 +80,7 @@ class MemoryCall implements ResponseStream {
   }
 
   header(name: string): string | undefined {
-    return name === 'authorization' ? this.authorization : undefined;
+    return this.headers[name];
   }
 
   addTrailers(): void {

@@ -70,6 +70,7 @@ function bytesOf(request: RestRequest, authorization: string | undefined): Buffe
     'host: localhost',
     'connection: close',
     ...(authorization === undefined ? [] : [`authorization: ${authorization}`]),
+    ...(request.idempotencyKey === undefined ? [] : [`idempotency-key: ${request.idempotencyKey}`]),
     ...(type === undefined ? [] : [`content-type: ${type}`]),
     `content-length: ${Buffer.byteLength(text)}`,
   ];

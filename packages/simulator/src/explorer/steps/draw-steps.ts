@@ -29,6 +29,7 @@ const SHARE_OF_WRONG_KEYS = 0.08;
 /** An opening may create one entity of each of these kinds, so that the operations on such an entity can succeed. */
 const CREATIONS =
   /^POST \/(documents|mapping-rules|global-task-listeners|cluster-variables\/(global|tenants\/.*))$/;
+const STARTS = /^(POST \/process-instances|CreateProcessInstance(WithResult)?)$/;
 const DURATIONS_MS = [1000, 6000, 11_000, 61_000, 86_400_000];
 
 export function drawSteps(product: Product, keys: Keys, random: () => number, isCrowded = false): StepSource {
@@ -39,6 +40,7 @@ export function drawSteps(product: Product, keys: Keys, random: () => number, is
 class StepDrawing {
   readonly #deployments: Deployments;
   readonly #identities: IdentitySteps;
+  #starts = 0;
 
   constructor(private readonly situation: Situation) {
     this.#deployments = new Deployments(situation);
@@ -120,6 +122,11 @@ class StepDrawing {
     const { situation } = this;
     const right = drawRequest(situation, operation, fields);
     const request = situation.dice.chance(SHARE_OF_WRONG_KEYS) ? withWrongKey(situation, right) : right;
-    return { kind: 'call', caller, request };
+    const hasKey = STARTS.test(operation.name) && ++this.#starts % 2 === 0;
+    return {
+      kind: 'call',
+      caller,
+      request: hasKey ? { ...request, idempotencyKey: `start-${this.#starts}` } : request,
+    };
   }
 }

@@ -24,6 +24,7 @@ export function repetitionsOracle(product: Product): Oracle {
         !hasMovedTokensByVariables(records) &&
         !isStuckAtListener(records) &&
         !cancelsStuckInstance(records, product)) ||
+      request.idempotencyKey !== undefined ||
       isUniqueMessage(request),
     hadChoice: (outcome) => product.partitionIds.length > 1 && hadChoice(outcome),
   });

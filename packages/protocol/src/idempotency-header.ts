@@ -1,0 +1,40 @@
+/**
+ * The header `Idempotency-Key` of a start, over HTTP and gRPC (spec 30 §7.4). The IETF's draft gives the key as a string of RFC 8941, in
+ * double quotes, and most programs send it bare. Both forms name the same key.
+ */
+import { MAX_IDEMPOTENCY_KEY_LENGTH } from './limits.js';
+
+export const IDEMPOTENCY_HEADER = 'idempotency-key';
+
+/** The gRPC trailer with which the response to `Topology` says that keys take effect. An older gateway ignores the header. */
+export const IDEMPOTENCY_TRAILER = 'grevy-idempotency-keys';
+
+const PRINTABLE = /^[ -~]+$/;
+const QUOTED = /^"((?:[^"\\]|\\["\\])*)"$/;
+/** HTTP joins the values of a repeated header with commas. */
+const BARE = /^(?! )[^",]*(?<! )$/;
+
+export const IDEMPOTENCY_KEY_RULE = `1 to ${MAX_IDEMPOTENCY_KEY_LENGTH} printable ASCII characters`;
+
+export function isIdempotencyKey(key: string): boolean {
+  return key.length <= MAX_IDEMPOTENCY_KEY_LENGTH && PRINTABLE.test(key);
+}
+
+export function idempotencyHeaderOf(key: string): string {
+  return BARE.test(key) ? key : `"${key.replace(/["\\]/g, '\\$&')}"`;
+}
+
+/** Undefined unless the header has exactly one valid key. */
+export function idempotencyKeyIn(header: string): string | undefined {
+  const key = BARE.test(header) ? header : QUOTED.exec(header)?.[1]?.replace(/\\(.)/g, '$1');
+  return key !== undefined && isIdempotencyKey(key) ? key : undefined;
+}
+
+/** The mark is not enumerable, so that a topology still prints and compares as the protocol's message. */
+export function markAcceptsIdempotencyKeys<Topology extends object>(topology: Topology): Topology {
+  return Object.defineProperty(topology, 'acceptsIdempotencyKeys', { value: true });
+}
+
+export function acceptsIdempotencyKeys(topology: object): boolean {
+  return 'acceptsIdempotencyKeys' in topology;
+}
