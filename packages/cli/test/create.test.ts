@@ -1,6 +1,7 @@
 // `grevy create`, and the other commands that make one call of the gateway, against a mock of the client.
 import { GatewayError, GrevyClient } from '@grevy/client';
 import { describe, expect, it } from 'vitest';
+import { reportOf } from '../src/terminal/failure.js';
 import { containing, grevy, INSTANCE, pageOf, rejected } from './mock-api.js';
 import { onTerminal, progressOf, stub } from './mock-process.js';
 
@@ -16,6 +17,7 @@ it.each([
     { ...REQUEST, version: 2, variables: '{"a":1}', tags: ['a', 'b'], businessId: 'A1' },
     CREATED,
   ],
+  ['create order --idempotency-key k', 'createProcessInstance', { ...REQUEST, idempotencyKey: 'k' }, CREATED],
   [
     'create order --with-result --fetch-variables a',
     'createProcessInstanceWithResult',
@@ -95,3 +97,16 @@ describe('a result that does not come in time', () => {
     ]);
   });
 });
+
+it.each([
+  ['CreateProcessInstance', 'ABORTED', false, 'unless it had an --idempotency-key'],
+  ['CreateProcessInstance', 'DEADLINE_EXCEEDED', false, 'The instance may have been started'],
+  ['BroadcastSignal', 'UNAVAILABLE', false, 'Check before you repeat it'],
+  ['CreateProcessInstance', 'UNAVAILABLE', true, 'The gateway is not reachable'],
+  ['DeployResource', 'DEADLINE_EXCEEDED', false, 'Allow more time'],
+])(
+  'advises no unsafe repetition after %s has failed with %s (unsent: %s)',
+  (call, code, isUnsent, advice) => {
+    expect(reportOf(new GatewayError(call, code, 'Lost', [], isUnsent)).message).toContain(advice);
+  },
+);

@@ -26,6 +26,11 @@ it.each([
   await expect(new RestClient({ root: 'here', send }).send('GET', '/a')).rejects.toThrow(text);
 });
 
+it('warns that a change may have been made when its response is lost', async () => {
+  const rest = new RestClient({ root: 'here', send: () => Promise.reject(lost('DEADLINE_EXCEEDED')) });
+  await expect(rest.send('POST', '/signals/broadcast')).rejects.toThrow('Check before you repeat it.');
+});
+
 it('takes an empty response, and reads the clock of the server from it', async () => {
   stub(Date, 'now', () => 1_000);
   const rest = new RestClient({

@@ -1,4 +1,4 @@
-/** Derives the hashes of a start from its idempotency key (spec 30 §7.4). They are stored, so their derivation must never change. */
+/** Derives the hashes of a start from its idempotency key (spec 30 §7.5). They are stored, so their derivation must never change. */
 import { createHash } from 'node:crypto';
 import { type ClusterTopology, FEATURE_LEVELS, type ValueOf, withSortedProperties } from '@grevy/protocol';
 import { IDEMPOTENCY_KEY_RULE, idempotencyKeyIn } from '@grevy/protocol/idempotency-header';

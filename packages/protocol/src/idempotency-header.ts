@@ -1,5 +1,5 @@
 /**
- * The header `Idempotency-Key` of a start, over HTTP and gRPC (spec 30 §7.4). The IETF's draft gives the key as a string of RFC 8941, in
+ * The header `Idempotency-Key` of a start, over HTTP and gRPC (spec 30 §7.5). The IETF's draft gives the key as a string of RFC 8941, in
  * double quotes, and most programs send it bare. Both forms name the same key.
  */
 import { MAX_IDEMPOTENCY_KEY_LENGTH } from './limits.js';

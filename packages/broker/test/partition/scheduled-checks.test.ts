@@ -185,6 +185,33 @@ describe('the check of messages', () => {
   });
 });
 
+describe('the check of idempotency keys', () => {
+  it(
+    'given keys whose retention has ended, then they are released some at a time',
+    { tags: 'long' },
+    async () => {
+      const fixture = await opened();
+      const startWithKey = (_, index) =>
+        fixture.send('PROCESS_INSTANCE_CREATION', 'CREATE', NO_KEY, {
+          bpmnProcessId: 'waits-for-message',
+          idempotencyHash: `key-${index}`,
+        });
+      await Promise.all(Array.from({ length: MANY }, startWithKey));
+      const { table } = fixture.partition.engine.state.idempotencyKeys;
+      expect(table.size).toBe(MANY);
+
+      await fixture.clock.advance(24 * 3_600_000 + 60_000);
+      await until(() => table.size === 0);
+      const releases = (await fixture.records()).filter(({ intent }) => intent === 'RELEASED');
+      expect(releases.map(({ value }) => value.expiredKeys.length)).toEqual([
+        COMMANDS_PER_CHECK,
+        COMMANDS_PER_CHECK,
+        1,
+      ]);
+    },
+  );
+});
+
 describe('the check of message subscriptions', () => {
   it('given no answer from the other partition, then the command is sent again and again', async () => {
     const fixture = await opened(BEFORE_THE_OUTBOX);

@@ -1,6 +1,6 @@
 /**
  * Starts a process instance on the next partition (spec 01 §3.3), or on that of its business id or its idempotency key (spec 30 §7.2,
- * §7.4), and waits for its result if the client wants it (spec 01 §5).
+ * §7.5), and waits for its result if the client wants it (spec 01 §5).
  */
 import {
   type CommandIntentOf,

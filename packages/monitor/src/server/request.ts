@@ -136,7 +136,8 @@ async function answered(
     if (status !== 202) throw new Rejection(status, detail ?? '');
   }
   const json = body === undefined || isForm ? undefined : jsonOf(body);
-  const noResponse = `The server does not respond.${isQuery ? '' : ` ${LOST_RESPONSE_ADVICE}`}`;
+  // A deployment or an upload can be repeated without harm.
+  const noResponse = `The server does not respond.${isQuery || isForm ? '' : ` ${LOST_RESPONSE_ADVICE}`}`;
   let response: Response;
   let text: string;
   try {

@@ -1,5 +1,5 @@
 /**
- * Makes a start repeatable (spec 30 §7.4, ADR 120). The hashes are opaque here, so any command that starts an instance can bring its own.
+ * Makes a start repeatable (spec 30 §7.5, ADR 120). The hashes are opaque here, so any command that starts an instance can bring its own.
  *
  * Invariant: a key is taken in the batch that creates its instance, so a rejected start takes none.
  */

@@ -23,7 +23,7 @@ export function answerAwaitedResult(context: ElementContext): void {
     });
 }
 
-/** The client of the current command has repeated a start, and waits beside those who wait already (spec 30 §7.4). */
+/** The client of the current command has repeated a start, and waits beside those who wait already (spec 30 §7.5). */
 export function joinWaitForResult(processing: Processing, key: Key, fetchVariables: readonly string[]): void {
   const { state, awaitedResults } = processing;
   const started = `The idempotency key has already started process instance '${keyToText(key)}'`;

@@ -1,4 +1,4 @@
-/** A start whose idempotency key is taken gets the response of the original start, and changes nothing (spec 30 §7.4). */
+/** A start whose idempotency key is taken gets the response of the original start, and changes nothing (spec 30 §7.5). */
 import {
   EMPTY_DOCUMENT,
   type IdempotencyKeyValue,

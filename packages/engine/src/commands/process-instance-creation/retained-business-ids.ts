@@ -1,4 +1,4 @@
-/** With a setting, a client's start keeps its business id taken for a period, as if that were an idempotency key (spec 30 §7.4). */
+/** With a setting, a client's start keeps its business id taken for a period, as if that were an idempotency key (spec 30 §7.5). */
 import { keyToText, upgradeNotFinishedMessage, utf8Bytes } from '@grevy/protocol';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';

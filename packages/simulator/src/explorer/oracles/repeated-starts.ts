@@ -1,6 +1,6 @@
 /**
  * If the response to a start with an idempotency key is lost and the request is repeated within 24 hours, then the repetition changes
- * nothing and gets the original response, whatever has happened in between (spec 30 §7.4). A repeated wait for a result may name the
+ * nothing and gets the original response, whatever has happened in between (spec 30 §7.5). A repeated wait for a result may name the
  * instance instead.
  */
 import { isDeepStrictEqual } from 'node:util';

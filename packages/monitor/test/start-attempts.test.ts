@@ -1,0 +1,59 @@
+// The idempotency keys of the pages' starts, and what the pages advise after a lost response.
+import { rejected, renderHook, serve } from './mock-page.js';
+import { expect, it } from 'vitest';
+import { formatRejection } from '../src/format/rejections.js';
+import { post } from '../src/server/request.js';
+import { startInstance } from '../src/server/start-attempts.js';
+import { usePendingKey } from '../src/tasklist/drafts.js';
+import { texts } from '../src/texts/texts.js';
+
+const { unconfirmed, mayHaveStarted, startedEarlier } = texts.start;
+const RESPONSES = {
+  started: () => ({ processInstanceKey: '7' }),
+  lost: () => Promise.reject(new TypeError()),
+  aborted: () => rejected(502),
+  proxy: () => new Response('Unavailable', { status: 503 }),
+  busy: () => rejected(503),
+  invalid: () => rejected(400),
+  changed: () => rejected(400, "but the key has started process instance '7' with another request."),
+  upgrading: () => rejected(409, 'An Idempotency-Key cannot be used while a broker runs an older version.'),
+};
+
+// In the second column, equal digits stand for equal keys, and a dash for none.
+it.each([
+  ['started started', '01', ['7', '7']],
+  ['lost aborted proxy started started', '00004', [unconfirmed, unconfirmed, unconfirmed, '7', '7']],
+  ['busy started', '00', ['No.', '7']],
+  ['invalid lost invalid started', '0111', ['No.', unconfirmed, 'No.', '7']],
+  ['lost changed started', '002', [unconfirmed, startedEarlier('7'), '7']],
+  ['upgrading started', '0-', ['7']],
+  ['upgrading lost', '0-', [mayHaveStarted]],
+  ['lost upgrading upgrading started', '002-', [unconfirmed, mayHaveStarted, '7']],
+])('given the responses %s, the keys are %s', async (script, pattern, outcomes) => {
+  const responses = script.split(' ');
+  const requests = serve(() => RESPONSES[responses.shift()]());
+  const pending = { current: undefined };
+  for (const outcome of outcomes)
+    expect(await startInstance({}, pending).catch(({ message }) => message)).toBe(outcome);
+  const keys = requests.map(({ headers }) => headers['idempotency-key']);
+  expect(keys.map((key) => (key === undefined ? '-' : keys.indexOf(key))).join('')).toBe(pattern);
+});
+
+it('keeps the key of an unconfirmed start across a reload, for its person and form', async () => {
+  const keyOf = async (...names) => (await renderHook(usePendingKey, ...names)).current;
+  (await keyOf('ana', 'order')).current = 'key';
+  expect([(await keyOf('ana', 'order')).current, (await keyOf('ben', 'order')).current]).toEqual([
+    'key',
+    undefined,
+  ]);
+  (await keyOf('ana', 'order')).current = undefined;
+  expect((await keyOf('ana', 'order')).current).toBeUndefined();
+});
+
+it.each(['lost', 'aborted', 'proxy'])(
+  'advises to check a change whose response is missing (%s)',
+  async (name) => {
+    serve(RESPONSES[name]);
+    expect(await post('/signals/broadcast').catch(formatRejection)).toContain('Check before you repeat it.');
+  },
+);
