@@ -34,8 +34,8 @@ describe.skipIf(CHROMIUM === undefined)('a start whose response is lost', () => 
     await server.stop();
   });
 
-  const search = async (kind, processDefinitionId) =>
-    (await office.post(`/${kind}/search`, { filter: { processDefinitionId } })).items;
+  const instancesOf = async (processDefinitionId) =>
+    (await office.post('/process-instances/search', { filter: { processDefinitionId } })).items;
 
   /** Fills in the form, and lets the server execute its start. */
   async function loseResponse(page, start) {
@@ -61,7 +61,7 @@ describe.skipIf(CHROMIUM === undefined)('a start whose response is lost', () => 
     const page = await startFormOf('retried');
     await button(page, 'Start').click();
     await page.getByText('Started: retried').waitFor();
-    expect(await search('process-instances', 'retried')).toHaveLength(1);
+    expect(await instancesOf('retried')).toHaveLength(1);
   });
 
   it('is recognized after a reload, which has changed the input', async () => {
@@ -72,20 +72,16 @@ describe.skipIf(CHROMIUM === undefined)('a start whose response is lost', () => 
     await expectUsable(page, 'unconfirmed-start');
     await button(page, 'Start').click();
     await page.getByText('Your earlier attempt has started the process').waitFor();
-    expect(await search('process-instances', 'reloaded')).toHaveLength(1);
+    expect(await instancesOf('reloaded')).toHaveLength(1);
   });
 
   it('is repeated by the monitor', async () => {
-    const [{ processDefinitionKey }] = await search('process-definitions', 'operated');
-    const page = await browser.open(`/processes/${processDefinitionKey}`);
-    await page
-      .getByRole('button', { name: /^Start/ })
-      .first()
-      .click();
+    const page = await browser.open('/processes?process=operated');
+    await page.getByRole('button', { name: 'Start instance…' }).click();
     const start = button(page.getByRole('dialog'), 'Start instance');
     await loseResponse(page, start);
     await start.click();
     await page.getByText('Instance started.').waitFor();
-    expect(await search('process-instances', 'operated')).toHaveLength(1);
+    expect(await instancesOf('operated')).toHaveLength(1);
   });
 });

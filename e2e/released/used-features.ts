@@ -87,7 +87,7 @@ export async function useFeatures(
   let keyed;
   await expect
     .poll(async () => (keyed = await startWithKey()).status, EVENTUALLY)
-    .toBe(stage === 'upgrading' ? 409 : 200);
+    .toBe(stage === 'upgrading' ? NEW_FIELD_STATUSES.upgrading : 200);
   if (stage === 'upgrading') expect(keyed.body.detail).toContain('An Idempotency-Key cannot be used');
   if (stage === 'upgraded') await expect.poll(startWithKey, EVENTUALLY).toEqual(keyed);
   const byTag = { processDefinitionId: name, processDefinitionVersionTag: 'unused' };
