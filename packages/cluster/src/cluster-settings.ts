@@ -19,6 +19,8 @@ export interface MemberSettings {
   readonly secretFile?: string;
   /** The cluster switches to it once all brokers and gateways have it (ADR 163). */
   readonly nextSecret?: string;
+  /** Keeps the routes of a restored installation apart (ADR 76). It comes from the data or the contact points, never from a setting. */
+  readonly restoreId?: string | undefined;
   /** TLS between the processes of the cluster; without it everybody on the way can read along. */
   readonly tls?: ClusterTls;
   /** Largest message in bytes. */

@@ -12,6 +12,7 @@ export { CheckpointFiles } from './replicas/checkpoint-files.js';
 export { sharedPositions } from './replicas/shared-positions.js';
 export { despiteElections } from './jetstream/despite-elections.js';
 export { untilAnswered } from './jetstream/until-answered.js';
+export { unfinishedRestoreId } from './installation/restore-id.js';
 export { BrokerBarrier } from './broker-barrier.js';
 export { ClusterError, type ClusterErrorCode } from './cluster-error.js';
 export type { ChannelAnswer, ClusterChannel, ReceivedMessage } from './cluster-channel.js';

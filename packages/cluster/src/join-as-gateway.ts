@@ -7,6 +7,8 @@ import { checkMemberSettings, loopbackWarningOf } from './check-settings.js';
 import { channelPrefix, natsChannel } from './cluster-channel.js';
 import { clusteredGateway, type ClusteredGateway } from './clustered-gateway.js';
 import type { MemberSettings } from './cluster-settings.js';
+import { InstallationFollower, installationOf } from './installation/find-installation.js';
+import { readGreetings } from './installation/greetings.js';
 import type { WaitingOptions } from './jetstream/until-answered.js';
 import { connectToExisting } from './nats/existing-nats.js';
 import { createGatewayDirectory } from './nats/gateway-directory.js';
@@ -78,15 +80,19 @@ async function natsOfGateway(
   try {
     // The name may be that of another gateway.
     const role = { name: `gateway-${settings.memberId}-${member}`, tags: [], hasStreams: false, brokers: 0 };
-    const server = await startConnected({ ...settings, directory }, role, waiting.runtime, {
+    const own = { ...settings, directory };
+    const restoreId = installationOf(await readGreetings(own, waiting.runtime))?.restoreId;
+    const server = await startConnected({ ...own, restoreId }, role, waiting.runtime, {
       onProblem: waiting.onWaiting,
     });
     const refusals = new Refusals(directory, waiting.runtime, waiting.onWaiting, server.secret);
+    const installation = new InstallationFollower(own, server, waiting);
     return {
       connection: server.connection,
       report: server.report,
       async close() {
         refusals.close();
+        await installation.stop();
         await server.close();
         await removeDirectory();
       },

@@ -8,7 +8,7 @@ import { logMembership } from './configuration/log-membership.js';
 import type { JoinedCluster } from './joined-cluster.js';
 import type { JoiningBroker } from './joining-broker.js';
 import { openCluster } from './open-cluster.js';
-import { activePartitionsOf, partitionsToOpen } from '@grevy/scaling';
+import { activePartitionsOf, isolatedRestoreId, partitionsToOpen } from '@grevy/scaling';
 import { NodeIds } from './roles/node-ids.js';
 import { shareBroker } from './share-broker.js';
 import { ReplicaThreads } from './threads/replica-threads.js';
@@ -23,7 +23,8 @@ export async function joinCluster(settings: ClusterSettings, broker: JoiningBrok
   if (settings.clusterSize === 1 && settings.existingNats === undefined) return shareBroker(settings, broker);
   const { bringsData = false, logger, runtime, stopped } = broker;
   const onWaiting = (reason: string) => logger.warn({}, reason);
-  const cluster = await openCluster({ ...settings, bringsData }, { runtime, onWaiting, stopped });
+  const restoreId = isolatedRestoreId(broker.restore);
+  const cluster = await openCluster({ ...settings, bringsData, restoreId }, { runtime, onWaiting, stopped });
   for (const warning of [warningOf(settings), loopbackWarningOf(settings)]) {
     if (warning !== undefined) logger.warn({}, warning);
   }

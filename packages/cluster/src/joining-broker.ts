@@ -1,6 +1,7 @@
 /** What a broker says of itself when it comes to others. */
 import type { BrokerLogger } from '@grevy/broker';
 import type { Runtime } from '@grevy/protocol';
+import type { Restore } from '@grevy/scaling';
 import type { Cluster } from './open-cluster.js';
 import type { FillReadModel } from './replicas/read-model-gap.js';
 import type { ReplicaProgram } from './threads/replica-messages.js';
@@ -20,6 +21,8 @@ export interface JoiningBroker {
   readonly replicaProgram?: ReplicaProgram;
   /** See `ClusterSettings.bringsData`; `prepare` has to call `Cluster.bootstrap` then. */
   readonly bringsData?: boolean;
+  /** Of the data of a single broker, which is shared with gateways or brought into a cluster. */
+  readonly restore?: Restore | undefined;
   /** Is called after its admission, before it uses any stream. */
   readonly prepare?: (cluster: Cluster) => Promise<void>;
   readonly logger: BrokerLogger;

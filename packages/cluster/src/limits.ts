@@ -23,6 +23,18 @@ export const ROTATION_ROUNDS_UNTIL_REDIAL = 3;
 /** A broker that has announced its switch is probed up to so many times in quick succession. */
 export const ROTATION_PROBES_AFTER_SWITCH = 20;
 
+/** A process without data reads the greetings of its contact points so often, while it is connected to no broker. */
+export const GREETING_PERIOD_MS = 1000;
+
+/** The greeting of a `nats-server` has less than 1 kB. */
+export const GREETING_BYTES = 64 * 1024;
+
+/** Brokers dial once a second, so after so many periods, those that share the current password have connected. */
+export const ROUNDS_UNTIL_CALLERS_COUNT = 3;
+
+/** A copy of 1.5.0 waits so long for a heartbeat from a contact point. Brokers that are starting send none. */
+export const OLDER_COPY_LISTEN_MS = 5000;
+
 /** Requests that read from or manage a stream; during an election no answer comes, and asking again does. */
 export const REQUEST_TIMEOUT_MS = 1000;
 

@@ -6,21 +6,23 @@ import { BrokerRequests } from './bus/broker-requests.js';
 import { checkSettings } from './check-settings.js';
 import { channelPrefix, natsChannel } from './cluster-channel.js';
 import type { ClusterSettings } from './cluster-settings.js';
+import { refuseOriginalOfOlderCopy } from './installation/older-copy.js';
 import type { JoinedCluster } from './joined-cluster.js';
 import type { JoiningBroker } from './joining-broker.js';
 import { brokerRole } from './nats/server-configuration.js';
 import { startConnected } from './nats/start-connected.js';
-import { partitionsToOpen } from '@grevy/scaling';
+import { isolatedRestoreId, partitionsToOpen } from '@grevy/scaling';
 import type { PartitionHeartbeat } from './roles/node-heartbeat.js';
 
 /** @throws {ClusterError} SETTINGS, NO_SERVER, SERVER_FAILED */
 export async function shareBroker(
   settings: ClusterSettings,
-  { version, host, port, runtime, logger }: JoiningBroker,
+  { version, host, port, restore, runtime, logger }: JoiningBroker,
 ): Promise<JoinedCluster> {
   checkSettings(settings);
+  await refuseOriginalOfOlderCopy(settings, restore, { runtime });
   const { connection, report, close } = await startConnected(
-    settings,
+    { ...settings, restoreId: isolatedRestoreId(restore) },
     { ...brokerRole(settings), hasStreams: false },
     runtime,
     { onProblem: (message) => logger.warn({}, message) },

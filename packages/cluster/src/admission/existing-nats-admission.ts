@@ -1,13 +1,15 @@
 /** A broker on an external NATS has no server to admit. It only has to learn whether it is a member, and of what. */
 import type { ConfigurationFile } from '@grevy/broker';
-import { brokerOf, hasChanged, initialConfiguration } from '@grevy/scaling';
+import { brokerOf, type ClusterConfiguration, hasChanged, initialConfiguration, isCopy } from '@grevy/scaling';
 import type { NatsConnection } from '@nats-io/transport-node';
 import { clusterExistsError, readFromAnyReplica } from '../bootstrap-configuration.js';
+import { ClusterError } from '../cluster-error.js';
 import type { ClusterSettings } from '../cluster-settings.js';
 import { ConfigurationStream } from '../configuration/configuration-stream.js';
+import { isUnfinished } from '../installation/restore-id.js';
 import { untilAnswered, type WaitingOptions } from '../jetstream/until-answered.js';
 
-/** Only a broker that is no member, as far as it knows, waits for a response. @throws {ClusterError} SETTINGS, CLOSED */
+/** Only a broker that was restored or is no member, as far as it knows, waits for a response. @throws {ClusterError} SETTINGS, CLOSED */
 export function admitToExistingNats(
   settings: ClusterSettings,
   known: ConfigurationFile,
@@ -17,7 +19,12 @@ export function admitToExistingNats(
   const { clusterName, nodeId } = settings;
   const isMember = brokerOf(known.current, nodeId) !== undefined;
   const attempt = async (): Promise<void> => {
-    const stored = await new ConfigurationStream(connection, clusterName).readFromAnyReplica();
+    const stream = new ConfigurationStream(connection, clusterName);
+    const stored = await stream.readFromAnyReplica();
+    const isBound = isMember && hasChanged(known.current) && !isUnfinished(settings.restoreId);
+    // A replica may be behind, so only the leader can show that the installation is another one.
+    if (isBound && stored?.restore?.id !== known.current.restore?.id)
+      refuseOtherInstallation(known.current, (await stream.readFromLeader())?.configuration, clusterName);
     if (stored !== undefined && settings.bringsData === true) throw clusterExistsError(settings);
     if (stored !== undefined && hasChanged(stored))
       return isMember ? known.follow(stored) : known.replace(stored);
@@ -32,4 +39,21 @@ export function admitToExistingNats(
     if (!isMember) throw new Error('no replica of the configuration responds');
   };
   return untilAnswered('the cluster', attempt, waiting);
+}
+
+/** A copy waits for proof that the streams are its own. Any other broker goes on, and finds out whether its logs are lost. */
+function refuseOtherInstallation(
+  known: ClusterConfiguration,
+  stored: ClusterConfiguration | undefined,
+  clusterName: string,
+): void {
+  if (stored === undefined) {
+    if (isCopy(known)) throw new Error(`this NATS has no restored copy with the cluster name '${clusterName}'`);
+  } else if (stored.restore?.id !== known.restore?.id) {
+    throw new ClusterError(
+      'SETTINGS',
+      `The cluster '${clusterName}' on this NATS is another installation than that of this broker's data, such as a restored copy ` +
+        'or its original. Start the broker with its own cluster name and NATS, or with an empty data directory.',
+    );
+  }
 }

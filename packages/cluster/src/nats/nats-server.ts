@@ -53,12 +53,12 @@ export class NatsServer {
   readonly client: ClientAccess;
   readonly #reserved: ReservedPort;
   readonly #program: string;
-  readonly #settings: MemberSettings;
   readonly #directory: string;
   readonly #runtime: Runtime;
   /** The role that each configuration file was written for. */
   readonly #files = new Map<string, ServerRole>();
   #writing: Promise<void> = Promise.resolve();
+  #settings: MemberSettings;
   #passwords: RoutePasswords | undefined;
   #role: ServerRole | undefined;
   #isKeepingStreams = true;
@@ -181,6 +181,17 @@ export class NatsServer {
   async setPasswords(passwords: RoutePasswords): Promise<void> {
     this.#passwords = passwords;
     await Promise.all([...this.#files].map(([file, role]) => this.#configure(file, role)));
+  }
+
+  get restoreId(): string | undefined {
+    return this.#settings.restoreId;
+  }
+
+  /** Starts a server without streams anew, in another installation. */
+  async moveTo(restoreId: string | undefined, passwords: RoutePasswords): Promise<void> {
+    this.#settings = { ...this.#settings, restoreId };
+    await this.setPasswords(passwords);
+    await this.restart();
   }
 
   async restart(): Promise<void> {

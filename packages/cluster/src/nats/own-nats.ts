@@ -10,6 +10,8 @@ import { ClusterError } from '../cluster-error.js';
 import type { ClusterSettings } from '../cluster-settings.js';
 import { otherSettingsMessage } from '../bootstrap-configuration.js';
 import { ReplicatedConfiguration } from '../configuration/replicated-configuration.js';
+import { bindToInstallation, installationOfBroker } from '../installation/broker-installation.js';
+import { InstallationFollower } from '../installation/find-installation.js';
 import { BlockSync } from '../integrity/block-sync.js';
 import type { StoreReport } from '../integrity/damaged-replicas.js';
 import { ReplicaPeers } from '../integrity/replica-peers.js';
@@ -92,7 +94,8 @@ export async function startOwnNats(
   const role = { ...assumed, name: dataOwner ?? assumed.name };
   const onRestart = (): void => catchUp.again();
   const store = new StreamStore(directory, waiting);
-  const connected = await startConnected(settings, role, runtime, {
+  const { restoreId, isBound } = await installationOfBroker(settings, known.current, waiting);
+  const connected = await startConnected({ ...settings, restoreId }, role, runtime, {
     isAdmitted,
     guard: store,
     onProblem: onWaiting,
@@ -100,6 +103,7 @@ export async function startOwnNats(
     members: () => known.current.brokers.map(({ serverName }) => serverName),
   });
   const { server, connection, system } = connected;
+  const installation = isBound || isAdmitted ? undefined : new InstallationFollower(settings, connected, waiting);
   const channel = natsChannel(connection, channelPrefix(settings.clusterName));
   void system.onConnectionChange(() => alertBrokers(channel));
   const refusals = new Refusals(directory, runtime, onWaiting, connected.secret);
@@ -130,6 +134,8 @@ export async function startOwnNats(
     await repair.start();
     if (!isAdmitted) {
       const isFounder = (await admission.decide()) === 'found';
+      await installation?.stop();
+      if (!isBound) await bindToInstallation(directory, server.restoreId);
       const decided = configuredRole(known.current, nodeId);
       if (decided !== undefined) {
         await server.admit(isFounder ? decided : withPaddedRoutes(decided));
@@ -170,6 +176,7 @@ export async function startOwnNats(
     },
     async close() {
       refusals.close();
+      await installation?.stop();
       catchUp.close();
       await connected.close();
     },

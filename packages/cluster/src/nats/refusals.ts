@@ -8,7 +8,7 @@ import type { ClusterSecret } from '../secret/cluster-secret.js';
 const REFUSALS = [
   [
     /(\S+:\d+) - rid:\d+ - Route Error 'Authorization Violation'/,
-    'its GREVY_CLUSTER_SECRET or its cluster name is different',
+    'its GREVY_CLUSTER_SECRET or its cluster name is different, or it belongs to another installation, such as a restored copy or its original',
   ],
   [
     /(\S+:\d+) - rid:\d+ - TLS route handshake error/,
@@ -41,7 +41,7 @@ export class Refusals {
   }
 
   async #check(): Promise<void> {
-    const reason = refusalIn(await readFile(join(this.directory, 'server.log'), 'utf8').catch(() => ''));
+    const reason = refusalIn(await readServerLog(this.directory));
     // Refusals are part of a rotation of the secret, which says itself whom it waits for.
     if (this.#timer === undefined || this.secret.isRotating !== undefined) return;
     if (reason === undefined) this.#plan();
@@ -49,8 +49,16 @@ export class Refusals {
   }
 }
 
+export function readServerLog(directory: string): Promise<string> {
+  return readFile(join(directory, 'server.log'), 'utf8').catch(() => '');
+}
+
+export function sinceLastStart(log: string): string {
+  return log.slice(Math.max(0, log.lastIndexOf('Starting nats-server')));
+}
+
 export function refusalIn(log: string): string | undefined {
-  const sinceStart = log.slice(Math.max(0, log.lastIndexOf('Starting nats-server')));
+  const sinceStart = sinceLastStart(log);
   for (const [pattern, cause] of REFUSALS) {
     const [, address] = pattern.exec(sinceStart) ?? [];
     if (address !== undefined) return `${address} and this process cannot connect to each other: ${cause}.`;

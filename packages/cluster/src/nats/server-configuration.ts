@@ -2,6 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import { join, resolve } from 'node:path';
 import type { ClusterSettings, ClusterTls, MemberSettings } from '../cluster-settings.js';
+import { clientUrlWith, routeUser } from '../installation/restore-id.js';
 import { MIN_PAYLOAD_BYTES, NATS_SERVER_LIMITS, PAYLOAD_MARGIN_BYTES } from '../limits.js';
 import { onlyPassword, routePassword, type RoutePasswords } from '../secret/route-passwords.js';
 import { brokerOf, partitionsOf, placementTagsOf, type ClusterConfiguration } from '@grevy/scaling';
@@ -76,9 +77,9 @@ export function serverConfiguration(
   settings: MemberSettings,
   { name, tags, hasStreams, brokers }: ServerRole,
   client: ClientAccess,
-  passwords = onlyPassword(routePassword(settings.clusterName, settings.secret)),
+  passwords = onlyPassword(routePassword(settings.clusterName, settings.secret, settings.restoreId)),
 ): string {
-  const { directory, maxMessageSize } = settings;
+  const { directory, maxMessageSize, restoreId } = settings;
   const limits = NATS_SERVER_LIMITS;
   const maxPayload = maxPayloadOf(maxMessageSize);
   const maxPending = Math.max(limits.minPendingBytes, limits.pendingMessages * maxPayload);
@@ -95,6 +96,7 @@ export function serverConfiguration(
     server_name: name,
     server_tags: tags,
     listen: `127.0.0.1:${client.port}`,
+    ...(restoreId === undefined ? {} : { client_advertise: clientUrlWith(restoreId, client.port) }),
     pid_file: join(directory, 'server.pid'),
     log_file: join(directory, 'server.log'),
     logfile_size_limit: 10 * 1024 * 1024,
@@ -143,6 +145,7 @@ export function advertisedAddress({ internalApi }: MemberSettings): string | und
 
 function routesOf(settings: MemberSettings, brokers: number, { accepted, dialled }: RoutePasswords): object {
   const { clusterName, internalApi, tls } = settings;
+  const user = routeUser(settings.restoreId);
   const points = contactPointsOf(settings);
   // A short list is filled up with the own address in other spellings: the server counts them, and knows itself.
   const own = hostAndPort(isEverywhere(internalApi.host) ? '127.0.0.1' : internalApi.host, internalApi.port);
@@ -154,7 +157,7 @@ function routesOf(settings: MemberSettings, brokers: number, { accepted, dialled
   const urlOf = (address: string): string => {
     const { password, redials } = dialled.get(address) ?? { password: accepted, redials: 0 };
     // At a reload, the server replaces a route whose URL has changed.
-    return `nats://${CLIENT_USER}:${password}@${address}${redials === 0 ? '' : `/${redials}`}`;
+    return `nats://${user}:${password}@${address}${redials === 0 ? '' : `/${redials}`}`;
   };
   const advertised = advertisedAddress(settings);
   return {
@@ -166,7 +169,7 @@ function routesOf(settings: MemberSettings, brokers: number, { accepted, dialled
     ping_max: NATS_SERVER_LIMITS.unansweredRoutePings,
     connect_retries: NATS_SERVER_LIMITS.routeRetries,
     ...(tls === undefined ? {} : { tls: tlsOf(tls) }),
-    authorization: { user: CLIENT_USER, password: accepted, timeout: 2 },
+    authorization: { user, password: accepted, timeout: 2 },
     routes: [...points, ...fill, ...further].map(urlOf),
   };
 }

@@ -19,6 +19,8 @@ export interface ConnectedServer {
   readonly system: SystemAccount;
   readonly report: () => Promise<NatsReport>;
   readonly secret: Pick<ClusterSecret, 'isRotating'>;
+  /** Only for a server without streams: it restarts with the passwords of another installation. */
+  moveTo(restoreId: string | undefined): Promise<void>;
   /** Ends the connections and the server. */
   close(): Promise<void>;
 }
@@ -87,7 +89,9 @@ export async function startConnected(
       ...(await reportOfOwnServer(server, system)),
       isRotatingSecret: secret.isRotating,
     });
-    return { server, connection, system, report, secret, close };
+    const moveTo = (restoreId: string | undefined) =>
+      secret.moveTo(restoreId, (passwords) => server.moveTo(restoreId, passwords));
+    return { server, connection, system, report, secret, moveTo, close };
   } catch (error) {
     await close();
     throw error;

@@ -11,14 +11,16 @@ import type { RotatedServer, SecretRotation } from './secret-rotation.js';
 export class ClusterSecret {
   /** The password of the newest secret. */
   #wanted: string;
+  #newestSecret: string | undefined;
+  #rotated: RotatedServer | undefined;
   #rotation: SecretRotation | undefined;
   #isFileUnusable = false;
 
   constructor(
-    private readonly settings: MemberSettings,
+    private settings: MemberSettings,
     private readonly runtime: Runtime,
   ) {
-    this.#wanted = routePassword(settings.clusterName, settings.secret);
+    this.#wanted = routePassword(settings.clusterName, settings.secret, settings.restoreId);
   }
 
   /** Undefined if this process has never had a new secret. */
@@ -28,20 +30,31 @@ export class ClusterSecret {
 
   /** What the `nats-server` starts with. */
   async initialPasswords(): Promise<RoutePasswords> {
-    const { nextSecret } = this.settings;
-    const rotation = nextSecret === undefined ? undefined : await this.#rotationTo(nextSecret);
+    const rotation = await this.#rotationTo(this.settings.nextSecret);
     return rotation?.initialPasswords() ?? onlyPassword(this.#wanted);
+  }
+
+  /** Derives the passwords for another installation, in which an unfinished rotation begins again. */
+  async moveTo(restoreId: string | undefined, restart: (passwords: RoutePasswords) => Promise<void>): Promise<void> {
+    const secret = this.isRotating === false ? this.#newestSecret : this.settings.secret;
+    this.settings = { ...this.settings, ...(secret !== undefined && { secret }), restoreId };
+    this.#wanted = routePassword(this.settings.clusterName, secret, restoreId);
+    this.#rotation?.close();
+    this.#rotation = undefined;
+    const rotation = await this.#rotationTo(this.#newestSecret);
+    await restart((await rotation?.initialPasswords()) ?? onlyPassword(this.#wanted));
+    if (this.#rotated !== undefined) rotation?.start(this.#rotated);
   }
 
   /** Called once, when the `nats-server` runs. */
   follow(rotated: RotatedServer, closed: AbortSignal): void {
     const { secretFile, nextSecret } = this.settings;
+    this.#rotated = rotated;
     this.#rotation?.start(rotated);
     closed.addEventListener('abort', () => this.#rotation?.close());
     if (secretFile === undefined || nextSecret !== undefined) return;
     repeatUntilClosed(SECRET_FILE_PERIOD_MS, { runtime: this.runtime, closed }, async () => {
-      const secret = await this.#read(secretFile, rotated.log);
-      const rotation = secret === undefined ? undefined : await this.#rotationTo(secret);
+      const rotation = await this.#rotationTo(await this.#read(secretFile, rotated.log));
       if (!closed.aborted) rotation?.start(rotated);
     });
   }
@@ -61,15 +74,17 @@ export class ClusterSecret {
   }
 
   /** It replaces an unfinished one. @returns undefined if the secret is not new */
-  async #rotationTo(secret: string): Promise<SecretRotation | undefined> {
+  async #rotationTo(secret: string | undefined): Promise<SecretRotation | undefined> {
+    if (secret === undefined) return undefined;
     const { settings, runtime } = this;
-    const wanted = routePassword(settings.clusterName, secret);
+    const wanted = routePassword(settings.clusterName, secret, settings.restoreId);
     if (wanted === this.#wanted) return undefined;
     const { SecretRotation } = await import('./secret-rotation.js');
     this.#rotation?.close();
     const accepted = this.#rotation?.accepted ?? this.#wanted;
     const former = accepted === this.#wanted ? ([accepted] as const) : ([accepted, this.#wanted] as const);
     this.#wanted = wanted;
+    this.#newestSecret = secret;
     this.#rotation = new SecretRotation({ settings, runtime, wanted, former });
     return this.#rotation;
   }

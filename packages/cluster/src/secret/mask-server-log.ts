@@ -5,7 +5,7 @@
 import { open, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 
-const PASSWORD_IN_URL = /(?<=nats:\/\/\w+:)[\w-]+(?=@)/g;
+const PASSWORD_IN_URL = /(?<=nats:\/\/[\w-]+:)[\w-]+(?=@)/g;
 
 /** @param directory of the `nats-server` */
 export async function maskServerLog(directory: string): Promise<void> {

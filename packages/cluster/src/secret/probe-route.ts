@@ -4,12 +4,12 @@
  */
 import { randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { connect, type Socket } from 'node:net';
+import { connect, isIP, type Socket } from 'node:net';
 import { connect as connectTls } from 'node:tls';
 import type { Runtime } from '@grevy/protocol';
 import type { MemberSettings } from '../cluster-settings.js';
+import { routeUser } from '../installation/restore-id.js';
 import { NATS_SERVER_LIMITS, REMOTE_CONNECT_TIMEOUT_MS } from '../limits.js';
-import { CLIENT_USER } from '../nats/server-configuration.js';
 
 export interface ProbedServer {
   /** Changes with each start of the server. */
@@ -17,7 +17,7 @@ export interface ProbedServer {
   readonly password: string;
 }
 
-type ProbeSettings = Pick<MemberSettings, 'clusterName' | 'tls'>;
+type ProbeSettings = Pick<MemberSettings, 'clusterName' | 'tls' | 'restoreId'>;
 
 /** Undefined when the server cannot be reached, or accepts none of the passwords. */
 export async function probeRoute(
@@ -44,11 +44,12 @@ async function logIn(
   settings: ProbeSettings,
   runtime: Runtime,
 ): Promise<string | undefined> {
-  const socket = openSocket(address, settings);
+  const socket = openRouteSocket(address, settings);
   const timer = runtime.after(REMOTE_CONNECT_TIMEOUT_MS, () => socket.destroy());
   try {
     const name = `probe-${randomUUID()}`;
-    const login = { user: CLIENT_USER, pass: password, name, cluster: settings.clusterName, verbose: false };
+    const user = routeUser(settings.restoreId);
+    const login = { user, pass: password, name, cluster: settings.clusterName, verbose: false };
     socket.write(`CONNECT ${JSON.stringify(login)}\r\nPING\r\n`);
     let response = '';
     for await (const chunk of socket) {
@@ -64,14 +65,20 @@ async function logIn(
   }
 }
 
-/** On a route, the TLS handshake comes before the greeting. */
-function openSocket(address: string, { tls }: ProbeSettings): Socket {
+export function targetOf(address: string): { readonly host: string; readonly port: number } {
   const url = new URL(`nats://${address}`);
-  const target = { host: url.hostname.replace(/^\[|\]$/g, ''), port: Number(url.port) };
+  return { host: url.hostname.replace(/^\[|\]$/g, ''), port: Number(url.port) };
+}
+
+/** On a route, the TLS handshake comes before the greeting. @param ip chooses among the addresses of the host */
+export function openRouteSocket(address: string, { tls }: ProbeSettings, ip?: string): Socket {
+  const { host, port } = targetOf(address);
+  const target = { host: ip ?? host, port };
   if (tls === undefined) return connect(target);
   const cert = readFileSync(tls.certificateChainPath);
   const key = readFileSync(tls.privateKeyPath);
   // The probe trusts what the server trusts: see `tlsOf` in server-configuration.ts.
   const ca = readFileSync(tls.caPath ?? tls.certificateChainPath);
-  return connectTls({ ...target, cert, key, ca, rejectUnauthorized: tls.checksHostNames });
+  const named = isIP(host) === 0 && { servername: host };
+  return connectTls({ ...target, ...named, cert, key, ca, rejectUnauthorized: tls.checksHostNames });
 }

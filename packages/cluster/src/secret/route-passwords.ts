@@ -14,9 +14,10 @@ export interface RoutePasswords {
   readonly dialled: ReadonlyMap<string, DialledRoute>;
 }
 
-/** Without a secret it only keeps clusters of different names apart. */
-export function routePassword(clusterName: string, secret: string | undefined): string {
-  const bytes = hkdfSync('sha256', secret ?? `open:${clusterName}`, 'grevy', 'routes', 24);
+/** Without a secret it only keeps clusters of different names, and restored installations, apart. */
+export function routePassword(clusterName: string, secret: string | undefined, restoreId?: string): string {
+  const purpose = restoreId === undefined ? 'routes' : `routes of ${restoreId}`;
+  const bytes = hkdfSync('sha256', secret ?? `open:${clusterName}`, 'grevy', purpose, 24);
   return Buffer.from(bytes).toString('base64url');
 }
 

@@ -27,6 +27,10 @@ export interface Restore {
   readonly id: string;
   /** A copy changes nothing outside its data directories, until it is released (ADR 76). */
   readonly isCopy: boolean;
+  /** Its route passwords are derived from the ID, also after a release. Restores of 1.5.0 lack it (ADR 76). */
+  readonly isIsolated?: true;
+  /** Epoch milliseconds. Restores of 1.5.0 lack it. */
+  readonly restoredAt?: number;
 }
 
 export interface BrokerConfiguration {

@@ -4,6 +4,7 @@ import type {
   ClusterConfiguration,
   PartitionConfiguration,
   ReplicaConfiguration,
+  Restore,
 } from './cluster-configuration.js';
 import type { ClusterDimensions } from './dimensions.js';
 
@@ -14,6 +15,11 @@ export function hasChanged({ version }: ClusterConfiguration): boolean {
 
 export function isCopy(configuration: ClusterConfiguration | undefined): boolean {
   return configuration?.restore?.isCopy === true;
+}
+
+/** Undefined for an installation whose route passwords follow from the settings alone. */
+export function isolatedRestoreId(restore: Restore | undefined): string | undefined {
+  return restore?.isIsolated === true ? restore.id : undefined;
 }
 
 export function brokerOf(

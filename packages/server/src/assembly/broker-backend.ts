@@ -1,6 +1,6 @@
 /** The backend of a server: a broker, alone or in a cluster, with its documents, backups and refused records. */
 import { randomUUID } from 'node:crypto';
-import { type Broker, type ExporterSpec, Scrubber, Transfers } from '@grevy/broker';
+import { type Broker, ConfigurationFile, type ExporterSpec, Scrubber, Transfers } from '@grevy/broker';
 import type { JoinedCluster, JoiningBroker } from '@grevy/cluster';
 import { DEFAULT_RETENTION, type LogEnds } from '@grevy/read-model';
 import type { ObjectStorage } from '@grevy/rest';
@@ -31,6 +31,7 @@ import { ServerRefusedRecords } from '../exporters/server-refused-records.js';
 import { registerBackupMetrics } from '../metrics/backup-metrics.js';
 import { storageMetrics } from '../metrics/storage-metrics.js';
 import { registerClusterMetrics } from '../metrics/cluster-metrics.js';
+import { registerCopyMetric } from '../metrics/copy-metric.js';
 import { registerJobMetrics } from '../metrics/job-metrics.js';
 import { registerMissingHistoryMetrics } from '../metrics/missing-history-metrics.js';
 import { registerDiskForecastMetric, registerProblemMetrics } from '../metrics/problem-metrics.js';
@@ -39,6 +40,7 @@ import { registerReadModelMetrics } from '../metrics/read-model-metrics.js';
 import type { StepTimes } from '../metrics/step-times.js';
 import type { ServerNotifications } from '../notifications/server-notifications.js';
 import { BrokerProblems } from '../problems/broker-problems.js';
+import { CopyProblem } from '../problems/copy-problem.js';
 import { DiskProblems } from '../problems/disk/disk-problems.js';
 import { DiskUsage } from '../problems/disk/disk-usage.js';
 import { HistoryProblems } from '../problems/history-problems.js';
@@ -119,6 +121,7 @@ export class BrokerBackend implements ServedBackend {
       broker.partitions.some(({ partitionId, status }) => partitionId === 1 && status.isFollower !== true);
     this.steps.register(metrics.registry);
     registerClusterMetrics(broker, this.#cluster);
+    registerCopyMetric(metrics.registry, this.#isCopy);
     const storage = storageMetrics(this.#cluster);
     metrics.include(async () => [await storage.getMetricsAsJSON()]);
     if (this.#backups !== undefined) registerBackupMetrics(metrics.registry, this.#backups.scheduler);
@@ -274,6 +277,7 @@ export class BrokerBackend implements ServedBackend {
       certificates: this.#certificates,
       history: this.#history && new HistoryProblems(broker, this.#history, nodeId),
       disk,
+      copy: this.#isCopy ? new CopyProblem(broker.configuration, broker.adjustableClock ?? SYSTEM_RUNTIME) : undefined,
       runtime: SYSTEM_RUNTIME,
     });
     const scaling = (this.#scaling = new BrokerScaling({ broker, cluster, backups: this.#backups, logger }));
@@ -401,7 +405,10 @@ export class BrokerBackend implements ServedBackend {
       stopped,
     };
     // A broker that is alone does not wait for what only several need.
-    if (!sharesLogs(cluster)) return (await import('@grevy/cluster')).joinCluster(settings, broker);
+    if (!sharesLogs(cluster)) {
+      const restore = (await ConfigurationFile.stored(dataDirectory))?.restore;
+      return (await import('@grevy/cluster')).joinCluster(settings, { ...broker, restore });
+    }
     const { joinWithData } = await import('../conversion/join-with-data.js');
     const reservedBytes = this.#neededDiskBytes;
     return joinWithData({ dataDirectory, settings, documents, reservedBytes, logger, stopped }, broker);

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { BackupStore, PartitionEnd, Skip } from '@grevy/broker';
-import type { Cluster } from '@grevy/cluster';
+import type { BrokerBarrier, Cluster } from '@grevy/cluster';
 import { createDirectory } from '@grevy/log';
 import { messageOf } from '@grevy/protocol/message-of';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
@@ -60,7 +60,7 @@ export async function restoreCluster(
   // This directory shows that the data is still there, also with an external NATS.
   await createDirectory(join(dataDirectory, 'nats'));
   const { despiteElections } = await import('@grevy/cluster');
-  await withAllBrokers(commandOf(progress), settings, options, async (cluster, barrier) => {
+  await withRestoringBrokers(progress, settings, options, async (cluster, barrier) => {
     await Promise.all(
       own.map((manifest) => despiteElections(SYSTEM_RUNTIME, () => noteOf(cluster, manifest))),
     );
@@ -118,7 +118,7 @@ export async function confirmRestore(
 ): Promise<void> {
   const settings = { ...configured.settings, partitionsCount: progress.partitionCount };
   const directory = await lockBrokerDirectory(options.dataDirectory, settings.partitionsCount);
-  await withAllBrokers(commandOf(progress), settings, options, (_, barrier) =>
+  await withRestoringBrokers(progress, settings, options, (_, barrier) =>
     barrier.reach(STEPS.done, RESTORE_CONFIRMATION_TIMEOUT_MS),
   ).finally(() => directory.close());
 }
@@ -166,9 +166,16 @@ async function noteOf(
   );
 }
 
-/** Brokers that disagree about `--copy` wait for each other, and restore nothing. */
-function commandOf({ backupId, isCopy }: Omit<RestoreProgress, 'phase'>): string {
-  return `restore-${backupId}${isCopy ? '-copy' : ''}`;
+/** Only brokers with the same command can connect. Those that disagree about `--copy` wait for each other, and restore nothing. */
+async function withRestoringBrokers(
+  { backupId, isCopy }: Omit<RestoreProgress, 'phase'>,
+  settings: ConfiguredCluster['settings'],
+  options: RestoreOptions,
+  work: (cluster: Cluster, barrier: BrokerBarrier) => Promise<void>,
+): Promise<void> {
+  const { unfinishedRestoreId } = await import('@grevy/cluster');
+  const command = `restore-${backupId}${isCopy ? '-copy' : ''}`;
+  await withAllBrokers(command, { ...settings, restoreId: unfinishedRestoreId(command) }, options, work);
 }
 
 function scratchOf({ dataDirectory }: RestoreOptions, { partitionId }: Manifest): string {

@@ -14,7 +14,7 @@ export interface CarriedConfiguration {
 }
 
 export function newRestore(isCopy = false): Restore {
-  return { id: crypto.randomUUID(), isCopy };
+  return { id: crypto.randomUUID(), isCopy, isIsolated: true, restoredAt: SYSTEM_RUNTIME.now() };
 }
 
 export async function restoreConfigurationOfBroker(

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { type BackupStore, ConfigurationFile, DataDirectory, DEFAULT_CLUSTER_ID } from '@grevy/broker';
 import { SegmentLog } from '@grevy/log';
 import { rename } from '@grevy/runtime/rename';
+import { isCopy } from '@grevy/scaling';
 import { sharesLogs } from '../configuration/cluster-options.js';
 import { documentsDirectory, FileStorage } from '../documents/file-storage.js';
 import { readModelDirectory, spaceCheck } from '../read-model/start-read-model.js';
@@ -42,12 +43,24 @@ export async function restoreBackup(options: RestoreOptions): Promise<boolean> {
         `Backup ${backupId} was restored in ${dataDirectory} as a replacement, so a server there acts as production. Restore a copy into an empty data directory.`,
       );
     }
+    if (options.isCopy !== true) await refuseCopy(options);
     if (progress.phase === 'copied' && !hasPartitions && sharesLogs(cluster))
       await confirmRestore(options, cluster, progress);
     return false;
   }
   await restoreAll(options);
   return true;
+}
+
+/** The stored mark counts, and not how the command was given: the copy may have been released since. */
+async function refuseCopy({ backupId, dataDirectory }: RestoreOptions): Promise<void> {
+  const stored =
+    (await ConfigurationFile.stored(dataDirectory)) ?? (await ConfigurationFile.stored(join(dataDirectory, 'nats')));
+  if (!isCopy(stored)) return;
+  throw new Error(
+    `${dataDirectory} has a restored copy of backup ${backupId}, which takes no backups and runs no connectors or exporters. ` +
+      'Restore into an empty data directory, or start the copy and run "grevy copy release".',
+  );
 }
 
 /** @returns whether the directory has what an interrupted restore has left */

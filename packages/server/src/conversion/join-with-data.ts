@@ -42,7 +42,7 @@ export async function joinWithData(
   );
   try {
     const prepare = (cluster: Cluster) => convert(cluster, data, options);
-    return await joinCluster(settings, { ...broker, bringsData, prepare });
+    return await joinCluster(settings, { ...broker, bringsData, restore: data.carried.restore, prepare });
   } finally {
     await data.directory.close();
   }

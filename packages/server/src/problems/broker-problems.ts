@@ -6,6 +6,7 @@ import { exporterName, HISTORY_EXPORTER } from '@grevy/api/problem-words';
 import type { ServerProblem } from '@grevy/rest';
 import type { BackupScheduler } from '../backup/backup-scheduler.js';
 import type { ServedCertificates } from '../served-certificates.js';
+import type { CopyProblem } from './copy-problem.js';
 import type { DiskProblems } from './disk/disk-problems.js';
 import type { HistoryProblems } from './history-problems.js';
 import type { RetentionProblems } from './retention-problems.js';
@@ -25,6 +26,8 @@ interface BrokerProblemsOptions {
   readonly history: HistoryProblems | undefined;
   readonly disk: DiskProblems | undefined;
   readonly retention: RetentionProblems | undefined;
+  /** Undefined unless the broker has started as a restored copy. */
+  readonly copy: CopyProblem | undefined;
   readonly runtime: Runtime;
 }
 
@@ -38,13 +41,14 @@ export class BrokerProblems {
   }
 
   async list(): Promise<readonly ServerProblem[]> {
-    const { nodeId, certificates, history, disk, retention, runtime } = this.options;
+    const { nodeId, certificates, history, disk, retention, copy, runtime } = this.options;
     return [
       ...this.#processingProblems(),
       ...(history?.list() ?? []),
       ...this.#exporterProblems(),
       ...(disk?.list() ?? []),
       ...this.#backupProblems(),
+      ...(copy?.list() ?? []),
       ...((await retention?.list()) ?? []),
       ...(await certificateProblems(certificates, `broker ${nodeId}`, runtime.now())),
     ];

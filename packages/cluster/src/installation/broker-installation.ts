@@ -1,0 +1,62 @@
+/** The installation with which a broker starts its `nats-server`. Its data binds it to one, whatever its settings say (ADR 76). */
+import { existsSync } from 'node:fs';
+import { readFile, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { writeFileAtomically } from '@grevy/broker';
+import { brokerOf, type ClusterConfiguration, hasChanged, isolatedRestoreId } from '@grevy/scaling';
+import { ClusterError } from '../cluster-error.js';
+import type { ClusterSettings } from '../cluster-settings.js';
+import type { WaitingOptions } from '../jetstream/until-answered.js';
+import { isBrokerServer } from '../secret/rotation-step.js';
+import { installationOf } from './find-installation.js';
+import { readGreetings } from './greetings.js';
+import { refuseOriginalOfOlderCopy } from './older-copy.js';
+import { isUnfinished } from './restore-id.js';
+
+/** The founders of a converted cluster start JetStream before they have a configuration with the ID. */
+const FILE = 'restore-id';
+
+export interface BrokerInstallation {
+  readonly restoreId: string | undefined;
+  /** Without data, the broker follows its contact points until it is admitted. */
+  readonly isBound: boolean;
+}
+
+/** @throws {ClusterError} SETTINGS when the contact points must not be dialled */
+export async function installationOfBroker(
+  settings: ClusterSettings,
+  known: ClusterConfiguration,
+  waiting: WaitingOptions,
+): Promise<BrokerInstallation> {
+  const { directory, nodeId, restoreId, bringsData = false } = settings;
+  const file = join(directory, FILE);
+  const hasStreams = existsSync(join(directory, 'jetstream'));
+  if (!hasStreams) await rm(file, { force: true });
+  if (!hasStreams && isUnfinished(restoreId)) await refuseRunningInstallation(settings, waiting);
+  if (restoreId !== undefined || bringsData) return { restoreId, isBound: true };
+  if (hasStreams || (hasChanged(known) && brokerOf(known, nodeId) !== undefined)) {
+    await refuseOriginalOfOlderCopy(settings, known.restore, waiting);
+    const noted = existsSync(file) ? (await readFile(file, 'utf8')).trim() : undefined;
+    return { restoreId: isolatedRestoreId(known.restore) ?? noted, isBound: true };
+  }
+  const found = installationOf(await readGreetings(settings, waiting.runtime));
+  return { restoreId: found?.restoreId, isBound: false };
+}
+
+/** To be called before the server first starts JetStream. */
+export async function bindToInstallation(directory: string, restoreId: string | undefined): Promise<void> {
+  if (restoreId !== undefined) await writeFileAtomically(join(directory, FILE), `${restoreId}\n`);
+}
+
+/** Such a restore could do no harm, but would wait for its other brokers forever. */
+async function refuseRunningInstallation(settings: ClusterSettings, waiting: WaitingOptions): Promise<void> {
+  const running = (await readGreetings(settings, waiting.runtime)).find(
+    ({ serverName, restoreId }) => isBrokerServer(serverName) && restoreId !== settings.restoreId,
+  );
+  if (running === undefined) return;
+  throw new ClusterError(
+    'SETTINGS',
+    `The contact point ${running.contactPoint} is a broker that takes no part in this restore. To replace that installation, stop ` +
+      'all its brokers and their nats-server processes. To restore beside it, list only the new brokers as contact points.',
+  );
+}

@@ -1,0 +1,95 @@
+/** A process without data belongs to the installation that its contact points lead to (ADR 76). */
+import { messageOf } from '@grevy/protocol/message-of';
+import { ClusterError } from '../cluster-error.js';
+import type { MemberSettings } from '../cluster-settings.js';
+import { isObject } from '../jetstream/jetstream-api.js';
+import type { WaitingOptions } from '../jetstream/until-answered.js';
+import { GREETING_PERIOD_MS, ROUNDS_UNTIL_CALLERS_COUNT } from '../limits.js';
+import { readServerLog, sinceLastStart } from '../nats/refusals.js';
+import { repeatUntilClosed } from '../nats/repeat-until-closed.js';
+import { contactPointsOf } from '../nats/server-configuration.js';
+import type { ConnectedServer } from '../nats/start-connected.js';
+import { isBrokerServer } from '../secret/rotation-step.js';
+import { type Greeting, readGreetings } from './greetings.js';
+import { isUnfinished, refusedRestoreIds } from './restore-id.js';
+
+interface Installation {
+  readonly restoreId: string | undefined;
+}
+
+/**
+ * Members decide. Other servers count only if none responds: one may be converting a single broker, or have heard of a member.
+ * @returns undefined if the greetings do not tell
+ * @throws {ClusterError} SETTINGS when they lead to several installations
+ */
+export function installationOf(greetings: readonly Greeting[]): Installation | undefined {
+  const finished = greetings.filter(({ restoreId }) => !isUnfinished(restoreId));
+  const [member, ...others] = finished.filter(({ serverName }) => isBrokerServer(serverName));
+  if (member === undefined) return onlyRestore(finished.map(({ restoreId }) => restoreId));
+  const stranger = others.find(({ restoreId }) => restoreId !== member.restoreId);
+  if (stranger === undefined) return member;
+  throw new ClusterError(
+    'SETTINGS',
+    `The contact points ${member.contactPoint} and ${stranger.contactPoint} lead to different installations, such as a restored ` +
+      'copy and its original. List only the brokers of one of them.',
+  );
+}
+
+function onlyRestore(restoreIds: readonly (string | undefined)[]): Installation | undefined {
+  const [restoreId, ...others] = new Set(restoreIds.filter((id) => id !== undefined));
+  return restoreId === undefined || others.length > 0 ? undefined : { restoreId };
+}
+
+/** Keeps looking while no broker is connected: the brokers may start later, or be replaced by a restore. */
+export class InstallationFollower {
+  readonly #stopped = new AbortController();
+  #moving: Promise<void> = Promise.resolve();
+  #unconnectedRounds = 0;
+  #lastProblem: string | undefined;
+
+  constructor(
+    private readonly settings: MemberSettings,
+    private readonly connected: ConnectedServer,
+    private readonly waiting: WaitingOptions,
+  ) {
+    const closed = this.#stopped.signal;
+    repeatUntilClosed(GREETING_PERIOD_MS, { runtime: waiting.runtime, closed }, () => this.#round());
+  }
+
+  /** Afterwards the server stays with its installation. */
+  async stop(): Promise<void> {
+    this.#stopped.abort();
+    await this.#moving.catch(() => undefined);
+  }
+
+  async #round(): Promise<void> {
+    const { routes } = await this.connected.system.askOwnServer('ROUTEZ');
+    const peers = (Array.isArray(routes) ? routes : []).filter(isObject);
+    const isConnected = peers.some((route) => isBrokerServer(String(route['remote_name'])));
+    this.#unconnectedRounds = isConnected ? 0 : this.#unconnectedRounds + 1;
+    if (isConnected) return;
+    const found = await this.#find().catch((error: unknown) => this.#report(messageOf(error)));
+    if (found === undefined || found.restoreId === this.connected.server.restoreId || this.#stopped.signal.aborted) return;
+    this.#moving = this.connected.moveTo(found.restoreId);
+    await this.#moving;
+  }
+
+  async #find(): Promise<Installation | undefined> {
+    const { settings, connected, waiting } = this;
+    const greetings = await readGreetings(settings, waiting.runtime);
+    const isOwn = ({ serverName }: Greeting) => serverName === connected.connection.info?.server_name;
+    const knowsOnlyItself =
+      greetings.every(isOwn) &&
+      contactPointsOf(settings).every((point) => greetings.some(({ contactPoint }) => contactPoint === point));
+    if (!knowsOnlyItself) return installationOf(greetings);
+    // The only contact point of a cluster has nobody to ask, but all other brokers dial it.
+    if (this.#unconnectedRounds < ROUNDS_UNTIL_CALLERS_COUNT) return undefined;
+    return onlyRestore(refusedRestoreIds(sinceLastStart(await readServerLog(settings.directory))));
+  }
+
+  #report(problem: string): undefined {
+    if (problem !== this.#lastProblem) this.waiting.onWaiting(problem);
+    this.#lastProblem = problem;
+    return undefined;
+  }
+}

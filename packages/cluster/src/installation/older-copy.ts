@@ -1,0 +1,67 @@
+/**
+ * A copy that 1.5.0 has restored keeps the route password of its original, so that it can be upgraded and rolled back broker by
+ * broker. Its broker therefore checks where each contact point leads before it starts its `nats-server` (ADR 76).
+ */
+import { randomBytes } from 'node:crypto';
+import type { Restore } from '@grevy/scaling';
+import { channelPrefix, natsChannel } from '../cluster-channel.js';
+import { ClusterError } from '../cluster-error.js';
+import type { MemberSettings } from '../cluster-settings.js';
+import type { WaitingOptions } from '../jetstream/until-answered.js';
+import { OLDER_COPY_LISTEN_MS } from '../limits.js';
+import { createGatewayDirectory } from '../nats/gateway-directory.js';
+import { startConnected } from '../nats/start-connected.js';
+import { decodeHeartbeat, type NodeHeartbeat } from '../roles/node-heartbeat.js';
+import { readGreetings } from './greetings.js';
+
+/** With this port, `nats-server` takes a free one. */
+const ANY_PORT = -1;
+
+/** Contact points that are down cannot be checked. @throws {ClusterError} SETTINGS */
+export async function refuseOriginalOfOlderCopy(
+  settings: MemberSettings,
+  restore: Restore | undefined,
+  waiting: Pick<WaitingOptions, 'runtime'>,
+): Promise<void> {
+  if (restore?.isCopy !== true || restore.isIsolated === true) return;
+  const greetings = await readGreetings(settings, waiting.runtime);
+  const open = greetings.filter(({ restoreId }) => restoreId === undefined);
+  const check = async (contactPoint: string): Promise<void> => {
+    const heartbeat = await firstHeartbeatAt(contactPoint, settings, waiting);
+    if (heartbeat === undefined || heartbeat.layout?.restoreId === restore.id) return;
+    throw new ClusterError(
+      'SETTINGS',
+      `This broker has the data of a restored copy, but its contact point ${contactPoint} leads to another installation, which ` +
+        'it would damage. List only the brokers of the copy as contact points.',
+    );
+  };
+  const results = await Promise.allSettled([...new Set(open.map((each) => each.contactPoint))].map(check));
+  for (const result of results) if (result.status === 'rejected') throw result.reason;
+}
+
+/**
+ * Listens through a temporary server without JetStream. Servers introduce their peers to each other, so this one has a single contact
+ * point, and a port that the other brokers of the copy do not dial.
+ */
+async function firstHeartbeatAt(
+  contactPoint: string,
+  settings: MemberSettings,
+  { runtime }: Pick<WaitingOptions, 'runtime'>,
+): Promise<NodeHeartbeat | undefined> {
+  const { path: directory, remove } = await createGatewayDirectory(runtime);
+  const internalApi = { host: settings.internalApi.host, port: ANY_PORT };
+  const own = { ...settings, directory, internalApi, initialContactPoints: [contactPoint] };
+  const name = `gateway-check-${randomBytes(8).toString('hex')}`;
+  try {
+    const server = await startConnected(own, { name, tags: [], hasStreams: false, brokers: 0 }, runtime);
+    return await new Promise<NodeHeartbeat | undefined>((resolve) => {
+      const timer = runtime.after(OLDER_COPY_LISTEN_MS, () => resolve(undefined));
+      natsChannel(server.connection, channelPrefix(settings.clusterName)).subscribe('beat', ({ bytes }) => {
+        timer.cancel();
+        resolve(decodeHeartbeat(bytes));
+      });
+    }).finally(() => server.close());
+  } finally {
+    await remove();
+  }
+}

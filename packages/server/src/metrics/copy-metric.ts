@@ -1,0 +1,13 @@
+/** A restored copy is healthy and has no metrics of backups, so only this one shows that it takes none. */
+import type { Registry } from 'prom-client';
+import { registerScrapedMetrics } from './scraped-metrics.js';
+
+export function registerCopyMetric(registry: Registry, isCopy: boolean): void {
+  registerScrapedMetrics(registry, () => ({ isCopy }), [
+    {
+      name: 'grevy_restored_copy',
+      help: '1 if this broker runs as a restored copy, without backups, connectors, exporters and notifications',
+      read: (broker) => broker.isCopy,
+    },
+  ]);
+}
