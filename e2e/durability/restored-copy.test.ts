@@ -178,7 +178,14 @@ it.skipIf(NATS_SERVER === undefined)(
     await original.stop();
     const before = filesOutside();
 
-    const options = { size: 3, partitionsCount: 1, spareBrokers: 1, env: envWithEffects };
+    // Broker 0 is the only contact point, so with a new disk it has nobody to ask for the route password.
+    const options = {
+      size: 3,
+      partitionsCount: 1,
+      spareBrokers: 1,
+      contactPoints: 'first',
+      env: envWithEffects,
+    };
     const cluster = await RunningCluster.restore(options, 1, '--copy');
     onTestFinished(() => cluster.destroy());
     await cluster.kill(0, { withServer: true });

@@ -120,6 +120,10 @@ tests:
         values: 1200x60
       - series: grevy_backup_store_up{job="grevy", instance="a"}
         values: 1x19 0x40
+      - series: grevy_restored_copy{job="grevy", instance="a"}
+        values: 1x90
+      - series: grevy_restored_copy{job="production", instance="b"}
+        values: 0x90
     alert_rule_test:
       - { alertname: GrevyServerDown, eval_time: 19m }
       - alertname: GrevyServerDown
@@ -346,3 +350,10 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, job: grevy }
             exp_annotations: { summary: The backup store cannot be read. }
+      - { alertname: GrevyRestoredCopy, eval_time: 55m }
+      - alertname: GrevyRestoredCopy
+        eval_time: 65m
+        exp_alerts:
+          - exp_labels: { severity: warning, job: grevy }
+            exp_annotations:
+              summary: A restored copy is running. It takes no backups, and runs no connectors or exporters.

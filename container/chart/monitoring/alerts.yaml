@@ -231,3 +231,9 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: 'The backup store cannot be read.'
+      - alert: GrevyRestoredCopy
+        expr: max by (namespace, job) (grevy_restored_copy) == 1
+        for: 1h
+        labels: { severity: warning }
+        annotations:
+          summary: 'A restored copy is running. It takes no backups, and runs no connectors or exporters.'

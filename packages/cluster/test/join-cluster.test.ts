@@ -1,4 +1,5 @@
 // Brokers, their threads and gateways join a cluster. The connection, the `nats-server` and the threads are mocks.
+import dns from 'node:dns/promises';
 import childProcess from 'node:child_process';
 import { EventEmitter } from 'node:events';
 import { readdirSync } from 'node:fs';
@@ -430,6 +431,7 @@ describe('a standalone gateway', () => {
     await expect(joinAsGateway({ ...SETTINGS, clusterName: '' }, runtime, logger)).rejects.toThrow(
       'may contain',
     );
+    replace(dns, 'lookup', async () => []);
     const gateway = await joinAsGateway(
       { ...SETTINGS, initialContactPoints: ['broker.invalid:1'] },
       runtime,

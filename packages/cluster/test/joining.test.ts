@@ -158,6 +158,17 @@ describe('admission', () => {
     },
   );
 
+  it.each([
+    ['its original', FIRST, 'is another installation'],
+    ['another copy', { ...SECOND, restore: { id: 'other', isCopy: true } }, 'is another installation'],
+    ['no cluster', undefined, 'pending'],
+    ['its own cluster', { ...SECOND, restore: { id: 'own', isCopy: true } }, 'done'],
+  ])('admits a copy to an external NATS only if that has the copy: %s', async (_, stored, outcome) => {
+    const known = await knowing({ ...SECOND, restore: { id: 'own', isCopy: true } });
+    const admission = admitToExistingNats(SETTINGS, known, existingCluster(stored), waiting);
+    expect(await outcomeAfter(2_000, admission)).toContain(outcome);
+  });
+
   it.each(['MSG.GET', 'grevy.c.'])('takes no failure of %s for a check of the settings', async (failing) => {
     const connection = new MockNats((subject) =>
       subject.startsWith(failing) ? refusal(503, 10008) : undefined,

@@ -7,7 +7,7 @@ import { HistoryProblems } from '../src/problems/history-problems.js';
 const HOUR_MS = 3_600_000;
 const NOW_MS = Date.UTC(2030, 0, 1);
 
-function brokerWith({ stalls = [], backups, overdueMs = Infinity, id = 'search', ...changes }) {
+function brokerWith({ stalls = [], backups, copy, overdueMs = Infinity, id = 'search', ...changes }) {
   const runtime = new VirtualRuntime({ startMs: NOW_MS });
   const exporter = { id, acknowledgedPosition: 9 };
   const exporting = { phase: 'EXPORTING', exporters: [exporter] };
@@ -18,6 +18,7 @@ function brokerWith({ stalls = [], backups, overdueMs = Infinity, id = 'search',
     broker,
     history: new HistoryProblems(broker, history, 0),
     nodeId: 0,
+    copy,
     backups: { status: backups },
     certificates: { list: async () => [{ port: 'rest', expiresMs: NOW_MS + HOUR_MS, overdueMs }] },
     runtime,
@@ -43,6 +44,7 @@ test.each([
   [{ backups: { dueMs: NOW_MS - 3 * HOUR_MS } }, 'BACKUP_OVERDUE'],
   [{ backups: { dueMs: NOW_MS - 1, failures: 1 } }, 'BACKUP_OVERDUE'],
   [{ backups: { failures: 1 } }, ''],
+  [{ copy: { list: () => [{ reason: 'RESTORED_COPY' }] } }, 'RESTORED_COPY'],
   [{ overdueMs: NOW_MS + 1 }, ''],
   [{ overdueMs: NOW_MS }, 'CERTIFICATE_EXPIRING'],
 ])('%j gives "%s"', async (state, reasons) => {

@@ -1,8 +1,9 @@
 // A restore brings back everything in a backup, or says why it cannot (spec 15 §13.4).
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ConfigurationFile, DataDirectory, FileBackupStore } from '@grevy/broker';
 import { SegmentLog } from '@grevy/log';
+import { isolatedRestoreId } from '@grevy/scaling';
 import { directoryWith } from '@grevy/test-support/mocks/temporary-files';
 import { describe, expect, it, vi } from 'vitest';
 import { planSkip } from '../src/backup/plan-skip.js';
@@ -10,6 +11,7 @@ import { restoreHistory } from '../src/backup/restore-history.js';
 import { readProgress, refuseUnfinishedRestore } from '../src/backup/restore-progress.js';
 import { restoreBackup } from '../src/backup/restore.js';
 import { verifyBackup } from '../src/backup/verify-backup.js';
+import { releaseCopy } from '../src/copy/release-copy.js';
 import { backupFiles } from './backup-files.js';
 
 const optionsWith = (stored, data = {}) => ({
@@ -100,7 +102,7 @@ it('marks a copy in a format that older releases refuse, and leaves the store as
   expect([await restoreBackup(options), await restoreBackup(options)]).toEqual([true, false]);
 
   const file = JSON.parse(readFileSync(join(options.dataDirectory, 'cluster-configuration.json'), 'utf8'));
-  expect(file).toMatchObject({ format: 2, configuration: { restore: { isCopy: true } } });
+  expect(file).toMatchObject({ format: 3, configuration: { restore: { isCopy: true } } });
   expect(stored()).toEqual(before);
 });
 
@@ -109,6 +111,25 @@ it('does not pass a replacement off as a copy', async () => {
   await restoreBackup(options);
   await expect(restoreBackup({ ...options, isCopy: true })).rejects.toThrow('as a replacement');
 });
+
+it.each(['.', 'nats'])(
+  'does not pass a copy with its mark in %s off as a replacement, until it is released',
+  async (folder) => {
+    const options = optionsWith(backupFiles());
+    await restoreBackup({ ...options, isCopy: true });
+    const marked = await ConfigurationFile.stored(options.dataDirectory);
+    await ConfigurationFile.remove(options.dataDirectory);
+    mkdirSync(join(options.dataDirectory, folder), { recursive: true });
+    const file = await ConfigurationFile.open(join(options.dataDirectory, folder), marked);
+    await file.replace(marked);
+    await expect(restoreBackup(options)).rejects.toThrow('has a restored copy of backup 7');
+
+    await releaseCopy(file);
+
+    expect(await restoreBackup(options)).toBe(false);
+    expect(isolatedRestoreId(file.current.restore)).toBe(marked.restore.id);
+  },
+);
 
 it('a repeated restore discards the first attempt, and no server starts if it fails too', async () => {
   const options = optionsWith(backupFiles({ firstPosition: 2 }), {

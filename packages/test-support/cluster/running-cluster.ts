@@ -66,7 +66,12 @@ export class RunningCluster {
   ): Promise<RunningCluster> {
     const cluster = await RunningCluster.prepare(options);
     const restoring = cluster.ports.map((_, nodeId) =>
-      cluster.run(nodeId, ['restore', '--backup-id', String(backupId), ...flags]),
+      cluster.run(
+        nodeId,
+        ['restore', '--backup-id', String(backupId), ...flags],
+        undefined,
+        options.firstEntry,
+      ),
     );
     for (const { exitCode, stderr } of await Promise.all(restoring)) {
       if (exitCode !== 0) throw new Error(`grevy restore ended with ${exitCode}: ${stderr}`);
@@ -108,10 +113,11 @@ export class RunningCluster {
   }
 
   /** Runs a command of `grevy` with the settings and the data of a broker. */
-  run(nodeId: number, args: readonly string[], stopped?: AbortSignal): Promise<Finished> {
+  run(nodeId: number, args: readonly string[], stopped?: AbortSignal, entry?: string): Promise<Finished> {
     return run('grevy', [...args, '--data', this.#dataOf(nodeId)], {
       env: this.#environmentOf(nodeId),
       stopped,
+      entry,
     });
   }
 

@@ -23,6 +23,8 @@ export interface RunOptions {
   readonly input?: string;
   /** Variables beside an environment that has none of ours. */
   readonly env?: Readonly<Record<string, string>>;
+  /** `main.js` of another version. */
+  readonly entry?: string | undefined;
   /** Asks it to end. The reason `SIGKILL` kills it. */
   readonly stopped?: AbortSignal | undefined;
 }
@@ -44,7 +46,7 @@ export function startProgram(
 
 /** Runs a program to its end. */
 export function run(program: Program, args: readonly string[], options: RunOptions = {}): Promise<Finished> {
-  const child = startProgram(program, args, options.env);
+  const child = startProgram(program, args, options.env, options.entry);
   options.stopped?.addEventListener('abort', () =>
     child.kill(options.stopped?.reason === 'SIGKILL' ? 'SIGKILL' : 'SIGTERM'),
   );

@@ -1,6 +1,12 @@
 /** A broker on an external NATS has no server to admit. It only has to learn whether it is a member, and of what. */
 import type { ConfigurationFile } from '@grevy/broker';
-import { brokerOf, type ClusterConfiguration, hasChanged, initialConfiguration, isCopy } from '@grevy/scaling';
+import {
+  brokerOf,
+  type ClusterConfiguration,
+  hasChanged,
+  initialConfiguration,
+  isCopy,
+} from '@grevy/scaling';
 import type { NatsConnection } from '@nats-io/transport-node';
 import { clusterExistsError, readFromAnyReplica } from '../bootstrap-configuration.js';
 import { ClusterError } from '../cluster-error.js';
@@ -48,7 +54,8 @@ function refuseOtherInstallation(
   clusterName: string,
 ): void {
   if (stored === undefined) {
-    if (isCopy(known)) throw new Error(`this NATS has no restored copy with the cluster name '${clusterName}'`);
+    if (isCopy(known))
+      throw new Error(`this NATS has no restored copy with the cluster name '${clusterName}'`);
   } else if (stored.restore?.id !== known.restore?.id) {
     throw new ClusterError(
       'SETTINGS',

@@ -69,7 +69,12 @@ export class InstallationFollower {
     this.#unconnectedRounds = isConnected ? 0 : this.#unconnectedRounds + 1;
     if (isConnected) return;
     const found = await this.#find().catch((error: unknown) => this.#report(messageOf(error)));
-    if (found === undefined || found.restoreId === this.connected.server.restoreId || this.#stopped.signal.aborted) return;
+    if (
+      found === undefined ||
+      found.restoreId === this.connected.server.restoreId ||
+      this.#stopped.signal.aborted
+    )
+      return;
     this.#moving = this.connected.moveTo(found.restoreId);
     await this.#moving;
   }
@@ -80,7 +85,9 @@ export class InstallationFollower {
     const isOwn = ({ serverName }: Greeting) => serverName === connected.connection.info?.server_name;
     const knowsOnlyItself =
       greetings.every(isOwn) &&
-      contactPointsOf(settings).every((point) => greetings.some(({ contactPoint }) => contactPoint === point));
+      contactPointsOf(settings).every((point) =>
+        greetings.some(({ contactPoint }) => contactPoint === point),
+      );
     if (!knowsOnlyItself) return installationOf(greetings);
     // The only contact point of a cluster has nobody to ask, but all other brokers dial it.
     if (this.#unconnectedRounds < ROUNDS_UNTIL_CALLERS_COUNT) return undefined;

@@ -15,7 +15,10 @@ export interface Greeting {
 }
 
 /** A name may stand for several servers. Those that do not respond in time, or have another cluster name, are left out. */
-export async function readGreetings(settings: MemberSettings, runtime: Runtime): Promise<readonly Greeting[]> {
+export async function readGreetings(
+  settings: MemberSettings,
+  runtime: Runtime,
+): Promise<readonly Greeting[]> {
   const greetings: Greeting[] = [];
   const ended = new AbortController();
   const readAll = async (contactPoint: string): Promise<void> => {

@@ -103,7 +103,8 @@ export async function startOwnNats(
     members: () => known.current.brokers.map(({ serverName }) => serverName),
   });
   const { server, connection, system } = connected;
-  const installation = isBound || isAdmitted ? undefined : new InstallationFollower(settings, connected, waiting);
+  const installation =
+    isBound || isAdmitted ? undefined : new InstallationFollower(settings, connected, waiting);
   const channel = natsChannel(connection, channelPrefix(settings.clusterName));
   void system.onConnectionChange(() => alertBrokers(channel));
   const refusals = new Refusals(directory, runtime, onWaiting, connected.secret);

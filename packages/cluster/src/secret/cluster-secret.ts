@@ -35,7 +35,10 @@ export class ClusterSecret {
   }
 
   /** Derives the passwords for another installation, in which an unfinished rotation begins again. */
-  async moveTo(restoreId: string | undefined, restart: (passwords: RoutePasswords) => Promise<void>): Promise<void> {
+  async moveTo(
+    restoreId: string | undefined,
+    restart: (passwords: RoutePasswords) => Promise<void>,
+  ): Promise<void> {
     const secret = this.isRotating === false ? this.#newestSecret : this.settings.secret;
     this.settings = { ...this.settings, ...(secret !== undefined && { secret }), restoreId };
     this.#wanted = routePassword(this.settings.clusterName, secret, restoreId);

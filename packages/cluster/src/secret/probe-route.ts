@@ -79,6 +79,6 @@ export function openRouteSocket(address: string, { tls }: ProbeSettings, ip?: st
   const key = readFileSync(tls.privateKeyPath);
   // The probe trusts what the server trusts: see `tlsOf` in server-configuration.ts.
   const ca = readFileSync(tls.caPath ?? tls.certificateChainPath);
-  const named = isIP(host) === 0 && { servername: host };
+  const named = ip !== undefined && isIP(host) === 0 && { servername: host };
   return connectTls({ ...target, ...named, cert, key, ca, rejectUnauthorized: tls.checksHostNames });
 }

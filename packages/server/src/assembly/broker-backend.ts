@@ -277,7 +277,9 @@ export class BrokerBackend implements ServedBackend {
       certificates: this.#certificates,
       history: this.#history && new HistoryProblems(broker, this.#history, nodeId),
       disk,
-      copy: this.#isCopy ? new CopyProblem(broker.configuration, broker.adjustableClock ?? SYSTEM_RUNTIME) : undefined,
+      copy: this.#isCopy
+        ? new CopyProblem(broker.configuration, broker.adjustableClock ?? SYSTEM_RUNTIME)
+        : undefined,
       runtime: SYSTEM_RUNTIME,
     });
     const scaling = (this.#scaling = new BrokerScaling({ broker, cluster, backups: this.#backups, logger }));

@@ -55,7 +55,8 @@ export async function restoreBackup(options: RestoreOptions): Promise<boolean> {
 /** The stored mark counts, and not how the command was given: the copy may have been released since. */
 async function refuseCopy({ backupId, dataDirectory }: RestoreOptions): Promise<void> {
   const stored =
-    (await ConfigurationFile.stored(dataDirectory)) ?? (await ConfigurationFile.stored(join(dataDirectory, 'nats')));
+    (await ConfigurationFile.stored(dataDirectory)) ??
+    (await ConfigurationFile.stored(join(dataDirectory, 'nats')));
   if (!isCopy(stored)) return;
   throw new Error(
     `${dataDirectory} has a restored copy of backup ${backupId}, which takes no backups and runs no connectors or exporters. ` +
