@@ -75,6 +75,9 @@ export class InstallationFollower {
       this.#stopped.signal.aborted
     )
       return;
+    this.waiting.onWaiting(
+      `This process joins the ${found.restoreId === undefined ? 'cluster' : 'restored cluster'} that it has found.`,
+    );
     this.#moving = this.connected.moveTo(found.restoreId);
     await this.#moving;
   }
