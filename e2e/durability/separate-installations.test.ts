@@ -1,6 +1,5 @@
 // A restored cluster and its original cannot join each other, although they share all settings (ADR 76).
-import { mkdtemp, readFile, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import {
@@ -11,6 +10,7 @@ import {
 } from '@grevy/test-support/cluster/running-cluster';
 import { run } from '@grevy/test-support/processes/run-program';
 import { send } from '@grevy/test-support/rest/rest-calls';
+import { temporaryBackupStore } from '@grevy/test-support/server/backup-store';
 import { ManagementCalls } from '@grevy/test-support/server/management-calls';
 import { type RunningServer, startServer } from '@grevy/test-support/server/running-server';
 
@@ -34,13 +34,7 @@ async function publish(server: RunningServer, messageId: string): Promise<number
 it.skipIf(NATS_SERVER === undefined)(
   'a copy with the contact points of production harms neither, whoever has won the elections, also after its release',
   async () => {
-    const backups = await mkdtemp(join(tmpdir(), 'grevy-backups-'));
-    onTestFinished(() => rm(backups, { recursive: true, force: true }));
-    const env = {
-      MANAGEMENT_ENDPOINTS_ENABLEDBYDEFAULT: 'true',
-      ZEEBE_BROKER_DATA_BACKUP_STORE: 'FILESYSTEM',
-      ZEEBE_BROKER_DATA_BACKUP_FILESYSTEM_BASEPATH: backups,
-    };
+    const env = temporaryBackupStore();
     const options = { size: NODE_IDS.length, partitionsCount: 1, env };
     const production = await RunningCluster.start(options);
     onTestFinished(() => production.destroy());

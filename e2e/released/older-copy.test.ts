@@ -1,11 +1,9 @@
 // A copy that 1.5.0 has restored shares the route password of its original, and still has to upgrade broker by broker (ADR 76).
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { releasedServer } from '@grevy/test-support/clients/toolchains';
 import { NATS_SERVER, RunningCluster } from '@grevy/test-support/cluster/running-cluster';
 import { run } from '@grevy/test-support/processes/run-program';
+import { temporaryBackupStore } from '@grevy/test-support/server/backup-store';
 import { ManagementCalls } from '@grevy/test-support/server/management-calls';
 
 const RELEASE = await releasedServer();
@@ -13,13 +11,7 @@ const RELEASE = await releasedServer();
 it.skipIf(RELEASE === undefined || NATS_SERVER === undefined)(
   'a broker of such a copy refuses the contact points of production, and is upgraded and rolled back with its own',
   async () => {
-    const backups = await mkdtemp(join(tmpdir(), 'grevy-backups-'));
-    onTestFinished(() => rm(backups, { recursive: true, force: true }));
-    const env = {
-      MANAGEMENT_ENDPOINTS_ENABLEDBYDEFAULT: 'true',
-      ZEEBE_BROKER_DATA_BACKUP_STORE: 'FILESYSTEM',
-      ZEEBE_BROKER_DATA_BACKUP_FILESYSTEM_BASEPATH: backups,
-    };
+    const env = temporaryBackupStore();
     const options = { size: 2, partitionsCount: 1, env, firstEntry: RELEASE };
     const production = await RunningCluster.start(options);
     onTestFinished(() => production.destroy());
