@@ -1,6 +1,7 @@
 /** @grevy/bpmn: from a BPMN file to the model that the engine executes. */
 export { ZEEBE_NAMESPACE } from './document/namespaces.js';
 export { evaluateConstant, readsClusterVariables } from './expression/evaluation-failure.js';
+export { feelTextOf } from './expression/feel-text.js';
 export { computesTimes, modelKindOf } from './model-text.js';
 export { SEMANTICS_LEVELS, type ModelFeature, type Semantics } from './document/semantics.js';
 export type { Binding } from './model/binding.js';
@@ -18,6 +19,14 @@ export type {
 } from './model/job-definition.js';
 export { RESERVED_HEADER_PREFIX } from './model/job-definition.js';
 export type { LoopCharacteristics, LoopOutput } from './model/loop-characteristics.js';
+export {
+  leavesOf,
+  mappedTargetsOf,
+  originOf,
+  outerReadsOf,
+  type MappedRead,
+  type MappedTarget,
+} from './model/mapped-targets.js';
 export { reachableFlows } from './model/reachable-flows.js';
 export { referencesOf, referencesOfElement, type Reference, type ReferenceKind } from './model/references.js';
 export type { TimerDefinition } from './model/timer-definition.js';
