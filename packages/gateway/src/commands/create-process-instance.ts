@@ -112,7 +112,7 @@ function nameKeyDuringUpgrade(error: unknown): never {
   throw new UpgradeNotFinishedError(upgradeNotFinishedMessage('An Idempotency-Key'));
 }
 
-/** @throws GrpcError if the variables are invalid; also NOT_FOUND for a definition key that no definition can have. */
+/** @throws GrpcError (NOT_FOUND) for a definition key that no definition can have. */
 function creationOf(
   intent: CommandIntentOf<'PROCESS_INSTANCE_CREATION'>,
   request: CreateProcessInstance,
