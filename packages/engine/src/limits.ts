@@ -345,6 +345,15 @@ export const MAX_UNSELECTED_CORRECTION_SHARE = 0.25;
 /** A migration reports so many kept properties, and so many characters of each text, so that its response fits into a batch. */
 export const KEPT_PROPERTY_REPORT = { properties: 500, characters: 160 } as const;
 
+/** A migration reports so many conflicts of tokens, and for unjoined tokens so many steps that would run twice. */
+export const TOKEN_CONFLICT_REPORT = { conflicts: 100, repeatedSteps: 5 } as const;
+
+/**
+ * The tokens of a migration are checked if the analysis of each process needs at most so many entries, such as pairs of nodes that can
+ * be active together. That is about 230 parallel branches of one task each. A definition is analysed once.
+ */
+export const MAX_TOKEN_GRAPH_ENTRIES = 500_000;
+
 /** To find a moved item of a loop, a correction compares it with so many of the items that share its rarest values. */
 export const MAX_COMPARED_LOOP_ITEMS = 32;
 

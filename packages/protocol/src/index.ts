@@ -227,6 +227,9 @@ export {
   KEPT_PROPERTIES,
   keptDeclaration,
   MIGRATION_REMEDIES,
+  MOVED_SINCE_DRY_RUN,
+  TOKEN_CONFLICTS,
+  tokenConflict,
 } from './values/process-instance-migration.js';
 export type * from './values/process-instance-modification.js';
 export type * from './values/process-instance-result.js';

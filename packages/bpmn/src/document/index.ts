@@ -10,5 +10,6 @@ export {
   isBpmn,
   localPart,
 } from './bpmn-document.js';
+export { deadlockedJoins, type GraphNode, spreadTokens } from './deadlocked-joins.js';
 export { CATCH_EVENTS, SUB_PROCESSES, THROW_EVENTS } from './element-kinds.js';
 export { BPMN_NAMESPACE } from './namespaces.js';

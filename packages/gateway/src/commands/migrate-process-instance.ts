@@ -22,13 +22,20 @@ export interface MigrateProcessInstance extends Referenced {
   readonly replacedFormIds?: readonly string[];
   /** Native user tasks of the target whose open tasks get the properties that the target has changed. */
   readonly updatedTaskIds?: readonly string[];
+  /** From a dry run. The engine rejects the migration if the instance has moved on since then. */
+  readonly fingerprint?: string;
 }
 
 /** Where the engine maps equal ids, the result has the properties that are kept from the old model (ADR 135). */
 type MigrationCommand = UnaryCommand<MigrateProcessInstance, MigrationReport>;
 
 /** The newest first. Until every broker is upgraded, an instance is migrated without the reports that some cannot read. */
-const REPORTS = ['reportsKeptProperties', 'reportsChangedJobs', 'reportsChangedEvents'] as const;
+const REPORTS = [
+  'reportsTokenConflicts',
+  'reportsKeptProperties',
+  'reportsChangedJobs',
+  'reportsChangedEvents',
+] as const;
 
 export const migrateProcessInstance: MigrationCommand = migrationCommand('MIGRATE');
 
@@ -60,6 +67,7 @@ function migrationCommand(intent: 'MIGRATE' | 'CHECK'): MigrationCommand {
                   recreatedJobIds: request.recreatedJobIds ?? [],
                   replacedFormIds: request.replacedFormIds ?? [],
                   updatedTaskIds: request.updatedTaskIds ?? [],
+                  fingerprint: request.fingerprint ?? '',
                   ...Object.fromEntries(reports.map((name) => [name, true])),
                 }),
               unknownKey: (key) => ({

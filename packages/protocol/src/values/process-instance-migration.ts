@@ -8,6 +8,7 @@ import {
   STORED_ONLY_SINCE_1_1,
   STORED_ONLY_SINCE_1_4,
   STORED_ONLY_SINCE_1_5,
+  STORED_ONLY_SINCE_1_6,
   STORED_ONLY_SINCE_8_9,
   STORED_ONLY_SINCE_HARDENING,
 } from '../schema/since.js';
@@ -102,6 +103,30 @@ export const keptProperty = object((field) => ({
 }));
 export type KeptPropertyValue = Infer<typeof keptProperty>;
 
+/** How the tokens of an instance may fail to fit the new definition (spec 30 §8.9). The order is stored: append only. */
+export const TOKEN_CONFLICTS = [
+  'STUCK_JOIN',
+  'UNJOINED_TOKENS',
+  'REPEATED_STEP',
+  'SKIPPED_STEP',
+  'TOO_LARGE',
+] as const;
+
+/** All ids are those of the new definition. */
+export const tokenConflict = object((field) => ({
+  kind: field.enumeration(TOKEN_CONFLICTS),
+  /** The join, one of the unjoined tokens, the step, or the process that is too large to be checked. */
+  elementId: field.identifier(''),
+  /** The end of the branch that gets no token, or the other unjoined token. */
+  otherElementId: field.identifier(''),
+  /** The first steps that both of the unjoined tokens would run. */
+  repeatedIds: field.identifiers(),
+  /** A modification after which the instance has no conflict left. Both are empty if none was found. */
+  activateIds: field.identifiers(),
+  terminateIds: field.identifiers(),
+}));
+export type TokenConflictValue = Infer<typeof tokenConflict>;
+
 /** What an earlier definition has declared for an element instance, or for its job or subscription with the key `ownerKey`. */
 export const keptDeclaration = object((field) => ({
   ownerKey: field.key(),
@@ -117,6 +142,9 @@ export const formerProcess = object((field) => ({
   leftMs: field.long(0),
 }));
 export type FormerProcess = Infer<typeof formerProcess>;
+
+/** The end of the rejection of a migration whose `fingerprint` is outdated. */
+export const MOVED_SINCE_DRY_RUN = 'it has moved on since its dry run.';
 
 export const processInstanceMigration = object((field) => ({
   processInstanceKey: field.key(),
@@ -147,11 +175,23 @@ export const processInstanceMigration = object((field) => ({
   keptDeclarations: field.listOf(keptDeclaration, STORED_ONLY_SINCE_1_5),
   /** Of INPUTS_DROPPED. */
   droppedInputs: field.identifiers(STORED_ONLY_SINCE_1_5),
+  /** Our own: asks for `tokenConflicts` and `fingerprint`. */
+  reportsTokenConflicts: field.boolean(false, STORED_ONLY_SINCE_1_6),
+  /** Of MIGRATED and CHECKED. */
+  tokenConflicts: field.listOf(tokenConflict, STORED_ONLY_SINCE_1_6),
+  /** MIGRATED and CHECKED have that of the instance before the migration. A command that has one is rejected unless the instance still has it. */
+  fingerprint: field.string('', STORED_ONLY_SINCE_1_6),
 }));
 export type ProcessInstanceMigrationValue = Infer<typeof processInstanceMigration>;
 export type MigrationReport = Pick<
   ProcessInstanceMigrationValue,
-  'changedEvents' | 'changedJobs' | 'keptProperties' | 'reportsKeptProperties'
+  | 'changedEvents'
+  | 'changedJobs'
+  | 'keptProperties'
+  | 'reportsKeptProperties'
+  | 'tokenConflicts'
+  | 'reportsTokenConflicts'
+  | 'fingerprint'
 >;
 
 export const processInstanceMigrationIntents = {

@@ -44,9 +44,9 @@ export const checkMigration = guarded<'PROCESS_INSTANCE_MIGRATION', MigrationSub
 function writeChecked(
   processing: Processing,
   { key, value }: RecordOf<'PROCESS_INSTANCE_MIGRATION'>,
-  { changedEvents, changedJobs, keptProperties }: MigrationReport,
+  { changedEvents, changedJobs, keptProperties, tokenConflicts, fingerprint }: MigrationReport,
 ): void {
-  const checked = { ...value, changedEvents, changedJobs, keptProperties };
+  const checked = { ...value, changedEvents, changedJobs, keptProperties, tokenConflicts, fingerprint };
   processing.event('PROCESS_INSTANCE_MIGRATION', 'CHECKED', key, checked);
   processing.respond('PROCESS_INSTANCE_MIGRATION', 'CHECKED', key, checked);
 }

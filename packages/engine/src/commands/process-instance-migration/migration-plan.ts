@@ -1,5 +1,11 @@
 /** Checks a migration and plans its records, without writing any (spec 30 §8). */
-import { keyToText, upgradeNotFinishedMessage, type Key, type ValueOf } from '@grevy/protocol';
+import {
+  keyToText,
+  MOVED_SINCE_DRY_RUN,
+  upgradeNotFinishedMessage,
+  type Key,
+  type ValueOf,
+} from '@grevy/protocol';
 import type { Processing } from '../../kernel/processing.js';
 import { notFound, Rejection } from '../../kernel/rejection.js';
 import { type NeededPermission, onProcess } from '../../permissions/guarded.js';
@@ -7,6 +13,7 @@ import type { ElementInstance } from '../../state/element-instance.js';
 import { CONCURRENT_COMMAND, deferredStep, hasCommandInFlight } from './concurrent-commands.js';
 import { planElement, type ElementPlan } from './element-plan.js';
 import { mapInstance } from './element-rules.js';
+import { fingerprintOf } from './fingerprint.js';
 import { bypassedJobLimit } from './job-limit-rule.js';
 import { isViolation, type Migration, type Violation } from './migration.js';
 import {
@@ -17,6 +24,7 @@ import {
   unknownNativeTask,
   unknownUserTask,
 } from './migration-rules.js';
+import { tokenConflictsOf } from './token-conflicts/token-conflicts.js';
 import { partThatNeedsUpgrade } from './upgrade-rules.js';
 
 export interface MigrationPlan {
@@ -72,14 +80,16 @@ export function planMigration(
   if (state.suspensions.repairs.has(instance.key))
     return violated(instance, 'an earlier migration or modification has not finished.');
   const migration = migrationOf(processing, instance.value.processDefinitionKey, value);
-  return (
+  const plan =
     unknownElements(migration) ??
     unknownCatchEvent(migration) ??
     unknownJobElement(migration) ??
     unknownUserTask(migration) ??
     unknownNativeTask(migration) ??
-    planInstance(migration, instance)
-  );
+    planInstance(migration, instance);
+  if (plan instanceof Rejection || value.fingerprint === '') return plan;
+  const fingerprint = fingerprintOf(plan.elements, tokenConflictsOf(migration, plan.elements));
+  return fingerprint === value.fingerprint ? plan : violated(instance, MOVED_SINCE_DRY_RUN);
 }
 
 export function migrationOf(

@@ -1,9 +1,11 @@
-/** What the response to a migration says about the properties that are kept (spec 30 §8.6). */
+/** What the response to a migration says about the properties that are kept, and about tokens that do not fit (spec 30 §8.6, §8.9). */
 import type { KeptPropertyValue, ProcessInstanceMigrationValue } from '@grevy/protocol';
 import { KEPT_PROPERTY_REPORT } from '../../limits.js';
 import { OMITTED } from './declared-properties.js';
 import { isOfSubscription } from './differences.js';
+import { fingerprintOf } from './fingerprint.js';
 import type { MigrationPlan } from './migration-plan.js';
+import { tokenConflictsOf, tooLarge } from './token-conflicts/token-conflicts.js';
 
 /** A model may have a password in a header or an input, and reports end up in the logs of pipelines. */
 const CREDENTIAL = /passw|secret|token|credential|auth|api.?key|access.?key|private.?key|:\/\/[^/\s]*@/i;
@@ -12,7 +14,7 @@ const CHARACTERS_BEFORE_DIFFERENCE = 30;
 /** Each entry appears once, however many instances of its element are active. */
 export function withReport(
   value: ProcessInstanceMigrationValue,
-  { elements }: MigrationPlan,
+  { migration, elements }: MigrationPlan,
 ): ProcessInstanceMigrationValue {
   const all = elements.flatMap(({ kept }) => kept);
   const events = all.flatMap(({ elementId, property, kept, target }) =>
@@ -21,13 +23,16 @@ export function withReport(
   const jobs = all.flatMap(({ elementId, property, kept, target, remedy }) =>
     property === 'JOB_TYPE' && remedy === 'RECREATE_JOB' ? { elementId, kept, target } : [],
   );
+  const properties = value.reportsKeptProperties ? distinct(all.map(reported)) : [];
+  const conflicts = value.reportsTokenConflicts ? tokenConflictsOf(migration, elements) : undefined;
+  const leftOut = properties.length > KEPT_PROPERTY_REPORT.properties ? [tooLarge(migration)] : [];
   return {
     ...value,
     changedEvents: value.reportsChangedEvents ? distinct(events) : [],
     changedJobs: value.reportsChangedJobs ? distinct(jobs) : [],
-    keptProperties: value.reportsKeptProperties
-      ? distinct(all.map(reported)).slice(0, KEPT_PROPERTY_REPORT.properties)
-      : [],
+    keptProperties: properties.slice(0, KEPT_PROPERTY_REPORT.properties),
+    tokenConflicts: conflicts === undefined ? [] : distinct([...conflicts, ...leftOut]),
+    fingerprint: conflicts === undefined ? '' : fingerprintOf(elements, conflicts),
   };
 }
 

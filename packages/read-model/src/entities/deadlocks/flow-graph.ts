@@ -1,21 +1,15 @@
 /** The paths that tokens can take through a process. No path leaves its flow scope, so one graph serves all scopes. */
-import { booleanOf, childOf, localPart, SUB_PROCESSES, THROW_EVENTS } from '@grevy/bpmn/document';
+import {
+  booleanOf,
+  childOf,
+  type GraphNode,
+  localPart,
+  SUB_PROCESSES,
+  THROW_EVENTS,
+} from '@grevy/bpmn/document';
 import { groupBy } from '@grevy/protocol/group-by';
 import type { XmlElement } from '@grevy/xml';
 import { processIn } from '../process-definitions/model-description.js';
-
-/** A sequence flow is a node too. */
-export interface GraphNode {
-  readonly id: string;
-  /** Includes the boundary events of an activity, and the catch event of a link. */
-  readonly next: GraphNode[];
-  readonly previous: GraphNode[];
-  readonly gateway: 'parallelGateway' | 'inclusiveGateway' | undefined;
-  /** Whether a token here may end its flow scope, and with it the tokens that wait at joins. */
-  readonly mayEndScope: boolean;
-  /** Whether a token here waits for a message, a signal or a condition, which may never come. */
-  readonly awaitsOutsideEvent: boolean;
-}
 
 /** The nodes by their IDs. */
 export function flowGraphOf(file: Uint8Array, processId: string): ReadonlyMap<string, GraphNode> {

@@ -1,10 +1,22 @@
 /**
  * Finds the joins of one scope that can never fire. Every condition is assumed to be true and every event to occur, so a join that
- * is not reached even then is deadlocked for certain.
+ * is not reached even then is deadlocked for certain. The list of problems and the check of a migration share this rule.
  *
  * Invariant: a further active element never adds a deadlock.
  */
-import type { GraphNode } from './flow-graph.js';
+
+/** A sequence flow is a node too. */
+export interface GraphNode {
+  readonly id: string;
+  /** Includes the boundary events of an activity, and the catch event of a link. */
+  readonly next: GraphNode[];
+  readonly previous: GraphNode[];
+  readonly gateway: 'parallelGateway' | 'inclusiveGateway' | undefined;
+  /** Whether a token here may end its flow scope, and with it the tokens that wait at joins. */
+  readonly mayEndScope: boolean;
+  /** Whether a token here waits for a message, a signal or a condition, which may never come. */
+  readonly awaitsOutsideEvent: boolean;
+}
 
 export interface DeadlockedJoin {
   readonly join: GraphNode;
@@ -19,16 +31,7 @@ export function deadlockedJoins(
 ): readonly DeadlockedJoin[] {
   const waiting = new Set(arrived.flatMap(({ next }) => next));
   const reached = new Set([...arrived, ...active.filter((node) => !isOptionalWait(node, waiting))]);
-  // A join that fires may release an inclusive join that was visited before, so the search repeats until it finds nothing new.
-  for (let size = 0; size < reached.size;) {
-    size = reached.size;
-    for (const node of reached) {
-      waiting.delete(node);
-      if (waiting.size === 0 || node.mayEndScope) return [];
-      for (const next of node.next)
-        if (!reached.has(next) && canFire(next, reached, waiting)) reached.add(next);
-    }
-  }
+  for (const node of spreadTokens(reached, waiting)) if (waiting.size === 0 || node.mayEndScope) return [];
   const joins = [...waiting].map((join) => ({ join, downstream: downstreamOf(join) }));
   // A token behind the join may have been put there by a modification, after which the scope can complete (spec 10 §2.5).
   return joins
@@ -38,6 +41,30 @@ export function deadlockedJoins(
       unreachableFlows: join.previous.filter((flow) => !reached.has(flow)),
       upstreamDeadlocks: joins.filter((other) => other.join !== join && other.downstream.has(join)).length,
     }));
+}
+
+/**
+ * Adds each node that the tokens can get to, and yields it at least once. A caller may stop early.
+ * @param reached at first the nodes that have tokens
+ * @param waiting the joins at which tokens wait; those that can fire are removed
+ * @param closed nodes that no token enters
+ */
+export function* spreadTokens(
+  reached: Set<GraphNode>,
+  waiting: Set<GraphNode>,
+  closed?: ReadonlySet<GraphNode>,
+): Generator<GraphNode> {
+  // A join that fires may release an inclusive join that was visited before, so the search repeats until it finds nothing new.
+  for (let size = 0; size < reached.size;) {
+    size = reached.size;
+    for (const node of reached) {
+      waiting.delete(node);
+      yield node;
+      for (const next of node.next)
+        if (!reached.has(next) && closed?.has(next) !== true && canFire(next, reached, waiting))
+          reached.add(next);
+    }
+  }
 }
 
 /**

@@ -1,0 +1,31 @@
+/**
+ * A digest of all that the check of a migration depends on. A client that sends the digest of its dry run with the migration knows
+ * that the instance is migrated as it was checked (spec 30 §8.10).
+ */
+import { keyToText, type TokenConflictValue } from '@grevy/protocol';
+import { sha256 } from '@noble/hashes/sha2.js';
+import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
+import type { ElementPlan } from './element-plan.js';
+
+const DIGEST_BYTES = 12;
+
+/**
+ * Keys and numbers of tokens are left out, so a busy multi-instance activity keeps its fingerprint. So are the texts of kept
+ * properties, which the definitions determine and the client may not be allowed to read.
+ */
+export function fingerprintOf(
+  elements: readonly ElementPlan[],
+  conflicts: readonly TokenConflictValue[],
+): string {
+  const facts = [
+    ...elements.flatMap(({ instance: { value, state, interruptingElementId }, context, tokens, kept }) => [
+      [keyToText(value.processDefinitionKey), value.elementId, state, interruptingElementId],
+      [keyToText(context.value.processDefinitionKey), context.element.id],
+      ...tokens.map(({ sequenceFlowId }) => sequenceFlowId),
+      ...kept.map(({ elementId, property, name }) => [elementId, property, name]),
+    ]),
+    ...conflicts,
+  ];
+  const text = [...new Set(facts.map((fact) => JSON.stringify(fact)))].sort().join();
+  return bytesToHex(sha256(utf8ToBytes(text)).subarray(0, DIGEST_BYTES));
+}

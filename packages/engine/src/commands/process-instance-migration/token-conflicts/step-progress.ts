@@ -1,0 +1,32 @@
+/**
+ * Which steps of a scope lie behind its tokens, and which ahead. The state does not say what has run, so a step counts as passed if
+ * some path to the tokens has it. Only the present round of a loop counts.
+ */
+import { isInFlow, type Marking } from './scope-tokens.js';
+import { closure, type TokenNode } from './token-node.js';
+
+/** `repeatable`: a non-interrupting event may have started the step, and may start it again. */
+export type Progress = 'passed' | 'pending' | 'repeatable';
+
+/** By id. Active steps are left out, and so are those on the paths that were not taken. */
+export function stepProgress(marking: Marking): ReadonlyMap<string, Progress> {
+  const { graph, scope, stage } = marking;
+  if (stage !== 'open') {
+    const stepIds = graph.get(scope.id)?.stepIds ?? [];
+    return new Map(stepIds.map((id) => [id, stage === 'starting' ? 'pending' : 'passed']));
+  }
+  const progress = new Map<TokenNode | undefined, Progress>();
+  for (const { id, startEvent } of 'eventSubProcesses' in scope ? scope.eventSubProcesses : [])
+    progress.set(graph.get(id), startEvent.interrupting ? 'pending' : 'repeatable');
+  const tokens = marking.tokens.filter(isInFlow);
+  const ahead = closure(tokens, 'later');
+  for (const node of ahead) progress.set(node, 'pending');
+  // A parallel branch that has ended without a join has left no token.
+  const beside = [...(tokens[0]?.concurrent ?? [])].filter((node) =>
+    tokens.every(({ concurrent }) => concurrent.has(node)),
+  );
+  for (const node of [...closure(tokens, 'earlier'), ...beside])
+    progress.set(node, !ahead.has(node) ? 'passed' : node.isRepeatable ? 'repeatable' : 'pending');
+  for (const node of tokens) progress.delete(node);
+  return new Map([...progress].flatMap(([node, each]) => (node?.stepIds ?? []).map((id) => [id, each])));
+}

@@ -1,0 +1,75 @@
+/** The parallel joins that a token of a scope can get to, and that then could never fire. */
+import { deadlockedJoins, type GraphNode, spreadTokens } from '@grevy/bpmn/document';
+import { type Marking, type ScopeTokens, waitsAtJoin } from './scope-tokens.js';
+import { closure, forkedFlowsOf, type TokenNode } from './token-node.js';
+
+/**
+ * The incoming flows that no token can reach. A model may leave tokens at a join on purpose, for example on the way to a terminate
+ * end event. So a join that is stuck in the source too counts only if it is deadlocked for certain.
+ * @param targetIdOf maps an id of the source
+ */
+export function starvedFlows(
+  { source, target }: ScopeTokens,
+  targetIdOf: (id: string) => string | undefined,
+): readonly TokenNode[] {
+  const stuckBefore = new Set(stuckJoins(source).map(({ join }) => targetIdOf(join.id)));
+  const active = target.tokens.filter((token) => !waitsAtJoin(token));
+  const stuck = stuckJoins(target).filter(
+    ({ join, reachedFlows }) =>
+      !stuckBefore.has(join.id) ||
+      deadlockedJoins([...target.tokens.filter(waitsAtJoin), ...reachedFlows], active).some(
+        (each) => each.join === join,
+      ),
+  );
+  // A flow behind another stuck join gets its token once that join fires.
+  const behind = closure(
+    stuck.map(({ join }) => join),
+    'later',
+  );
+  return [...new Set(stuck.flatMap(({ emptyFlows }) => emptyFlows.filter((flow) => !behind.has(flow))))];
+}
+
+interface StuckJoin {
+  readonly join: TokenNode;
+  readonly reachedFlows: readonly TokenNode[];
+  readonly emptyFlows: readonly TokenNode[];
+}
+
+function stuckJoins({ tokens }: Marking): readonly StuckJoin[] {
+  // A later trigger of a non-interrupting event needs its tokens for itself, so it does not help an earlier one.
+  const ofOneTrigger = [...new Set(tokens)]
+    .filter(({ isRepeatable }) => isRepeatable)
+    .flatMap((token) => {
+      const closed = new Set([...closure(token.earlier, 'earlier')].filter((node) => node.isRepeatable));
+      const others = tokens.filter((each) => !closed.has(each));
+      return stuckAmong(closure([token], 'later'), others, closed);
+    });
+  return [
+    ...stuckAmong(closure(tokens, 'next'), tokens, new Set(tokens.flatMap(openForksOf))),
+    ...ofOneTrigger,
+  ];
+}
+
+/** The forks whose branches the token has not left. A way back to one of them is no help for the present round. */
+function openForksOf(token: TokenNode): readonly TokenNode[] {
+  return [...closure(token.earlier, 'earlier')].filter((node) => {
+    const flows = forkedFlowsOf(node);
+    return flows.length > 1 && flows.some((flow) => token.concurrent.has(flow));
+  });
+}
+
+function stuckAmong(
+  nodes: ReadonlySet<TokenNode>,
+  tokens: readonly TokenNode[],
+  closed: ReadonlySet<TokenNode>,
+): readonly StuckJoin[] {
+  const reached = new Set<GraphNode>(tokens);
+  const waiting = new Set<GraphNode>(tokens.filter(waitsAtJoin).flatMap(({ next }) => next));
+  for (const _ of spreadTokens(reached, waiting, closed));
+  return [...nodes].flatMap((join) => {
+    if (join.gateway !== 'parallelGateway' || reached.has(join)) return [];
+    const reachedFlows = join.previous.filter((flow) => reached.has(flow));
+    const emptyFlows = join.previous.filter((flow) => !reached.has(flow));
+    return reachedFlows.length === 0 ? [] : { join, reachedFlows, emptyFlows };
+  });
+}

@@ -1,0 +1,162 @@
+/**
+ * Finds where the tokens of an instance do not fit the target of its migration (spec 30 §8.9).
+ *
+ * Invariant: without a conflict, the instance can still end, and no step runs more often than in an instance of the target.
+ */
+import { type TokenConflictValue, tokenConflict } from '@grevy/protocol';
+import {
+  hasActivatableType,
+  isBehindEventBasedGateway,
+} from '../../../behaviours/tokens/activatable-elements.js';
+import { TOKEN_CONFLICT_REPORT } from '../../../limits.js';
+import type { ElementPlan } from '../element-plan.js';
+import { type Migration, targetIdOf } from '../migration.js';
+import { isInFlow, type ScopeTokens, scopeTokensOf, waitsAtJoin } from './scope-tokens.js';
+import { type Progress, stepProgress } from './step-progress.js';
+import { starvedFlows } from './stuck-joins.js';
+import { tokenGraphOf } from './token-graph.js';
+import { closure, type TokenNode } from './token-node.js';
+import { unjoinedTokens } from './unjoined-tokens.js';
+
+interface Conflict {
+  readonly scope: ScopeTokens;
+  readonly value: Pick<TokenConflictValue, 'kind' | 'elementId'> & Partial<TokenConflictValue>;
+  /** The token that would have to be added or ended. */
+  readonly missing?: TokenNode | undefined;
+  readonly surplus?: TokenNode | undefined;
+}
+
+export function tokenConflictsOf(
+  migration: Migration,
+  elements: readonly ElementPlan[],
+): readonly TokenConflictValue[] {
+  const [source, target] = [tokenGraphOf(migration.source), tokenGraphOf(migration.target)];
+  if (source === undefined || target === undefined) return [tooLarge(migration)];
+  const scopes = scopeTokensOf(elements, source, target);
+  const values = new Map<string, Conflict>();
+  for (const conflict of conflictsIn(migration, scopes)) {
+    values.set(JSON.stringify(conflict.value), conflict);
+    if (values.size > TOKEN_CONFLICT_REPORT.conflicts) break;
+  }
+  const conflicts = [...values.values()];
+  const modification = conflicts.every(({ scope }) => runsOnce(scope, elements))
+    ? modificationFor(migration, scopes, conflicts)
+    : undefined;
+  return conflicts.map(({ value }, index) =>
+    index < TOKEN_CONFLICT_REPORT.conflicts
+      ? tokenConflict.create({ ...value, ...modification })
+      : tooLarge(migration),
+  );
+}
+
+/** Stands for all that a report has to leave out. */
+export function tooLarge({ target }: Migration): TokenConflictValue {
+  return tokenConflict.create({ kind: 'TOO_LARGE', elementId: target.id });
+}
+
+function* conflictsIn(migration: Migration, scopes: readonly ScopeTokens[]): Generator<Conflict> {
+  const mapped = (id: string) => targetIdOf(migration, id);
+  const progress = scopes.map((scope) => ({
+    scope,
+    before: new Map([...stepProgress(scope.source)].map(([id, each]) => [mapped(id) ?? '', each])),
+    after: stepProgress(scope.target),
+  }));
+  // A step may have moved to another scope.
+  const mayHaveRun = passedIn(progress.map(({ before }) => before));
+  const countsAsRun = passedIn(progress.map(({ after }) => after));
+  for (const { scope, before, after } of progress) {
+    const starved = starvedFlows(scope, mapped);
+    for (const flow of starved) {
+      const [elementId = '', otherElementId = ''] = [flow.next[0]?.id, flow.previous[0]?.id];
+      const missing = startOfBranch(flow, scope, mayHaveRun);
+      yield { scope, value: { kind: 'STUCK_JOIN', elementId, otherElementId }, missing };
+    }
+    for (const { pair, isInARow, repeatedIds: all } of unjoinedTokens(scope)) {
+      const [{ id: elementId }, second] = pair;
+      const repeatedIds = all.slice(0, TOKEN_CONFLICT_REPORT.repeatedSteps);
+      const surplus = isInARow && !waitsAtJoin(second) ? second : undefined;
+      yield {
+        scope,
+        value: { kind: 'UNJOINED_TOKENS', elementId, otherElementId: second.id, repeatedIds },
+        surplus,
+      };
+    }
+    for (const [elementId, now] of after) {
+      const isNewlyAhead =
+        now !== 'passed' && before.get(elementId) !== 'pending' && before.get(elementId) !== now;
+      if (isNewlyAhead && mayHaveRun.has(elementId))
+        yield { scope, value: { kind: 'REPEATED_STEP', elementId } };
+    }
+    // The conflict of a stuck join covers the steps of its branch.
+    const covered = new Set([...closure(starved, 'earlier')].flatMap(({ stepIds }) => stepIds));
+    for (const [elementId, was] of before) {
+      const isLeftBehind =
+        was === 'pending' && after.get(elementId) !== 'pending' && countsAsRun.has(elementId);
+      if (isLeftBehind && !covered.has(elementId))
+        yield { scope, value: { kind: 'SKIPPED_STEP', elementId } };
+    }
+  }
+}
+
+function passedIn(scopes: readonly ReadonlyMap<string, Progress>[]): ReadonlySet<string> {
+  return new Set(
+    scopes.flatMap((steps) => [...steps].flatMap(([id, each]) => (each === 'pending' ? [] : id))),
+  );
+}
+
+/** The first element of the flow's branch behind which no step may have run. */
+function startOfBranch(
+  flow: TokenNode,
+  { target }: ScopeTokens,
+  mayHaveRun: ReadonlySet<string>,
+): TokenNode | undefined {
+  const tokens = target.tokens.filter(isInFlow);
+  const branch = [...closure([flow], 'earlier')].filter((node) =>
+    tokens.every(({ concurrent }) => concurrent.has(node)),
+  );
+  const done = closure(
+    branch.filter(({ stepIds }) => stepIds.some((id) => mayHaveRun.has(id))),
+    'earlier',
+  );
+  const starts = branch.filter((node) => !done.has(node) && canBeActivated(node));
+  const notFirst = closure(
+    starts.flatMap(({ later }) => later),
+    'later',
+  );
+  return starts.find((node) => !notFirst.has(node));
+}
+
+function canBeActivated({ element, gateway, previous }: TokenNode): boolean {
+  const isJoin = gateway !== undefined && previous.length > 1;
+  return hasActivatableType(element) && !isBehindEventBasedGateway(element) && !isJoin;
+}
+
+/** A modification names elements by their ids, which is ambiguous if a scope around them has several instances. */
+function runsOnce({ target }: ScopeTokens, elements: readonly ElementPlan[]): boolean {
+  for (let { scope } = target; scope.elementType !== 'PROCESS'; scope = scope.flowScope)
+    if (elements.filter((plan) => plan.target === scope).length > 1) return false;
+  return true;
+}
+
+/** Adds the missing tokens and ends the surplus ones. Undefined unless the same check then finds nothing. */
+function modificationFor(
+  migration: Migration,
+  scopes: readonly ScopeTokens[],
+  conflicts: readonly Conflict[],
+): Pick<TokenConflictValue, 'activateIds' | 'terminateIds'> | undefined {
+  const nodesOf = (some: readonly Conflict[], role: 'missing' | 'surplus') => [
+    ...new Set(some.flatMap((conflict) => conflict[role] ?? [])),
+  ];
+  const [missing, surplus] = [nodesOf(conflicts, 'missing'), nodesOf(conflicts, 'surplus')];
+  if (missing.length + surplus.length === 0) return undefined;
+  const modified = scopes.map((scope): ScopeTokens => {
+    const added = nodesOf(
+      conflicts.filter((conflict) => conflict.scope === scope),
+      'missing',
+    );
+    const tokens = [...scope.target.tokens.filter((node) => !surplus.includes(node)), ...added];
+    return { ...scope, target: { ...scope.target, tokens } };
+  });
+  if (conflictsIn(migration, modified).next().done !== true) return undefined;
+  return { activateIds: missing.map(({ id }) => id), terminateIds: surplus.map(({ id }) => id) };
+}

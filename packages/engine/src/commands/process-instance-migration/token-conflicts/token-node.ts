@@ -1,0 +1,38 @@
+/** An element or a sequence flow, as a place that a token passes. */
+import type { FlowNode, SequenceFlow } from '@grevy/bpmn';
+import type { GraphNode } from '@grevy/bpmn/document';
+
+export interface TokenNode extends GraphNode {
+  readonly element: FlowNode | SequenceFlow;
+  readonly next: TokenNode[];
+  readonly previous: TokenNode[];
+  /** Like `next` and `previous`, within one round of each loop: the way back into a loop leads to the loop's exits instead. */
+  readonly later: TokenNode[];
+  readonly earlier: TokenNode[];
+  /** The nodes that can have a token together with this one. Two triggers of one event do not count. */
+  readonly concurrent: Set<TokenNode>;
+  /** The ids of the steps that a token here runs: the element itself, or all steps inside it. */
+  readonly stepIds: string[];
+  mayEndScope: boolean;
+  /** A non-interrupting boundary event leads here, so any number of tokens may arrive. */
+  isRepeatable: boolean;
+}
+
+/** The given nodes, and all to which the edges lead from there. */
+export function closure(
+  start: Iterable<TokenNode>,
+  edges: 'next' | 'later' | 'earlier',
+): ReadonlySet<TokenNode> {
+  const nodes = new Set(start);
+  for (const node of nodes) for (const each of node[edges]) nodes.add(each);
+  return nodes;
+}
+
+/** Every element but these two gateways may take several of its outgoing flows. */
+export function forkedFlowsOf({ element: { elementType }, next }: TokenNode): readonly TokenNode[] {
+  if (elementType === 'EXCLUSIVE_GATEWAY' || elementType === 'EVENT_BASED_GATEWAY') return [];
+  return next.filter(({ element }) => element.elementType === 'SEQUENCE_FLOW');
+}
+
+/** Counts the entries that the analysis of a process creates. Returns false once they are too many. */
+export type Spend = (entries: number) => boolean;

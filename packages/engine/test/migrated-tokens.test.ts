@@ -1,0 +1,257 @@
+// What a migration says about tokens that do not fit its target, and the fingerprint of its dry run.
+import { describe, expect, it } from 'vitest';
+import { MigrationScene } from './support/migration-scene.js';
+
+const GATEWAYS = { and: 'parallel', xor: 'exclusive', or: 'inclusive' };
+
+/** From paths such as `start and1 a and2, and1 b and2`. Elements that are not declared are gateways, ends or service tasks. */
+function scope(paths: string, ...declared: string[]): string {
+  const rows = paths.split(', ').map((path) => path.split(' '));
+  const typeOf = (id: string) => {
+    const kind = id.replace(/\d/, '');
+    if (kind in GATEWAYS) return `${GATEWAYS[kind]}Gateway`;
+    return ['start', 'end'].includes(kind) ? `${kind}Event` : 'serviceTask type=work';
+  };
+  const ids = [...new Set(rows.flat())].filter((id) => !declared.some((line) => line.startsWith(`${id}:`)));
+  const flows = rows.flatMap((row) =>
+    row.slice(1).map((to, index) => {
+      const from = row[index];
+      return `${from}_${to}: ${from} -> ${to}${/^x?or1$/.test(from) ? ` if "=${to} != false"` : ''}`;
+    }),
+  );
+  return [...ids.map((id) => `${id}: ${typeOf(id)}`), ...declared, ...flows].join('\n');
+}
+
+const sub = (paths: string, attributes = '') => `sub: subProcess ${attributes} {\n${scope(paths)}\n}`;
+const REMINDER =
+  'remind: boundaryEvent attachedTo=a onMessage=remind correlationKey="=id" cancelActivity=false';
+const TWO = 'start and1 a and2 pay, and1 b and2';
+const THREE = `${TWO}, and1 c d and2`;
+const INNER = (paths: string) => paths.replace('start', 'start2');
+
+/** @param actions the jobs to complete, and `remind` for the message */
+function sceneOf(source: string, actions: string, target: string) {
+  const scene = new MigrationScene();
+  scene.deploy(`process p\n${source}`);
+  const key = scene.create('p', { id: 'k' });
+  for (const action of actions.split(' ').filter(Boolean))
+    if (action === 'remind') scene.publish('remind', 'k');
+    else scene.completeJob(action);
+  scene.deploy(`process p\n${target}`);
+  const check = () => scene.migrate(key, 'p', { reportsTokenConflicts: true }, 'CHECK').record.value;
+  return { scene, key, check };
+}
+
+function conflictsOf(source: string, actions: string, target: string): string[] {
+  return sceneOf(source, actions, target)
+    .check()
+    .tokenConflicts.map(({ kind, elementId, otherElementId, repeatedIds, activateIds, terminateIds }) =>
+      [
+        kind,
+        elementId,
+        otherElementId,
+        repeatedIds.join(),
+        ...activateIds.map((id) => `+${id}`),
+        ...terminateIds.map((id) => `-${id}`),
+      ]
+        .filter(Boolean)
+        .join(' '),
+    );
+}
+
+const LOOP = (body: string) => scope(`start xor2 ${body} xor1 end, xor1 xor2`);
+const REWORK = 'start xor2 and1 a xor1 and2 pay, and1 b and2, xor1 edit xor2';
+const MANY = 'loop.inputCollection="=[1,2]"';
+
+it.each([
+  ['a new branch', scope(TWO), '', scope(THREE), ['STUCK_JOIN and2 d +c']],
+  ['a new branch beside a token at the join', scope(TWO), 'a', scope(THREE), ['STUCK_JOIN and2 d +c']],
+  ['a branch that has run', scope('start a b pay'), 'a', scope(TWO), ['STUCK_JOIN and2 a']],
+  ['a branch that has not run', scope('start a b pay'), '', scope(TWO), ['STUCK_JOIN and2 b +b']],
+  [
+    'a new branch in a loop',
+    scope('start xor2 and1 a and2 xor1 end, and1 b and2, xor1 xor2'),
+    '',
+    scope('start xor2 and1 a and2 xor1 end, and1 b and2, and1 c and2, xor1 xor2'),
+    ['STUCK_JOIN and2 c +c'],
+  ],
+  [
+    'a new branch beside a way to terminate',
+    scope(TWO),
+    '',
+    scope(
+      `${THREE}, late end2`,
+      'late: boundaryEvent attachedTo=a timeDuration=P1D',
+      'end2: endEvent terminate=true',
+    ),
+    ['STUCK_JOIN and2 d +c'],
+  ],
+  [
+    'a new branch in a sub-process',
+    scope('start sub', sub(INNER(TWO))),
+    '',
+    scope('start sub', sub(INNER(THREE))),
+    ['STUCK_JOIN and2 d +c'],
+  ],
+  [
+    'a new branch in several runs of a sub-process',
+    scope('start sub', sub(INNER(TWO), MANY)),
+    '',
+    scope('start sub', sub(INNER(THREE), MANY)),
+    ['STUCK_JOIN and2 d'],
+  ],
+  [
+    'a new branch behind an event that can occur again',
+    scope('start a, remind and1 b and2, and1 c and2', REMINDER),
+    'remind',
+    scope('start a, remind and1 b and2, and1 c and2, and1 d and2', REMINDER),
+    ['STUCK_JOIN and2 d +d'],
+  ],
+  [
+    'a new branch beside a way back to the fork',
+    scope(REWORK),
+    '',
+    scope(`${REWORK}, and1 c and2`),
+    ['STUCK_JOIN and2 c +c'],
+  ],
+  ['branches in a row', scope(TWO), '', scope('start a b pay'), ['UNJOINED_TOKENS a b b,pay -b']],
+  [
+    'branches that have become alternatives',
+    scope(TWO),
+    '',
+    scope(TWO.replaceAll('and', 'xor')),
+    ['UNJOINED_TOKENS a b pay'],
+  ],
+  [
+    'a join that has become a merge',
+    scope('start and1 a or2 pay, and1 b or2'),
+    '',
+    scope('start xor1 a xor2 pay, xor1 b xor2'),
+    ['UNJOINED_TOKENS a b pay'],
+  ],
+  [
+    'a step that has moved ahead of the token',
+    scope('start a b pay'),
+    'a',
+    scope('start b a pay'),
+    ['REPEATED_STEP a'],
+  ],
+  [
+    'a step that has moved behind the token',
+    scope('start a b pay'),
+    '',
+    scope('start b a pay'),
+    ['SKIPPED_STEP b'],
+  ],
+  ['steps that are swapped in a loop', LOOP('a b'), 'a', LOOP('b a'), ['REPEATED_STEP a']],
+  [
+    'a step that has moved into a later sub-process',
+    scope('start a b'),
+    'a',
+    scope('start b sub', sub('start2 a')),
+    ['REPEATED_STEP a'],
+  ],
+  [
+    'a step that has moved behind a token in a sub-process',
+    scope('start sub b', sub('start2 a')),
+    '',
+    scope('start sub', sub('start2 b a')),
+    ['SKIPPED_STEP b'],
+  ],
+  [
+    'a branch that has ended without a join',
+    scope('start and1 a, and1 b'),
+    'a',
+    scope('start b a'),
+    ['REPEATED_STEP a'],
+  ],
+  [
+    'a reminder that has become a step',
+    scope('start a pay, remind b', REMINDER),
+    'remind b',
+    scope('start a b pay'),
+    ['REPEATED_STEP b'],
+  ],
+])('names %s', (_, source, actions, target, conflicts) => {
+  expect(conflictsOf(source, actions, target)).toEqual(conflicts);
+});
+
+const ENDING = [
+  'late: boundaryEvent attachedTo=b onMessage=remind correlationKey="=id"',
+  'end2: endEvent terminate=true',
+];
+
+it.each([
+  [
+    'a new branch ahead',
+    scope(TWO.replace('start', 'start first')),
+    '',
+    scope(THREE.replace('start', 'start first')),
+  ],
+  ['a new branch that is passed', scope(TWO), 'a b', scope(THREE)],
+  [
+    'a new branch of an inclusive gateway',
+    scope(TWO.replaceAll('and', 'or')),
+    'a',
+    scope(THREE.replaceAll('and', 'or')),
+  ],
+  ['new steps on both sides of the token', scope('start a'), '', scope('start b a c')],
+  ['a way back out of a branch', scope(REWORK), 'b', scope(`${REWORK}, pay c`)],
+  ['a new way back', scope('start a b'), 'a', LOOP('a b')],
+  ['steps that are swapped ahead', scope('start a b c'), '', scope('start a c b')],
+  [
+    'two triggers of one event',
+    scope('start a, remind b c', REMINDER),
+    'remind remind b',
+    scope('start a d, remind b c', REMINDER),
+  ],
+  [
+    'runs of a sub-process at different steps',
+    scope('start sub', sub('start2 a b', MANY)),
+    'a',
+    scope('start sub c', sub('start2 a b', MANY)),
+  ],
+  [
+    'a token that a terminate end event will take from its join',
+    scope(`${TWO}, late undo end2`, ...ENDING),
+    'a remind',
+    scope(`${TWO}, late undo end2, pay c`, ...ENDING),
+  ],
+])('has no conflict for %s', (_, source, actions, target) => {
+  expect(conflictsOf(source, actions, target)).toEqual([]);
+});
+
+it('names a join that an earlier migration has deadlocked', () => {
+  const { scene, key, check } = sceneOf(scope(TWO), '', scope(THREE));
+  expect(scene.migrate(key, 'p').reason).toBeUndefined();
+  scene.deploy(`process p\n${scope(`${THREE}, pay e`)}`);
+  expect(check().tokenConflicts).toMatchObject([{ kind: 'STUCK_JOIN', elementId: 'and2' }]);
+});
+
+it('says that a process with too many parallel branches was not checked', { tags: 'long' }, () => {
+  const branches = (count: number) =>
+    Array.from({ length: count }, (_, index) => `and1 t_${index} and2`).join(', ');
+  const wide = (count: number) => scope(`start a and1, ${branches(count)}`);
+  expect(conflictsOf(scope('start a'), '', wide(200))).toEqual([]);
+  expect(conflictsOf(scope('start a'), '', wide(300))).toEqual(['TOO_LARGE p']);
+});
+
+describe('a fingerprint', () => {
+  it('stops the migration of an instance that has moved on', () => {
+    const { scene, key, check } = sceneOf(scope('start a b c'), '', scope('start a b d c'));
+    const { fingerprint } = check();
+    scene.completeJob('a');
+
+    expect(scene.migrate(key, 'p', { fingerprint }).reason).toContain('it has moved on since its dry run');
+    expect(scene.migrate(key, 'p', { fingerprint: check().fingerprint }).reason).toBeUndefined();
+  });
+
+  it('stays while the items of a loop complete', () => {
+    const items = 'a: serviceTask type=work loop.inputCollection="=[1,2,3]"';
+    const { scene, check } = sceneOf(scope('start a', items), '', scope('start a b', items));
+    const { fingerprint } = check();
+    scene.completeJob('a');
+
+    expect(check().fingerprint).toBe(fingerprint);
+  });
+});
