@@ -154,4 +154,22 @@ describe.skipIf(CHROMIUM === undefined)('an operator who migrates', { timeout: 1
     await expectUsable(page);
     expect(browser.takeProblems()).toEqual([]);
   });
+
+  it('is warned of a join that would get no token', async () => {
+    const branch = (id: string) =>
+      `\n ${id}: serviceTask type=${id}\n to-${id}: start -> ${id}\n from-${id}: ${id} -> join`;
+    const hiring = `process hiring\n start: startEvent\n join: parallelGateway${branch('laptop')}${branch('badge')}`;
+    await deployed(server, modelToXml(hiring));
+    const { processInstanceKey } = await post('/process-instances', { processDefinitionId: 'hiring' });
+    await deployed(server, modelToXml(hiring + branch('parking')));
+    await send(server, 'GET', '/grevy/running-versions?tenantId=<default>');
+    const page = await browser.open('/processes?process=hiring');
+    await page.getByRole('button', { name: 'Migrate…' }).click();
+
+    const warning = page.getByRole('group', { name: 'Tokens that do not fit' });
+    await warning.getByText("The join 'join' would wait for ever").waitFor();
+    await warning.getByText(`grevy modify ${processInstanceKey} --activate parking`).waitFor();
+    await expectUsable(page);
+    expect(browser.takeProblems()).toEqual([]);
+  });
 });

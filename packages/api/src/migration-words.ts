@@ -1,5 +1,13 @@
-/** What a migration says about kept properties, kept models and missing variables, for the monitor and the command line. */
-import type { KeptModel, KeptProperty, MigrationDryRun, MissingVariable } from './grevy/migration.js';
+/** What a migration says about tokens, kept properties, kept models and missing variables, for the monitor and the command line. */
+import type {
+  KeptModel,
+  KeptProperty,
+  MigrationDryRun,
+  MissingVariable,
+  TokenConflict,
+} from './grevy/migration.js';
+import { withPermissionAdvice } from './identity/permission-advice.js';
+import { shellWord } from './shell-word.js';
 
 const PROPERTY_NAMES: Readonly<Record<KeptProperty['property'], string>> = {
   MESSAGE_NAME: 'message',
@@ -144,7 +152,52 @@ export function formatMissingVariable({
   return `'${name}' is missing. The target reads it at '${readBy}', but writes it at '${writtenBy}', which is already passed.`;
 }
 
+/**
+ * @param instances their number with its noun
+ * @param reasons a server of 1.5 gives none
+ */
+export function formatUncheckedVariables(instances: string, reasons: readonly string[]): string {
+  return [`The variables of ${instances} were not checked.`, ...reasons.map(withPermissionAdvice)].join(' ');
+}
+
 /** @param instances their number with its noun */
-export function formatUncheckedVariables(instances: string): string {
-  return `The variables of ${instances} were not checked. Either you may not read the instances or the target, or the models or the contract could not be analysed.`;
+export function formatUncheckedTokens(instances: string): string {
+  return `The tokens of ${instances} were not compared with the gateways of the target, because the server is older or its upgrade has not finished.`;
+}
+
+export function formatTokenConflict({ kind, elementId, otherElementId, repeatedIds }: TokenConflict): string {
+  switch (kind) {
+    case 'STUCK_JOIN':
+      return `The join '${elementId}' would wait for ever, because the branch with '${otherElementId}' gets no token.`;
+    case 'UNJOINED_TOKENS': {
+      const steps = repeatedIds.map((id) => `'${id}'`).join(', ');
+      const consequence =
+        steps === '' ? 'both would go on where only one should' : `${steps} would run twice`;
+      return `The tokens at '${elementId}' and '${otherElementId}' are no longer joined, so ${consequence}.`;
+    }
+    case 'REPEATED_STEP':
+      return `'${elementId}' may have run already, and would run again, because the target has it further on.`;
+    case 'SKIPPED_STEP':
+      return `'${elementId}' has not run yet, and would be skipped, because the target has it earlier.`;
+    case 'TOO_LARGE':
+      return `Not everything was checked, because '${elementId}' has too many parallel branches, loops or findings.`;
+  }
+}
+
+export const TOKEN_CONFLICT_ADVICE =
+  'It is safest to leave these instances on their version until they have passed the changed part, and to migrate them then.';
+
+export const MODIFICATION_ADVICE =
+  'Until an instance is modified, all of its tokens go on, so pause the job type of a step that is to be terminated.';
+
+/** The command that repairs an instance after its migration. Undefined if no modification does. */
+export function commandToModify(
+  { activateIds, terminateIds }: TokenConflict,
+  key: string,
+): string | undefined {
+  const options = [
+    ...activateIds.flatMap((id) => ['--activate', id]),
+    ...terminateIds.flatMap((id) => ['--terminate', id]),
+  ];
+  return options.length === 0 ? undefined : `grevy modify ${key} ${options.map(shellWord).join(' ')}`;
 }

@@ -49,7 +49,7 @@ const EMPTY_LITERALS = {
   'operations/process-instances.ts': { items: EMPTY_CASE },
   'people/task-readers.ts': { 'assignee candidateUsers': NO_RESPONSE },
   'process-instances/list-with-cases.ts': { text: NO_RESPONSE },
-  'process-instances/migration-dry-run.ts': { rejections: EMPTY_CASE },
+  'process-instances/migration-dry-run.ts': { 'rejections fingerprints': EMPTY_CASE },
   'process-instances/modification.ts': { elementId: NO_RESPONSE },
   'requests/own-requests.ts': { nextCursor: 'The last page has no next one.' },
   'rows.ts': { hasMoreTotalItems: EXACT_COUNT },

@@ -21,6 +21,6 @@ export type { PublishedMessage, StartOptions, Tenant } from './tenant.js';
 export { assertThat, type ProcessAssertions } from './matchers/assert-that.js';
 export type { ExpectedIncident } from './matchers/checks.js';
 export { processMatchers, type ProcessMatchers } from './matchers/matchers.js';
-export type { MigrationOptions } from './partition/migration-command.js';
+export type { MigrationConflict, MigrationOptions } from './partition/migration-command.js';
 export type { TestUserTask } from './user-tasks/test-user-task.js';
 export type { UserTaskChanges, UserTaskOptions, UserTasks } from './user-tasks/user-tasks.js';

@@ -45,7 +45,13 @@ import { clusterVariableCommand } from './partition/cluster-variable-command.js'
 import { jobPolicyCommand, type TestJobPolicy } from './partition/job-policy-command.js';
 import { CommandRefused, isRejectionOf, requestOfCommand, type LogCommand } from './partition/log-command.js';
 import { activationRequest, type AdHocActivations } from './partition/ad-hoc-requests.js';
-import { migrationCommand, type MigrationOptions } from './partition/migration-command.js';
+import {
+  conflictsIn,
+  dryRunOf,
+  migrationCommand,
+  type MigrationConflict,
+  type MigrationOptions,
+} from './partition/migration-command.js';
 import type { PartitionNetwork } from './partition/partition-network.js';
 import { dueMoments } from './partition/pass-time.js';
 import { adHocSubProcessesAt } from './process/active-elements.js';
@@ -291,6 +297,19 @@ export class TestEngine {
    */
   async migrate(instance: ProcessInstance, options: MigrationOptions = {}): Promise<void> {
     await this.write(migrationCommand(this.#parts.partitions.states, instance.key, options));
+  }
+
+  /**
+   * The dry run of `migrate`: the tokens that would not fit the target, and the properties that would be kept.
+   * @throws CommandRefused with the reason when the engine would reject the migration
+   */
+  async checkMigration(
+    instance: ProcessInstance,
+    options: MigrationOptions = {},
+  ): Promise<readonly MigrationConflict[]> {
+    const before = this.records.length;
+    await this.write(dryRunOf(migrationCommand(this.#parts.partitions.states, instance.key, options)));
+    return conflictsIn(this.records.slice(before), instance.key);
   }
 
   /** All instances of a process, however they were started, in order. */

@@ -31,3 +31,18 @@ it('migrates an instance, which goes on in the latest version', async () => {
   expect(order.waiting).toMatchObject([{ elementId: 'ship' }]);
   expect(order.trail.filter((id) => id === 'direct')).toHaveLength(1);
 });
+
+it('names the conflicts of a migration without migrating', async () => {
+  const engine = await TestEngine.start();
+  onTestFinished(() => engine.close());
+  await engine.deploy({ name: 'order.bpmn', content: modelToXml(ORDER) });
+  const order = await engine.start('order');
+  const branch = '  pack: serviceTask type=pack\n  f3: start -> pack\n  f4: pack -> join';
+  await engine.deploy({ name: 'order.bpmn', content: modelToXml(ORDER.replace('=charge', '=pay') + branch) });
+
+  expect(await engine.checkMigration(order)).toEqual([
+    { id: 'stuck-join:join:pack', message: expect.stringContaining('would wait for ever') },
+    { id: 'job-type:charge', message: expect.stringContaining("keeps the job type 'charge'") },
+  ]);
+  expect(await engine.checkMigration(order, { version: 1 })).toEqual([]);
+});

@@ -1,5 +1,11 @@
 /** A migration in which the engine maps the elements with equal ids, and its dry run. */
-import { CHANGED_EVENT_PROPERTIES, KEPT_PROPERTIES, MIGRATION_REMEDIES } from '@grevy/protocol';
+import {
+  CHANGED_EVENT_PROPERTIES,
+  KEPT_PROPERTIES,
+  MIGRATION_REMEDIES,
+  type MigrationReport,
+  TOKEN_CONFLICTS,
+} from '@grevy/protocol';
 import { processInstanceResource } from '../resources/process-instances.js';
 import { listOf, object } from '../schema/composites.js';
 import { targets } from '../schema/filter.js';
@@ -25,7 +31,11 @@ const planFields = {
   updateTaskElementIds: optional(listOf(text), []),
 };
 
-export const automaticMigration = object(planFields);
+export const automaticMigration = object({
+  ...planFields,
+  /** From a dry run. The migration is rejected if the instance has moved on since then. */
+  fingerprint: optional(text),
+});
 
 export const automaticBatchMigration = object({
   filter: targets(processInstanceResource.filter),
@@ -91,7 +101,28 @@ const keptModel = object({
   ...instanceFields,
 });
 
+/** The instances whose tokens do not fit the target. All ids are those of the target. */
+const tokenConflict = object({
+  kind: choice(...TOKEN_CONFLICTS),
+  /** The join, one of the unjoined tokens, the step, or the process that is too large to be checked. */
+  elementId: text,
+  /** The end of the branch that gets no token, or the other unjoined token. */
+  otherElementId: text,
+  /** The first steps that both of the unjoined tokens would run. */
+  repeatedIds: listOf(text),
+  /** A modification after the migration that leaves no conflict of tokens. Both are empty if none was found. */
+  activateIds: listOf(text),
+  terminateIds: listOf(text),
+  ...instanceFields,
+});
+
+/** A finding of any kind that a strict migration refuses. Findings that differ only in their values have the same ID. */
+const conflict = object({ id: text, message: text, count: integer });
+
 const reportFields = {
+  tokenConflicts: listOf(tokenConflict),
+  /** During a rolling upgrade, no tokens are checked. */
+  instancesWithUncheckedTokens: integer,
   keptProperties: listOf(keptProperty),
   /** During a rolling upgrade, only events and job types are compared. */
   partlyComparedInstances: integer,
@@ -118,6 +149,10 @@ export const migrationDryRun = object({
   keptModels: listOf(keptModel),
   /** How many of the migratable instances `missingVariables` and `keptModels` say nothing about. */
   instancesWithUncheckedVariables: integer,
+  uncheckedVariableReasons: listOf(text),
+  conflicts: listOf(conflict),
+  /** Of the migratable instances whose tokens were checked. */
+  fingerprints: listOf(object({ processInstanceKey: key, fingerprint: text })),
   /** The filter matches more instances than one request checks. */
   isIncomplete: flag,
 });
@@ -126,13 +161,15 @@ export type MigrationRejection = Result<typeof migrationRejection>;
 export type ChangedEvent = Result<typeof changedEvent>;
 export type ChangedJob = Result<typeof changedJob>;
 export type KeptProperty = Result<typeof keptProperty>;
+export type TokenConflict = Result<typeof tokenConflict>;
+export type MigrationConflict = Result<typeof conflict>;
 export type MigrationResult = Result<typeof migrationResult>;
 export type MigrationDryRun = Result<typeof migrationDryRun>;
 export type MissingVariable = Result<typeof missingVariable>;
 export type KeptModel = Result<typeof keptModel>;
 export type MigrationVariables = Pick<
   MigrationDryRun,
-  'missingVariables' | 'keptModels' | 'instancesWithUncheckedVariables'
+  'missingVariables' | 'keptModels' | 'instancesWithUncheckedVariables' | 'uncheckedVariableReasons'
 >;
 
 const MAX_EXAMPLES = 5;
@@ -142,12 +179,40 @@ export function groupedByReason(rejections: readonly MigrationRejection[]): read
   return grouped(rejections, ({ reason }) => reason);
 }
 
+/** The engine's report about one instance. */
+export function resultOfReport(processInstanceKey: string, report: MigrationReport): MigrationResult {
+  const counted = <Entry>(entry: Entry) => ({
+    ...entry,
+    count: 1,
+    processInstanceKeys: [processInstanceKey],
+  });
+  const keptProperties = report.keptProperties.map(counted);
+  return groupedByChange([
+    {
+      tokenConflicts: report.tokenConflicts.map(counted),
+      instancesWithUncheckedTokens: report.reportsTokenConflicts ? 0 : 1,
+      changedEvents: report.changedEvents.map(counted),
+      changedJobs: report.changedJobs.map(counted),
+      ...(report.reportsKeptProperties ? { keptProperties } : { partlyComparedInstances: 1 }),
+    },
+  ]);
+}
+
 /** One entry for each change, the most frequent first. The results of an older server lack some lists. */
 export function groupedByChange(results: readonly Partial<MigrationResult>[]): MigrationResult {
   const events = results.flatMap(({ changedEvents = [] }) => changedEvents);
   const jobs = results.flatMap(({ changedJobs = [] }) => changedJobs);
   const likenessOf = ({ elementId, kept, target }: ChangedJob) => JSON.stringify([elementId, kept, target]);
   return {
+    tokenConflicts: grouped(
+      results.flatMap(({ tokenConflicts = [] }) => tokenConflicts),
+      ({ kind, elementId, otherElementId, activateIds, terminateIds }) =>
+        JSON.stringify([kind, elementId, otherElementId, activateIds, terminateIds]),
+    ),
+    instancesWithUncheckedTokens: results.reduce(
+      (sum, each) => sum + (each.instancesWithUncheckedTokens ?? 0),
+      0,
+    ),
     keptProperties: grouped(results.flatMap(keptPropertiesOf), (each) =>
       [each.property, each.name, each.remedy, each.remedyElementId, likenessOf(each)].join(),
     ),
@@ -196,6 +261,7 @@ export function groupedByVariable(results: readonly Partial<MigrationVariables>[
       (sum, each) => sum + (each.instancesWithUncheckedVariables ?? 0),
       0,
     ),
+    uncheckedVariableReasons: [...new Set(results.flatMap((each) => each.uncheckedVariableReasons ?? []))],
   };
 }
 

@@ -2,6 +2,7 @@
 export * from './grants.js';
 export * from './kinds.js';
 export * from './memberships.js';
+export * from './permission-advice.js';
 export * from './permission-words.js';
 export * from './ready-roles.js';
 export * from './security-notes.js';

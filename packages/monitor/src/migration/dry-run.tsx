@@ -1,17 +1,13 @@
 /** What the engine says of a migration before it is done. */
 import type { MigrationDryRun } from '@grevy/api';
-import {
-  commandToSet,
-  formatMissingVariable,
-  formatPartlyCompared,
-  formatUncheckedVariables,
-  MISSING_VARIABLE_ADVICE,
-} from '@grevy/api/migration-words';
+import { uncheckedParts } from '@grevy/api/migration-conflicts';
+import { commandToSet, formatMissingVariable, MISSING_VARIABLE_ADVICE } from '@grevy/api/migration-words';
 import { toInstance } from '../address.js';
 import { counted, numberText } from '../format/numbers.js';
 import { formatRejection } from '../format/rejections.js';
 import { Key } from '../parts/key.js';
 import type { QueryState } from '../server/use-query.js';
+import { TokenConflicts } from './token-conflicts.js';
 
 interface DryRunProps {
   readonly dryRun: QueryState<MigrationDryRun>;
@@ -28,8 +24,7 @@ export function DryRun({ dryRun: { value, rejection }, selection }: DryRunProps)
     );
   }
   if (value === undefined) return <p role="status">Checking the instances…</p>;
-  const { checked, migratable, rejections, isIncomplete } = value;
-  const { missingVariables, instancesWithUncheckedVariables: unchecked, partlyComparedInstances } = value;
+  const { checked, migratable, rejections, isIncomplete, missingVariables, tokenConflicts } = value;
   const command = commandToSet(missingVariables, selection);
   return (
     <>
@@ -50,6 +45,7 @@ export function DryRun({ dryRun: { value, rejection }, selection }: DryRunProps)
           <p class="message">{reason}</p>
         </div>
       ))}
+      <TokenConflicts conflicts={tokenConflicts} />
       {missingVariables.length > 0 && (
         <div class="error-box finding" role="group" aria-label="Missing variables">
           {missingVariables.map(({ processInstanceKeys: [example = ''], ...variable }) => (
@@ -68,10 +64,11 @@ export function DryRun({ dryRun: { value, rejection }, selection }: DryRunProps)
           )}
         </div>
       )}
-      {unchecked > 0 && <p class="soft">{formatUncheckedVariables(counted(unchecked, 'instance'))}</p>}
-      {partlyComparedInstances > 0 && (
-        <p class="soft">{formatPartlyCompared(counted(partlyComparedInstances, 'instance'))}</p>
-      )}
+      {uncheckedParts(value).map(({ id, message }) => (
+        <p key={id} class="soft">
+          {message}
+        </p>
+      ))}
     </>
   );
 }

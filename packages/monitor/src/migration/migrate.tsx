@@ -1,6 +1,11 @@
 /** Migrates one instance or many, and shows before which of them the engine would move. */
 import type { MigrationDryRun, MigrationResult, ProcessDefinition } from '@grevy/api';
-import { formatKeptProperty, listedProperties, REMEDY_OPTIONS } from '@grevy/api/migration-words';
+import {
+  formatKeptProperty,
+  formatTokenConflict,
+  listedProperties,
+  REMEDY_OPTIONS,
+} from '@grevy/api/migration-words';
 import { shellWord } from '@grevy/api/shell-word';
 import type { ComponentChildren } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
@@ -87,10 +92,16 @@ export function Migrate({ scope, processInstanceKey, selection, count = 0 }: Mig
   const some = migratable > 0 && migratable < checked ? `${numberText(migratable)} of ` : '';
   const what = isIncomplete || migratable === 0 ? 'instances' : some + counted(checked, 'instance');
   const migrateOne = async () => {
-    // Only a request with this field is told of all kept properties.
+    // Only a request with this field is told of all findings.
     const result = await post<MigrationResult | ''>(path, { recreateJobElementIds: [], ...body });
-    const kept = result === '' ? [] : result.keptProperties.map(formatKeptProperty);
-    return { text: [`Migrated to version ${String(target?.version)}.`, ...kept].join(' ') };
+    const found =
+      result === ''
+        ? []
+        : [
+            ...result.tokenConflicts.map(formatTokenConflict),
+            ...result.keptProperties.map(formatKeptProperty),
+          ];
+    return { text: [`Migrated to version ${String(target?.version)}.`, ...found].join(' ') };
   };
   const words = source === undefined ? '' : selectionWords(source, processInstanceKey, selection, tenantId);
   const editor = models && { ...models, mapping, tokens, selectedId, onSelect: setSelectedId, onMap };

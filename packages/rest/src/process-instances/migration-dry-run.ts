@@ -2,12 +2,13 @@
 import {
   groupedByChange,
   groupedByReason,
+  resultOfReport,
   type automaticBatchMigration,
-  type automaticMigration,
   type MigrationDryRun,
   type MigrationResult,
   type Read,
 } from '@grevy/api';
+import { conflictsOf } from '@grevy/api/migration-conflicts';
 import { WITHHELD_TEXT } from '@grevy/api/migration-words';
 import { givenKey, RejectionError } from '@grevy/gateway';
 import {
@@ -33,8 +34,8 @@ import { checkVariables } from './missing-variables.js';
 
 type Request = Read<typeof automaticBatchMigration>;
 
-/** Of one instance: a rejection, or any number of kept properties. */
-type Outcome = Pick<MigrationDryRun, 'rejections'> & Partial<MigrationResult>;
+/** Of one instance: a rejection, or any number of findings. */
+type Outcome = Pick<MigrationDryRun, 'rejections' | 'fingerprints'> & Partial<MigrationResult>;
 
 export async function dryRunMigration(request: Request, call: Call): Promise<MigrationDryRun> {
   const selected = await selectedKeys(request, MAX_DRY_RUN_INSTANCES, call);
@@ -42,26 +43,25 @@ export async function dryRunMigration(request: Request, call: Call): Promise<Mig
   const outcomes = await checkAll(keys, request, call);
   const migratable = keys.filter((_, index) => outcomes[index]?.rejections.length === 0);
   const rejections = outcomes.flatMap((each) => each.rejections);
+  const findings = { ...groupedByChange(outcomes), ...(await checkVariables(migratable, request, call)) };
   return {
     checked: keys.length,
     migratable: migratable.length,
     rejections: groupedByReason(rejections),
-    ...groupedByChange(outcomes),
-    ...(await checkVariables(migratable, request, call)),
+    ...findings,
+    conflicts: conflictsOf(findings),
+    fingerprints: outcomes.flatMap(({ fingerprints }) => fingerprints),
     isIncomplete: selected.length > keys.length,
   };
 }
 
-/** The kept properties of the first instances of a batch. */
+/** The findings in the first instances of a batch. */
 export async function sampleChanges(request: Request, call: Call): Promise<MigrationResult> {
   const selected = await selectedKeys(request, SAMPLED_INSTANCES_OF_MIGRATION, call);
   return groupedByChange(await checkAll(selected.slice(0, SAMPLED_INSTANCES_OF_MIGRATION), request, call));
 }
 
-export function migrationRequestOf(
-  key: string,
-  plan: Read<typeof automaticMigration>,
-): MigrateProcessInstance {
+export function migrationRequestOf(key: string, plan: Omit<Request, 'filter'>): MigrateProcessInstance {
   return {
     processInstanceKey: givenKey(key),
     targetProcessDefinitionKey: givenKey(plan.targetProcessDefinitionKey),
@@ -75,18 +75,11 @@ export function migrationRequestOf(
 }
 
 export function migrationResultOf(key: string, report: MigrationReport, { access }: Call): MigrationResult {
-  const counted = <Change>(change: Change) => ({ ...change, count: 1, processInstanceKeys: [key] });
   const readsModels = isPermitted(access.permissions, 'PROCESS_DEFINITION.READ_PROCESS_DEFINITION');
-  const keptProperties = report.keptProperties.map((each) =>
-    counted(readsModels ? each : withoutTexts(each)),
+  return resultOfReport(
+    key,
+    readsModels ? report : { ...report, keptProperties: report.keptProperties.map(withoutTexts) },
   );
-  return groupedByChange([
-    {
-      changedEvents: report.changedEvents.map(counted),
-      changedJobs: report.changedJobs.map(counted),
-      ...(report.reportsKeptProperties ? { keptProperties } : { partlyComparedInstances: 1 }),
-    },
-  ]);
 }
 
 /** A migration needs no permission to read the models. Without that, it shows only what instances and workers wait for. */
@@ -121,11 +114,13 @@ async function checkAll(keys: readonly string[], request: Request, call: Call): 
 async function check(key: string, request: Request, call: Call): Promise<Outcome> {
   try {
     const changes = await call.send(checkMigration, migrationRequestOf(key, request));
-    return { rejections: [], ...migrationResultOf(key, changes, call) };
+    const { fingerprint } = changes;
+    const fingerprints = fingerprint === '' ? [] : [{ processInstanceKey: key, fingerprint }];
+    return { rejections: [], fingerprints, ...migrationResultOf(key, changes, call) };
   } catch (error) {
     if (!(error instanceof RejectionError)) throw error;
     const rejection = { reason: withoutInstance(error.reason, key), count: 1, processInstanceKeys: [key] };
-    return { rejections: [rejection] };
+    return { rejections: [rejection], fingerprints: [] };
   }
 }
 

@@ -1,11 +1,21 @@
 /** Finds the variables that instances would lack after a migration and the models that they would keep, as far as the caller may read them (ADR 135). */
-import { groupedByVariable, type automaticMigration, type MigrationVariables, type Read } from '@grevy/api';
+import {
+  groupedByVariable,
+  type automaticBatchMigration,
+  type MigrationVariables,
+  type Read,
+} from '@grevy/api';
 import { loadOpenFiles, type OpenFiles } from '@grevy/gateway/model-check/release/running-server';
+import { isPermitted, unauthorizedReadReason } from '@grevy/protocol';
+import { messageOf } from '@grevy/protocol/message-of';
 import { inPages } from '@grevy/read-model';
 import { boundModels, formModel } from '../bound-models.js';
 import type { Call } from '../call.js';
+import { readOrRefuse, READS_DEFINITIONS } from '../permissions.js';
 
-type Plan = Read<typeof automaticMigration>;
+type Plan = Omit<Read<typeof automaticBatchMigration>, 'filter'>;
+
+const READ_INSTANCES = 'PROCESS_DEFINITION.READ_PROCESS_INSTANCE';
 
 /** @param keys of the instances that the engine would migrate */
 export async function checkVariables(
@@ -13,9 +23,20 @@ export async function checkVariables(
   plan: Plan,
   call: Call,
 ): Promise<MigrationVariables> {
-  // The read model may be busy or unavailable. The engine's verdict is still of use then.
-  const checked = keys.length === 0 ? [] : await checkEach(keys, plan, call).catch(() => []);
-  return groupedByVariable([...checked, { instancesWithUncheckedVariables: keys.length - checked.length }]);
+  const unchecked = (count: number, reason: string) => ({
+    instancesWithUncheckedVariables: count,
+    uncheckedVariableReasons: count === 0 ? [] : [reason],
+  });
+  try {
+    const checked = keys.length === 0 ? [] : await checkEach(keys, plan, call);
+    const reason = isPermitted(call.access.permissions, READ_INSTANCES)
+      ? 'The history has no tokens of them.'
+      : unauthorizedReadReason(READ_INSTANCES);
+    return groupedByVariable([...checked, unchecked(keys.length - checked.length, reason)]);
+  } catch (error) {
+    // The read model may be busy, or the caller may not read the models. The engine's verdict is still of use then.
+    return groupedByVariable([unchecked(keys.length, messageOf(error))]);
+  }
 }
 
 /** One result for each instance that could be checked. */
@@ -25,9 +46,11 @@ async function checkEach(
   call: Call,
 ): Promise<readonly Partial<MigrationVariables>[]> {
   const { gateway } = call.services;
-  const readModel = await call.readModel();
+  // The variables must be checked for the tokens that the engine has just seen, or for later ones.
+  const readModel = await call.currentReadModel();
   const server = {
-    modelsOf: (key: string) => boundModels(key, readModel, gateway, call),
+    modelsOf: async (key: string) =>
+      readOrRefuse(READS_DEFINITIONS, call, (reader) => boundModels(key, readModel, gateway, reader)),
     formOf: (key: string) => formModel(key, readModel, call),
   };
   const target = await server.modelsOf(plan.targetProcessDefinitionKey);

@@ -426,6 +426,7 @@ it('checks the variables of a migration only for a caller who may read the insta
       migratable: 2,
       missingVariables: [],
       instancesWithUncheckedVariables: 2,
+      uncheckedVariableReasons: [expect.stringContaining(`'${reads.find((each) => each !== only)}'`)],
     });
 });
 

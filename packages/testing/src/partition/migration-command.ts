@@ -1,7 +1,9 @@
-/** The command that migrates a process instance, with the engine's mapping of equal ids. */
+/** The commands that migrate a process instance or check its migration, with the engine's mapping of equal ids. */
+import { resultOfReport } from '@grevy/api';
+import { conflictsOf } from '@grevy/api/migration-conflicts';
 import type { ElementId, ProcessId } from '@grevy/client';
 import type { EngineState } from '@grevy/engine';
-import { keyFromText, NO_KEY } from '@grevy/protocol';
+import { type AnyRecord, keyFromText, keyToText, NO_KEY } from '@grevy/protocol';
 import type { LogCommand } from './log-command.js';
 
 export interface MigrationOptions {
@@ -19,6 +21,37 @@ export interface MigrationOptions {
   readonly replaceForms?: readonly ElementId[];
   /** Native user tasks of the target whose open tasks get the people, dates, headers and inputs that it has changed. */
   readonly updateTasks?: readonly ElementId[];
+}
+
+/** What `grevy migrate --strict` would refuse. */
+export interface MigrationConflict {
+  /** As `--accept` takes it, such as `stuck-join:join:parking`. */
+  readonly id: string;
+  readonly message: string;
+}
+
+export function dryRunOf(
+  migration: LogCommand<'PROCESS_INSTANCE_MIGRATION'>,
+): LogCommand<'PROCESS_INSTANCE_MIGRATION'> {
+  const reports = { reportsKeptProperties: true, reportsTokenConflicts: true };
+  return {
+    ...migration,
+    intent: 'CHECK',
+    value: { ...migration.value, processInstanceKey: NO_KEY, ...reports },
+  };
+}
+
+/** @param records those since the dry run was written */
+export function conflictsIn(
+  records: readonly AnyRecord[],
+  instanceKey: string,
+): readonly MigrationConflict[] {
+  for (const { valueType, intent, key, value } of records)
+    if (valueType === 'PROCESS_INSTANCE_MIGRATION' && intent === 'CHECKED' && keyToText(key) === instanceKey)
+      return conflictsOf(resultOfReport(instanceKey, value)).map(({ id, message }) => ({ id, message }));
+  throw new Error(
+    `The migration of the process instance ${instanceKey} was not checked. Is its partition paused?`,
+  );
 }
 
 /** @throws Error if the instance has ended, or there is no such version */

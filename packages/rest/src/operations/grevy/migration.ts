@@ -12,6 +12,7 @@ import { permissionToCreate } from '@grevy/gateway/commands/create-batch-operati
 import { startBatchOperation } from '../../batch-operation-requests.js';
 import { jsonBody } from '../../http/request-body.js';
 import { operation } from '../../operation.js';
+import { invalidArgument } from '../../problem.js';
 import {
   dryRunMigration,
   migrationRequestOf,
@@ -26,20 +27,25 @@ export const MIGRATION_OPERATIONS = [
     method: 'POST',
     path: '/grevy/process-instances/{processInstanceKey}/migration',
     summary:
-      'Migrate a running process instance, and map the elements with equal ids; 204 unless an event, or with recreateJobElementIds any element, keeps what the target has changed',
+      'Migrate a running process instance, and map the elements with equal ids; 204 unless an event keeps what the target has changed, or with recreateJobElementIds there is any finding',
     writes: true,
     permission: migrateProcessInstance.permission,
     body: jsonBody(automaticMigration),
     response: ok(migrationResult),
     handle: async ({ path, body }, call) => {
-      const changes = await call.send(
-        migrateProcessInstance,
-        migrationRequestOf(path.processInstanceKey, body),
-      );
+      // The engine reads an empty fingerprint as none, and would migrate an instance that nobody has checked.
+      if (body.fingerprint === '')
+        throw invalidArgument('The fingerprint is empty. Send that of a dry run, or leave it out.');
+      const changes = await call.send(migrateProcessInstance, {
+        ...migrationRequestOf(path.processInstanceKey, body),
+        fingerprint: body.fingerprint ?? '',
+      });
       const result = migrationResultOf(path.processInstanceKey, changes, call);
       // A client that knows only of changed events may rely on the 204.
       const reported =
-        body.recreateJobElementIds === undefined ? result.changedEvents : result.keptProperties;
+        body.recreateJobElementIds === undefined
+          ? result.changedEvents
+          : [...result.keptProperties, ...result.tokenConflicts];
       return reported.length > 0 ? result : undefined;
     },
   }),

@@ -33,6 +33,8 @@ function migrate(situation: Situation): Fields | undefined {
     filter: drawFilter(situation, instance),
     ...plan,
     migrationPlan: plan,
+    // A drawn fingerprint is always outdated.
+    fingerprint: undefined,
     replaceFormElementIds: someIds(({ elementType }) => elementType === 'USER_TASK'),
     recreateJobElementIds: someIds((element) => 'job' in element),
     updateTaskElementIds: someIds((element) => 'task' in element),
