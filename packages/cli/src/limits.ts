@@ -119,6 +119,9 @@ export const MAX_REPLAYED_BYTES = 256 * 1024 * 1024;
 /** Characters of a message that `grevy check` prints; `--json` has all of them. */
 export const MAX_FINDING_LENGTH = 600;
 
+/** How often `grevy migrate --strict` checks an instance again that has moved on since its last check. */
+export const MAX_STRICT_RECHECKS = 5;
+
 /** Instances in one request of `grevy migrate --dry-run`, so that each is answered well within the request timeout. */
 export const DRY_RUN_INSTANCES_PER_REQUEST = 500;
 

@@ -1,4 +1,4 @@
-// What `grevy cancel`, `suspend`, `move` and `migrate` select, send and report.
+// What `grevy cancel`, `suspend`, `move`, `modify` and `migrate` select, send and report.
 import { describe, expect, it } from 'vitest';
 import { bodiesOf, containing, grevy, INSTANCE, inTurn, pageOf, PRINTED_DATE, rejected } from './mock-api.js';
 import { onTerminal, progressOf } from './mock-process.js';
@@ -127,12 +127,32 @@ it.each([
   expect(output).toEqual([text]);
 });
 
+it.each([
+  ['--activate a --activate b --terminate c', 1, 0],
+  ['--terminate c', 0, 1],
+  ['--json', 0, 2],
+])(
+  'grevy modify 1 %s, which ends %i tokens, exits with %i',
+  async (options, terminatedElements, exitCode) => {
+    const routes = {
+      'POST /grevy/process-instances/1/modification': { activatedElements: 2, terminatedElements },
+    };
+    expect((await grevy(`modify 1 ${options}`, routes)).exitCode).toBe(exitCode);
+  },
+);
+
 describe('grevy migrate', () => {
   const DEFINITIONS = 'POST /process-definitions/search';
   const MIGRATION = 'POST /grevy/process-instances/1/migration';
   const DRY_RUN = 'POST /grevy/process-instances/migration-dry-run';
   const PLAN = { targetProcessDefinitionKey: '13', mappingInstructions: [] };
-  const CHECKED = { checked: 1, migratable: 1, rejections: [], partlyComparedInstances: 0 };
+  const OF_1_5 = { checked: 1, migratable: 1, rejections: [], partlyComparedInstances: 0 };
+  const COUNTS = { ...OF_1_5, instancesWithUncheckedTokens: 0 };
+  const checkedAs = (fingerprint: string) => ({
+    ...COUNTS,
+    fingerprints: [{ processInstanceKey: '1', fingerprint }],
+  });
+  const CHECKED = checkedAs('first');
   const GROUP = { count: 1, processInstanceKeys: ['1'] };
   const change = (elementId: string, property?: string) => ({
     ...GROUP,
@@ -147,6 +167,7 @@ describe('grevy migrate', () => {
       [DEFINITIONS]: pageOf([{ processDefinitionKey: '13', processDefinitionId: 'order', version: 3 }]),
       [MIGRATION]: {},
       [DRY_RUN]: CHECKED,
+      'GET /process-instances/1': instance('1'),
       ...routes,
     });
   const ofTwo = (field: string) => ({
@@ -233,6 +254,9 @@ describe('grevy migrate', () => {
       failed: [],
       changedEvents,
       keptProperties: [{ ...changedEvents[0], name: '', remedy: 'RESTART', remedyElementId: 'paid' }],
+      conflicts: [
+        { id: 'correlation-key:paid', message: containing("'paid' keeps"), count: 1, accepted: false },
+      ],
     });
   });
 
@@ -252,6 +276,7 @@ describe('grevy migrate', () => {
     ["'fee' is missing", LACKING],
     ['were not checked', { [DRY_RUN]: rejected(503, 'Busy') }],
     ['were not compared', { [DRY_RUN]: { checked: 1, migratable: 1, rejections: [] } }],
+    ['[unchecked:tokens]', { [DRY_RUN]: OF_1_5 }],
   ])('migrates and prints "%s", or refuses with --strict', async (text, routes) => {
     for (const words of ['1', 'process:order --yes']) {
       const [plain, strict] = [await migrate(words, routes), await migrate(`${words} --strict`, routes)];
@@ -322,6 +347,60 @@ describe('grevy migrate', () => {
     expect((await migrate('1 --strict', { [MIGRATION]: { changedJobs: [change('pay')] } })).exitCode).toBe(1);
   });
 
+  const MOVED = rejected(
+    409,
+    "Expected to migrate process instance '1' but it has moved on since its dry run.",
+  );
+  const fingerprintsOf = (result) => bodiesOf(result, MIGRATION).map(({ fingerprint }) => fingerprint);
+
+  it.each([
+    ['passes', checkedAs('second'), ['first', 'second'], ''],
+    ['has a conflict', LACKING[DRY_RUN], ['first'], '[missing-variable:fee]'],
+    ['is rejected', { ...COUNTS, rejections: [{ ...GROUP, reason: 'Unmapped' }] }, ['first'], 'Unmapped'],
+    ['has ended', { ...COUNTS, checked: 0, migratable: 0 }, ['first'], 'has ended'],
+  ])('checks an instance again with --strict that has moved on, and %s', async (_, second, sent, text) => {
+    const result = await migrate('1 --strict', {
+      [DRY_RUN]: inTurn(CHECKED, second),
+      [MIGRATION]: inTurn(MOVED, {}),
+    });
+    expect([result.exitCode, fingerprintsOf(result), result.stderr]).toEqual([
+      text === '' ? 0 : 1,
+      sent,
+      containing(text),
+    ]);
+  });
+
+  it('migrates no instance with --strict that the dry run has missed or cannot keep up with', async () => {
+    const missed = await migrate('1 --strict', { [DRY_RUN]: inTurn({ ...COUNTS, migratable: 0 }, CHECKED) });
+    expect([missed.exitCode, fingerprintsOf(missed)]).toEqual([0, ['first']]);
+    expect((await migrate('1 --strict', { [MIGRATION]: MOVED })).stderr).toContain(
+      'faster than it can be checked',
+    );
+  });
+
+  it('accepts only the named conflicts, and names an ID that matches none', async () => {
+    const missingVariables = ['fee', 'a b,c'].map((name) => ({ ...GROUP, name }));
+    const strict = (ids: string) =>
+      migrate(`1 --strict --accept ${ids}`, { [DRY_RUN]: { ...CHECKED, missingVariables } });
+
+    const partly = await strict('missing-variable:fee,timer:late');
+    expect([partly.exitCode, fingerprintsOf(partly)]).toEqual([1, []]);
+    expect(partly.stderr).toMatch(
+      /--accept timer:late matches no finding.*add --accept missing-variable:a%20b%2cc\n/s,
+    );
+    const all = await strict('missing-variable:fee --accept missing-variable:a%20b%2cc');
+    expect([all.exitCode, all.stderr, all.lines.at(-1)]).toEqual([
+      0,
+      '',
+      containing('Accepted: missing-variable:fee, '),
+    ]);
+  });
+
+  it('migrates on an older server with --strict once the unchecked tokens are accepted', async () => {
+    const result = await migrate('1 --strict --accept unchecked:tokens', { [DRY_RUN]: OF_1_5 });
+    expect([result.exitCode, fingerprintsOf(result)]).toEqual([0, [undefined]]);
+  });
+
   it('adds up the parts of a dry run', async () => {
     const keys = Array.from({ length: 1_000 }, (_, key) => String(key));
     const result = await migrate('process:order --dry-run', {
@@ -351,13 +430,13 @@ describe('grevy migrate', () => {
         ...['Some jobs', "'pay' keeps", '--recreate-job pay', 'The old job is canceled'],
         ...['Some elements', "'paid' keeps", 'grevy move', 'repeats all'],
         ...['lack variables', "'fee' is missing", 'read as null', '6 process instances were not checked'],
-        'were not compared in 998 process instances',
+        ...['were not compared in 998 process instances', 'The tokens of 998'],
       ].map(containing),
     );
   });
 
   it('has no warnings in a clean dry run', async () => {
     expect((await migrate('1 --dry-run')).output).toEqual([containing('This would migrate 1 of 1')]);
-    expect(JSON.parse((await migrate('1 --dry-run --json')).stdout)).toMatchObject({ ...PLAN, ...CHECKED });
+    expect(JSON.parse((await migrate('1 --dry-run --json')).stdout)).toMatchObject({ ...PLAN, ...COUNTS });
   });
 });

@@ -125,8 +125,8 @@ it('names the variables that the target writes in passed steps, and counts the i
   ).toEqual([
     'This would migrate 5 of 5 process instances to version 3 of taxed.',
     'Some instances lack variables that the target needs:',
-    "  4, such as KEY: 'gross' is missing. The target reads it at 'rate', but writes it at 'addTax', which is already passed.",
-    "  2, such as KEY: 'total' is missing. The target reads it at 'rate', but writes it at 'enter', which is already passed.",
+    "  4, such as KEY: 'gross' is missing. The target reads it at 'rate', but writes it at 'addTax', which is already passed. [missing-variable:gross]",
+    "  2, such as KEY: 'total' is missing. The target reads it at 'rate', but writes it at 'enter', which is already passed. [missing-variable:total]",
   ]);
 });
 
@@ -208,7 +208,7 @@ it('names a message that the target has changed, and offers the new one, also af
   const { arePaid } = await misspeltScene('payment');
   const notice =
     'Some events go on waiting for what the old version says:\n' +
-    "  2, such as KEY: 'wait' keeps the message 'payed'; the target has 'paid'.\n" +
+    "  2, such as KEY: 'wait' keeps the message 'payed'; the target has 'paid'. [message-name:wait]\n" +
     'To wait for what the target says, run the command with --resubscribe wait\n';
   const output = async (...words: string[]) => {
     const { stdout, stderr } = await migrate('payment', ...words);
@@ -242,7 +242,7 @@ it('names a job that keeps its type, and creates it anew for one instance or in 
       .sort();
   const expectTypes = (...types: string[]) => expect.poll(openTypes, { timeout: 30_000 }).toEqual(types);
   await expectTypes('emial', 'emial', 'emial');
-  const notice = /'send' keeps the job type 'emial'; the target has 'email'.\n.* --recreate-job send\n/;
+  const notice = /'send' keeps the job type 'emial'; the target has 'email'.*\n.* --recreate-job send\n/;
 
   expect((await migrate('mail', '--dry-run')).stdout).toMatch(notice);
   expect((await migrate(keys[0])).stdout).toMatch(notice);

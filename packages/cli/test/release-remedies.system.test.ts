@@ -213,7 +213,8 @@ it.each([
   );
   expect(await findingsOf(next)).toHaveLength(count);
   await grevy('deploy', next);
-  expect(await migrate('shop --replace-form review --dry-run')).toContain("'shops' is missing");
+  const dryRun = await migrate('shop --replace-form review --dry-run');
+  expect(dryRun.includes("'shops' is missing")).toBe(!properties.includes('get or else'));
 });
 
 const LOOP = 'loop.inputCollection="=[1,2]" loop.outputCollection=offers loop.outputElement="=price"';

@@ -13,12 +13,15 @@ import { jobCommands } from './jobs/job-commands.js';
 import type { ListingOptions } from './listing.js';
 import type { MessagesOptions } from './events/messages.js';
 import type { MigrateOptions } from './instances/migrate.js';
+import type { ModifyOptions } from './instances/modify.js';
 import type { ResolveOptions, RetryOptions } from './incidents/resolve.js';
 import type { EraseOptions } from './history/erase.js';
 import type { SetVariablesOptions } from './instances/set-variables.js';
 import type { SuspensionOptions } from './instances/suspend.js';
 import type { CompleteTaskOptions, TasksOptions } from './instances/tasks.js';
 import type { WaitOptions } from './instances/wait.js';
+
+const collect = (value: string, earlier: readonly string[] = []) => [...earlier, value];
 
 export function addMonitoringCommands(program: Command): void {
   const problems = program
@@ -139,6 +142,18 @@ export function addMonitoringCommands(program: Command): void {
       const command = await import('./instances/move.js');
       await onRest(self, (rest) => command.move(key, from, to, rest, options));
     });
+  const modify = program
+    .command('modify')
+    .summary('Add and end tokens of a process instance')
+    .description('Start some elements of a process instance and end others, all in one step')
+    .argument('<key>', 'key of the process instance')
+    .option('--activate <id>', 'add a token at this element; repeat it for several', collect)
+    .option('--terminate <id>', 'end the tokens at this element; repeat it for several', collect)
+    .option('--json', 'print JSON')
+    .action(async (key: string, options: ModifyOptions, self: Command) => {
+      const command = await import('./instances/modify.js');
+      await onRest(self, (rest) => command.modify(key, rest, options));
+    });
   const migrate = program
     .command('migrate')
     .summary('Migrate process instances to another version')
@@ -154,36 +169,41 @@ export function addMonitoringCommands(program: Command): void {
     .option(
       '--map <source=target>',
       'map an element whose id has changed; repeat it for several. Without a target, the element is not mapped',
-      (mapping: string, earlier: readonly string[] | undefined) => [...(earlier ?? []), mapping],
+      collect,
     )
     .option(
       '--resubscribe <id>',
       'let a catch event wait for the message, signal, timer or condition of the target instead of the old one; repeat it for several',
-      (id: string, earlier: readonly string[] | undefined) => [...(earlier ?? []), id],
+      collect,
     )
     .option(
       '--recreate-job <id>',
       'if anything about the job of this element differs, cancel it and create it anew with the changed inputs; repeat it for several',
-      (id: string, earlier: readonly string[] | undefined) => [...(earlier ?? []), id],
+      collect,
     )
     .option(
       '--replace-form <id>',
       'give the open tasks of this user task the form of the target; repeat it for several',
-      (id: string, earlier: readonly string[] | undefined) => [...(earlier ?? []), id],
+      collect,
     )
     .option(
       '--update-task <id>',
       'give the open tasks of this user task the people, dates, headers and inputs that the target has changed; repeat it for several',
-      (id: string, earlier: readonly string[] | undefined) => [...(earlier ?? []), id],
+      collect,
     )
     .option('--strict', 'migrate nothing, and fail, if the dry run finds a rejection or a conflict')
+    .option(
+      '--accept <id>',
+      'let --strict pass the conflict with this id, which the dry run prints in brackets; repeat it for several',
+      collect,
+    )
     .option(
       '--contract <file>',
       'the contract that variables are checked with (default: that of ./models or of this folder)',
     )
     .option(
       '--dry-run',
-      'only say how many instances would move, why the others would not, what they would keep of the old version, and which variables they lack',
+      'only say how many instances would move, why the others would not, and which conflicts they have',
     )
     .option('--yes', 'do not ask for confirmation')
     .option('--json', 'print JSON')
@@ -204,6 +224,7 @@ export function addMonitoringCommands(program: Command): void {
     resolve,
     retry,
     move,
+    modify,
     migrate,
     setVariablesCommand(program),
     ...jobCommands(program, onRest),

@@ -9,6 +9,7 @@ import {
   type OpenFiles,
   type RunningServer,
 } from '@grevy/gateway/model-check/release/running-server';
+import { messageOf } from '@grevy/protocol/message-of';
 import { join } from 'node:path';
 import { orDefaultFolder } from '../check/default-folder.js';
 import { DRY_RUN_INSTANCES_PER_REQUEST } from '../limits.js';
@@ -28,18 +29,21 @@ export async function withContractVariables(
   plan: Plan,
   server: RunningServer,
 ): Promise<MigrationVariables> {
-  const {
-    contract,
-    problems: [problem],
-  } = await (file === undefined
+  const { contract, problems } = await (file === undefined
     ? readContract((await orDefaultFolder([])).map((folder) => join(folder, '*.bpmn')))
     : readContractFile(file));
   if (file !== undefined && contract === undefined)
-    throw new CommandFailure(`${file}: ${problem?.message ?? 'The file declares no variables.'}`);
-  if (contract === undefined && problem === undefined) return found;
-  // The engine's verdict is still of use if the caller may not read the models.
-  const declared = contract && (await checkVariables(contract, rows, plan, server).catch(() => undefined));
-  if (declared === undefined) return { ...found, instancesWithUncheckedVariables: rows.length };
+    throw new CommandFailure(`${file}: ${problems[0]?.message ?? 'The file declares no variables.'}`);
+  if (contract === undefined && problems.length === 0) return found;
+  const declared =
+    contract === undefined
+      ? problems.map((each) => `${each.file}: ${each.message}`).join(' ')
+      : await checkVariables(contract, rows, plan, server).catch(messageOf);
+  // The engine's verdict is still of use if the contract cannot be applied.
+  if (typeof declared === 'string') {
+    const uncheckedVariableReasons = [...found.uncheckedVariableReasons, declared];
+    return { ...found, instancesWithUncheckedVariables: rows.length, uncheckedVariableReasons };
+  }
   const added = declared.missingVariables.filter(
     ({ name, count }) => !found.missingVariables.some((each) => each.name === name && each.count >= count),
   );
@@ -49,13 +53,13 @@ export async function withContractVariables(
   ]);
 }
 
-/** Undefined for a server of 1.3. */
+/** @throws Error if the server refuses a request, or is too old */
 async function checkVariables(
   contract: Contract,
   rows: readonly ProcessInstance[],
   plan: Plan,
   server: RunningServer,
-): Promise<MigrationVariables | undefined> {
+): Promise<MigrationVariables> {
   const bound = await server.modelsOf(plan.targetProcessDefinitionKey);
   const openFiles: OpenFiles = new Map();
   const target = new MigrationTarget(bound, plan, openFiles, contract);
@@ -68,7 +72,7 @@ async function checkVariables(
       const processInstanceKeys = keys.slice(first, first + DRY_RUN_INSTANCES_PER_REQUEST);
       for (const group of await server.statesOf(source, { paths: target.paths, processInstanceKeys })) {
         const { count, processInstanceKey, openLinks } = group;
-        if (!openLinks) return undefined;
+        if (!openLinks) throw new Error('A check with a contract needs a server of Grevy 1.4 or newer.');
         await loadOpenFiles(openFiles, openLinks, bound, server);
         const counted = <Entry>(entry: Entry) => ({
           ...entry,

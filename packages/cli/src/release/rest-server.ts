@@ -1,5 +1,6 @@
 /** Reads the running versions over the REST API. */
 import type { ScheduleState } from '@grevy/api';
+import { withPermissionAdvice } from '@grevy/api/identity';
 import type { RunningServer } from '@grevy/gateway/model-check/release/running-server';
 import { DEFAULT_TENANT_ID } from '@grevy/protocol/enums';
 import { RestFailure, type Method, type RestClient } from '../rest/rest-client.js';
@@ -12,7 +13,10 @@ export function runningServerAt(
 ): RunningServer {
   const send = async <Result>(method: Method, path: string, body?: object): Promise<Result> => {
     if (timeout?.aborted === true) throw new Error('The check took too long. A dry run has no time limit.');
-    return rest.send<Result>(method, path, body);
+    return rest.send<Result>(method, path, body).catch((error: unknown) => {
+      if (!(error instanceof RestFailure) || error.status !== 403) throw error;
+      throw new RestFailure(withPermissionAdvice(error.message), error.status, error.code);
+    });
   };
   const items = async <Item>(method: Method, path: string, body?: object): Promise<readonly Item[]> =>
     (await send<{ items: readonly Item[] }>(method, `/grevy${path}`, body)).items;

@@ -1,21 +1,15 @@
 /** `grevy migrate`: moves running instances to another version. The engine maps the elements with equal ids. */
 import {
   groupedByChange,
-  groupedByReason,
   groupedByVariable,
-  type MigrationDryRun,
-  type MigrationRejection,
   type MigrationResult,
   type ProcessDefinition,
   type ProcessInstance,
   type SearchPage,
 } from '@grevy/api';
-import { REMEDY_OPTIONS } from '@grevy/api/migration-words';
+import { commandToModify } from '@grevy/api/migration-words';
 import { both, type Filter, RUNNING_INSTANCES } from '@grevy/api/search';
 import { shellWord } from '@grevy/api/shell-word';
-import { messageOf } from '@grevy/protocol/message-of';
-import { DRY_RUN_INSTANCES_PER_REQUEST } from '../../limits.js';
-import { runningServerAt } from '../../release/rest-server.js';
 import type { RestClient } from '../../rest/rest-client.js';
 import { asksOnTerminal, confirmOnTerminal } from '../../terminal/confirm.js';
 import { counted } from '../../terminal/counted.js';
@@ -23,7 +17,7 @@ import { CommandFailure, UsageFailure } from '../../terminal/failure.js';
 import { formatText } from '../../terminal/format-text.js';
 import { isInt64 } from '../../terminal/key-argument.js';
 import { printResult } from '../../terminal/output.js';
-import { ProgressLine } from '../../terminal/progress-line.js';
+import { AcceptedConflicts } from './accepted-conflicts.js';
 import { runBatchOperation, type BatchOptions } from './batch-operation.js';
 import { selectInstances } from './instance-selection.js';
 import { INSTANCE_COLUMNS } from './instances.js';
@@ -32,13 +26,13 @@ import {
   formatDryRun,
   formatFindings,
   formatMissingVariables,
-  hasConflicts,
   NOUN,
   type DryRun,
   type Findings,
-  type MissingAfterRemedy,
   type Selection,
 } from './migration-report.js';
+import { dryRunWithRemedies, migrateInstance, type Plan } from './migration-requests.js';
+import { migrateAsChecked, refusalOf } from './strict-migration.js';
 
 export interface MigrateOptions extends BatchOptions {
   /** `VERSION`, `PROCESS`, `PROCESS:VERSION`, or the key of a process definition. */
@@ -55,15 +49,8 @@ export interface MigrateOptions extends BatchOptions {
   readonly contract?: string;
   /** Migrates nothing unless the dry run is free of rejections and conflicts. */
   readonly strict?: boolean;
-}
-
-interface Plan {
-  readonly targetProcessDefinitionKey: string;
-  readonly mappingInstructions: readonly MappingInstruction[];
-  readonly resubscribeElementIds?: readonly string[];
-  readonly recreateJobElementIds?: readonly string[];
-  readonly replaceFormElementIds?: readonly string[];
-  readonly updateTaskElementIds?: readonly string[];
+  /** Ids of conflicts that do not count, also with commas between them. */
+  readonly accept?: readonly string[];
 }
 
 const SEARCH = '/process-instances/search';
@@ -99,17 +86,25 @@ export async function migrate(
     ? before
     : selectionFor(isCertain ? words : migratedWords(words, target, mappingInstructions), target);
 
+  const { contract } = options;
+  const accepted = new AcceptedConflicts(idsOf(options.accept ?? []));
+  let unmatchedIds: readonly string[] = [];
   let checked: DryRun | undefined;
   const results: (MigrationResult | undefined)[] = [];
   let findings: Findings | undefined;
   const check = async (rows: readonly ProcessInstance[]): Promise<DryRun> => {
-    checked ??= await dryRunWithRemedies(rows, plan, rest, options);
-    if (options.dryRun === true || (options.strict === true && !isClean(checked)))
-      printResult(options, formatDryRun(checked, destination, before), { ...plan, ...checked });
-    if (options.strict === true && !isClean(checked))
-      throw new CommandFailure(
-        'Nothing was migrated, because --strict accepts no rejection and no conflict.',
-      );
+    if (checked !== undefined) return checked;
+    checked = await dryRunWithRemedies(rows, plan, rest, { contract, showsProgress: options.json !== true });
+    unmatchedIds = accepted.unmatchedIn(checked);
+    for (const id of options.json === true ? [] : unmatchedIds)
+      process.stderr.write(`${formatText(`note: --accept ${id} matches no finding.`)}\n`);
+    const refusal = options.strict === true ? refusalOf(checked, accepted) : undefined;
+    if (options.dryRun === true || refusal !== undefined) {
+      const { fingerprints: _, ...fields } = checked;
+      const text = [formatDryRun(checked, destination, before), ...accepted.linesOn(checked)].join('\n');
+      printResult(options, text, { ...plan, ...fields, conflicts: accepted.marked(checked), unmatchedIds });
+    }
+    if (refusal !== undefined) throw new CommandFailure(refusal);
     return checked;
   };
   await runBatchOperation<ProcessInstance>(
@@ -133,7 +128,7 @@ export async function migrate(
         const found = await check(rows).catch((error: unknown) => {
           if (options.strict === true || !(error instanceof CommandFailure)) throw error;
         });
-        if (found === undefined || !hasConflicts(found)) return;
+        if (found === undefined || accepted.openIn(found).length === 0) return;
         // A worker can take a new job at once, so the report at the end would come too late.
         const readsInputs = options.recreateJob !== undefined || options.updateTask !== undefined;
         if (readsInputs && options.json !== true && !asksOnTerminal(options))
@@ -143,27 +138,43 @@ export async function migrate(
         const question = `Migrate ${counted(rows.length, NOUN)} ${destination}`;
         await confirmOnTerminal([...formatFindings(found, before), question].join('\n'), options);
       },
-      apply: async ({ processInstanceKey }) =>
-        results.push(await migrateInstance(processInstanceKey, plan, rest)),
+      apply: async ({ processInstanceKey: key }, rows) =>
+        results.push(
+          options.strict === true
+            ? await migrateAsChecked(key, await check(rows), { plan, rest, contract, accepted })
+            : await migrateInstance(key, plan, rest),
+        ),
       report: () => {
-        findings = findingsOf(results, checked);
-        const found = Object.entries(findings).filter(
-          ([, each]) => (Array.isArray(each) ? each.length : each) !== 0,
-        );
-        return { lines: formatFindings(findings, after), fields: Object.fromEntries(found) };
+        // A strict migration checks an instance by itself if the first dry run has missed it.
+        const unchecked =
+          options.strict === true ? 0 : Math.max(0, results.length - (checked?.migratable ?? 0));
+        findings = findingsOf(results, checked, unchecked);
+        const found = Object.entries({
+          ...findings,
+          conflicts: accepted.marked(findings),
+          unmatchedIds,
+        }).filter(([, each]) => (Array.isArray(each) ? each.length : each) !== 0);
+        return {
+          lines: [...formatFindings(findings, after), ...accepted.linesOn(findings)],
+          fields: Object.fromEntries(found),
+        };
       },
     },
     options,
   );
-  if (options.strict === true && findings !== undefined && hasConflicts(findings))
+  // Only a server that gives no fingerprints lets this happen.
+  if (options.strict === true && findings !== undefined && accepted.openIn(findings).length > 0)
     throw new CommandFailure(
       'Some instances have moved on since the check, and were migrated with the conflicts above.',
     );
 }
 
+function idsOf(flags: readonly string[]): readonly string[] {
+  return flags.flatMap((each) => each.split(',')).map((id) => id.trim());
+}
+
 /** Only those that are asked for, because an older server does not know all fields. */
 function remediesOf({ resubscribe, recreateJob, replaceForm, updateTask }: MigrateOptions): Partial<Plan> {
-  const idsOf = (flags: readonly string[]) => flags.flatMap((each) => each.split(',')).map((id) => id.trim());
   return {
     ...(resubscribe && { resubscribeElementIds: idsOf(resubscribe) }),
     ...(recreateJob && { recreateJobElementIds: idsOf(recreateJob) }),
@@ -172,79 +183,27 @@ function remediesOf({ resubscribe, recreateJob, replaceForm, updateTask }: Migra
   };
 }
 
-function isClean(dryRun: DryRun): boolean {
-  return dryRun.rejections.length === 0 && !hasConflicts(dryRun);
-}
-
 /**
  * The engine reports what it has really kept. The variables and models are those of the dry run.
  * @param results one for each migrated instance
+ * @param unchecked how many of them the dry run has missed
  */
 function findingsOf(
   results: readonly (MigrationResult | undefined)[],
   checked: DryRun | undefined,
+  unchecked: number,
 ): Findings {
-  const unchecked = Math.max(0, results.length - (checked?.migratable ?? 0));
   return {
     ...groupedByChange(results.flatMap((each) => each ?? [])),
+    repairCommands: results.flatMap((each) => {
+      const [conflict] = each?.tokenConflicts ?? [];
+      return (conflict && commandToModify(conflict, conflict.processInstanceKeys[0] ?? '')) ?? [];
+    }),
     partlyComparedInstances: checked?.partlyComparedInstances ?? 0,
+    instancesWithUncheckedTokens: checked?.instancesWithUncheckedTokens ?? 0,
     ...groupedByVariable([checked ?? {}, { instancesWithUncheckedVariables: unchecked }]),
     ...(checked?.missingAfterRemedies && { missingAfterRemedies: checked.missingAfterRemedies }),
   };
-}
-
-/** A remedy for a kept input evaluates the new input, so a second dry run finds the variables that it would miss. */
-async function dryRunWithRemedies(
-  rows: readonly ProcessInstance[],
-  plan: Plan,
-  rest: RestClient,
-  options: MigrateOptions,
-): Promise<DryRun> {
-  const result = await dryRunWithContract(rows, plan, rest, options);
-  const missingAfterRemedies: MissingAfterRemedy[] = [];
-  for (const remedy of ['RECREATE_JOB', 'UPDATE_TASK'] as const) {
-    const kept = result.keptProperties.filter((each) => each.remedy === remedy && each.property === 'INPUT');
-    if (kept.length === 0) continue;
-    const elementIds = [...new Set(kept.map(({ remedyElementId }) => remedyElementId))];
-    const { field } = REMEDY_OPTIONS[remedy];
-    const remedied = { ...plan, [field]: [...(plan[field] ?? []), ...elementIds] };
-    const { missingVariables } = await dryRunWithContract(rows, remedied, rest, options);
-    const variables = missingVariables.flatMap(({ name, count }) => {
-      const added = count - (result.missingVariables.find((each) => each.name === name)?.count ?? 0);
-      return added > 0 ? { name, count: added } : [];
-    });
-    if (variables.length > 0) missingAfterRemedies.push({ remedy, elementIds, variables });
-  }
-  return { ...result, ...(missingAfterRemedies.length > 0 && { missingAfterRemedies }) };
-}
-
-async function dryRunWithContract(
-  rows: readonly ProcessInstance[],
-  plan: Plan,
-  rest: RestClient,
-  options: MigrateOptions,
-): Promise<DryRun> {
-  const result = await dryRun(rows, plan, rest, new ProgressLine(options.json !== true));
-  const { withContractVariables } = await import('../../release/migration-contract.js');
-  return {
-    ...result,
-    ...(await withContractVariables(result, options.contract, rows, plan, runningServerAt(rest))),
-  };
-}
-
-/** The server reports all kept properties only to a request that has `recreateJobElementIds`, which an older server rejects. */
-async function migrateInstance(
-  key: string,
-  plan: Plan,
-  rest: RestClient,
-): Promise<MigrationResult | undefined> {
-  const path = `/grevy/process-instances/${key}/migration`;
-  try {
-    return await rest.send('POST', path, { recreateJobElementIds: [], ...plan });
-  } catch (error) {
-    if (!messageOf(error).includes('recreateJobElementIds')) throw error;
-    return rest.send('POST', path, plan);
-  }
 }
 
 function instructionOf(mapping: string): MappingInstruction {
@@ -300,42 +259,4 @@ function definitionFilter(source: ProcessInstance, to: string): Filter {
   return version === undefined
     ? { processDefinitionId: to, isLatestVersion: true }
     : { processDefinitionId, version: Number(version) };
-}
-
-async function dryRun(
-  rows: readonly ProcessInstance[],
-  plan: Plan,
-  rest: RestClient,
-  progress: ProgressLine,
-): Promise<DryRun> {
-  const rejections: MigrationRejection[] = [];
-  const results: Partial<MigrationDryRun>[] = [];
-  let checked = 0;
-  let migratable = 0;
-  try {
-    for (let first = 0; first < rows.length; first += DRY_RUN_INSTANCES_PER_REQUEST) {
-      const keys = rows
-        .slice(first, first + DRY_RUN_INSTANCES_PER_REQUEST)
-        .map((row) => row.processInstanceKey);
-      const request = { ...plan, filter: { processInstanceKey: { $in: keys } } };
-      const part = await rest.send<
-        Omit<MigrationDryRun, 'partlyComparedInstances'> & Partial<MigrationResult>
-      >('POST', '/grevy/process-instances/migration-dry-run', request);
-      checked += part.checked;
-      migratable += part.migratable;
-      rejections.push(...part.rejections);
-      // A server of 1.4 compares only events and job types.
-      results.push({ partlyComparedInstances: part.migratable, ...part });
-      progress.show(`${checked} of ${rows.length} checked`);
-    }
-  } finally {
-    progress.clear();
-  }
-  return {
-    checked,
-    migratable,
-    rejections: groupedByReason(rejections),
-    ...groupedByChange(results),
-    ...groupedByVariable(results),
-  };
 }

@@ -7,22 +7,33 @@ import type {
   MigrationResult,
   MigrationVariables,
   MissingVariable,
+  TokenConflict,
 } from '@grevy/api';
 import {
+  conflictsOf,
+  idOfModel,
+  idOfProperty,
+  idOfTokenConflict,
+  idOfVariable,
+  uncheckedParts,
+} from '@grevy/api/migration-conflicts';
+import {
+  commandToModify,
   commandToSet,
   formatKeptModel,
   formatKeptProperty,
   formatMissingVariable,
-  formatPartlyCompared,
-  formatUncheckedVariables,
+  formatTokenConflict,
   isOption,
   keptModelAdvice,
   listedProperties,
   MISSING_VARIABLE_ADVICE,
+  MODIFICATION_ADVICE,
   type Remedy,
   type RemedyOption,
   REMEDY_OPTIONS,
   REMEDY_WARNINGS,
+  TOKEN_CONFLICT_ADVICE,
 } from '@grevy/api/migration-words';
 import { MIGRATION_REMEDIES } from '@grevy/protocol';
 import { counted } from '../../terminal/counted.js';
@@ -36,12 +47,16 @@ export interface MissingAfterRemedy {
   readonly variables: readonly Pick<MissingVariable, 'name' | 'count'>[];
 }
 
-interface CheckedRemedies {
+export interface Findings extends MigrationResult, MigrationVariables {
   readonly missingAfterRemedies?: readonly MissingAfterRemedy[];
+  /** Only after the migration: one for each instance whose tokens a modification can repair. */
+  readonly repairCommands?: readonly string[];
 }
 
-export type DryRun = Omit<MigrationDryRun, 'isIncomplete'> & CheckedRemedies;
-export type Findings = MigrationResult & MigrationVariables & CheckedRemedies;
+export interface DryRun extends Findings, Pick<MigrationDryRun, 'checked' | 'migratable' | 'rejections'> {
+  /** By the key of the instance. */
+  readonly fingerprints: ReadonlyMap<string, string>;
+}
 
 /** How advice names the instances, which the words of the command may no longer select after the migration. */
 export interface Selection {
@@ -85,21 +100,11 @@ export function formatDryRun(dryRun: DryRun, destination: string, selection: Sel
   ].join('\n');
 }
 
-/** What was not checked counts too. A kept version of a form or a called process counts only if it does not fit. */
-export function hasConflicts(findings: Findings): boolean {
-  const { keptProperties, keptModels, missingVariables } = findings;
-  return (
-    keptProperties.length + missingVariables.length > 0 ||
-    findings.partlyComparedInstances + findings.instancesWithUncheckedVariables > 0 ||
-    keptModels.some(({ misfits }) => misfits.length > 0)
-  );
-}
-
 export function formatFindings(findings: Findings, selection: Selection): readonly string[] {
-  const { instancesWithUncheckedVariables: unchecked, partlyComparedInstances: partlyCompared } = findings;
   const properties = listedProperties(findings);
   return [
-    ...formatKeptModels(findings.keptModels),
+    ...formatTokenConflicts(findings),
+    ...formatKeptModels(findings),
     ...MIGRATION_REMEDIES.flatMap((remedy) => [
       ...formatKeptProperties(
         remedy,
@@ -111,12 +116,44 @@ export function formatFindings(findings: Findings, selection: Selection): readon
         .map((each) => formatMissingAfterRemedy(each, selection)),
     ]),
     ...formatMissingVariables(findings.missingVariables, selection),
-    ...(unchecked === 0 ? [] : [formatUncheckedVariables(counted(unchecked, NOUN))]),
-    ...(partlyCompared === 0 ? [] : [formatPartlyCompared(counted(partlyCompared, NOUN))]),
+    ...uncheckedParts(findings).map(({ id, message }) => `${message} [${id}]`),
   ];
 }
 
-function formatKeptModels(models: readonly KeptModel[]): readonly string[] {
+function formatTokenConflicts({ tokenConflicts: conflicts, repairCommands }: Findings): readonly string[] {
+  if (conflicts.length === 0) return [];
+  const heading = 'Warning: the tokens of some instances do not fit the target:';
+  const lineOf = (conflict: TokenConflict) =>
+    groupLine(conflict, formatTokenConflict(conflict), idOfTokenConflict(conflict));
+  if (repairCommands !== undefined) {
+    const commands = repairCommands.map((command) => `  ${command}`);
+    return [
+      heading,
+      ...conflicts.map(lineOf),
+      ...(commands.length === 0 ? [] : ['To repair them, run:', ...commands]),
+    ];
+  }
+  return [
+    heading,
+    ...conflicts.flatMap((conflict) => {
+      const command = commandToModify(
+        conflict,
+        conflict.count === 1 ? (conflict.processInstanceKeys[0] ?? '') : 'KEY',
+      );
+      return [
+        lineOf(conflict),
+        ...(command === undefined ? [] : [`    To repair this after the migration, run: ${command}`]),
+      ];
+    }),
+    TOKEN_CONFLICT_ADVICE,
+    ...(conflicts.some(({ terminateIds }) => terminateIds.length > 0) ? [MODIFICATION_ADVICE] : []),
+  ];
+}
+
+function formatKeptModels(findings: Findings): readonly string[] {
+  const { keptModels: models } = findings;
+  const conflictIds = new Set(conflictsOf(findings).map(({ id }) => id));
+  const idOf = (model: KeptModel) => (conflictIds.has(idOfModel(model)) ? idOfModel(model) : undefined);
   if (models.length === 0) return [];
   const misfitting = models.filter(({ misfits }) => misfits.length > 0);
   const advised = models.filter((model) => model.kind === 'form' || misfitting.includes(model));
@@ -124,7 +161,7 @@ function formatKeptModels(models: readonly KeptModel[]): readonly string[] {
     misfitting.length > 0
       ? 'Warning: some open tasks or called instances do not fit the target, so instances can take a wrong path:'
       : 'Some open tasks or called instances stay as they are:',
-    ...models.map((model) => groupLine(model, formatKeptModel(model))),
+    ...models.map((model) => groupLine(model, formatKeptModel(model), idOf(model))),
     ...new Set(advised.map(keptModelAdvice)),
   ];
 }
@@ -137,7 +174,10 @@ function formatKeptProperties(
   if (properties.length === 0) return [];
   const { heading, purpose } = REMEDY_WORDS[remedy];
   const ids = [...new Set(properties.map(({ remedyElementId }) => remedyElementId))];
-  const lines = [heading, ...properties.map((each) => groupLine(each, formatKeptProperty(each)))];
+  const lines = [
+    heading,
+    ...properties.map((each) => groupLine(each, formatKeptProperty(each), idOfProperty(each))),
+  ];
   if (isOption(remedy))
     lines.push(`${purpose}, run ${command} with ${REMEDY_OPTIONS[remedy].flag} ${ids.join(',')}`);
   if (remedy === 'RESTART')
@@ -167,13 +207,20 @@ export function formatMissingVariables(
   const command = commandToSet(variables, words);
   return [
     'Some instances lack variables that the target needs:',
-    ...variables.map((variable) => groupLine(variable, formatMissingVariable(variable))),
+    ...variables.map((variable) =>
+      groupLine(variable, formatMissingVariable(variable), idOfVariable(variable)),
+    ),
     command === undefined
       ? MISSING_VARIABLE_ADVICE
       : `${MISSING_VARIABLE_ADVICE} To set one value in all of them, run: ${command}`,
   ];
 }
 
-function groupLine({ count, processInstanceKeys }: Omit<MigrationRejection, 'reason'>, text: string): string {
-  return `  ${count.toLocaleString('en')}, such as ${processInstanceKeys[0] ?? ''}: ${text}`;
+/** @param id of a conflict, for `--accept` */
+function groupLine(
+  { count, processInstanceKeys }: Omit<MigrationRejection, 'reason'>,
+  text: string,
+  id?: string,
+): string {
+  return `  ${count.toLocaleString('en')}, such as ${processInstanceKeys[0] ?? ''}: ${text}${id === undefined ? '' : ` [${id}]`}`;
 }

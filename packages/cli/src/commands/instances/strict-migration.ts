@@ -1,0 +1,73 @@
+/**
+ * `grevy migrate --strict`.
+ *
+ * Invariant: an instance is migrated only in a state in which a dry run has found no open conflict. The engine makes sure of that
+ * by the fingerprint of the dry run.
+ */
+import type { MigrationResult, ProcessInstance } from '@grevy/api';
+import { MOVED_SINCE_DRY_RUN } from '@grevy/protocol';
+import { MAX_STRICT_RECHECKS } from '../../limits.js';
+import { type RestClient, RestFailure } from '../../rest/rest-client.js';
+import type { AcceptedConflicts } from './accepted-conflicts.js';
+import type { DryRun } from './migration-report.js';
+import { dryRunWithRemedies, migrateInstance, type Plan } from './migration-requests.js';
+
+interface StrictMigration {
+  readonly plan: Plan;
+  readonly rest: RestClient;
+  readonly contract: string | undefined;
+  readonly accepted: AcceptedConflicts;
+}
+
+/** Why nothing is migrated. Undefined if the migration may begin. */
+export function refusalOf(dryRun: DryRun, accepted: AcceptedConflicts): string | undefined {
+  const ids = [...new Set(accepted.openIn(dryRun).map(({ id }) => id))];
+  const refusal = 'Nothing was migrated, because --strict accepts no rejection and no conflict.';
+  if (ids.length > 0)
+    return `${refusal}\nTo migrate in spite of the conflicts, add --accept ${ids.join(',')}`;
+  return dryRun.rejections.length > 0 ? refusal : undefined;
+}
+
+/**
+ * @param first the dry run of all instances, which has passed
+ * @throws RestFailure if the instance stays on its version
+ */
+export async function migrateAsChecked(
+  key: string,
+  first: DryRun,
+  migration: StrictMigration,
+): Promise<MigrationResult | undefined> {
+  const { plan, rest } = migration;
+  let dryRun = first;
+  for (let rechecks = 0; ; rechecks++) {
+    const fingerprint = dryRun.fingerprints.get(key);
+    // The dry run has passed, so the user has accepted that the server is too old for a fingerprint.
+    if (fingerprint === undefined && dryRun.instancesWithUncheckedTokens > 0)
+      return migrateInstance(key, plan, rest);
+    try {
+      if (fingerprint !== undefined) return await migrateInstance(key, { ...plan, fingerprint }, rest);
+    } catch (error) {
+      if (!(error instanceof RestFailure) || !error.message.includes(MOVED_SINCE_DRY_RUN)) throw error;
+    }
+    if (rechecks === MAX_STRICT_RECHECKS)
+      throw staysBehind('The instance moves on faster than it can be checked. Suspend it, or try again.');
+    dryRun = await checkAgain(key, migration);
+  }
+}
+
+/** @throws RestFailure unless the instance passes */
+async function checkAgain(key: string, { plan, rest, contract, accepted }: StrictMigration): Promise<DryRun> {
+  const row = await rest.send<ProcessInstance>('GET', `/process-instances/${key}`);
+  const dryRun = await dryRunWithRemedies([row], plan, rest, { contract, showsProgress: false });
+  if (dryRun.checked === 0) throw staysBehind('The instance has ended since the dry run.');
+  const reasons = [
+    ...dryRun.rejections.map(({ reason }) => reason),
+    ...accepted.openIn(dryRun).map(({ id, message }) => `${message} [${id}]`),
+  ];
+  if (reasons.length === 0) return dryRun;
+  throw staysBehind(['The instance has moved on since the dry run.', ...reasons].join(' '));
+}
+
+function staysBehind(message: string): RestFailure {
+  return new RestFailure(message, 409, 'INVALID_STATE');
+}
