@@ -35,6 +35,7 @@ export * from './grevy/requests.js';
 export * from './grevy/job-activity.js';
 export * from './grevy/job-policies.js';
 export * from './grevy/correction.js';
+export * from './grevy/variable-edits.js';
 export * from './grevy/job-recovery.js';
 export * from './grevy/timers.js';
 export * from './grevy/wait-states.js';

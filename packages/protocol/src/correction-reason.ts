@@ -13,6 +13,18 @@ export interface OutdatedCopy extends CorrectionScope {
   readonly isMovedItem?: boolean;
 }
 
+/** What may keep an old value after variables were changed. */
+export const KEPT_VALUE_KINDS = [
+  'COPY',
+  'CALLED_PROCESS',
+  'SOURCE',
+  'SUBSCRIPTION',
+  'PROPERTY',
+  'LOOP',
+  'RESULT',
+] as const;
+export type KeptValueKind = (typeof KEPT_VALUE_KINDS)[number];
+
 /** Why a placeholder cannot stand for a stored value. */
 export type PlaceholderProblem = 'NO_STORED_VALUE' | 'MOVED_ROWS' | 'UNRECOGNIZED_ROW' | 'TOO_LARGE';
 
@@ -28,8 +40,20 @@ export type CorrectionObstacle = { readonly stepId: string } & (
     }
 );
 
+/** Why the path of an edit does not fit the stored value. */
+export type PathProblem = 'MISSING' | 'NOT_AN_OBJECT' | 'NOT_A_LIST' | 'BEYOND_LIST';
+
 export type CorrectionReason =
   | CorrectionObstacle
+  | {
+      readonly kind: 'INVALID_PATH';
+      readonly path: string;
+      /** The beginning of the path, up to the part that has the problem. */
+      readonly part: string;
+      readonly problem: PathProblem;
+    }
+  | { readonly kind: 'OVERLAPPING_EDITS'; readonly path: string; readonly otherPath: string }
+  | { readonly kind: 'UNEXPECTED_VALUE'; readonly path: string }
   | {
       readonly kind: 'AMBIGUOUS_NAME';
       readonly name: string;

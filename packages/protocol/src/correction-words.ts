@@ -3,12 +3,30 @@ import type {
   CorrectionObstacle,
   CorrectionReason,
   CorrectionScope,
+  KeptValueKind,
+  PathProblem,
   PlaceholderProblem,
 } from './correction-reason.js';
 
 export interface OptionSyntax {
   refresh(names: readonly string[]): string;
   scope(elementId: string): string;
+  /** The option that overrides the rejections that guess an intention, such as `--force`. */
+  readonly force?: string;
+}
+
+const PATH_PROBLEMS: Readonly<Record<PathProblem, string>> = {
+  MISSING: 'does not exist',
+  NOT_AN_OBJECT: 'is not an object',
+  NOT_A_LIST: 'is not a list',
+  BEYOND_LIST: 'is beyond the end of its list. To add an item, give the whole list',
+};
+
+/** These rejections guess that the sender meant something else, so `force` overrides them. */
+export function isOverridable({ kind }: CorrectionReason): boolean {
+  return ['OTHER_CASE', 'FIELD_OF_INPUT', 'DROPPED_FIELD', 'KEPT_LOOP_ITEM', 'OUTDATED_COPIES'].includes(
+    kind,
+  );
 }
 
 const PLACEHOLDER_PROBLEMS: Readonly<Record<PlaceholderProblem, string>> = {
@@ -20,11 +38,20 @@ const PLACEHOLDER_PROBLEMS: Readonly<Record<PlaceholderProblem, string>> = {
 };
 
 export function formatCorrectionReason(reason: CorrectionReason, syntax?: OptionSyntax): string {
-  return `Nothing was changed. ${explain(reason, syntax)}`;
+  const override = isOverridable(reason)
+    ? `. To apply the correction as it is, ${syntax?.force === undefined ? 'force it' : `add ${syntax.force}`}`
+    : '';
+  return `Nothing was changed. ${explain(reason, syntax)}${override}`;
 }
 
 function explain(reason: CorrectionReason, syntax: OptionSyntax | undefined): string {
   switch (reason.kind) {
+    case 'INVALID_PATH':
+      return `'${reason.path}' cannot be edited, because ${reason.part === reason.path ? 'it' : `'${reason.part}'`} ${PATH_PROBLEMS[reason.problem]}`;
+    case 'OVERLAPPING_EDITS':
+      return `'${reason.path}' and '${reason.otherPath}' overlap. Change each value once`;
+    case 'UNEXPECTED_VALUE':
+      return `'${reason.path}' no longer has the expected value. Read it again, and repeat the edit if it is still right`;
     case 'AMBIGUOUS_NAME': {
       const { name, scopes, isAcrossIncidents } = reason;
       const places = scopes.map((scope) => `in ${formatScope(scope)}`).join(' and ');
@@ -117,6 +144,34 @@ function explainObstacle(obstacle: CorrectionObstacle, syntax: OptionSyntax | un
       return `its job keeps the type that was computed from '${obstacle.name}'. Set the variable, and restart the element with a modification`;
     case 'SUBMITTED_VARIABLE':
       return `its listener reads '${obstacle.name}' as it was submitted with the task. Let the listener deny that change, or restart the task with a modification`;
+  }
+}
+
+interface KeptValue {
+  readonly kind: KeptValueKind;
+  readonly name: string;
+  readonly elementId: string;
+  readonly count: number;
+}
+
+/** Says what keeps an old value. The client adds its own option for a copy that can be refreshed. */
+export function formatKeptValue({ kind, name, elementId, count }: KeptValue): string {
+  const element = `'${elementId}'${count > 1 ? ` (${count} instances)` : ''}`;
+  switch (kind) {
+    case 'COPY':
+      return `${element} keeps the old value in its copy '${name}'`;
+    case 'CALLED_PROCESS':
+      return `The called process ${element} keeps the old value in '${name}', and may write it back when it ends`;
+    case 'SOURCE':
+      return `${element} keeps the old value in '${name}', of which only a copy is changed`;
+    case 'SUBSCRIPTION':
+      return `${element} still waits with the old ${name}. A modification that restarts its step renews it`;
+    case 'PROPERTY':
+      return `${element} keeps the old ${name}. A modification that restarts the step renews it`;
+    case 'LOOP':
+      return `The loop ${element} keeps the number or the values of the items that it has read from '${name}'`;
+    case 'RESULT':
+      return `${element} may have computed '${name}' from the old value, and does not compute it again`;
   }
 }
 

@@ -90,3 +90,9 @@ export const MAX_THROWN_OBJECT_DEPTH = 2;
 
 /** The incidents of one correction. Their refreshed copies have to fit into one batch. */
 export const MAX_CORRECTED_INCIDENTS = 5_000;
+
+/** The edits of one request. */
+export const MAX_VARIABLE_EDITS = 1_000;
+
+/** The names and positions in the path of an edit. */
+export const MAX_PATH_STEPS = 64;

@@ -84,7 +84,7 @@ function propertyValue(
   owner: Place,
   name: string,
 ): unknown {
-  if (json === undefined || json === 'null') {
+  if (json === undefined || (json === 'null' && schema.readsNull !== true)) {
     const { whenAbsent } = schema;
     if (whenAbsent !== undefined) return whenAbsent.value;
   }

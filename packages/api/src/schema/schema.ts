@@ -30,6 +30,8 @@ export interface Schema<T> {
   shape(components: Components): Shape;
   /** What a property means that is left out; without it the property is required. */
   readonly whenAbsent?: { readonly value: T };
+  /** Whether null is a value of an optional property, and does not stand for its absence. */
+  readonly readsNull?: boolean;
 }
 
 /** What a schema reads. */

@@ -7,6 +7,7 @@ const VERBS: Readonly<Record<CorrectedVariable['kind'], string>> = {
   CREATED: 'Created',
   REPLACED: 'Replaced',
   REFRESHED: 'Refreshed',
+  REMOVED: 'Removed',
 };
 
 /** Changes that differ only in their instances become one. */
