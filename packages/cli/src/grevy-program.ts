@@ -31,6 +31,7 @@ import { addCopyCommands } from './commands/backups/copy-commands.js';
 import { addDocumentCommands } from './commands/documents/document-commands.js';
 import { addScheduleCommands } from './commands/events/schedule-commands.js';
 import { addTimerCommands } from './commands/events/timer-commands.js';
+import { extendZbctlCommand } from './commands/variables/variable-commands.js';
 import { TEMPLATE_NAMES, type TemplateName } from './init/templates.js';
 import type { CoverageOptions } from './commands/testing/coverage.js';
 import type { LayoutOptions } from './commands/models/layout.js';
@@ -44,6 +45,7 @@ import { buildVersion, GREVY_VERSION } from './version.js';
 import { GROUPED_COMMANDS } from './zbctl/commands.js';
 import { createWorker } from './zbctl/create-worker.js';
 import { mountCommand } from './zbctl/mount-command.js';
+import { setVariables } from './zbctl/set-variables.js';
 import { suggestionsFor } from './zbctl/suggestions.js';
 import { ArgumentFailure, SilentFailure, ZbctlFailure } from './zbctl/zbctl-command.js';
 
@@ -92,7 +94,8 @@ function buildProgram(isJson: boolean, commandName: string | undefined): Command
   const own = new Set(program.commands);
   for (const definition of GROUPED_COMMANDS) {
     const command = mountCommand(program, definition, GREVY_CLIENT);
-    if (definition === createWorker) addServerFlags(command);
+    if (definition === setVariables) extendZbctlCommand(command, onRest);
+    if (definition === createWorker || definition === setVariables) addServerFlags(command);
     else addGatewayFlags(command);
   }
   for (const command of program.commands) if (!own.has(command)) refuseUnknown(command);

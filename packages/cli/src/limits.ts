@@ -146,5 +146,11 @@ export const CASES_PER_ERASURE = 100;
 /** After this time, a deployment starts no further request for its warnings about running instances. */
 export const RELEASE_WARNINGS_TIMEOUT_MS = 10_000;
 
-/** So many instances are asked at once whether they have a variable. */
+/** A dry run lists the inputs of so many failed steps. It checks all of them. */
+export const MAX_PREVIEWED_STEPS = 20;
+
+/** A command that can do without the REST API waits so long for its first response. */
+export const REST_PROBE_TIMEOUT_MS = 2_000;
+
+/** So many instances are searched for a variable at once. */
 export const INSTANCES_PER_VARIABLE_SEARCH = 500;

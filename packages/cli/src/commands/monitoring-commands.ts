@@ -15,9 +15,9 @@ import type { MessagesOptions } from './events/messages.js';
 import type { MigrateOptions } from './instances/migrate.js';
 import type { ResolveOptions, RetryOptions } from './incidents/resolve.js';
 import type { EraseOptions } from './history/erase.js';
-import type { SetVariablesOptions } from './instances/set-variables.js';
 import type { SuspensionOptions } from './instances/suspend.js';
 import type { CompleteTaskOptions, TasksOptions } from './instances/tasks.js';
+import { addEditOptions, setVariablesCommand } from './variables/variable-commands.js';
 import type { WaitOptions } from './instances/wait.js';
 
 export function addMonitoringCommands(program: Command): void {
@@ -205,7 +205,7 @@ export function addMonitoringCommands(program: Command): void {
     retry,
     move,
     migrate,
-    setVariablesCommand(program),
+    setVariablesCommand(program, onRest),
     ...jobCommands(program, onRest),
     ...suspensionCommands(program),
     eraseCommand(program),
@@ -215,23 +215,6 @@ export function addMonitoringCommands(program: Command): void {
     // `resolve` has a command of zbctl below it: what stands behind that is its own.
     command.enablePositionalOptions();
   }
-}
-
-function setVariablesCommand(program: Command): Command {
-  return program
-    .command('set-variables')
-    .summary('Set variables of many process instances')
-    .description('Set variables of a process instance, or of all running ones that a search finds')
-    .argument('<key...>', 'key of an instance, id of a process, or search terms as for "grevy instances"')
-    .requiredOption('--variables <json>', 'a JSON object, @FILE, or -')
-    .option('--if-missing', 'set each variable only in the instances that lack it')
-    .option('--dry-run', 'only show what would be done')
-    .option('--yes', 'do not ask for confirmation')
-    .option('--json', 'print JSON')
-    .action(async (words: readonly string[], options: SetVariablesOptions, self: Command) => {
-      const command = await import('./instances/set-variables.js');
-      await onRest(self, (rest) => command.setVariables(words, rest, options));
-    });
 }
 
 function waitCommand(program: Command): Command {
@@ -346,18 +329,18 @@ function taskCommands(program: Command): readonly Command[] {
 }
 
 function changing(program: Command, name: string, summary: string): Command {
-  return program
-    .command(name)
+  return addEditOptions(program.command(name))
     .summary(summary)
     .argument('<key...>', 'key of an instance, incident or job, or search terms as for "grevy incidents"')
-    .option('--variables <json>', 'correct these variables first: a JSON object, @FILE, or -')
+    .option('--variables <json>', 'replace whole variables: a JSON object, @FILE, or -')
     .option('--variable-scope <id>', 'ID or key of the process or element whose variables are meant')
     .option(
       '--refresh <name>',
       'compute this input or loop item again; can be repeated',
       (name: string, names: readonly string[] | undefined) => [...(names ?? []), name],
     )
-    .option('--dry-run', 'only show what would be done')
+    .option('--force', 'apply a correction that was rejected as a likely mistake')
+    .option('--dry-run', 'only show what would change, and the inputs that the failed steps would get')
     .option('--yes', 'do not ask for confirmation')
     .option('--json', 'print JSON');
 }

@@ -79,10 +79,16 @@ function hasDefaultPorts(address: string): boolean {
   return !ZEEBE_REST_ADDRESS && !CAMUNDA_REST_ADDRESS && address.endsWith(':26500');
 }
 
-async function restIdentity(flags: RestFlags, { settings }: GrevyClient): Promise<Identity> {
+/** Whether the REST address evidently belongs to the Grevy server that the client reaches. @throws if either does not respond */
+export async function hasRestApi(flags: RestFlags, client: GrevyClient, timeoutMs: number): Promise<boolean> {
+  const gateway = await client.topology({ timeoutMs });
+  return Boolean(gateway.installationId) && isSame(gateway, await restIdentity(flags, client, timeoutMs));
+}
+
+async function restIdentity(flags: RestFlags, { settings }: GrevyClient, timeoutMs?: number): Promise<Identity> {
   const transport = restTransportOf(flags, settings);
   const { status, body, error, installationId } = await transport
-    .send({ method: 'GET', path: '/topology' })
+    .send({ method: 'GET', path: '/topology', ...(timeoutMs !== undefined && { timeoutMs }) })
     .catch((cause: unknown) => {
       throw isGatewayError(cause) ? failureWithoutResponse(transport.root, cause) : cause;
     });

@@ -16,7 +16,12 @@ export function mountCommand(program: Command, definition: ZbctlCommand, default
     .description(definition.description ?? definition.summary)
     .usage(`${definition.usage === '' ? '' : `${definition.usage} `}[flags]`)
     .argument('[arguments...]')
-    .action(async (args: readonly string[]) => {
+    .action((args: readonly string[]) => runCommand(command, definition, defaults, args));
+  addFlags(command, definition.flags);
+  return command;
+}
+
+export async function runCommand(command: Command, definition: ZbctlCommand, defaults: ClientDefaults, args: readonly string[]): Promise<void> {
       const flags = FlagValues.of(command);
       const run = definition.prepare(args);
       checkRequired(definition, flags);
@@ -33,9 +38,6 @@ export function mountCommand(program: Command, definition: ZbctlCommand, default
           },
         });
       });
-    });
-  addFlags(command, definition.flags);
-  return command;
 }
 
 /** The group of this name; it is made if there is none. A group alone, or with an unknown command, shows its help. */

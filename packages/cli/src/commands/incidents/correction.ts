@@ -1,21 +1,26 @@
-/** `--variables`, `--variable-scope` and `--refresh`: one correction for the selected incidents of each call hierarchy (ADR 312). */
-import type { CorrectedVariable, CorrectionResult, Incident } from '@grevy/api';
+/** The options that correct variables: one correction for the selected incidents of each call hierarchy (ADR 312). */
+import type { Incident } from '@grevy/api';
 import { MAX_CORRECTED_INCIDENTS } from '@grevy/protocol';
-import { formatCorrectionReason, type OptionSyntax } from '@grevy/protocol/correction-words';
 import { groupBy } from '@grevy/protocol/group-by';
 import { mayHaveHiddenPart } from '@grevy/protocol/masked-placeholder';
 import { type RestClient, RestFailure } from '../../rest/rest-client.js';
 import { UsageFailure } from '../../terminal/failure.js';
 import { jsonObjectArgument } from '../../terminal/json-argument.js';
 import { isInt64 } from '../../terminal/key-argument.js';
-import { formatChange, summedChanges } from './corrected-variables.js';
+import { type Edit, EditArguments, type EditOptions, editsMember } from '../variables/edit-arguments.js';
+import { isFromOlderServer, newFlagsIn, upgradeAdvice, withFlags } from '../variables/edit-rejections.js';
+import { type EditResult, type Report, reportOf } from '../variables/edit-report.js';
+import { storedTypesAt } from '../variables/stored-types.js';
 
-export interface CorrectionOptions {
+export interface CorrectionOptions extends EditOptions {
   /** JSON, `@FILE` or `-`. */
   readonly variables?: string;
   /** The ID or the key of a process or an element. */
   readonly variableScope?: string;
   readonly refresh?: readonly string[];
+  readonly refreshCopies?: boolean;
+  readonly force?: boolean;
+  readonly dryRun?: boolean;
 }
 
 interface Group {
@@ -23,46 +28,62 @@ interface Group {
   sent?: Promise<void> | undefined;
 }
 
-const FLAG_SYNTAX: OptionSyntax = {
-  refresh: (names) => names.map((name) => `--refresh ${name}`).join(' '),
-  scope: (elementId) => `--variable-scope ${elementId}`,
-};
+/** The fullest report comes first. A gateway of 1.5 rejects that one, and a gateway of 1.4 both. */
+const REPORTS = ['reportResult', 'reportChanges'];
+
+const UNCHECKED_NOTE =
+  'Until its upgrade to Grevy 1.6, the server does not check a correction in a dry run. The real run may still reject it.';
+
+const UPGRADE_ADVICE =
+  'This correction needs Grevy 1.4 on every broker and gateway. Until the upgrade has finished, set the real values of the ' +
+  'variables and their local copies with "grevy set variables --local", and run this command without a correction.';
+
+export function asksForCorrection(options: CorrectionOptions): boolean {
+  return (options.variables ?? options.variableScope ?? options.refresh) !== undefined || newFlagsIn(options).length > 0;
+}
 
 export class Correction {
-  /** One list for each response that has reported them. */
-  readonly #changes: (readonly CorrectedVariable[])[] = [];
-  /** A gateway of 1.4 rejects the request for a report. */
-  #asksForChanges = true;
+  #edits: readonly Edit[] = [];
+  readonly #results: EditResult[] = [];
+  /** The index of the first of `REPORTS` that the server has not rejected. */
+  #reportIndex = 0;
+  #isUnchecked = false;
   /** By the key of each incident. */
   #groups: ReadonlyMap<string, Group> | undefined;
 
-  /** @param members of the request, as JSON text so that numbers keep every digit */
+  /** @param variables JSON text, so that numbers keep every digit */
   private constructor(
     private readonly rest: RestClient,
-    private readonly members: string,
+    private readonly options: CorrectionOptions,
+    private readonly editArguments: EditArguments,
+    private readonly variables: string | undefined,
   ) {}
 
   /** Undefined if the options ask for no correction. */
   static async of(options: CorrectionOptions, rest: RestClient): Promise<Correction | undefined> {
-    const { variableScope: scope, refresh = [] } = options;
+    if (!asksForCorrection(options)) return undefined;
+    const { variableScope: scope, variables } = options;
+    const edits = new EditArguments(options);
     if (scope === '')
       throw new UsageFailure('--variable-scope needs the ID or the key of a process or an element');
-    if (options.variables === undefined && scope !== undefined)
-      throw new UsageFailure('--variable-scope needs --variables');
-    if (options.variables === undefined && refresh.length === 0) return undefined;
-    const variables = await jsonObjectArgument(options.variables ?? '{}', '--variables');
-    let members = `"variables":${variables}`;
-    if (scope !== undefined)
-      members = isInt64(scope)
-        ? `"localVariables":[{"scopeKey":"${scope}",${members}}]`
-        : `${members},"scopeId":${JSON.stringify(scope)}`;
-    // A gateway of 1.3 would store the placeholder, but it rejects a request with `refresh`.
-    if (refresh.length > 0 || mayHaveHiddenPart(variables))
-      members += `,"refresh":${JSON.stringify(refresh)}`;
-    return new Correction(rest, members);
+    if (variables === undefined && edits.paths.length === 0) {
+      if (scope !== undefined) throw new UsageFailure('--variable-scope needs --variables, --set or --unset');
+      if (options.refresh === undefined)
+        throw new UsageFailure(
+          `Without a correction, ${newFlagsIn(options).join(' and ')} would do nothing. To compute a copy again, name it with --refresh`,
+        );
+    }
+    const json = variables === undefined ? undefined : await jsonObjectArgument(variables, '--variables');
+    return new Correction(rest, options, edits, json);
   }
 
-  /** The first incident of a group sends the correction, and the others share its outcome. */
+  /** Gives the values of the edits their types, before any incident is corrected. */
+  async readTypesIn(incidents: readonly Incident[]): Promise<void> {
+    const keys = incidents.flatMap((each) => [each.processInstanceKey, each.rootProcessInstanceKey ?? each.processInstanceKey]);
+    this.#edits = await this.editArguments.typed((path) => storedTypesAt(path, keys, this.rest));
+  }
+
+  /** The first incident of a group sends the correction or its dry run, and the others share its outcome. */
   async applyTo({ incidentKey }: Incident, selected: readonly Incident[]): Promise<void> {
     this.#groups ??= groupsOf(selected);
     const group = this.#groups.get(incidentKey) ?? { incidentKeys: [incidentKey] };
@@ -74,33 +95,59 @@ export class Correction {
   }
 
   /** Empty if no correction was accepted, or if the server does not report changes. */
-  report(): { readonly lines: readonly string[]; readonly fields: object } {
-    if (this.#changes.length === 0) return { lines: [], fields: {} };
-    const changes = summedChanges(this.#changes.flat());
-    const lines =
-      changes.length === 0 ? ['The variables had these values already.'] : changes.map(formatChange);
-    return { lines, fields: { variables: changes } };
+  report(): Report {
+    if (this.#isUnchecked) return { lines: [UNCHECKED_NOTE], fields: { note: UNCHECKED_NOTE } };
+    return reportOf(this.#results, this.#edits, this.options.dryRun === true);
   }
 
   async #send(incidentKeys: readonly string[]): Promise<void> {
     const [first = '', ...others] = incidentKeys;
-    const path = `/grevy/incidents/${first}/correction`;
-    const more = others.length === 0 ? '' : `,"otherIncidentKeys":${JSON.stringify(others)}`;
-    const report = this.#asksForChanges ? ',"reportChanges":true' : '';
+    const isDryRun = this.options.dryRun === true;
+    const path = `/grevy/incidents/${first}/correction${isDryRun ? '/dry-run' : ''}`;
+    const reportIndex = this.#reportIndex;
+    const report = isDryRun ? undefined : REPORTS[reportIndex];
+    const members = this.#members();
+    if (others.length > 0) members.push(`"otherIncidentKeys":${JSON.stringify(others)}`);
+    if (report !== undefined) members.push(`"${report}":true`);
     try {
-      const body = `{${this.members}${more}${report}}`;
-      const result = await this.rest.sendText<Partial<CorrectionResult> | undefined>('POST', path, body);
-      if (result?.changes !== undefined) this.#changes.push(result.changes);
+      const result = await this.rest.sendText<Partial<EditResult> | undefined>('POST', path, `{${members.join(',')}}`);
+      if (result?.changes !== undefined) this.#results.push({ ...result, changes: result.changes });
     } catch (error) {
       if (!(error instanceof RestFailure)) throw error;
-      if (report !== '' && error.status === 400 && error.message.includes('[reportChanges] is unknown')) {
-        this.#asksForChanges = false;
+      if (!isFromOlderServer(error, path)) throw withFlags(error);
+      if (newFlagsIn(this.options).length > 0) throw upgradeAdvice(this.options, error);
+      if (isDryRun) {
+        this.#isUnchecked = true;
+        return;
+      }
+      // Brokers of 1.5 behind a newer gateway cannot give the full report either.
+      if (report !== undefined && (error.message.includes(`[${report}]`) || (reportIndex === 0 && error.status !== 404))) {
+        this.#reportIndex = Math.max(this.#reportIndex, reportIndex + 1);
         return this.#send(incidentKeys);
       }
-      if (!isFromOlderServer(error, path)) throw withFlags(error);
       if (others.length === 0) throw new RestFailure(UPGRADE_ADVICE, error.status, error.code);
       await this.#sendOneByOne(incidentKeys);
     }
+  }
+
+  #members(): string[] {
+    const { variables } = this;
+    const { variableScope: scope, refresh = [], refreshCopies, force } = this.options;
+    const scopeKey = scope !== undefined && isInt64(scope) ? scope : undefined;
+    const members: string[] = [];
+    if (this.#edits.length > 0) members.push(editsMember(this.#edits, scopeKey));
+    if (variables !== undefined)
+      members.push(
+        scopeKey === undefined
+          ? `"variables":${variables}`
+          : `"localVariables":[{"scopeKey":"${scopeKey}","variables":${variables}}]`,
+      );
+    if (scope !== undefined && scopeKey === undefined) members.push(`"scopeId":${JSON.stringify(scope)}`);
+    // A gateway of 1.3 would store the placeholder, but it rejects a request with `refresh`.
+    if (refresh.length > 0 || mayHaveHiddenPart(variables ?? '')) members.push(`"refresh":${JSON.stringify(refresh)}`);
+    if (refreshCopies === true) members.push('"refreshCopies":true');
+    if (force === true) members.push('"force":true');
+    return members;
   }
 
   /** Grevy 1.3 corrects one incident at a time. No incident is retried unless all were corrected. */
@@ -117,27 +164,6 @@ export class Correction {
       });
     }
   }
-}
-
-const UPGRADE_ADVICE =
-  'This correction needs Grevy 1.4 on every broker and gateway. Until the upgrade has finished, set the real values of the ' +
-  'variables and their local copies with "grevy set variables --local", and run this command without a correction.';
-
-/** The server's own words are right for the reasons that name no option, including those that only a newer server knows. */
-function withFlags(failure: RestFailure): RestFailure {
-  const { reason, status, code } = failure;
-  if (
-    reason?.kind !== 'OUTDATED_COPIES' &&
-    reason?.kind !== 'AMBIGUOUS_NAME' &&
-    reason?.kind !== 'FIELD_OF_INPUT'
-  )
-    return failure;
-  return new RestFailure(`${formatCorrectionReason(reason, FLAG_SYNTAX)} (${code})`, status, code, reason);
-}
-
-function isFromOlderServer({ status, message }: RestFailure, path: string): boolean {
-  if (status === 400) return /\[(?:otherIncidentKeys|scopeId|refresh)\] is unknown/.test(message);
-  return message.includes(status === 404 ? path : 'Finish the upgrade');
 }
 
 function groupsOf(incidents: readonly Incident[]): ReadonlyMap<string, Group> {

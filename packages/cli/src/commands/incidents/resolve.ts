@@ -6,7 +6,7 @@ import type { RestClient } from '../../rest/rest-client.js';
 import { UsageFailure } from '../../terminal/failure.js';
 import { isInt64 } from '../../terminal/key-argument.js';
 import { entityOf } from '../entity.js';
-import { Correction, type CorrectionOptions } from './correction.js';
+import { asksForCorrection, Correction, type CorrectionOptions } from './correction.js';
 import { INCIDENT_COLUMNS } from './incidents.js';
 import { returnedIncidents } from './returned-incidents.js';
 import { endBackoffsOf, formatEndedBackoffs } from '../jobs/job-recovery.js';
@@ -34,7 +34,7 @@ export async function retry(
     throw new UsageFailure(`--retries needs a number of at least 1, but got "${retries}"`);
   }
   // Variables are only set for incidents, and a job that backs off would use up a retry without them.
-  const corrects = (options.variables ?? options.variableScope ?? options.refresh) !== undefined;
+  const corrects = asksForCorrection(options);
   const key = isOneKey(words) && !corrects ? words[0] : undefined;
   const endedBackoffs = key === undefined ? 0 : await endBackoffsOf(key, rest, options);
   return again(words, rest, options, ofFailedJobs, Number(retries), endedBackoffs);
@@ -67,7 +67,11 @@ async function again(
       }),
       ...(correction !== undefined && {
         report: () => correction.report(),
-        dryRunNote: 'A dry run does not check the correction. The real run may still reject its variables.',
+        concerned: async (found) => {
+          await correction.readTypesIn(found);
+          return found;
+        },
+        dryRun: (incident, selected) => correction.applyTo(incident, selected),
       }),
       verify: (resolved) => returnedIncidents(resolved, rest),
       apply: async (incident, selected) => {

@@ -27,6 +27,11 @@ export interface BatchOptions extends OutputOptions {
   readonly yes?: boolean;
 }
 
+/** The result of a request for a row that has turned out not to need the change. */
+export const UNCHANGED = Symbol('unchanged');
+
+type Send<Row> = (row: Row, selected: readonly Row[]) => Promise<unknown>;
+
 export interface Change<Row> {
   /** Of the search, below `/v2`. */
   readonly path: string;
@@ -47,13 +52,13 @@ export interface Change<Row> {
   readonly destination?: string;
   /** Whether the user has named a key, which needs no confirmation. */
   readonly isCertain: boolean;
-  readonly apply: (row: Row, selected: readonly Row[]) => Promise<unknown>;
+  readonly apply: Send<Row>;
+  /** Takes the place of `apply` in a dry run, which then has the report and fails for a rejection. */
+  readonly dryRun?: Send<Row>;
   /** Finds the rows whose change was accepted but has not helped. They count as failed. */
   readonly verify?: (changed: readonly Row[]) => Promise<readonly Failed[]>;
   /** Prints the result of a dry run, where that is more than the list of rows. */
   readonly preview?: (rows: readonly Row[]) => Promise<void>;
-  /** Says what a dry run has not checked. */
-  readonly dryRunNote?: string;
   /** Lines that a person should read before confirming. */
   readonly warnings?: (rows: readonly Row[]) => Promise<readonly string[]>;
   /** Runs after the confirmation, before the first row is changed. */
@@ -78,51 +83,60 @@ export async function runBatchOperation<Row extends object>(
   change: Change<Row>,
   options: BatchOptions,
 ): Promise<void> {
-  const { verb, done, noun, columns } = change;
+  const { verb, done, noun } = change;
   const isForPeople = options.json !== true;
   const matching = await selected(rest, change);
   const found = (await change.concerned?.(matching)) ?? matching;
   const { rows, leftOut } = change.narrow?.(found) ?? { rows: found, leftOut: [] };
-  const notes = reasons(leftOut, noun, 'would be left out');
-  const destination = change.destination === undefined ? '' : ` ${change.destination}`;
-  const what = `${counted(rows.length, noun)}${destination}`;
   if (options.dryRun === true && change.preview !== undefined) return change.preview(rows);
-  if (options.dryRun === true) {
-    const shown = rows.slice(0, DEFAULT_LISTED_ROWS);
-    const more =
-      rows.length > shown.length ? `\n… and ${counted(rows.length - shown.length, noun)} more` : '';
-    const table = rows.length === 0 ? '' : `${tableText(columns, shown, lineWidth())}${more}\n`;
-    const { dryRunNote: note } = change;
-    const text = [`${table}This would ${verb.toLowerCase()} ${what}.`, ...notes]
-      .concat(note ?? [])
-      .join('\n');
-    printResult(options, text, {
-      items: rows,
-      ...(leftOut.length > 0 && { leftOut }),
-      ...(note !== undefined && { note }),
-    });
-    return;
-  }
+  if (options.dryRun === true) return printDryRun({ rows, leftOut }, change, options);
   if (rows.length > 0 && options.yes !== true && !change.isCertain) {
-    const question = [...notes, ...((await change.warnings?.(rows)) ?? []), `${verb} ${what}`].join('\n');
+    const question = [...reasons(leftOut, noun, 'would be left out'), ...((await change.warnings?.(rows)) ?? []), `${verb} ${formatObject(rows.length, change)}`].join('\n');
     await confirm(question, isForPeople, 'Confirm with --yes, or preview with --dry-run');
   }
   await change.prepare?.(rows);
-  const rejected = [...leftOut, ...(await applied(rows, change, new ProgressLine(isForPeople)))];
+  const outcome = await sendAll(rows, change.apply, change.keyField, options);
+  const rejected = [...leftOut, ...outcome.failed];
   const rejectedKeys = new Set(rejected.map(({ key }) => key));
   const ineffective =
     (await change.verify?.(rows.filter((row) => !rejectedKeys.has(String(row[change.keyField]))))) ?? [];
   const failed = [...rejected, ...ineffective];
   const count = rows.length + leftOut.length;
-  const result = { selected: count, changed: count - failed.length, failed };
+  const result = { selected: count, changed: count - failed.length - outcome.unchanged, failed };
   const { lines = [], fields = {} } = change.report?.() ?? {};
-  const summary = `${done} ${counted(result.changed, noun)}${destination}.`;
+  const summary = `${done} ${formatObject(result.changed, change)}.`;
   printResult(options, [summary, ...lines].join('\n'), { ...result, ...fields });
   const failures = [
     ...reasons(rejected, noun, 'could not be changed'),
     ...reasons(ineffective, noun, 'did not get the intended result'),
   ];
   if (failures.length > 0) throw new CommandFailure(failures.join('\n'));
+}
+
+async function printDryRun<Row extends object>(
+  { rows, leftOut }: Narrowed<Row>,
+  change: Change<Row>,
+  options: BatchOptions,
+): Promise<void> {
+  const { verb, noun, columns, keyField, dryRun } = change;
+  const { failed, unchanged } =
+    dryRun === undefined ? { failed: [], unchanged: 0 } : await sendAll(rows, dryRun, keyField, options);
+  const { lines = [], fields = {} } = (dryRun && change.report?.()) ?? {};
+  const shown = rows.slice(0, DEFAULT_LISTED_ROWS);
+  const more = rows.length > shown.length ? `\n… and ${counted(rows.length - shown.length, noun)} more` : '';
+  const table = rows.length === 0 ? '' : `${tableText(columns, shown, lineWidth())}${more}\n`;
+  const summary = `This would ${verb.toLowerCase()} ${formatObject(rows.length - failed.length - unchanged, change)}.`;
+  printResult(options, [table + summary, ...lines, ...reasons(leftOut, noun, 'would be left out')].join('\n'), {
+    items: rows,
+    ...(leftOut.length > 0 && { leftOut }),
+    ...(failed.length > 0 && { failed }),
+    ...fields,
+  });
+  if (failed.length > 0) throw new CommandFailure(reasons(failed, noun, 'would be rejected').join('\n'));
+}
+
+function formatObject<Row>(count: number, { noun, destination }: Change<Row>): string {
+  return `${counted(count, noun)}${destination === undefined ? '' : ` ${destination}`}`;
 }
 
 async function selected<Row extends object>(
@@ -146,35 +160,38 @@ async function selected<Row extends object>(
   }
 }
 
-async function applied<Row extends object>(
+async function sendAll<Row extends object>(
   rows: readonly Row[],
-  { apply, keyField }: Change<Row>,
-  progress: ProgressLine,
-): Promise<readonly Failed[]> {
+  send: Send<Row>,
+  keyField: keyof Row,
+  options: OutputOptions,
+): Promise<{ readonly failed: readonly Failed[]; readonly unchanged: number }> {
+  const progress = new ProgressLine(options.json !== true);
   const failed: Failed[] = [];
   const waiting = rows.values();
   let ended = 0;
+  let unchanged = 0;
   const work = async (): Promise<void> => {
     // All workers take from the same rows.
     for (const row of waiting) {
-      const message = await problemOf(() => apply(row, rows));
-      if (message !== undefined) failed.push({ key: String(row[keyField]), message });
+      const outcome = await outcomeOf(() => send(row, rows));
+      if (outcome instanceof RestFailure) failed.push({ key: String(row[keyField]), message: outcome.message });
+      if (outcome === UNCHANGED) unchanged++;
       progress.show(`${++ended} of ${rows.length}, ${failed.length} failed`);
     }
   };
   await Promise.all(Array.from({ length: CHANGES_IN_FLIGHT }, work)).finally(() => progress.clear());
-  return failed;
+  return { failed, unchanged };
 }
 
-/** The reason of the server's rejection, or undefined after a success. The request is retried while the server is busy. */
-async function problemOf(send: () => Promise<unknown>): Promise<string | undefined> {
+/** The result of the request, or the server's rejection. The request is retried while the server is busy. */
+async function outcomeOf(send: () => Promise<unknown>): Promise<unknown> {
   for (let attempt = 1; ; attempt++) {
     try {
-      await send();
-      return undefined;
+      return await send();
     } catch (error) {
       if (!(error instanceof RestFailure)) throw error;
-      if (!error.isBusy || attempt === MAX_BUSY_RESPONSES) return error.message;
+      if (!error.isBusy || attempt === MAX_BUSY_RESPONSES) return error;
       await delay(BUSY_PAUSE_MS);
     }
   }

@@ -1,0 +1,159 @@
+/** `--set`, `--unset` and `--expect`: edits of variables by path, and the rule that gives their text a type. */
+import { shellWord } from '@grevy/api/shell-word';
+import { MAX_VARIABLE_EDITS } from '@grevy/protocol';
+import {
+  formatVariablePath,
+  isWithin,
+  parseVariablePath,
+  splitAssignment,
+  type VariablePath,
+} from '@grevy/protocol/variable-path';
+import { UsageFailure } from '../../terminal/failure.js';
+import { type StoredType, typeOfJson } from './stored-types.js';
+
+export interface EditOptions {
+  readonly set?: readonly string[];
+  readonly unset?: readonly string[];
+  readonly expect?: readonly string[];
+}
+
+export interface Edit {
+  readonly path: string;
+  /** JSON text. Without it, the edit removes the path. */
+  readonly value: string | undefined;
+  /** JSON text. */
+  readonly expected: string | undefined;
+}
+
+interface Assignment {
+  readonly option: '--set' | '--expect';
+  readonly path: VariablePath;
+  readonly text: string;
+  /** Whether the text is JSON whatever the field holds, because it follows `:=` or stands in double quotes. */
+  readonly isJson: boolean;
+}
+
+type TypesAt = (path: VariablePath) => Promise<ReadonlySet<StoredType>>;
+
+export class EditArguments {
+  readonly #sets: readonly Assignment[];
+  readonly #unsets: readonly VariablePath[];
+  readonly #expectations: readonly Assignment[];
+
+  /** @throws UsageFailure */
+  constructor({ set = [], unset = [], expect = [] }: EditOptions) {
+    if (set.length + unset.length + expect.length > MAX_VARIABLE_EDITS)
+      throw new UsageFailure(`A command can have at most ${MAX_VARIABLE_EDITS} edits (MAX_VARIABLE_EDITS)`);
+    this.#sets = set.map((argument) => assignmentOf('--set', argument));
+    this.#unsets = unset.map((argument) => pathOf('--unset', argument));
+    this.#expectations = expect.map((argument) => assignmentOf('--expect', argument));
+    if (expect.length > 0 && this.paths.length === 0) throw new UsageFailure('--expect needs --set or --unset');
+    const expected = this.#expectations.map(({ path }) => path);
+    rejectOverlaps(expected, 'Expect each value once');
+    rejectOverlaps(this.paths, 'Change each value once');
+    rejectOverlaps(
+      [...this.paths, ...expected.filter((path) => !this.#isEdited(path))],
+      'Give --expect the whole value that is changed, or a value beside it',
+    );
+  }
+
+  /** The paths that are set or removed. */
+  get paths(): readonly VariablePath[] {
+    return [...this.#sets.map(({ path }) => path), ...this.#unsets];
+  }
+
+  /** @throws UsageFailure if a text does not fit the type of its field, or has two meanings */
+  async typed(typesAt: TypesAt): Promise<readonly Edit[]> {
+    const valuesOf = async (assignments: readonly Assignment[]) => {
+      const values = new Map<string, string>();
+      for (const each of assignments)
+        values.set(formatVariablePath(each.path), each.isJson ? each.text : jsonFor(each, await typesAt(each.path)));
+      return values;
+    };
+    const values = await valuesOf(this.#sets);
+    const expected = await valuesOf(this.#expectations);
+    const edited = this.paths.map(formatVariablePath);
+    // The API checks only edited paths, so the expectation of another path becomes an edit that changes nothing.
+    const checks = [...expected].filter(([path]) => !edited.includes(path));
+    return [
+      ...edited.map((path) => ({ path, value: values.get(path), expected: expected.get(path) })),
+      ...checks.map(([path, value]) => ({ path, value, expected: value })),
+    ];
+  }
+
+  #isEdited(path: VariablePath): boolean {
+    return this.paths.some((edited) => edited.length === path.length && isWithin(path, edited));
+  }
+}
+
+/** The member `edits` of a request, as text so that numbers keep every digit. */
+export function editsMember(edits: readonly Edit[], scopeKey?: string): string {
+  const items = edits.map(({ path, value, expected }) => {
+    const members = [`"path":${JSON.stringify(path)}`, value === undefined ? '"unset":true' : `"value":${value}`];
+    if (expected !== undefined) members.push(`"expected":${expected}`);
+    if (scopeKey !== undefined) members.push(`"scopeKey":"${scopeKey}"`);
+    return `{${members.join(',')}}`;
+  });
+  return `"edits":[${items.join(',')}]`;
+}
+
+function assignmentOf(option: Assignment['option'], argument: string): Assignment {
+  const [left, text] = splitAssignment(argument) ?? [];
+  if (left === undefined || text === undefined)
+    throw new UsageFailure(`${option} needs PATH=VALUE, such as customer.iban=DE02, but got "${argument}"`);
+  const hasColon = left.endsWith(':');
+  const path = pathOf(option, hasColon ? left.slice(0, -1) : left);
+  const type = typeOfJson(text);
+  if (hasColon && type === undefined)
+    throw new UsageFailure(`${option} needs JSON after :=, but got ${text}. Write ${asString({ option, path, text })}`);
+  return { option, path, text, isJson: hasColon || type === 'string' };
+}
+
+function pathOf(option: string, text: string): VariablePath {
+  const parsed = parseVariablePath(text);
+  if (!parsed.ok) throw new UsageFailure(`${option}: ${parsed.message}`);
+  return parsed.path;
+}
+
+function rejectOverlaps(paths: readonly VariablePath[], advice: string): void {
+  for (const [index, path] of paths.entries()) {
+    const other = paths.slice(0, index).find((each) => isWithin(path, each) || isWithin(each, path));
+    if (other !== undefined)
+      throw new UsageFailure(`'${formatVariablePath(other)}' and '${formatVariablePath(path)}' overlap. ${advice}`);
+  }
+}
+
+/** A field keeps its type. A new or null field takes the text as JSON, or else as a string. */
+function jsonFor(assignment: Assignment, stored: ReadonlySet<StoredType>): string {
+  const { option, path, text } = assignment;
+  const name = formatVariablePath(path);
+  const type = typeOfJson(text);
+  const [only] = stored.size === 1 ? stored : [];
+  const unclear = (problem: string): UsageFailure => {
+    const asJson = type === undefined ? '' : `, or ${option} ${shellWord(`${name}:=${text}`)} for ${withArticle(type)}`;
+    return new UsageFailure(`Nothing was changed. ${problem}. Write ${asString(assignment)}${asJson}`);
+  };
+  if (type === undefined) {
+    const other = [...stored].find((each) => each !== 'string' && each !== 'masked');
+    if (other !== undefined) throw unclear(`'${name}' is ${withArticle(other)}, and "${text}" is not`);
+    if (only !== 'string' && /^\s*[{["]/.test(text)) throw unclear(`The value of '${name}' is invalid JSON`);
+    return JSON.stringify(text);
+  }
+  if (only === 'string' && type === 'number') return JSON.stringify(text);
+  const isCleared = type === 'null' && !stored.has('string') && !stored.has('masked');
+  if (stored.size === 0 || only === type || isCleared) return text;
+  if (only === undefined) throw unclear(`The variables with the path '${name}' differ in their types`);
+  throw unclear(
+    only === 'masked'
+      ? `'${name}' is masked, so its type is unknown`
+      : `'${name}' is ${withArticle(only)}, but the value reads as ${withArticle(type)}`,
+  );
+}
+
+function asString({ option, path, text }: Omit<Assignment, 'isJson'>): string {
+  return `${option} ${shellWord(`${formatVariablePath(path)}=${JSON.stringify(text)}`)} for a string`;
+}
+
+export function withArticle(type: string): string {
+  return type === 'null' ? type : `${type === 'object' ? 'an' : 'a'} ${type}`;
+}

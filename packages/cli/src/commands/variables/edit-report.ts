@@ -1,0 +1,97 @@
+/** Adds up and describes what the requests of one command have changed or would change, and what keeps an old value. */
+import type { CorrectedStep, CorrectedVariable, KeptValue } from '@grevy/api';
+import { formatKeptValue } from '@grevy/protocol/correction-words';
+import { groupBy } from '@grevy/protocol/group-by';
+import { MAX_PREVIEWED_STEPS } from '../../limits.js';
+import { counted } from '../../terminal/counted.js';
+import { formatText } from '../../terminal/format-text.js';
+import { type Edit, withArticle } from './edit-arguments.js';
+import { typeOfJson } from './stored-types.js';
+
+/** A server of 1.5 reports only the changes. */
+export interface EditResult {
+  readonly changes: readonly CorrectedVariable[];
+  readonly kept?: readonly KeptValue[] | undefined;
+  readonly hasMoreKept?: boolean | undefined;
+  readonly steps?: readonly CorrectedStep[] | undefined;
+  readonly hasMoreSteps?: boolean | undefined;
+}
+
+export interface Report {
+  readonly lines: readonly string[];
+  readonly fields: object;
+}
+
+const VERBS: Readonly<Record<CorrectedVariable['kind'], readonly [done: string, planned: string]>> = {
+  CREATED: ['Created', 'Would create'],
+  REPLACED: ['Replaced', 'Would replace'],
+  REFRESHED: ['Refreshed', 'Would refresh'],
+  REMOVED: ['Removed', 'Would remove'],
+};
+
+export function reportOf(results: readonly EditResult[], edits: readonly Edit[], isDryRun: boolean): Report {
+  if (results.length === 0) return { lines: [], fields: {} };
+  const changes = summed(results.flatMap((result) => result.changes));
+  const kept = summed(results.flatMap((result) => result.kept ?? []));
+  const hasMoreKept = results.some((result) => result.hasMoreKept === true);
+  const allSteps = isDryRun ? results.flatMap((result) => result.steps ?? []) : [];
+  const steps = allSteps.slice(0, MAX_PREVIEWED_STEPS);
+  const hasMoreSteps =
+    isDryRun && (steps.length < allSteps.length || results.some((result) => result.hasMoreSteps === true));
+  const lines = [
+    ...changes.map((change) => formatChange(change, edits, isDryRun)),
+    ...(changes.length === 0 ? [`The variables ${isDryRun ? 'have' : 'had'} these values already.`] : []),
+    ...steps.flatMap(formatStep),
+    ...(hasMoreSteps ? ['The inputs of further steps are not shown.'] : []),
+    ...formatKept(kept, hasMoreKept),
+  ];
+  return {
+    // Names and values come from the data of an instance, and may have line breaks.
+    lines: lines.map(formatText),
+    fields: {
+      variables: changes,
+      ...(results.some((result) => result.kept !== undefined) && { kept, hasMoreKept }),
+      ...(steps.length > 0 && { steps, hasMoreSteps }),
+    },
+  };
+}
+
+export function formatKept(kept: readonly KeptValue[], hasMore: boolean): readonly string[] {
+  return [
+    ...kept.map((each) => `${formatKeptValue(each)}.`),
+    ...(hasMore ? ['More may keep an old value than can be listed.'] : []),
+    ...(kept.some((each) => each.isRefreshable) ? ['--refresh-copies gives the copies the new value.'] : []),
+  ];
+}
+
+/** Entries that differ only in their instances become one. */
+function summed<Entry extends { readonly count: number }>(entries: readonly Entry[]): readonly Entry[] {
+  const groups = groupBy(entries, (entry) => JSON.stringify({ ...entry, count: 0, scopeKey: '' }));
+  return [...groups.values()].map((group) =>
+    group.reduce((sum, { count }) => ({ ...sum, count: sum.count + count })),
+  );
+}
+
+/** Names the type of a new value, but not the value, which may be masked. */
+function formatChange(change: CorrectedVariable, edits: readonly Edit[], isDryRun: boolean): string {
+  const { kind, name, path, elementId, count, lostFields, hasMoreLostFields } = change;
+  const where = count === 1 ? elementId : `${counted(count, 'instance')} of ${elementId}`;
+  const type = typeOfJson(edits.find((edit) => edit.path === path)?.value ?? '');
+  const value = type === undefined ? '' : ` with ${withArticle(type)}`;
+  const done = `${VERBS[kind][isDryRun ? 1 : 0]} ${path ?? name} in ${where}${value}.`;
+  const lost = `${done} It ${isDryRun ? 'would lose' : 'has lost'}`;
+  if (lostFields.length === 0) return hasMoreLostFields ? `${lost} fields.` : done;
+  const noun = lostFields.length === 1 ? 'field' : 'fields';
+  return `${lost} the ${noun} ${lostFields.join(', ')}${hasMoreLostFields ? ' and more' : ''}.`;
+}
+
+function formatStep({ elementId, elementInstanceKey, inputs, isIncomplete }: CorrectedStep): readonly string[] {
+  const isReached = isIncomplete || inputs.some((input) => input.isChanged);
+  return [
+    `Inputs of ${elementId} (key ${elementInstanceKey})${isReached ? '' : ', of which none changes'}:`,
+    ...inputs.map(({ path, before, after, isChanged }) =>
+      isChanged ? `* ${path}: ${before ?? '(missing)'} -> ${after ?? '(missing)'}` : `  ${path}: ${before ?? '(missing)'}`,
+    ),
+    ...(isIncomplete ? ['  Some inputs are not shown.'] : []),
+  ];
+}

@@ -1,0 +1,162 @@
+/** `grevy set-variables`: changes the variables of one process or element instance, or of all running ones that a search finds. */
+import type { ElementInstance, ProcessInstance, VariableEditsResult } from '@grevy/api';
+import { both, RUNNING_INSTANCES } from '@grevy/api/search';
+import { documentEntries, type JsonDocument } from '@grevy/protocol';
+import { groupBy } from '@grevy/protocol/group-by';
+import { formatVariablePath } from '@grevy/protocol/variable-path';
+import { type RestClient, RestFailure } from '../../rest/rest-client.js';
+import { counted } from '../../terminal/counted.js';
+import { CommandFailure, UsageFailure } from '../../terminal/failure.js';
+import { jsonObjectArgument, variablesArgument } from '../../terminal/json-argument.js';
+import { isInt64 } from '../../terminal/key-argument.js';
+import { entityOf } from '../entity.js';
+import { type BatchOptions, type Change, runBatchOperation, UNCHANGED } from '../instances/batch-operation.js';
+import { selectInstances } from '../instances/instance-selection.js';
+import { INSTANCE_COLUMNS } from '../instances/instances.js';
+import { type Edit, EditArguments, type EditOptions, editsMember } from './edit-arguments.js';
+import { type Report, reportOf } from './edit-report.js';
+import { isFromOlderServer, upgradeAdvice, withFlags } from './edit-rejections.js';
+import { instancesWith, storedTypesAt } from './stored-types.js';
+
+export interface SetVariablesOptions extends BatchOptions, EditOptions {
+  /** JSON, `@FILE` or `-`. */
+  readonly variables?: string;
+  readonly local?: boolean;
+  /** A variable or a field that exists keeps its value, even if that is null. */
+  readonly ifMissing?: boolean;
+  readonly refreshCopies?: boolean;
+}
+
+type Selection<Row> = Pick<Change<Row>, 'path' | 'filter' | 'keyField' | 'columns' | 'noun'>;
+
+const UNREPORTED_NOTE =
+  'Until its upgrade to Grevy 1.6, the server cannot say what keeps an old value. Running steps keep their copies.';
+
+export async function setVariables(
+  words: readonly string[],
+  rest: RestClient,
+  options: SetVariablesOptions,
+): Promise<void> {
+  const edits = new EditArguments(options);
+  const key = words.length === 1 ? words.find(isInt64) : undefined;
+  // The placeholder of a masked value was copied from one instance, and says nothing about the others.
+  const variables = await (key === undefined
+    ? variablesArgument(options.variables)
+    : jsonObjectArgument(options.variables ?? '{}', '--variables'));
+  const names = documentEntries(variables).map(([name]) => name);
+  const paths = [...names, ...edits.paths.map(formatVariablePath)];
+  if (paths.length === 0) throw new UsageFailure('Name a variable with --set, --unset or --variables.');
+  if (options.ifMissing === true && (options.unset ?? options.expect) !== undefined)
+    throw new UsageFailure('--if-missing cannot be combined with --unset or --expect.');
+  const update = new VariableUpdate(rest, variables, options);
+
+  const run = <Row extends { readonly processInstanceKey: string }>(selection: Selection<Row>) => {
+    const send = (row: Row) => update.sendTo(String(row[selection.keyField]));
+    const concerned = async (found: readonly Row[]) => {
+      if (key !== undefined && found.length === 0)
+        throw new CommandFailure(`No running ${selection.noun} has the key ${key}.`);
+      const keys = found.map(({ processInstanceKey }) => processInstanceKey);
+      update.edits = await edits.typed((path) => storedTypesAt(path, keys, rest));
+      if (key !== undefined || options.ifMissing !== true || edits.paths.length > 0) return found;
+      // This only makes the count in the question right. The engine decides when it writes.
+      const having: ReadonlySet<string>[] = [];
+      for (const name of names) having.push(await instancesWith(name, keys, rest));
+      return found.filter(({ processInstanceKey }) => !having.every((each) => each.has(processInstanceKey)));
+    };
+    return runBatchOperation<Row>(
+      rest,
+      {
+        ...selection,
+        concerned,
+        verb: 'Update',
+        done: 'Updated',
+        destination: `with ${paths.map((path) => `'${path}'`).join(', ')}`,
+        isCertain: key !== undefined,
+        apply: send,
+        dryRun: send,
+        report: () => update.report(),
+      },
+      options,
+    );
+  };
+
+  if (key !== undefined && (await entityOf(key, rest))?.kind === 'element-instances')
+    return run<ElementInstance>({
+      path: '/element-instances/search',
+      filter: { elementInstanceKey: key, state: 'ACTIVE' },
+      keyField: 'elementInstanceKey',
+      columns: [
+        { title: 'KEY', cell: (row) => row.elementInstanceKey },
+        { title: 'ELEMENT', cell: (row) => row.elementId },
+      ],
+      noun: 'element instance',
+    });
+  return run<ProcessInstance>({
+    path: '/process-instances/search',
+    filter: both(await selectInstances(words, rest), RUNNING_INSTANCES),
+    keyField: 'processInstanceKey',
+    columns: INSTANCE_COLUMNS,
+    noun: 'process instance',
+  });
+}
+
+/** Sends the same change, or its dry run, to each selected scope, and collects the results. */
+class VariableUpdate {
+  edits: readonly Edit[] = [];
+  readonly #results: VariableEditsResult[] = [];
+  #isUnreported = false;
+
+  constructor(
+    private readonly rest: RestClient,
+    private readonly variables: JsonDocument,
+    private readonly options: SetVariablesOptions,
+  ) {}
+
+  async sendTo(scopeKey: string): Promise<typeof UNCHANGED | undefined> {
+    const { rest, edits } = this;
+    const { local, ifMissing, refreshCopies, dryRun } = this.options;
+    const released = [`"variables":${this.variables}`, ...(local === true ? ['"local":true'] : [])];
+    const added = [
+      ...(edits.length > 0 ? [editsMember(edits)] : []),
+      ...(ifMissing === true ? ['"ifMissing":true'] : []),
+      ...(refreshCopies === true ? ['"refreshCopies":true'] : []),
+    ];
+    const path = `/grevy/element-instances/${scopeKey}/variable-edits${dryRun === true ? '/dry-run' : ''}`;
+    try {
+      const result = await rest.sendText<VariableEditsResult>('POST', path, `{${[...released, ...added].join(',')}}`);
+      this.#results.push(result);
+      return result.changes.length === 0 && result.skipped.length > 0 ? UNCHANGED : undefined;
+    } catch (error) {
+      if (!(error instanceof RestFailure)) throw error;
+      if (!isFromOlderServer(error, path)) throw withFlags(error);
+      if (added.length > 0) throw upgradeAdvice(this.options, error);
+    }
+    this.#isUnreported = true;
+    if (dryRun !== true)
+      await rest.sendText('PUT', `/element-instances/${scopeKey}/variables`, `{${released.join(',')}}`);
+    return undefined;
+  }
+
+  report(): Report {
+    const isDryRun = this.options.dryRun === true;
+    const results = this.#results.filter(({ changes, skipped }) => changes.length > 0 || skipped.length === 0);
+    const { lines, fields } = reportOf(results, this.edits, isDryRun);
+    const byPath = groupBy(
+      this.#results.flatMap((result) => result.skipped),
+      (path) => path,
+    );
+    const skipped = [...byPath].map(([path, { length: count }]) => ({ path, count }));
+    return {
+      lines: [
+        ...lines,
+        ...skipped.map(({ path, count }) => `Skipped ${path} in ${counted(count, 'instance')}, where it exists.`),
+        ...(this.#isUnreported ? [UNREPORTED_NOTE] : []),
+      ],
+      fields: {
+        ...fields,
+        ...(skipped.length > 0 && { skipped }),
+        ...(this.#isUnreported && { note: UNREPORTED_NOTE }),
+      },
+    };
+  }
+}

@@ -1,0 +1,83 @@
+/** Reads the variables of the selected instances: which types a path has there, and which instances have a variable. */
+import type { SearchPage, Variable } from '@grevy/api';
+import { HIDDEN } from '@grevy/api/search';
+import type { VariablePath } from '@grevy/protocol/variable-path';
+import { INSTANCES_PER_VARIABLE_SEARCH } from '../../limits.js';
+import { parsed, type RestClient } from '../../rest/rest-client.js';
+
+export type JsonType = 'string' | 'number' | 'boolean' | 'null' | 'list' | 'object';
+
+/** Null is no type that a field could keep. */
+export type StoredType = Exclude<JsonType, 'null'> | 'masked';
+
+const PLACEHOLDER = parsed(HIDDEN);
+
+/** Undefined for a text that is not JSON. */
+export function typeOfJson(text: string): JsonType | undefined {
+  return typeOf(parsed(text));
+}
+
+/** The variables of every scope count, because only the engine knows which of them an edit refers to. */
+export async function storedTypesAt(
+  [name, ...steps]: VariablePath,
+  processInstanceKeys: readonly string[],
+  rest: RestClient,
+): Promise<ReadonlySet<StoredType>> {
+  const types = new Set<StoredType>();
+  for await (const variable of variablesNamed(name, processInstanceKeys, steps.length > 0, rest)) {
+    // The beginning of a truncated value tells its type.
+    let value = parsed(variable.isTruncated ? emptyLike(variable.value) : variable.value);
+    for (const step of steps) if (value !== PLACEHOLDER) value = childOf(value, step);
+    const type = value === PLACEHOLDER ? 'masked' : typeOf(value);
+    if (type !== undefined && type !== 'null') types.add(type);
+  }
+  return types;
+}
+
+/** Those of the instances that have the variable in their root scope. */
+export async function instancesWith(
+  name: string,
+  processInstanceKeys: readonly string[],
+  rest: RestClient,
+): Promise<ReadonlySet<string>> {
+  const found = new Set<string>();
+  for await (const { scopeKey, processInstanceKey } of variablesNamed(name, processInstanceKeys, false, rest))
+    if (scopeKey === processInstanceKey) found.add(scopeKey);
+  return found;
+}
+
+async function* variablesNamed(
+  name: string,
+  processInstanceKeys: readonly string[],
+  hasWholeValues: boolean,
+  rest: RestClient,
+): AsyncGenerator<Variable> {
+  const path = `/variables/search${hasWholeValues ? '?truncateValues=false' : ''}`;
+  const keys = [...new Set(processInstanceKeys)];
+  const limit = INSTANCES_PER_VARIABLE_SEARCH;
+  for (let first = 0; first < keys.length; first += limit) {
+    const filter = { name: { $eq: name }, processInstanceKey: { $in: keys.slice(first, first + limit) } };
+    let after: string | null | undefined;
+    do {
+      const { items, page } = await rest.send<SearchPage<Variable>>('POST', path, { filter, page: { limit, after } });
+      yield* items;
+      after = items.length < limit ? null : page.endCursor;
+    } while (after !== null);
+  }
+}
+
+function emptyLike(json: string): string {
+  return { '"': '""', '[': '[]', '{': '{}' }[json.charAt(0)] ?? '0';
+}
+
+function childOf(value: unknown, step: string | number): unknown {
+  if (typeof step === 'number') return Array.isArray(value) ? value[step - 1] : undefined;
+  return typeOf(value) === 'object' ? Object.getOwnPropertyDescriptor(value, step)?.value : undefined;
+}
+
+function typeOf(value: unknown): JsonType | undefined {
+  if (value === null) return 'null';
+  if (Array.isArray(value)) return 'list';
+  const type = typeof value;
+  return type === 'string' || type === 'number' || type === 'boolean' || type === 'object' ? type : undefined;
+}

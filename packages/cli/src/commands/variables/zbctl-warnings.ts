@@ -1,0 +1,36 @@
+/** Lets `grevy set variables` warn of what keeps an old value, which its gRPC call cannot report. */
+import type { VariableEditsResult } from '@grevy/api';
+import { REST_PROBE_TIMEOUT_MS } from '../../limits.js';
+import { restClientOf } from '../../rest/with-rest.js';
+import { formatText } from '../../terminal/format-text.js';
+import { gatewayOptions } from '../../terminal/gateway-options.js';
+import { hasRestApi } from '../../terminal/same-server.js';
+import { singleKey } from '../../zbctl/arguments.js';
+import { setVariables } from '../../zbctl/set-variables.js';
+import { editedVariablesOf } from '../../zbctl/variables.js';
+import type { Invocation, ZbctlCommand } from '../../zbctl/zbctl-command.js';
+import { formatKept } from './edit-report.js';
+
+export const setVariablesWithWarnings: ZbctlCommand = {
+  ...setVariables,
+  prepare: (args) => {
+    const run = setVariables.prepare(args);
+    return async (invocation) => {
+      const variables = editedVariablesOf(invocation.flags);
+      // The command has always worked without the REST API, so a failure there only costs the warnings.
+      const warnings = await warningsFor(singleKey(args), variables, invocation).catch(() => []);
+      await run(invocation);
+      for (const warning of warnings) process.stderr.write(`${formatText(warning)}\n`);
+    };
+  },
+};
+
+async function warningsFor(key: string, variables: string, { flags, client }: Invocation): Promise<readonly string[]> {
+  if (!(await hasRestApi(gatewayOptions(flags), client, REST_PROBE_TIMEOUT_MS))) return [];
+  const { kept, hasMoreKept } = await restClientOf(flags, client).sendText<VariableEditsResult>(
+    'POST',
+    `/grevy/element-instances/${key}/variable-edits/dry-run`,
+    `{"variables":${variables},"local":${flags.isOn('local')}}`,
+  );
+  return formatKept(kept, hasMoreKept);
+}
