@@ -30,6 +30,7 @@ import {
 } from './rest/process-instance-requests.js';
 import { RestCaller } from './rest/rest-calls.js';
 import { UserTaskClient } from './rest/user-task-client.js';
+import * as edits from './rest/variable-edits.js';
 import { waitForNextStep } from './rest/wait-for-next-step.js';
 import type { DecisionOutput, JobTypes, ProcessTypes } from './typed/model-types.js';
 import type {
@@ -278,6 +279,18 @@ export class GrevyClient implements JobGateway {
     options?: CallOptions,
   ): Answer<'SetVariables'> {
     return this.call('SetVariables', this.#withText(request), options);
+  }
+
+  /** Changes variables by path, and reports what keeps an old value. The call goes to the REST API. */
+  async editVariables(request: edits.EditVariablesRequest, options?: CallOptions): Promise<edits.EditVariablesResponse> {
+    const call = edits.variableEditsCall(request, this.jsonMapper);
+    return (await this.#rest.call('EditVariables', call, options)) as edits.EditVariablesResponse;
+  }
+
+  /** Changes variables by path, and refreshes the copies that the failed step reads. It resolves nothing, and goes to the REST API. */
+  async correctIncident(request: edits.CorrectIncidentRequest, options?: CallOptions): Promise<edits.CorrectIncidentResponse> {
+    const call = edits.correctionCall(request, this.jsonMapper);
+    return (await this.#rest.call('CorrectIncident', call, options)) as edits.CorrectIncidentResponse;
   }
 
   resolveIncident(

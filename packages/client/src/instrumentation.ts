@@ -13,7 +13,8 @@ export type { SuspensionCallName, UserTaskCallName };
 /**
  * The calls of 1.0. Programs have tables with a row for each, so this union does not grow. The hooks of a program that uses
  * `client.documents` also get `UploadDocument`, `DownloadDocument`, `CreateDocumentLink` and `DeleteDocument`, and
- * `client.correlateMessage` gives `CorrelateMessage`. Each request of `client.waitForNextStep` gives `WaitForNextStep`.
+ * `correlateMessage`, `correctIncident` and `editVariables` give their names with a capital.
+ * Each request of `client.waitForNextStep` gives `WaitForNextStep`.
  */
 export type CallName = keyof UnaryCalls | keyof ServerStreamingCalls | UserTaskCallName | SuspensionCallName;
 

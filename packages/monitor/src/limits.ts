@@ -8,3 +8,15 @@ export const MIN_LAYOUT_STEPS = 1_000;
 
 /** Deeper levels of a value are not indented further, because the spaces would grow with the square of the depth. */
 export const MAX_JSON_INDENT = 32;
+
+/** A dialog waits for so long a pause in the typing before it sends a dry run. */
+export const PREVIEW_DEBOUNCE_MS = 400;
+
+/** The variables that "Edit variables" loads. */
+export const MAX_EDITED_VARIABLES = 500;
+
+/** A dialog shows so many fields at once, and has a filter for the others. */
+export const MAX_SHOWN_FIELDS = 200;
+
+/** "Edit variables" offers a value that is nested deeper as JSON. */
+export const MAX_FIELD_DEPTH = 32;

@@ -4,7 +4,7 @@ import './mock-elements.js';
 import { describe, expect, it } from 'vitest';
 import { dataOfInputs, decisionTableOf, literalExpressionOf } from '../src/decisions/decision-table.js';
 import { modelOf, nameIn, parsed } from '../src/diagram/model.js';
-import { expressionsOf, settingsOf } from '../src/elements/element-settings.js';
+import { settingsOf } from '../src/elements/element-settings.js';
 import { peopleIn } from '../src/people/people-in-variables.js';
 import { suggestionsFor } from '../src/search/suggestions.js';
 
@@ -53,15 +53,14 @@ describe('a process', () => {
   });
 
   it.each([
-    ['split', ['To Get paid: =a', 'To end: default flow'], ['a']],
-    ['pay', ['Input: other ← =b', 'MCP tool: charge', 'Message: paid', 'Correlation key: =id'], ['b', 'id']],
-    ['tools', ['Completion condition: =done'], ['done']],
-    ['send', ['Job type: mail'], []],
-    ['gone', [], []],
-  ])('shows for %s only its own settings', (id, settings, expressions) => {
+    ['split', ['To Get paid: =a', 'To end: default flow']],
+    ['pay', ['Input: other ← =b', 'MCP tool: charge', 'Message: paid', 'Correlation key: =id']],
+    ['tools', ['Completion condition: =done']],
+    ['send', ['Job type: mail']],
+    ['gone', []],
+  ])('shows for %s only its own settings', (id, settings) => {
     const model = parsed(XML);
     expect(settingsOf(model, id).map(({ label, value }) => `${label}: ${value}`)).toEqual(settings);
-    expect(expressionsOf(model, id)).toEqual(expressions);
   });
 
   it('is loaded once, but again after a failure', async () => {

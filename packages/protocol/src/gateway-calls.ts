@@ -61,6 +61,15 @@ export interface CancellationCall {
   readonly operationReference?: bigint;
 }
 
+/** A request that changes variables by path, or its dry run. */
+export interface EditCall {
+  /** Of the incident, or of the process or element instance. */
+  readonly key: string;
+  /** JSON text. */
+  readonly body: string;
+  readonly isDryRun: boolean;
+}
+
 export interface DocumentCall {
   readonly documentId: string;
   readonly storeId?: string | undefined;
@@ -93,6 +102,8 @@ export interface RestCalls
   CancelWithOptions: CancellationCall;
   /** The body is JSON text. */
   CorrelateMessage: { readonly body: string };
+  CorrectIncident: EditCall;
+  EditVariables: EditCall;
   /** The body is JSON text. The response is the bytes of its JSON, so that numbers stay exact. */
   WaitForNextStep: { readonly processInstanceKey: string; readonly body: string };
 }

@@ -46,6 +46,8 @@ const ROUTES: { readonly [N in RestCallName]: Route<N> } = {
     request: ({ body }) => ({ method: 'POST', path: '/messages/correlation', body }),
     response: 'json',
   },
+  CorrectIncident: edit((key) => `/grevy/incidents/${key}/correction`),
+  EditVariables: edit((key) => `/grevy/element-instances/${key}/variable-edits`),
   WaitForNextStep: {
     request: ({ processInstanceKey, body }) => ({
       method: 'POST',
@@ -171,6 +173,14 @@ function suspension(end: string): Route<SuspensionCallName> {
       body: JSON.stringify(includeCalledInstances ? { includeCalledInstances } : {}),
     }),
     member: 'suspension',
+  };
+}
+
+/** Removing an item twice would remove two, so these calls are not idempotent. */
+function edit(pathOf: (key: string) => string): Route<'CorrectIncident' | 'EditVariables'> {
+  return {
+    request: ({ key, body, isDryRun }) => ({ method: 'POST', path: `${pathOf(key)}${isDryRun ? '/dry-run' : ''}`, body }),
+    response: 'json',
   };
 }
 

@@ -1,5 +1,4 @@
 /** The control for one JSON value: a line for a short one, and a text area for an indented object or a long string. */
-import type { HTMLAttributes } from 'preact';
 
 const MAX_LINE_LENGTH = 60;
 const MIN_ROWS = 4;
@@ -11,27 +10,22 @@ interface JsonInputProps {
   readonly value: string;
   readonly isWrong: boolean;
   readonly onChange: (value: string) => void;
-  /** Whether it gets the focus when its dialog opens. */
-  readonly isFirst?: boolean;
-  readonly placeholder?: string;
-  readonly onKeyUp?: HTMLAttributes<HTMLInputElement>['onKeyUp'];
 }
 
 export function isMultiline(json: string): boolean {
   return json.length > MAX_LINE_LENGTH || json.includes('\n');
 }
 
-export function JsonInput({ old, value, isWrong, onChange, isFirst = false, ...ofLine }: JsonInputProps) {
+export function JsonInput({ old, value, isWrong, onChange }: JsonInputProps) {
   const shared = {
     value,
     spellcheck: false,
     'aria-invalid': isWrong,
     onInput: ({ currentTarget }: { currentTarget: { value: string } }) => onChange(currentTarget.value),
-    ...(isFirst && { 'data-first': '' }),
   };
   return isMultiline(old) ? (
     <textarea {...shared} class="variable" rows={Math.max(MIN_ROWS, old.split('\n', MAX_ROWS).length)} />
   ) : (
-    <input {...shared} {...ofLine} />
+    <input {...shared} />
   );
 }

@@ -95,11 +95,6 @@ export function settingsOf(model: Model, elementId: string): readonly Setting[] 
   return [...partsOf(element).flatMap(settingsIn), ...conditions].filter(({ value }) => value !== '');
 }
 
-/** The FEEL expressions of the element, with the conditions of its outgoing flows. */
-export function expressionsOf(model: Model, elementId: string): readonly string[] {
-  return settingsOf(model, elementId).flatMap(({ value }) => /(?:^|← )=([^]*)/.exec(value)?.[1] ?? []);
-}
-
 function settingsIn(node: Element): readonly Setting[] {
   const valueOf = (attribute: string) => node.getAttribute(attribute) ?? '';
   const pair = PAIRS[node.localName];

@@ -18,16 +18,7 @@ export function validationErrorOf(text: string): string | undefined {
   }
 }
 
-/** Warns of a string that has lost its quotes, and of another value that has got some. Only a JSON string begins with a quote. */
-export function typeChangeOf(old: string, text: string): string | undefined {
-  const [wasString, isString] = [old, text].map((json) => json.trimStart().startsWith('"'));
-  if (old === '' || old === 'null' || text.trim() === 'null' || wasString === isString) return undefined;
-  return isString
-    ? 'The quotes turn this value into a string.'
-    : 'Without quotes, this value is no longer a string.';
-}
-
-/** For a value that is stored as it is. Only the edit of an existing variable can keep a masked value. */
+/** For a value that is stored as it is. */
 export function validationErrorOfNewValue(text: string): string | undefined {
   return hasPlaceholder(text) ? PLACEHOLDER_REJECTION : validationErrorOf(text);
 }
@@ -52,11 +43,6 @@ function tokensOf(text: string): readonly string[] {
 /** Valid JSON without its white space; numbers and the order of keys stay as they are written. */
 export function compactJson(text: string): string {
   return tokensOf(text).join('');
-}
-
-/** Whether two texts differ in more than their layout. A text that is no JSON is compared as it stands. */
-export function isEdited(old: string, text: string): boolean {
-  return text !== old && (validationErrorOf(text) !== undefined || compactJson(text) !== compactJson(old));
 }
 
 /** Whether an object stands inside a list or another object, so that the value cannot be read in one line. */

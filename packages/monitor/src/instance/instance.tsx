@@ -2,12 +2,12 @@
 import type { InstanceAt, InstanceStep, WaitState } from '@grevy/api';
 import { useContext, useEffect, useMemo, useRef } from 'preact/hooks';
 import { setQuery } from '../address.js';
-import { Fix } from '../dialogs/fix.js';
 import { canStart, MoveTokens } from '../dialogs/move-tokens.js';
 import { Diagram } from '../diagram/diagram.js';
 import { isScope, type Model, modelOf, nameIn } from '../diagram/model.js';
 import { ElementDetails } from '../elements/element-details.js';
-import { expressionsOf } from '../elements/element-settings.js';
+import { EditVariables } from '../repair/edit-variables.js';
+import { Fix } from '../repair/fix.js';
 import { Key } from '../parts/key.js';
 import { openDialog } from '../parts/stage.js';
 import { CanWrite } from '../parts/write-button.js';
@@ -118,23 +118,16 @@ function Loaded({ instanceKey, query, facts, model, isModelForbidden }: LoadedPr
   const scopes = scopesOf(instanceKey, facts, moment, model);
   const processId = facts?.instance.processDefinitionId;
 
-  const fix = (place?: WaitState, isAdding = false) => {
-    const { reason } = place ?? {};
-    const incident = place !== undefined && reason?.kind === 'INCIDENT' ? { ...place, reason } : undefined;
-    const around = incident === undefined ? scopes : scopesAround(instanceKey, incident, facts, scopes);
-    const expressions =
-      model === undefined || place === undefined ? [] : expressionsOf(model, place.elementId);
-    openDialog(
-      <Fix
-        processInstanceKey={instanceKey}
-        processId={processId}
-        scopes={around}
-        place={incident}
-        expressions={expressions}
-        isAdding={isAdding}
-        hasIncident={facts?.instance.hasIncident === true}
-      />,
+  const target = { processInstanceKey: instanceKey, processId, nameOf: (id: string) => nameIn(model, id) };
+  const edit = (isAdding: boolean) => openDialog(<EditVariables {...target} scopes={scopes} isAdding={isAdding} />);
+  const fix = (place: WaitState) => {
+    const { reason } = place;
+    if (reason.kind !== 'INCIDENT') return edit(false);
+    const others = waiting.flatMap(({ elementId, reason: other }) =>
+      elementId === place.elementId && other.kind === 'INCIDENT' && other.incidentKey !== reason.incidentKey ? other : [],
     );
+    const around = scopesAround(instanceKey, place, facts, scopes);
+    openDialog(<Fix {...target} scopes={around} place={{ ...place, reason }} others={others} />);
   };
   useEffect(() => {
     if (query.get('do') !== 'fix' || facts === undefined || (model === undefined && !isModelForbidden))
@@ -251,8 +244,8 @@ function Loaded({ instanceKey, query, facts, model, isModelForbidden }: LoadedPr
               ? undefined
               : {
                   needs: NEEDS.updateInstance(processId),
-                  onAdd: () => fix(undefined, true),
-                  onEdit: () => fix(),
+                  onAdd: () => edit(true),
+                  onEdit: () => edit(false),
                 }
           }
         />

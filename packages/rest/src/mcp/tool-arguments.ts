@@ -13,7 +13,12 @@ export type ToolArguments = ReadonlyMap<string, JsonText>;
  */
 export function argumentsIn(message: Uint8Array): ToolArguments {
   const given = [...rawArgumentsIn(message)].filter(([, json]) => json !== 'null');
-  for (const [name, json] of given) if (name !== 'variables') rejectRoundedKeys(name, json);
+  for (const [name, json] of given) {
+    // The numbers in variables and in the values of edits are data, and no keys.
+    if (name === 'edits')
+      for (const edit of JsonList.of(json)?.items ?? []) rejectRoundedKeys(name, membersOf(edit).get('scopeKey'));
+    else if (name !== 'variables') rejectRoundedKeys(name, json);
+  }
   return new Map(given);
 }
 
@@ -38,8 +43,8 @@ export function scalarOf(json: JsonText): string {
 }
 
 /** Most MCP clients parse a model's arguments as doubles. A key that was rounded that way names another entity. */
-function rejectRoundedKeys(name: string, json: JsonText): void {
-  for (const [token] of json.matchAll(/"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g)) {
+function rejectRoundedKeys(name: string, json: JsonText | undefined): void {
+  for (const [token] of (json ?? '').matchAll(/"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g)) {
     if (!token.startsWith('"') && Math.abs(Number(token)) > Number.MAX_SAFE_INTEGER) {
       throw invalidArgument(
         `The number ${token} in [${name}] is so large that it may have been rounded. Pass it as a string.`,

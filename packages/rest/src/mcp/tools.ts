@@ -32,7 +32,8 @@ export const TOOLS: readonly Tool[] = [
     name: 'resolveIncident',
     description:
       'Retry what an incident has stopped. A job without retries gets one first. Unless the cause was fixed, a new incident follows. ' +
-      'Variables correct the data first, also in the copies that the step reads. Give scopeId or refresh only if a rejection asks for it.',
+      'Edits correct the data first, also in the copies that the step reads; check them with previewCorrection. ' +
+'Variables replace whole values. Give scopeId, refresh or force only if a rejection asks for it.',
     operation: operationAt('POST', '/incidents/{incidentKey}/resolution'),
     moreArguments: CORRECTION_ARGUMENTS,
     run: resolveIncident,
@@ -101,6 +102,15 @@ export const TOOLS: readonly Tool[] = [
       'and the messages that nearly reached it. For the reason CALLED_PROCESS, call this again with the called instance.',
     operation: operationAt('GET', '/grevy/process-instances/{processInstanceKey}/waiting-reasons'),
     run: getWaitingReasons,
+  }),
+  tool({
+    name: 'previewCorrection',
+    description:
+      'Show what the edits of resolveIncident would do, and change nothing: the inputs of the failed step before and after, ' +
+      'and what keeps an old value. Without edits, list the fields of the case that the step reads. Values in the result are JSON text.',
+    operation: operationAt('POST', '/grevy/incidents/{incidentKey}/correction/dry-run'),
+    moreArguments: CORRECTION_ARGUMENTS,
+    ifTooLarge: 'Leave out otherIncidentKeys, or read the variables with searchVariables.',
   }),
   tool({
     name: 'waitForNextStep',

@@ -1,5 +1,5 @@
 /** The tool `resolveIncident`, which first corrects variables, and gives a job without retries a new one (spec 33 §4). */
-import type { Incident } from '@grevy/api';
+import type { CorrectionPreview, Incident } from '@grevy/api';
 import { isOutOfRetries } from '@grevy/api/plain-words';
 import { jsonString, type JsonText } from '@grevy/protocol';
 import type { Call } from '../../call.js';
@@ -7,7 +7,7 @@ import { allOf, is } from '../../inbox/views.js';
 import { conflict, problemOf } from '../../problem.js';
 import { found } from '../../search.js';
 import { callOperation, operationAt } from '../call-operation.js';
-import { scalarOf } from '../tool-arguments.js';
+import { scalarOf, type ToolArguments } from '../tool-arguments.js';
 import type { RunTool } from '../tool.js';
 
 const CORRECT = operationAt('POST', '/grevy/incidents/{incidentKey}/correction');
@@ -21,25 +21,45 @@ const ONE_RETRY = '{"retries":1}' as JsonText;
 const JOB_WITHOUT_RETRIES = /job with key '(\d+)' has no retries left/;
 
 export const CORRECTION_ARGUMENTS = {
+  edits: {
+    type: 'array',
+    items: { type: 'object' },
+    description:
+      'Each has a path such as items[1].price, where 1 is the first item, and a JSON value or "unset": true. ' +
+      'An optional expected is the value that the path must still have.',
+  },
   variables: { type: 'object' },
   scopeId: { type: 'string' },
   refresh: { type: 'array', items: { type: 'string' } },
+  refreshCopies: { type: 'boolean' },
+  force: { type: 'boolean' },
 };
 
 export const resolveIncident: RunTool = async (resolution, all, call) => {
   const given = new Map([...all].filter(([name]) => !Object.hasOwn(CORRECTION_ARGUMENTS, name)));
-  if (given.size < all.size) await callOperation(CORRECT, all, call);
+  const report = given.size < all.size ? await correct(all, call) : undefined;
   await resolveWithRetry(resolution, given, call);
   const successors = await successorsOf(scalarOf(given.get('incidentKey') ?? jsonString('')), call).catch(
     () => undefined,
   );
-  if (successors === undefined) return { note: 'The step was retried, but its outcome could not be read.' };
+  if (successors === undefined) return { ...report, note: 'The step was retried, but its outcome could not be read.' };
   const [next] = successors;
-  if (next === undefined) return undefined;
+  if (next === undefined) return report;
   throw conflict(
     `The step was retried and failed again, with the new incident ${next.incidentKey}: ${next.errorMessage}`,
   );
 };
+
+/** Only edits get a report, because a cluster that is being upgraded to 1.6 could not give one for the older arguments. */
+async function correct(given: ToolArguments, call: Call): Promise<object | undefined> {
+  if (!given.has('edits')) {
+ await callOperation(CORRECT, given, call);
+ return undefined;
+}
+  const reported = new Map(given).set('reportResult', 'true' as JsonText);
+  const { changes, kept, hasMoreKept } = (await callOperation(CORRECT, reported, call)) as CorrectionPreview;
+  return { changes, kept, hasMoreKept };
+}
 
 /** The open incidents of the step. Undefined if the caller may not read them. */
 async function successorsOf(incidentKey: string, call: Call): Promise<readonly Incident[] | undefined> {

@@ -1,0 +1,144 @@
+/** Shows the dry run of edits: what changes, what each failed step gets, and what keeps an old value. */
+import type { CorrectedStep, CorrectedVariable, KeptValue } from '@grevy/api';
+import { formatKeptValue } from '@grevy/protocol/correction-words';
+import type { ComponentChildren } from 'preact';
+import { counted } from '../format/numbers.js';
+import { formatRejection } from '../format/rejections.js';
+import { Icon } from '../parts/icon.js';
+import { Rejection } from '../server/request.js';
+import type { Outcome, Preview } from './use-preview.js';
+
+export interface DryRun {
+  readonly changes: readonly CorrectedVariable[];
+  readonly kept: readonly KeptValue[];
+  readonly hasMoreKept: boolean;
+  readonly steps?: readonly CorrectedStep[];
+  readonly hasMoreSteps?: boolean;
+}
+
+const VERBS: Readonly<Record<CorrectedVariable['kind'], string>> = {
+  CREATED: 'Creates',
+  REPLACED: 'Replaces',
+  REFRESHED: 'Refreshes the copy',
+  REMOVED: 'Removes',
+};
+
+export function reasonOf(outcome: Outcome<DryRun> | undefined): Rejection['reason'] {
+  return outcome?.error instanceof Rejection ? outcome.error.reason : undefined;
+}
+
+/** Whether a person who was faster than the preview has to see it before anything is changed. */
+export async function hasUnseenWarning(preview: Preview<DryRun>): Promise<boolean> {
+  if (preview.isCurrent) return false;
+  const outcome = await preview.reload();
+  return reasonOf(outcome) !== undefined || (outcome.result?.kept.length ?? 0) > 0;
+}
+
+interface EditPreviewProps {
+  readonly preview: Preview<DryRun>;
+  readonly nameOf: (elementId: string) => string;
+  readonly refreshesCopies: boolean;
+  readonly onRefreshCopies: (isOn: boolean) => void;
+  /** Loads the fields again, after somebody else has changed one. */
+  readonly onReload: () => void;
+  /** Further choices. */
+  readonly children?: ComponentChildren;
+}
+
+export function EditPreview({ preview, nameOf, refreshesCopies, onRefreshCopies, onReload, children }: EditPreviewProps) {
+  const { outcome, isCurrent } = preview;
+  if (outcome === undefined) return null;
+  const { result, error } = outcome;
+  return (
+    <section class="edit-preview" aria-label="Preview" aria-busy={!isCurrent} aria-live="polite" tabIndex={0}>
+      <h3>Preview</h3>
+      {result === undefined ? <p class="red">{formatRejection(error)}</p> : <Effects dryRun={result} nameOf={nameOf} />}
+      {reasonOf(outcome)?.kind === 'UNEXPECTED_VALUE' && (
+        <button type="button" onClick={onReload}>
+          Load the current values
+        </button>
+      )}
+      {(refreshesCopies || result?.kept.some(({ isRefreshable }) => isRefreshable) === true) && (
+        <Choice isOn={refreshesCopies} onChange={onRefreshCopies}>
+          Also refresh the copies of running steps and called processes
+        </Choice>
+      )}
+      {children}
+    </section>
+  );
+}
+
+function Effects({ dryRun, nameOf }: { dryRun: DryRun; nameOf: EditPreviewProps['nameOf'] }) {
+  const { changes, kept, hasMoreKept, steps = [], hasMoreSteps } = dryRun;
+  return (
+    <>
+      {kept.map((each, index) => (
+        <p key={index} class="warning">
+          {formatKeptValue({ ...each, elementId: nameOf(each.elementId) })}.
+        </p>
+      ))}
+      {hasMoreKept && <p class="warning">More may keep an old value than can be listed.</p>}
+      {steps.map((step) => (
+        <StepInputs key={step.incidentKey} step={step} name={nameOf(step.elementId)} />
+      ))}
+      {hasMoreSteps === true && <p class="soft">The inputs of further items are not shown.</p>}
+      {changes.map(({ kind, name, path = name, elementId, count, lostFields }, index) => (
+        <p key={index} class="soft">
+          {VERBS[kind]} <bdi>{path}</bdi> in {count > 1 && `${counted(count, 'instance')} of `}
+          {nameOf(elementId)}
+          {lostFields.length > 0 && `, which loses ${lostFields.join(', ')}`}.
+        </p>
+      ))}
+    </>
+  );
+}
+
+function StepInputs({ step: { inputs, isIncomplete }, name }: { step: CorrectedStep; name: string }) {
+  const changed = inputs.filter(({ isChanged }) => isChanged);
+  const same = inputs.filter(({ isChanged }) => !isChanged);
+  return (
+    <div>
+      <p>{changed.length > 0 ? `${name} gets:` : `No ${isIncomplete ? 'listed ' : ''}input of ${name} changes.`}</p>
+      <Inputs inputs={changed} />
+      {same.length > 0 && (
+        <details class="same">
+          <summary>
+            <Icon name="right" size={10} />
+            {counted(same.length, 'unchanged input')}
+          </summary>
+          <Inputs inputs={same} />
+        </details>
+      )}
+      {isIncomplete && <p class="soft">Some inputs are not shown.</p>}
+    </div>
+  );
+}
+
+function Inputs({ inputs }: Pick<CorrectedStep, 'inputs'>) {
+  return (
+    <ul class="step-inputs">
+      {inputs.map(({ path, before, after, isChanged }) => (
+        <li key={path}>
+          <bdi>{path}</bdi>: <bdi class={isChanged ? 'soft' : ''}>{before ?? 'missing'}</bdi>
+          {isChanged && ' → '}
+          {isChanged && <bdi class="after">{after ?? 'missing'}</bdi>}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+interface ChoiceProps {
+  readonly isOn: boolean;
+  readonly onChange: (isOn: boolean) => void;
+  readonly children: ComponentChildren;
+}
+
+export function Choice({ isOn, onChange, children }: ChoiceProps) {
+  return (
+    <label class="edit-choice">
+      <input type="checkbox" checked={isOn} onChange={({ currentTarget }) => onChange(currentTarget.checked)} />
+      <span>{children}</span>
+    </label>
+  );
+}

@@ -1,0 +1,121 @@
+/** Edit variables and Add a variable: edits by path in the scopes of an instance, without a retry. */
+import type { SearchPage, Variable } from '@grevy/api';
+import { formatVariablePath } from '@grevy/protocol/variable-path';
+import { useMemo, useState } from 'preact/hooks';
+import { ActionFoot } from '../dialogs/action-foot.js';
+import { callText } from '../format/commands.js';
+import { formatRejection } from '../format/rejections.js';
+import { MAX_EDITED_VARIABLES } from '../limits.js';
+import { SameAs } from '../parts/copy.js';
+import { Dialog } from '../parts/dialog.js';
+import { Loading } from '../parts/loading.js';
+import { jsonOf } from '../server/json-text.js';
+import { post } from '../server/request.js';
+import { never, useQuery } from '../server/use-query.js';
+import { NEEDS } from '../sign-in/needs.js';
+import { type DryRun, EditPreview, hasUnseenWarning, reasonOf } from './edit-preview.js';
+import { editCommandOf } from './fix-requests.js';
+import { NewVariableRows, useNewVariables } from './new-variable.js';
+import { usePreview } from './use-preview.js';
+import { type Field, fieldsOf, formatEdits } from './value-edits.js';
+import { useEntries, ValueFields } from './value-fields.js';
+
+interface EditVariablesProps {
+  readonly processInstanceKey: string;
+  readonly processId: string | undefined;
+  /** Names of scopes by their key, outermost first. */
+  readonly scopes: ReadonlyMap<string, string>;
+  readonly nameOf: (elementId: string) => string;
+  /** Whether it has only the fields of a new variable. */
+  readonly isAdding: boolean;
+}
+
+export function EditVariables({ processInstanceKey, processId, scopes, nameOf, isAdding }: EditVariablesProps) {
+  const loaded = useQuery(processInstanceKey, (signal) => variablesIn(processInstanceKey, [...scopes.keys()], signal), never);
+  const [wholes, setWholes] = useState<readonly string[]>([]);
+  const [refreshCopies, setRefreshCopies] = useState(false);
+  const [fields, owners] = useMemo(() => {
+    const pairs = (loaded.value ?? []).flatMap((variable) =>
+      fieldsOf(variable, wholes.includes(variable.variableKey)).map((field) => [field, variable] as const),
+    );
+    return [pairs.map(([field]) => field), new Map(pairs)];
+  }, [loaded.value, wholes]);
+  const entries = useEntries(fields);
+  const added = useNewVariables(processInstanceKey, fields, isAdding);
+  const edits = [...entries.edits, ...added.edits];
+  const isComplete = loaded.value !== undefined && entries.isValid && added.isValid && edits.length > 0;
+  const path = `/grevy/element-instances/${processInstanceKey}/variable-edits`;
+  const body = { edits, ...(refreshCopies && { refreshCopies }) };
+  const preview = usePreview<DryRun>(path, isComplete ? body : undefined);
+  const submit = async () => {
+    if (await hasUnseenWarning(preview)) return undefined;
+    await post(path, body).catch((error: unknown) => {
+      void preview.reload();
+      throw error;
+    });
+    return { text: 'Variables saved.' };
+  };
+
+  /** Only as JSON can a list gain or lose items. A masked variable would lose its hidden values that way. */
+  const headingOf = (field: Field, previous: Field | undefined) => {
+    const variable = owners.get(field);
+    if (variable === undefined || variable === (previous && owners.get(previous))) return null;
+    const name = formatVariablePath([variable.name]);
+    const isEdited = entries.edits.some(
+      (edit) => edit.scopeKey === field.scopeKey && ['.', '['].some((mark) => edit.path.startsWith(name + mark)),
+    );
+    return (
+      <>
+        {field.scopeKey !== previous?.scopeKey && <h3 class="scope-name">Variables of {scopes.get(field.scopeKey)}</h3>}
+        {field.path !== name && !variable.value.includes('(hidden)') && (
+          <button type="button" class="link as-json" disabled={isEdited} onClick={() => setWholes([...wholes, variable.variableKey])}>
+            Edit <bdi>{name}</bdi> as JSON
+          </button>
+        )}
+      </>
+    );
+  };
+  return (
+    <Dialog
+      title={isAdding ? 'Add a variable' : 'Edit variables'}
+      foot={
+        <ActionFoot
+          effect={`${formatEdits(entries.edits, added.edits) || 'No changes yet'}.`}
+          action="Save"
+          needs={NEEDS.updateInstance(processId)}
+          isReady={isComplete && !(preview.isCurrent && reasonOf(preview.outcome) !== undefined)}
+          send={submit}
+        />
+      }
+    >
+      {loaded.rejection !== undefined ? <p class="red">{formatRejection(loaded.rejection)}</p> : loaded.value === undefined && <Loading />}
+      {!isAdding && <ValueFields fields={fields} entries={entries} headingOf={headingOf} />}
+      {!isAdding && loaded.value?.length === 0 && <p class="soft">This instance has no variables.</p>}
+      <NewVariableRows variables={added} scopes={scopes} />
+      {isComplete && <SameAs command={editCommandOf(edits, refreshCopies)} call={callText('POST', path, jsonOf(body))} />}
+      <EditPreview
+        preview={preview}
+        nameOf={nameOf}
+        refreshesCopies={refreshCopies}
+        onRefreshCopies={setRefreshCopies}
+        onReload={() => {
+          entries.clear();
+          loaded.reload();
+        }}
+      />
+    </Dialog>
+  );
+}
+
+async function variablesIn(processInstanceKey: string, scopeKeys: readonly string[], signal: AbortSignal): Promise<readonly Variable[]> {
+  const { items } = await post<SearchPage<Variable>>(
+    '/variables/search?truncateValues=false',
+    {
+      filter: { processInstanceKey, scopeKey: { $in: scopeKeys } },
+      sort: [{ field: 'name', order: 'ASC' }],
+      page: { limit: MAX_EDITED_VARIABLES },
+    },
+    signal,
+  );
+  return items.toSorted((one, other) => scopeKeys.indexOf(one.scopeKey) - scopeKeys.indexOf(other.scopeKey));
+}

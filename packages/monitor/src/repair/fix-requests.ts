@@ -1,0 +1,92 @@
+/** The requests of "Fix and retry", and the command lines that do the same as it and as "Edit variables". */
+import type { Incident, SearchPage, WaitingReason } from '@grevy/api';
+import { isOutOfRetries } from '@grevy/api/plain-words';
+import { commandLine } from '../format/commands.js';
+import type { JsonText } from '../server/json-text.js';
+import { get, post } from '../server/request.js';
+import type { Edit } from './value-edits.js';
+
+export type IncidentReason = Extract<WaitingReason, { kind: 'INCIDENT' }>;
+
+export interface Repair {
+  readonly incidents: readonly [IncidentReason, ...IncidentReason[]];
+  readonly edits: readonly Edit[];
+  /** The names of the copies to compute again. */
+  readonly refresh: readonly string[];
+  readonly refreshCopies: boolean;
+  readonly force: boolean;
+  readonly retries: number;
+}
+
+export interface Step {
+  readonly method: 'POST' | 'PATCH';
+  readonly path: string;
+  readonly body: object;
+}
+
+export function correctionOf(repair: Pick<Repair, 'incidents'> & Partial<Repair>): Step {
+  const { incidents, edits = [], refresh = [], refreshCopies, force } = repair;
+  const [{ incidentKey }, ...others] = incidents;
+  const body = {
+    ...(edits.length > 0 && { edits }),
+    ...(others.length > 0 && { otherIncidentKeys: others.map((other) => other.incidentKey) }),
+    ...(refresh.length > 0 && { refresh }),
+    ...(refreshCopies === true && { refreshCopies }),
+    ...(force === true && { force }),
+  };
+  return { method: 'POST', path: `/grevy/incidents/${incidentKey}/correction`, body };
+}
+
+export function stepsOf(repair: Repair): readonly Step[] {
+  const { incidents, edits, refresh, retries } = repair;
+  const resolutions = incidents.flatMap(({ jobKey, incidentKey }): readonly Step[] => [
+    ...(jobKey === null ? [] : [{ method: 'PATCH', path: `/jobs/${jobKey}`, body: { changeset: { retries } } } as const]),
+    { method: 'POST', path: `/incidents/${incidentKey}/resolution`, body: {} },
+  ]);
+  return edits.length + refresh.length > 0 ? [correctionOf(repair), ...resolutions] : resolutions;
+}
+
+/** Undefined for edits in several scopes, which only the API can make at once. */
+export function retryCommandOf(repair: Repair, processInstanceKey: string, elementId: string): string | undefined {
+  const { incidents, edits, refresh, refreshCopies, force, retries } = repair;
+  const [scopeKey, other] = new Set(edits.map((edit) => edit.scopeKey));
+  if (other !== undefined) return undefined;
+  const [{ incidentKey, errorType }] = incidents;
+  const corrects = edits.length + refresh.length > 0;
+  return commandLine(
+    ...(retries > 1 && isOutOfRetries(errorType) ? ['retry', '--retries', String(retries)] : ['resolve']),
+    ...(incidents.length > 1 ? [`instance:${processInstanceKey}`, `element:${elementId}`] : [incidentKey]),
+    ...editFlagsOf(edits, refreshCopies && corrects),
+    ...(scopeKey === undefined ? [] : ['--variable-scope', scopeKey]),
+    ...refresh.flatMap((name) => ['--refresh', name]),
+    ...(force && corrects ? ['--force'] : []),
+  );
+}
+
+/** Undefined for edits in several scopes. */
+export function editCommandOf(edits: readonly Edit[], refreshCopies: boolean): string | undefined {
+  const [scopeKey, other] = new Set(edits.map((edit) => edit.scopeKey));
+  if (scopeKey === undefined || other !== undefined) return undefined;
+  return commandLine('set-variables', scopeKey, '--local', ...editFlagsOf(edits, refreshCopies));
+}
+
+function editFlagsOf(edits: readonly Edit[], refreshCopies: boolean): readonly string[] {
+  const assignment = (path: string, { text }: JsonText) => `${path}${text.startsWith('"') ? '=' : ':='}${text}`;
+  return [
+    ...edits.flatMap(({ path, value, expected }) => [
+      ...(value === undefined ? ['--unset', path] : ['--set', assignment(path, value)]),
+      ...(expected === undefined ? [] : ['--expect', assignment(path, expected)]),
+    ]),
+    ...(refreshCopies ? ['--refresh-copies'] : []),
+  ];
+}
+
+/** Whether the step of a resolved incident has a new one. A job that was out of retries first waits for its worker. */
+export async function hasFailedAgain({ incidentKey, errorType }: IncidentReason): Promise<boolean> {
+  if (isOutOfRetries(errorType)) return false;
+  const { elementInstanceKey } = await get<Incident>(`/incidents/${incidentKey}`);
+  const { items } = await post<SearchPage<Incident>>('/incidents/search', {
+    filter: { elementInstanceKey, state: 'ACTIVE' },
+  });
+  return items.some((each) => each.incidentKey !== incidentKey);
+}

@@ -1,0 +1,207 @@
+/** Fix and retry: edit the values of the case that a failed step reads, see the result, then try again. */
+import type { CorrectionPreview, WaitState } from '@grevy/api';
+import { incidentInPlainWords } from '@grevy/api/plain-words';
+import { isOverridable } from '@grevy/protocol/correction-words';
+import { useRef, useState } from 'preact/hooks';
+import { ActionFoot } from '../dialogs/action-foot.js';
+import { callText } from '../format/commands.js';
+import { counted } from '../format/numbers.js';
+import { formatRejection } from '../format/rejections.js';
+import { SameAs } from '../parts/copy.js';
+import { Dialog } from '../parts/dialog.js';
+import { ErrorMessage } from '../parts/error-message.js';
+import { Icon } from '../parts/icon.js';
+import { Loading } from '../parts/loading.js';
+import { jsonOf } from '../server/json-text.js';
+import { post, send } from '../server/request.js';
+import { never, useQuery } from '../server/use-query.js';
+import { NEEDS } from '../sign-in/needs.js';
+import { Choice, type DryRun, EditPreview, hasUnseenWarning, reasonOf } from './edit-preview.js';
+import {
+  correctionOf,
+  hasFailedAgain,
+  type IncidentReason,
+  type Repair,
+  retryCommandOf,
+  type Step,
+  stepsOf,
+} from './fix-requests.js';
+import { fieldNamedBy } from './named-field.js';
+import { NewVariableRows, useNewVariables } from './new-variable.js';
+import { usePreview } from './use-preview.js';
+import { type Field, formatEdits, idOf } from './value-edits.js';
+import { useEntries, ValueFields } from './value-fields.js';
+
+interface FixProps {
+  readonly processInstanceKey: string;
+  readonly processId: string | undefined;
+  /** The names of the scopes around the step, by their key. */
+  readonly scopes: ReadonlyMap<string, string>;
+  readonly place: WaitState & { readonly reason: IncidentReason };
+  /** The incidents of the other instances of the element, such as further loop items. */
+  readonly others: readonly IncidentReason[];
+  readonly nameOf: (elementId: string) => string;
+}
+
+export function Fix({ processInstanceKey, processId, scopes, place, others, nameOf }: FixProps) {
+  const { reason } = place;
+  const name = place.elementName;
+  const [hasOthers, setHasOthers] = useState(false);
+  const [retries, setRetries] = useState(1);
+  const [refresh, setRefresh] = useState<readonly string[]>([]);
+  const [refreshCopies, setRefreshCopies] = useState(false);
+  const [forced, setForced] = useState<string>();
+  const incidents: Repair['incidents'] = [reason, ...(hasOthers ? others : [])];
+  const loaded = useFields(incidents);
+  const { fields = [], copies = [] } = loaded.value ?? {};
+  const entries = useEntries([...fields, ...copies]);
+  const added = useNewVariables(processInstanceKey, [...fields, ...copies], false);
+  const isValid = entries.isValid && added.isValid;
+  const edits = [...entries.edits, ...added.edits];
+  // An override applies only to the request whose rejection the person has read.
+  const request = jsonOf([edits, refresh, hasOthers]);
+  const repair = { incidents, edits, refresh, refreshCopies, force: forced === request, retries };
+  const correction = correctionOf(repair);
+  const preview = usePreview<DryRun>(correction.path, isValid && loaded.value !== undefined ? correction.body : undefined);
+  const rejection = reasonOf(preview.outcome);
+  const outdated = rejection?.kind === 'OUTDATED_COPIES' ? rejection.copies : [];
+  const refreshable = new Set([...refresh, ...outdated.flatMap((copy) => (copy.isRefreshable ? copy.name : []))]);
+  const steps = stepsOf(repair);
+
+  // A second click after a failure continues, because the edits no longer find the values that they expect.
+  const sent = useRef(new Set<string>()).current;
+  const submit = async () => {
+    if (await hasUnseenWarning(preview)) return undefined;
+    for (const step of steps) {
+      if (sent.has(textOf(step))) continue;
+      await send(step.method, step.path, step.body).catch((error: unknown) => {
+        if (sent.size === 0) void preview.reload();
+        throw error;
+      });
+      sent.add(textOf(step));
+    }
+    // If the search fails, "Retrying" is still true, and the page shows the outcome.
+    const isBack = await hasFailedAgain(reason).catch(() => false);
+    return { text: isBack ? `${name} failed again, and has a new incident.` : `Retrying ${name}.` };
+  };
+  const changes = formatEdits(entries.edits, added.edits);
+  const how = `${hasOthers ? `${incidents.length} items ` : ''}${retries === 1 ? 'once' : `up to ${retries} times`}`;
+  return (
+    <Dialog
+      title={`Fix and retry ${name}`}
+      foot={
+        <ActionFoot
+          effect={changes === '' ? `Retries ${how}.` : `${changes}, then retries ${how}.`}
+          action="Retry"
+          needs={NEEDS.updateInstance(processId)}
+          isReady={isValid && !loaded.isLoading && !(preview.isCurrent && rejection !== undefined)}
+          send={submit}
+        />
+      }
+    >
+      <div class="error-box">
+        <ErrorMessage message={incidentInPlainWords(reason.errorType, reason.errorMessage)} />
+      </div>
+      {others.length > 0 && (
+        <Choice isOn={hasOthers} onChange={setHasOthers}>
+          Also fix and retry {counted(others.length, 'other failed item')} of {name}
+        </Choice>
+      )}
+      {loaded.isLoading && <Loading />}
+      {loaded.rejection !== undefined && <p class="red">{formatRejection(loaded.rejection)}</p>}
+      {loaded.value !== undefined && (
+        <fieldset class="value-fields">
+          <legend>Values that {name} reads</legend>
+          <ValueFields fields={fields} entries={entries} named={fieldNamedBy(reason, fields)} />
+          {fields.length === 0 && <p class="soft">It reads no values of the case.</p>}
+          {loaded.value.isIncomplete && <p class="soft">Some values are not listed. Use grevy retry --set for those.</p>}
+        </fieldset>
+      )}
+      {copies.length > 0 && (
+        <details class="same">
+          <summary>
+            <Icon name="right" size={10} />
+            The step’s own copies
+          </summary>
+          <p class="warning">Editing a copy does not correct the case. Later steps still get the old value.</p>
+          <ValueFields fields={copies} entries={entries} />
+        </details>
+      )}
+      <NewVariableRows variables={added} scopes={scopes} />
+      {reason.jobKey !== null && <Tries tries={retries} onChange={setRetries} />}
+      <SameAs command={retryCommandOf(repair, processInstanceKey, place.elementId)} call={steps.map(textOf).join('\n\n')} />
+      <EditPreview
+        preview={preview}
+        nameOf={nameOf}
+        refreshesCopies={refreshCopies}
+        onRefreshCopies={setRefreshCopies}
+        onReload={() => {
+          entries.clear();
+          loaded.reload();
+        }}
+      >
+        {[...refreshable].map((copy) => (
+          <Choice
+            key={copy}
+            isOn={refresh.includes(copy)}
+            onChange={(isOn) => setRefresh(isOn ? [...refresh, copy] : refresh.filter((each) => each !== copy))}
+          >
+            Compute {copy} again
+          </Choice>
+        ))}
+        {(repair.force || (preview.isCurrent && rejection !== undefined && isOverridable(rejection))) && (
+          <Choice isOn={repair.force} onChange={(isOn) => setForced(isOn ? request : undefined)}>
+            Force the correction as it is
+          </Choice>
+        )}
+      </EditPreview>
+    </Dialog>
+  );
+}
+
+/** A dry run without edits lists the fields. It is forced, because an outdated copy would reject it. */
+function useFields(incidents: Repair['incidents']) {
+  const { path, body } = correctionOf({ incidents, force: true });
+  const query = useQuery(
+    jsonOf(body),
+    async (signal) => {
+      const { steps, hasMoreSteps } = await post<CorrectionPreview>(`${path}/dry-run`, body, signal);
+      const fields = distinct(steps.flatMap((step) => step.fields));
+      const copies = distinct([...fields, ...steps.flatMap((step) => step.copies)]).slice(fields.length);
+      return { fields, copies, isIncomplete: hasMoreSteps || steps.some((step) => step.isIncomplete) };
+    },
+    never,
+  );
+  return { ...query, isLoading: query.value === undefined && query.rejection === undefined };
+}
+
+function distinct(fields: readonly Field[]): readonly Field[] {
+  return [...new Map(fields.map((field) => [idOf(field), field])).values()];
+}
+
+function textOf({ method, path, body }: Step): string {
+  return callText(method, path, jsonOf(body));
+}
+
+function Tries({ tries, onChange }: { tries: number; onChange: (tries: number) => void }) {
+  return (
+    <div class="field tries">
+      <span>Retries</span>
+      <div class="stepper">
+        <button
+          type="button"
+          class="square"
+          aria-label="Fewer retries"
+          disabled={tries === 1}
+          onClick={() => onChange(tries - 1)}
+        >
+          <Icon name="minus" size={11} />
+        </button>
+        <output class="num">{tries}</output>
+        <button type="button" class="square" aria-label="More retries" onClick={() => onChange(tries + 1)}>
+          <Icon name="plus" size={11} />
+        </button>
+      </div>
+    </div>
+  );
+}
