@@ -112,7 +112,7 @@ describe.skipIf(CHROMIUM === undefined)('the things to try', { timeout: 120_000 
     const postcode = page.getByRole('dialog').getByLabel('postcode');
     await postcode.and(page.locator(':focus')).waitFor();
     await page.keyboard.type('12345');
-    expect(await postcode.inputValue()).toBe('"12345"');
+    expect(await postcode.inputValue()).toBe('12345');
     await page.getByRole('dialog').getByRole('button', { name: 'Retry', exact: true }).click();
 
     await page.locator('.djs-shape.m-done[data-element-id=shipped]').waitFor();

@@ -198,11 +198,10 @@ describe.skipIf(CHROMIUM === undefined)('cases in the monitor', { timeout: 120_0
   it('begins a fix with the value that the error names', async () => {
     const page = await signIn('olga', `/processes/${key}`);
     await button(page, 'Fix and retry…').click();
-    await expect
-      .poll(() => page.locator('label:has(:focus)').allInnerTexts())
-      .toEqual([expect.stringMatching(/^order\b/)]);
+    const total = page.getByRole('dialog').getByLabel('order.total');
+    await total.and(page.locator(':focus')).waitFor();
     await page.keyboard.type('5');
-    expect(await page.locator(':focus').inputValue()).toBe('{\n  "id": 1,\n  "total": 5\n}');
+    expect(await total.inputValue()).toBe('5');
   });
 
   it('tells a reader on a phone which permissions are missing', async () => {

@@ -45,7 +45,7 @@ const SCREENS: readonly Screen[] = [
   {
     name: 'fix and retry',
     path: () => `/processes/${keys.order}?do=fix`,
-    shows: 'Variables of Order',
+    shows: 'Values that Charge card reads',
     hasDiagram: false,
   },
   { name: 'decisions', path: () => '/decisions', shows: 'Approval level', hasDiagram: false },

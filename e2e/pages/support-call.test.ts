@@ -1,6 +1,7 @@
 // A customer calls about a payment. An operator, from whom account numbers are hidden, finds the case, reads why, and repairs it.
 import { createServer } from 'node:http';
 import { once } from 'node:events';
+import { readFile } from 'node:fs/promises';
 import { json } from 'node:stream/consumers';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { modelToXml } from '@grevy/test-support/models/model-language';
@@ -26,11 +27,25 @@ const modelOf = (bank: string) => `process claim
   f3: decide -> pay
   f4: pay -> paid`;
 
+const payoutOf = (bank: string) => `process payout
+  start: startEvent
+  notify: serviceTask name="Notify" type=io.camunda:http-json:1 retries=1 loop.inputCollection="=payees" loop.inputElement=payee in.method=POST in.url="http://${bank}/notices" in.authentication="={type: \\"bearer\\", token: \\"s3cret\\"}" in.body="={iban: customer.iban, phone: payee.phone}"
+  book: serviceTask name="Book" type=book in.account="=customer.iban" in.phones="=payees.phone"
+  f1: start -> notify
+  f2: notify -> book`;
+
 describe.skipIf(CHROMIUM === undefined)("a customer's call", { timeout: 120_000 }, () => {
   const payments: unknown[] = [];
   const bank = createServer((request, response) => {
     void json(request).then((payment) => {
-      const { iban, country } = payment as Record<string, string>;
+      const { iban, country, phone } = payment as Record<string, string>;
+      if (request.url === '/notices') {
+        const isKnown = iban === IBAN && phone.startsWith('+');
+        response.writeHead(isKnown ? 200 : 400, { 'content-type': 'application/json' });
+        return response.end(
+          JSON.stringify(isKnown ? {} : { message: `Cannot reach ${phone} about ${iban}` }),
+        );
+      }
       const isValid = country === 'DE';
       if (isValid) payments.push(payment);
       response.writeHead(isValid ? 201 : 400, { 'content-type': 'application/json' });
@@ -111,12 +126,8 @@ describe.skipIf(CHROMIUM === undefined)("a customer's call", { timeout: 120_000 
 
     await button(page, 'Fix and retry…').click();
     const dialog = page.getByRole('dialog');
-    const customer = dialog.locator('label', { hasText: /^customer\b/ }).locator('textarea, input');
-    await dialog
-      .locator('details', { has: page.getByText(/^customer\b/) })
-      .locator('summary')
-      .click();
-    await customer.fill((await customer.inputValue()).replace('XX', 'DE'));
+    await dialog.getByLabel('customer.country').and(page.locator(':focus')).waitFor();
+    await page.keyboard.type('DE');
     await dialog.locator('footer .primary').click();
 
     await events().toEqual([
@@ -134,5 +145,50 @@ describe.skipIf(CHROMIUM === undefined)("a customer's call", { timeout: 120_000 
     expect(await page.content()).not.toContain(IBAN);
     await page.setViewportSize(NARROW);
     await expect.poll(() => widerThanScreen(page)).toEqual([]);
+  });
+
+  it('corrects a masked IBAN and the phone number of a loop item by the guide, and a later step gets both', async () => {
+    const guide = await readFile(new URL('../../docs/guides/support.md', import.meta.url), 'utf8');
+    const named = (control: string) => (expect(guide).toContain(`**${control}`), control);
+    const wrong = 'DE89370400440532013000';
+    await deployed(server, modelToXml(payoutOf(host)), 'payout.bpmn', headers);
+    const payees = [{ phone: '+49 30 1' }, { phone: '030 2' }];
+    const { processInstanceKey } = await post('/process-instances', {
+      processDefinitionId: 'payout',
+      variables: { customer: { name: 'Eva', iban: wrong }, payees },
+    });
+    const page = await browser.open(`/processes/${processInstanceKey}`);
+    await signInAs(page, 'oli', 'secret');
+    await expect.poll(() => button(page, named('Fix and retry…')).count(), WAIT).toBe(2);
+    await button(page, 'Fix and retry…').first().click();
+    const dialog = page.getByRole('dialog');
+    await dialog.getByLabel(named('Also fix and retry')).check();
+    const values = dialog.getByRole('group', { name: named('Values that') });
+    await expect
+      .poll(async () => (await values.locator('label').allInnerTexts()).sort(), WAIT)
+      .toEqual(['customer.iban', 'payees[1].phone', 'payees[2].phone']);
+    expect(await dialog.locator('input:focus:not([type=checkbox])').count()).toBe(0);
+    const copies = dialog.locator('details', { hasText: named('The step’s own copies') });
+    expect(await copies.getAttribute('open')).toBeNull();
+    expect((await copies.locator('label').allTextContents()).join()).not.toMatch(/error|url|authentication/);
+
+    expect(await values.getByLabel('customer.iban').inputValue()).toBe('');
+    await values.getByLabel('customer.iban').fill(IBAN);
+    await values.getByLabel('payees[2].phone').fill('+49 30 2');
+    const preview = dialog.getByRole('region', { name: named('Preview') });
+    await preview.getByText('body.phone: "030 2" → "+49 30 2"').waitFor();
+    expect(await preview.getByText('body.iban: "(hidden)" → "(hidden)"').count()).toBe(2);
+    expect(await preview.textContent()).not.toMatch(new RegExp(`${IBAN}|${wrong}|s3cret`));
+    expect(await seriousFindings(page)).toEqual([]);
+    await page.setViewportSize(NARROW);
+    await expect.poll(() => widerThanScreen(page)).toEqual([]);
+    await dialog.getByRole('button', { name: named('Retry'), exact: true }).click();
+
+    const request = { type: 'book', timeout: 60_000, maxJobsToActivate: 1, requestTimeout: WAIT.timeout };
+    expect((await post('/jobs/activation', request)).jobs).toMatchObject([
+      {
+        variables: { account: IBAN, phones: ['+49 30 1', '+49 30 2'], customer: { name: 'Eva', iban: IBAN } },
+      },
+    ]);
   });
 });

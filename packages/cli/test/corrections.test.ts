@@ -1,5 +1,5 @@
-// What a worker gets after `grevy retry --variables`, on a server that masks variables.
-import { afterAll, beforeAll, expect, it } from 'vitest';
+// What a worker gets after `grevy retry` with a correction and after `grevy set-variables`, on a server that masks variables.
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { modelToXml } from '@grevy/test-support/models/model-language';
 import { run } from '@grevy/test-support/processes/run-in-process';
 import { deployed, send } from '@grevy/test-support/rest/rest-calls';
@@ -142,10 +142,76 @@ it('fails if the incident returns at once', async () => {
   });
 });
 
-it('says that a dry run does not check the correction', async () => {
-  const key = await failed('preview', 'in.to="=payee.iban"', { payee: { iban: 'DE02' } });
-  const dryRun = async (flags: string) => (await grevy(`retry ${key} --dry-run${flags}`)).stdout;
-  expect(await dryRun(' --variables {"iban":"NEW"}')).toContain('does not check the correction');
-  expect(JSON.parse(await dryRun(' --refresh to --json')).note).toContain('does not check the correction');
-  expect(await dryRun('')).not.toContain('correction');
+it('previews edits by path, and applies the same ones', async () => {
+  const key = await failed('preview', 'in.to="=payee.iban" in.zip="=payee.zip" in.sum="=sum(items.price)"', {
+    payee: { iban: 'XX001122', zip: '123' },
+    items: [{ price: 10 }, { price: 20 }],
+    coupon: 'A',
+  });
+  const edits = '--set payee.iban=DE021122 --set payee.zip=12345 --set items[2].price=30 --unset coupon';
+  const { stdout } = await grevy(`retry ${key} ${edits} --dry-run`);
+  expect(stdout.split('\n')).toEqual(
+    expect.arrayContaining([
+      'Would replace payee.zip in preview with a string.',
+      'Would replace items[2].price in preview with a number.',
+      'Would remove coupon in preview.',
+      '* to: "(hidden)" -> "(hidden)"',
+      '* zip: "123" -> "12345"',
+      '* sum: 30 -> 40',
+    ]),
+  );
+  expect(stdout).not.toContain('1122');
+  for (const flags of ['--expect items[2].price=21', '--expect items[1].price=11 --dry-run'])
+    expect(await grevy(`retry ${key} ${edits} ${flags}`)).toMatchObject({
+      exitCode: 1,
+      stderr: expect.stringContaining('no longer has the expected value'),
+    });
+  expect((await grevy(`retry ${key} --set payee.iban=1234`)).stderr).toContain('its type is unknown');
+  expect(
+    await grevy(`retry ${key} ${edits} --expect items[2].price=20 --expect items[1].price=10`),
+  ).toMatchObject({ exitCode: 0 });
+  const [variables] = await failJobs('preview');
+  expect(variables).toMatchObject({ to: 'DE021122', zip: '12345', sum: 40 });
+  expect(variables).not.toHaveProperty('coupon');
+});
+
+it('names --force in a rejection that guesses, and then applies the correction', async () => {
+  const key = await failed('stray', '', { orderID: 1 });
+  const line = `retry ${key} --variables {"orderId":2}`;
+  expect(await grevy(`${line} --dry-run`)).toMatchObject({
+    exitCode: 1,
+    stderr: expect.stringContaining('add --force'),
+  });
+  await grevy(`${line} --force`);
+  expect(await failJobs('stray')).toEqual([{ orderID: 1, orderId: 2 }]);
+});
+
+describe.each(['set-variables', 'set variables'])('grevy %s', (command) => {
+  const id = command.replace(/\W/, '_');
+
+  it('names the copies that keep the old value, and refreshes them on request', async () => {
+    const key = await failed(id, 'in.account="=payee.no"', { payee: { no: 'wrong' } });
+    const kept = "'step' keeps the old value in its copy 'account'";
+    expect((await grevy(`${command} ${key} --set payee.no=right --dry-run`)).stdout).toContain(kept);
+    expect((await grevy(`${command} ${key} --set payee.no=right --refresh-copies`)).stdout).toBe(
+      `Updated 1 process instance with 'payee.no'.\nReplaced payee.no in ${id} with a string.\nRefreshed account in step.\n`,
+    );
+    const { stdout, stderr } = await grevy(`${command} ${key} --variables {"payee":{"no":"later"}}`);
+    expect(stdout + stderr).toContain(kept);
+    await grevy(`retry ${key}`);
+    expect(await failJobs(id)).toMatchObject([{ account: 'right', payee: { no: 'later' } }]);
+  });
+
+  it('lets the engine skip what exists, also in the scope of an element', async () => {
+    const key = await failed(`${id}_missing`, '', { gross: 119 });
+    expect((await grevy(`${command} ${key} --if-missing --variables {"gross":0}`)).stdout).toBe(
+      "Updated 0 process instances with 'gross'.\nSkipped gross in 1 instance, where it exists.\n",
+    );
+    const [{ elementInstanceKey }] = (
+      await post('/incidents/search', { filter: { processInstanceKey: key } })
+    ).items;
+    expect((await grevy(`${command} ${elementInstanceKey} --local --if-missing --set net=100`)).stdout).toBe(
+      "Updated 1 element instance with 'net'.\nCreated net in step with a number.\n",
+    );
+  });
 });

@@ -282,13 +282,19 @@ export class GrevyClient implements JobGateway {
   }
 
   /** Changes variables by path, and reports what keeps an old value. The call goes to the REST API. */
-  async editVariables(request: edits.EditVariablesRequest, options?: CallOptions): Promise<edits.EditVariablesResponse> {
+  async editVariables(
+    request: edits.EditVariablesRequest,
+    options?: CallOptions,
+  ): Promise<edits.EditVariablesResponse> {
     const call = edits.variableEditsCall(request, this.jsonMapper);
     return (await this.#rest.call('EditVariables', call, options)) as edits.EditVariablesResponse;
   }
 
   /** Changes variables by path, and refreshes the copies that the failed step reads. It resolves nothing, and goes to the REST API. */
-  async correctIncident(request: edits.CorrectIncidentRequest, options?: CallOptions): Promise<edits.CorrectIncidentResponse> {
+  async correctIncident(
+    request: edits.CorrectIncidentRequest,
+    options?: CallOptions,
+  ): Promise<edits.CorrectIncidentResponse> {
     const call = edits.correctionCall(request, this.jsonMapper);
     return (await this.#rest.call('CorrectIncident', call, options)) as edits.CorrectIncidentResponse;
   }

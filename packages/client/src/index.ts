@@ -93,4 +93,14 @@ export type { StandardSchema } from './worker/standard-schema.js';
 export type { WorkerJob } from './worker/worker-job.js';
 export { JobWorker, type CloseOptions } from './worker/job-worker.js';
 export { traceContextOf } from './worker/trace-context.js';
-export type { CorrectedStep, CorrectIncidentRequest, CorrectIncidentResponse, EditableField, EditedVariable, EditVariablesRequest, EditVariablesResponse, KeptValue, VariableEdit } from './rest/variable-edits.js';
+export type {
+  CorrectedStep,
+  CorrectIncidentRequest,
+  CorrectIncidentResponse,
+  EditableField,
+  EditedVariable,
+  EditVariablesRequest,
+  EditVariablesResponse,
+  KeptValue,
+  VariableEdit,
+} from './rest/variable-edits.js';

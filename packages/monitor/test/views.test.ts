@@ -3,12 +3,7 @@ import { fire, mockObservers, NOW, page, pass, reloadPage, renderHook } from './
 import { getEventListeners } from 'node:events';
 import { describe, expect, it, vi } from 'vitest';
 import { resultText, valuesText } from '../src/decisions/result.js';
-import {
-  prettyJson,
-  typeChangeOf,
-  validationErrorOf,
-  validationErrorOfVariables,
-} from '../src/format/json.js';
+import { prettyJson, validationErrorOf, validationErrorOfVariables } from '../src/format/json.js';
 import { messageOf, whileSuspended } from '../src/format/reasons.js';
 import {
   agoText,
@@ -127,13 +122,6 @@ it('says what is wrong with a typed value', () => {
     undefined,
   ]);
   expect(['', ' {}', '[]', '{'].filter(validationErrorOfVariables)).toEqual(['[]', '{']);
-  expect(['', 'null', '"a"', '1'].map((old) => typeChangeOf(old, '"1"'))).toEqual([
-    undefined,
-    undefined,
-    undefined,
-    'The quotes turn this value into a string.',
-  ]);
-  expect(['null', '1'].filter((text) => typeChangeOf('"a"', text))).toEqual(['1']);
 });
 
 describe('the reason why an element waits', () => {

@@ -85,7 +85,11 @@ export async function hasRestApi(flags: RestFlags, client: GrevyClient, timeoutM
   return Boolean(gateway.installationId) && isSame(gateway, await restIdentity(flags, client, timeoutMs));
 }
 
-async function restIdentity(flags: RestFlags, { settings }: GrevyClient, timeoutMs?: number): Promise<Identity> {
+async function restIdentity(
+  flags: RestFlags,
+  { settings }: GrevyClient,
+  timeoutMs?: number,
+): Promise<Identity> {
   const transport = restTransportOf(flags, settings);
   const { status, body, error, installationId } = await transport
     .send({ method: 'GET', path: '/topology', ...(timeoutMs !== undefined && { timeoutMs }) })

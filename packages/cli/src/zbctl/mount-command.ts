@@ -21,23 +21,28 @@ export function mountCommand(program: Command, definition: ZbctlCommand, default
   return command;
 }
 
-export async function runCommand(command: Command, definition: ZbctlCommand, defaults: ClientDefaults, args: readonly string[]): Promise<void> {
-      const flags = FlagValues.of(command);
-      const run = definition.prepare(args);
-      checkRequired(definition, flags);
-      const progress = new ProgressLine(defaults.showsProgress);
-      await withClient(gatewayOptions(flags), defaults, (client) => {
-        const invocation = { client, flags, requestTimeoutMs: client.settings.requestTimeoutMs, progress };
-        if (!defaults.explainsFailedJobs) return run(invocation);
-        return run({
-          ...invocation,
-          failedJobNote: async (job) => {
-            const { failedJobNote } = await import('../rest/failed-job.js');
-            const { restClientOf } = await import('../rest/with-rest.js');
-            return failedJobNote(job, restClientOf(flags, client));
-          },
-        });
-      });
+export async function runCommand(
+  command: Command,
+  definition: ZbctlCommand,
+  defaults: ClientDefaults,
+  args: readonly string[],
+): Promise<void> {
+  const flags = FlagValues.of(command);
+  const run = definition.prepare(args);
+  checkRequired(definition, flags);
+  const progress = new ProgressLine(defaults.showsProgress);
+  await withClient(gatewayOptions(flags), defaults, (client) => {
+    const invocation = { client, flags, requestTimeoutMs: client.settings.requestTimeoutMs, progress };
+    if (!defaults.explainsFailedJobs) return run(invocation);
+    return run({
+      ...invocation,
+      failedJobNote: async (job) => {
+        const { failedJobNote } = await import('../rest/failed-job.js');
+        const { restClientOf } = await import('../rest/with-rest.js');
+        return failedJobNote(job, restClientOf(flags, client));
+      },
+    });
+  });
 }
 
 /** The group of this name; it is made if there is none. A group alone, or with an unknown command, shows its help. */

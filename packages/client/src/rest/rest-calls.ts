@@ -179,7 +179,11 @@ function suspension(end: string): Route<SuspensionCallName> {
 /** Removing an item twice would remove two, so these calls are not idempotent. */
 function edit(pathOf: (key: string) => string): Route<'CorrectIncident' | 'EditVariables'> {
   return {
-    request: ({ key, body, isDryRun }) => ({ method: 'POST', path: `${pathOf(key)}${isDryRun ? '/dry-run' : ''}`, body }),
+    request: ({ key, body, isDryRun }) => ({
+      method: 'POST',
+      path: `${pathOf(key)}${isDryRun ? '/dry-run' : ''}`,
+      body,
+    }),
     response: 'json',
   };
 }

@@ -133,7 +133,10 @@ function bodyOf(options: object, edits: readonly VariableEdit[], mapper: JsonMap
     // An expectation that JSON leaves out would check nothing.
     if ('expected' in edit && edit.expected === undefined)
       throw new TypeError(`The expected value of '${edit.path}' is undefined`);
-    return mapper.stringify({ ...edit, ...(scopeKey !== undefined && { scopeKey: keyText(scopeKey, 'scopeKey') }) });
+    return mapper.stringify({
+      ...edit,
+      ...(scopeKey !== undefined && { scopeKey: keyText(scopeKey, 'scopeKey') }),
+    });
   });
   const members = JSON.stringify(options).slice(1, -1);
   return `{"edits":[${items.join(',')}]${members === '' ? '' : `,${members}`}}`;

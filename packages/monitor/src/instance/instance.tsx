@@ -119,12 +119,15 @@ function Loaded({ instanceKey, query, facts, model, isModelForbidden }: LoadedPr
   const processId = facts?.instance.processDefinitionId;
 
   const target = { processInstanceKey: instanceKey, processId, nameOf: (id: string) => nameIn(model, id) };
-  const edit = (isAdding: boolean) => openDialog(<EditVariables {...target} scopes={scopes} isAdding={isAdding} />);
+  const edit = (isAdding: boolean) =>
+    openDialog(<EditVariables {...target} scopes={scopes} isAdding={isAdding} />);
   const fix = (place: WaitState) => {
     const { reason } = place;
     if (reason.kind !== 'INCIDENT') return edit(false);
     const others = waiting.flatMap(({ elementId, reason: other }) =>
-      elementId === place.elementId && other.kind === 'INCIDENT' && other.incidentKey !== reason.incidentKey ? other : [],
+      elementId === place.elementId && other.kind === 'INCIDENT' && other.incidentKey !== reason.incidentKey
+        ? other
+        : [],
     );
     const around = scopesAround(instanceKey, place, facts, scopes);
     openDialog(<Fix {...target} scopes={around} place={{ ...place, reason }} others={others} />);

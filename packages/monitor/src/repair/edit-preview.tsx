@@ -45,14 +45,25 @@ interface EditPreviewProps {
   readonly children?: ComponentChildren;
 }
 
-export function EditPreview({ preview, nameOf, refreshesCopies, onRefreshCopies, onReload, children }: EditPreviewProps) {
+export function EditPreview({
+  preview,
+  nameOf,
+  refreshesCopies,
+  onRefreshCopies,
+  onReload,
+  children,
+}: EditPreviewProps) {
   const { outcome, isCurrent } = preview;
   if (outcome === undefined) return null;
   const { result, error } = outcome;
   return (
     <section class="edit-preview" aria-label="Preview" aria-busy={!isCurrent} aria-live="polite" tabIndex={0}>
       <h3>Preview</h3>
-      {result === undefined ? <p class="red">{formatRejection(error)}</p> : <Effects dryRun={result} nameOf={nameOf} />}
+      {result === undefined ? (
+        <p class="red">{formatRejection(error)}</p>
+      ) : (
+        <Effects dryRun={result} nameOf={nameOf} />
+      )}
       {reasonOf(outcome)?.kind === 'UNEXPECTED_VALUE' && (
         <button type="button" onClick={onReload}>
           Load the current values
@@ -98,7 +109,11 @@ function StepInputs({ step: { inputs, isIncomplete }, name }: { step: CorrectedS
   const same = inputs.filter(({ isChanged }) => !isChanged);
   return (
     <div>
-      <p>{changed.length > 0 ? `${name} gets:` : `No ${isIncomplete ? 'listed ' : ''}input of ${name} changes.`}</p>
+      <p>
+        {changed.length > 0
+          ? `${name} gets:`
+          : `No ${isIncomplete ? 'listed ' : ''}input of ${name} changes.`}
+      </p>
       <Inputs inputs={changed} />
       {same.length > 0 && (
         <details class="same">
@@ -137,7 +152,11 @@ interface ChoiceProps {
 export function Choice({ isOn, onChange, children }: ChoiceProps) {
   return (
     <label class="edit-choice">
-      <input type="checkbox" checked={isOn} onChange={({ currentTarget }) => onChange(currentTarget.checked)} />
+      <input
+        type="checkbox"
+        checked={isOn}
+        onChange={({ currentTarget }) => onChange(currentTarget.checked)}
+      />
       <span>{children}</span>
     </label>
   );

@@ -30,8 +30,18 @@ interface EditVariablesProps {
   readonly isAdding: boolean;
 }
 
-export function EditVariables({ processInstanceKey, processId, scopes, nameOf, isAdding }: EditVariablesProps) {
-  const loaded = useQuery(processInstanceKey, (signal) => variablesIn(processInstanceKey, [...scopes.keys()], signal), never);
+export function EditVariables({
+  processInstanceKey,
+  processId,
+  scopes,
+  nameOf,
+  isAdding,
+}: EditVariablesProps) {
+  const loaded = useQuery(
+    processInstanceKey,
+    (signal) => variablesIn(processInstanceKey, [...scopes.keys()], signal),
+    never,
+  );
   const [wholes, setWholes] = useState<readonly string[]>([]);
   const [refreshCopies, setRefreshCopies] = useState(false);
   const [fields, owners] = useMemo(() => {
@@ -62,13 +72,21 @@ export function EditVariables({ processInstanceKey, processId, scopes, nameOf, i
     if (variable === undefined || variable === (previous && owners.get(previous))) return null;
     const name = formatVariablePath([variable.name]);
     const isEdited = entries.edits.some(
-      (edit) => edit.scopeKey === field.scopeKey && ['.', '['].some((mark) => edit.path.startsWith(name + mark)),
+      (edit) =>
+        edit.scopeKey === field.scopeKey && ['.', '['].some((mark) => edit.path.startsWith(name + mark)),
     );
     return (
       <>
-        {field.scopeKey !== previous?.scopeKey && <h3 class="scope-name">Variables of {scopes.get(field.scopeKey)}</h3>}
+        {field.scopeKey !== previous?.scopeKey && (
+          <h3 class="scope-name">Variables of {scopes.get(field.scopeKey)}</h3>
+        )}
         {field.path !== name && !variable.value.includes('(hidden)') && (
-          <button type="button" class="link as-json" disabled={isEdited} onClick={() => setWholes([...wholes, variable.variableKey])}>
+          <button
+            type="button"
+            class="link as-json"
+            disabled={isEdited}
+            onClick={() => setWholes([...wholes, variable.variableKey])}
+          >
             Edit <bdi>{name}</bdi> as JSON
           </button>
         )}
@@ -88,11 +106,17 @@ export function EditVariables({ processInstanceKey, processId, scopes, nameOf, i
         />
       }
     >
-      {loaded.rejection !== undefined ? <p class="red">{formatRejection(loaded.rejection)}</p> : loaded.value === undefined && <Loading />}
+      {loaded.rejection !== undefined ? (
+        <p class="red">{formatRejection(loaded.rejection)}</p>
+      ) : (
+        loaded.value === undefined && <Loading />
+      )}
       {!isAdding && <ValueFields fields={fields} entries={entries} headingOf={headingOf} />}
       {!isAdding && loaded.value?.length === 0 && <p class="soft">This instance has no variables.</p>}
       <NewVariableRows variables={added} scopes={scopes} />
-      {isComplete && <SameAs command={editCommandOf(edits, refreshCopies)} call={callText('POST', path, jsonOf(body))} />}
+      {isComplete && (
+        <SameAs command={editCommandOf(edits, refreshCopies)} call={callText('POST', path, jsonOf(body))} />
+      )}
       <EditPreview
         preview={preview}
         nameOf={nameOf}
@@ -107,7 +131,11 @@ export function EditVariables({ processInstanceKey, processId, scopes, nameOf, i
   );
 }
 
-async function variablesIn(processInstanceKey: string, scopeKeys: readonly string[], signal: AbortSignal): Promise<readonly Variable[]> {
+async function variablesIn(
+  processInstanceKey: string,
+  scopeKeys: readonly string[],
+  signal: AbortSignal,
+): Promise<readonly Variable[]> {
   const { items } = await post<SearchPage<Variable>>(
     '/variables/search?truncateValues=false',
     {

@@ -1,9 +1,8 @@
 /** The requests of "Fix and retry", and the command lines that do the same as it and as "Edit variables". */
-import type { Incident, SearchPage, WaitingReason } from '@grevy/api';
+import type { WaitingReason } from '@grevy/api';
 import { isOutOfRetries } from '@grevy/api/plain-words';
 import { commandLine } from '../format/commands.js';
 import type { JsonText } from '../server/json-text.js';
-import { get, post } from '../server/request.js';
 import type { Edit } from './value-edits.js';
 
 export type IncidentReason = Extract<WaitingReason, { kind: 'INCIDENT' }>;
@@ -40,14 +39,20 @@ export function correctionOf(repair: Pick<Repair, 'incidents'> & Partial<Repair>
 export function stepsOf(repair: Repair): readonly Step[] {
   const { incidents, edits, refresh, retries } = repair;
   const resolutions = incidents.flatMap(({ jobKey, incidentKey }): readonly Step[] => [
-    ...(jobKey === null ? [] : [{ method: 'PATCH', path: `/jobs/${jobKey}`, body: { changeset: { retries } } } as const]),
+    ...(jobKey === null
+      ? []
+      : [{ method: 'PATCH', path: `/jobs/${jobKey}`, body: { changeset: { retries } } } as const]),
     { method: 'POST', path: `/incidents/${incidentKey}/resolution`, body: {} },
   ]);
   return edits.length + refresh.length > 0 ? [correctionOf(repair), ...resolutions] : resolutions;
 }
 
 /** Undefined for edits in several scopes, which only the API can make at once. */
-export function retryCommandOf(repair: Repair, processInstanceKey: string, elementId: string): string | undefined {
+export function retryCommandOf(
+  repair: Repair,
+  processInstanceKey: string,
+  elementId: string,
+): string | undefined {
   const { incidents, edits, refresh, refreshCopies, force, retries } = repair;
   const [scopeKey, other] = new Set(edits.map((edit) => edit.scopeKey));
   if (other !== undefined) return undefined;
@@ -71,7 +76,8 @@ export function editCommandOf(edits: readonly Edit[], refreshCopies: boolean): s
 }
 
 function editFlagsOf(edits: readonly Edit[], refreshCopies: boolean): readonly string[] {
-  const assignment = (path: string, { text }: JsonText) => `${path}${text.startsWith('"') ? '=' : ':='}${text}`;
+  const assignment = (path: string, { text }: JsonText) =>
+    `${path}${text.startsWith('"') ? '=' : ':='}${text}`;
   return [
     ...edits.flatMap(({ path, value, expected }) => [
       ...(value === undefined ? ['--unset', path] : ['--set', assignment(path, value)]),
@@ -79,14 +85,4 @@ function editFlagsOf(edits: readonly Edit[], refreshCopies: boolean): readonly s
     ]),
     ...(refreshCopies ? ['--refresh-copies'] : []),
   ];
-}
-
-/** Whether the step of a resolved incident has a new one. A job that was out of retries first waits for its worker. */
-export async function hasFailedAgain({ incidentKey, errorType }: IncidentReason): Promise<boolean> {
-  if (isOutOfRetries(errorType)) return false;
-  const { elementInstanceKey } = await get<Incident>(`/incidents/${incidentKey}`);
-  const { items } = await post<SearchPage<Incident>>('/incidents/search', {
-    filter: { elementInstanceKey, state: 'ACTIVE' },
-  });
-  return items.some((each) => each.incidentKey !== incidentKey);
 }

@@ -1,6 +1,6 @@
 /** Fix and retry: edit the values of the case that a failed step reads, see the result, then try again. */
-import type { CorrectionPreview, WaitState } from '@grevy/api';
-import { incidentInPlainWords } from '@grevy/api/plain-words';
+import type { CorrectionPreview, Incident, SearchPage, WaitState } from '@grevy/api';
+import { incidentInPlainWords, isOutOfRetries } from '@grevy/api/plain-words';
 import { isOverridable } from '@grevy/protocol/correction-words';
 import { useRef, useState } from 'preact/hooks';
 import { ActionFoot } from '../dialogs/action-foot.js';
@@ -13,13 +13,12 @@ import { ErrorMessage } from '../parts/error-message.js';
 import { Icon } from '../parts/icon.js';
 import { Loading } from '../parts/loading.js';
 import { jsonOf } from '../server/json-text.js';
-import { post, send } from '../server/request.js';
+import { get, post, send } from '../server/request.js';
 import { never, useQuery } from '../server/use-query.js';
 import { NEEDS } from '../sign-in/needs.js';
 import { Choice, type DryRun, EditPreview, hasUnseenWarning, reasonOf } from './edit-preview.js';
 import {
   correctionOf,
-  hasFailedAgain,
   type IncidentReason,
   type Repair,
   retryCommandOf,
@@ -62,10 +61,16 @@ export function Fix({ processInstanceKey, processId, scopes, place, others, name
   const request = jsonOf([edits, refresh, hasOthers]);
   const repair = { incidents, edits, refresh, refreshCopies, force: forced === request, retries };
   const correction = correctionOf(repair);
-  const preview = usePreview<DryRun>(correction.path, isValid && loaded.value !== undefined ? correction.body : undefined);
+  const preview = usePreview<DryRun>(
+    correction.path,
+    isValid && loaded.value !== undefined ? correction.body : undefined,
+  );
   const rejection = reasonOf(preview.outcome);
   const outdated = rejection?.kind === 'OUTDATED_COPIES' ? rejection.copies : [];
-  const refreshable = new Set([...refresh, ...outdated.flatMap((copy) => (copy.isRefreshable ? copy.name : []))]);
+  const refreshable = new Set([
+    ...refresh,
+    ...outdated.flatMap((copy) => (copy.isRefreshable ? copy.name : [])),
+  ]);
   const steps = stepsOf(repair);
 
   // A second click after a failure continues, because the edits no longer find the values that they expect.
@@ -114,7 +119,9 @@ export function Fix({ processInstanceKey, processId, scopes, place, others, name
           <legend>Values that {name} reads</legend>
           <ValueFields fields={fields} entries={entries} named={fieldNamedBy(reason, fields)} />
           {fields.length === 0 && <p class="soft">It reads no values of the case.</p>}
-          {loaded.value.isIncomplete && <p class="soft">Some values are not listed. Use grevy retry --set for those.</p>}
+          {loaded.value.isIncomplete && (
+            <p class="soft">Some values are not listed. Use grevy retry --set for those.</p>
+          )}
         </fieldset>
       )}
       {copies.length > 0 && (
@@ -123,13 +130,18 @@ export function Fix({ processInstanceKey, processId, scopes, place, others, name
             <Icon name="right" size={10} />
             The step’s own copies
           </summary>
-          <p class="warning">Editing a copy does not correct the case. Later steps still get the old value.</p>
+          <p class="warning">
+            Editing a copy does not correct the case. Later steps still get the old value.
+          </p>
           <ValueFields fields={copies} entries={entries} />
         </details>
       )}
       <NewVariableRows variables={added} scopes={scopes} />
       {reason.jobKey !== null && <Tries tries={retries} onChange={setRetries} />}
-      <SameAs command={retryCommandOf(repair, processInstanceKey, place.elementId)} call={steps.map(textOf).join('\n\n')} />
+      <SameAs
+        command={retryCommandOf(repair, processInstanceKey, place.elementId)}
+        call={steps.map(textOf).join('\n\n')}
+      />
       <EditPreview
         preview={preview}
         nameOf={nameOf}
@@ -144,7 +156,9 @@ export function Fix({ processInstanceKey, processId, scopes, place, others, name
           <Choice
             key={copy}
             isOn={refresh.includes(copy)}
-            onChange={(isOn) => setRefresh(isOn ? [...refresh, copy] : refresh.filter((each) => each !== copy))}
+            onChange={(isOn) =>
+              setRefresh(isOn ? [...refresh, copy] : refresh.filter((each) => each !== copy))
+            }
           >
             Compute {copy} again
           </Choice>
@@ -173,6 +187,16 @@ function useFields(incidents: Repair['incidents']) {
     never,
   );
   return { ...query, isLoading: query.value === undefined && query.rejection === undefined };
+}
+
+/** Whether the step of a resolved incident has a new one. A job that was out of retries first waits for its worker. */
+async function hasFailedAgain({ incidentKey, errorType }: IncidentReason): Promise<boolean> {
+  if (isOutOfRetries(errorType)) return false;
+  const { elementInstanceKey } = await get<Incident>(`/incidents/${incidentKey}`);
+  const { items } = await post<SearchPage<Incident>>('/incidents/search', {
+    filter: { elementInstanceKey, state: 'ACTIVE' },
+  });
+  return items.some((each) => each.incidentKey !== incidentKey);
 }
 
 function distinct(fields: readonly Field[]): readonly Field[] {

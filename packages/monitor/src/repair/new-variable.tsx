@@ -22,7 +22,11 @@ interface NewVariables {
 }
 
 /** @param fields those that the dialog offers already */
-export function useNewVariables(scopeKey: string, fields: readonly Field[], startsWithOne: boolean): NewVariables {
+export function useNewVariables(
+  scopeKey: string,
+  fields: readonly Field[],
+  startsWithOne: boolean,
+): NewVariables {
   const blank = { path: '', value: '', scopeKey };
   const [variables, setVariables] = useState<readonly NewVariable[]>(startsWithOne ? [blank] : []);
   const trimmed = (variable: NewVariable) => ({ ...variable, path: variable.path.trim() });
@@ -32,10 +36,14 @@ export function useNewVariables(scopeKey: string, fields: readonly Field[], star
     const parsed = parseVariablePath(variable.path);
     if (!parsed.ok) return `${parsed.message}.`;
     const id = idOf(variable);
-    const namesakes = [...fields, ...added].map(idOf).filter((other) => other === id || ['.', '['].some((mark) => other.startsWith(id + mark)));
+    const namesakes = [...fields, ...added]
+      .map(idOf)
+      .filter((other) => other === id || ['.', '['].some((mark) => other.startsWith(id + mark)));
     return namesakes.length > 1 ? 'A variable with this name already exists.' : undefined;
   };
-  const isValid = added.every((each) => (nameErrorOf(each) ?? validationErrorOfNewValue(each.value)) === undefined);
+  const isValid = added.every(
+    (each) => (nameErrorOf(each) ?? validationErrorOfNewValue(each.value)) === undefined,
+  );
   return {
     edits: isValid ? added.map((each) => ({ ...each, value: new JsonText(compactJson(each.value)) })) : [],
     isValid,
@@ -54,11 +62,22 @@ function isBlank({ path, value }: NewVariable): boolean {
 }
 
 /** @param scopes names by their key */
-export function NewVariableRows({ variables, scopes }: { variables: NewVariables; scopes: ReadonlyMap<string, string> }) {
+export function NewVariableRows({
+  variables,
+  scopes,
+}: {
+  variables: NewVariables;
+  scopes: ReadonlyMap<string, string>;
+}) {
   return (
     <>
       {variables.rows.map((row, index) => (
-        <NewVariableFields key={index} {...row} scopes={scopes} onChange={(next) => variables.replace(index, next)} />
+        <NewVariableFields
+          key={index}
+          {...row}
+          scopes={scopes}
+          onChange={(next) => variables.replace(index, next)}
+        />
       ))}
       <button type="button" class="add-variable" onClick={() => variables.add()}>
         Add variable

@@ -44,5 +44,9 @@ export function usePreview<Result>(path: string, body: object | undefined): Prev
     latest.timer = setTimeout(() => void reload(), PREVIEW_DEBOUNCE_MS);
     return () => void supersede();
   }, [json]);
-  return { outcome: json === undefined ? undefined : shown?.outcome, isCurrent: shown?.json === json, reload };
+  return {
+    outcome: json === undefined ? undefined : shown?.outcome,
+    isCurrent: shown?.json === json,
+    reload,
+  };
 }

@@ -45,8 +45,10 @@ export function idOf({ scopeKey, path }: Pick<Field, 'scopeKey' | 'path'>): stri
 /** The input of a masked value starts empty, so that no placeholder can be sent back. */
 export function initialEntryOf(field: Field): Entry {
   const { type, value, isMasked } = field;
-  if (type === undefined || type === 'MISSING' || type === 'NULL') return { field, type: undefined, text: '' };
-  const text = isMasked || value === null ? '' : type === 'STRING' ? String(JSON.parse(value)) : prettyJson(value);
+  if (type === undefined || type === 'MISSING' || type === 'NULL')
+    return { field, type: undefined, text: '' };
+  const text =
+    isMasked || value === null ? '' : type === 'STRING' ? String(JSON.parse(value)) : prettyJson(value);
   return { field, type: type === 'LIST' || type === 'OBJECT' ? 'JSON' : type, text };
 }
 
@@ -62,7 +64,9 @@ export function validationErrorOfEntry(entry: Entry): string | undefined {
     case undefined:
       return 'Choose the type of the value.';
     case 'NUMBER':
-      return JSON_NUMBER.test(text.trim()) ? undefined : 'Enter a number such as 12.5, or choose another type.';
+      return JSON_NUMBER.test(text.trim())
+        ? undefined
+        : 'Enter a number such as 12.5, or choose another type.';
     case 'BOOLEAN':
       return text === 'true' || text === 'false' ? undefined : 'Choose true or false.';
     case 'JSON':
@@ -94,7 +98,10 @@ interface StoredVariable {
 }
 
 /** The single values of a variable, or with `isWhole` the variable itself. Empty objects and lists are single values. */
-export function fieldsOf({ name, scopeKey, value: json }: StoredVariable, isWhole: boolean): readonly Field[] {
+export function fieldsOf(
+  { name, scopeKey, value: json }: StoredVariable,
+  isWhole: boolean,
+): readonly Field[] {
   const fields: Field[] = [];
   const visit = (part: unknown, path: readonly PathStep[]): void => {
     const type = typeOf(part);
@@ -104,7 +111,13 @@ export function fieldsOf({ name, scopeKey, value: json }: StoredVariable, isWhol
     if (children.length > 0) return;
     const value = typeof part === 'object' ? jsonOf(part) : JSON.stringify(part);
     const isMasked = value.includes(HIDDEN.slice(1, -1));
-    fields.push({ path: formatVariablePath(path), scopeKey, type: value === HIDDEN ? undefined : type, value, isMasked });
+    fields.push({
+      path: formatVariablePath(path),
+      scopeKey,
+      type: value === HIDDEN ? undefined : type,
+      value,
+      isMasked,
+    });
   };
   visit(parseExactly(json), [name]);
   return fields;
@@ -125,7 +138,9 @@ export function formatEdits(changed: readonly Edit[], added: readonly Edit[]): s
     removes: changed.filter(({ unset }) => unset === true),
   };
   return Object.entries(groups)
-    .flatMap(([verb, edits]) => (edits.length === 0 ? [] : `${verb} ${edits.map(({ path }) => path).join(', ')}`))
+    .flatMap(([verb, edits]) =>
+      edits.length === 0 ? [] : `${verb} ${edits.map(({ path }) => path).join(', ')}`,
+    )
     .join(' and ')
     .replace(/^./, (first) => first.toUpperCase());
 }

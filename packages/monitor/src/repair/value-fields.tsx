@@ -52,7 +52,9 @@ export function ValueFields({ fields, entries, named, headingOf }: ValueFieldsPr
   const [filter, setFilter] = useState('');
   const wanted = filter.trim().toLowerCase();
   const ordered = named === undefined ? fields : [named, ...fields.filter((field) => field !== named)];
-  const matching = ordered.filter(({ path, value }) => `${path} ${value ?? ''}`.toLowerCase().includes(wanted));
+  const matching = ordered.filter(({ path, value }) =>
+    `${path} ${value ?? ''}`.toLowerCase().includes(wanted),
+  );
   const shown = matching.slice(0, MAX_SHOWN_FIELDS);
   return (
     <>
@@ -70,7 +72,11 @@ export function ValueFields({ fields, entries, named, headingOf }: ValueFieldsPr
       {shown.map((field, index) => (
         <Fragment key={idOf(field)}>
           {headingOf?.(field, shown[index - 1])}
-          <ValueField entry={entries.of(field)} isNamed={field === named} onChange={(entry) => entries.set(entry)} />
+          <ValueField
+            entry={entries.of(field)}
+            isNamed={field === named}
+            onChange={(entry) => entries.set(entry)}
+          />
         </Fragment>
       ))}
       {matching.length > shown.length && (
@@ -109,7 +115,13 @@ function ValueField({ entry, isNamed, onChange }: ValueFieldProps) {
       onChange({ ...entry, text: currentTarget.value }),
   };
   const placeholder = hasNoText ? '' : field.isMasked ? 'hidden' : field.value === 'null' ? 'null' : '';
-  const typing = { ...control, placeholder, spellcheck: false, autocapitalize: 'none', autocomplete: 'off' } as const;
+  const typing = {
+    ...control,
+    placeholder,
+    spellcheck: false,
+    autocapitalize: 'none',
+    autocomplete: 'off',
+  } as const;
   return (
     <div ref={row} class={`field value-field${validationError === undefined ? '' : ' wrong'}`}>
       <label for={id}>
@@ -130,7 +142,9 @@ function ValueField({ entry, isNamed, onChange }: ValueFieldProps) {
         aria-label="Type"
         aria-describedby={id}
         value={type ?? ''}
-        onChange={({ currentTarget }) => onChange({ ...entry, type: (currentTarget.value || undefined) as Entry['type'] })}
+        onChange={({ currentTarget }) =>
+          onChange({ ...entry, type: (currentTarget.value || undefined) as Entry['type'] })
+        }
       >
         {initialEntryOf(field).type === undefined && <option value="">Type…</option>}
         {Object.entries(INPUT_TYPES).map(([value, label]) => (
@@ -147,7 +161,8 @@ function ValueField({ entry, isNamed, onChange }: ValueFieldProps) {
 function noteOf(entry: Entry, isNamed: boolean): string | undefined {
   const { value, isMasked } = entry.field;
   if (value === null) return 'The step reads this value, but it is missing.';
-  if (editOf(entry) !== undefined) return value === HIDDEN ? 'was hidden' : isMultiline(value) ? 'changed' : `was ${value}`;
+  if (editOf(entry) !== undefined)
+    return value === HIDDEN ? 'was hidden' : isMultiline(value) ? 'changed' : `was ${value}`;
   const notes = [
     ...(isNamed ? ['The error names this field.'] : []),
     ...(isMasked ? [`Leave it empty to keep ${value === HIDDEN ? 'the hidden value' : value}.`] : []),

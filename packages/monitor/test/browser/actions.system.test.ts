@@ -127,7 +127,7 @@ describe.skipIf(CHROMIUM === undefined)('what people do to an instance', () => {
       await page.getByRole('button', { name: 'Edit…' }).click();
       const change = page.getByRole('dialog', { name: 'Edit variables' });
       await change.getByLabel('total').fill('11');
-      await change.getByText('Changes 1 of 2 variables.').waitFor();
+      await change.getByText('Changes total.').waitFor();
       await change.getByRole('button', { name: 'Save' }).click();
       await page.getByText('Variables saved.').waitFor();
       await page.getByRole('button', { name: /^total/ }).click();

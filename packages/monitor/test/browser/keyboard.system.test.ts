@@ -173,13 +173,12 @@ describe.skipIf(CHROMIUM === undefined)('by keyboard alone', () => {
     await expect.poll(() => focused(page)).toContain('Order');
   });
 
-  it('repairs: r opens the dialog at its first field, Enter sends it', async () => {
+  it('repairs: r opens the dialog, and Ctrl+Enter sends it', async () => {
     await page.goto(`http://${server.restAddress}/operate/processes/${keys.order}`);
     await page.getByText('Wait states (4)').waitFor();
     await press('r');
-    const field = page.getByRole('dialog', { name: 'Fix and retry Charge card' }).getByLabel('endpoint');
-    await expect.poll(() => field.evaluate((element) => element === document.activeElement)).toBe(true);
-    await press('Enter');
+    await page.getByRole('dialog', { name: 'Fix and retry Charge card' }).getByText('Preview').waitFor();
+    await press('Control+Enter');
     await page.getByText('Retrying Charge card.').waitFor();
   });
 });

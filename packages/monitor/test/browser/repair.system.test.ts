@@ -41,14 +41,8 @@ describe.skipIf(CHROMIUM === undefined)('a broken order is repaired with the mou
     await page.getByRole('link', { name: CARD_ERROR }).waitFor();
     await page.getByRole('link', { name: 'Fix and retry…' }).click();
     const dialog = page.getByRole('dialog', { name: 'Fix and retry Charge card' });
-    const endpoint = dialog.getByLabel('endpoint');
-    await endpoint.fill('8080');
-    await dialog.getByText('Without quotes, this value is no longer a string.').waitFor();
-    await endpoint.fill('"8080"');
-    await page.keyboard.press('Shift+Tab');
-    await page.keyboard.press('Tab');
-    await page.keyboard.type('443');
-    expect(await endpoint.inputValue()).toBe('"443"');
+    await dialog.getByText('No input of Charge card changes.').waitFor();
+    expect(await dialog.getByLabel('endpoint').count()).toBe(0);
     await dialog.getByRole('button', { name: 'Retry' }).click();
     await page.getByText('Retrying Charge card.').waitFor();
     expect(page.url()).toContain(order);
@@ -65,50 +59,97 @@ describe.skipIf(CHROMIUM === undefined)('a broken order is repaired with the mou
     await shop.post(`/process-instances/${order}/cancellation`, {});
   });
 
-  it('in an indented object, whose other fields and neighbours stay as they are', async () => {
-    await shop.deployText(
-      'refund.bpmn',
-      modelToXml('process refund\n start: startEvent\n pay: serviceTask type=refund\n f: start -> pay'),
-    );
-    const key = await shop.start('refund', {});
-    const body = '{"variables":{"payee":{"no":1234567890123456789,"iban":"old"},"items":[{"id":1}]}}';
-    await send(server, 'PUT', `/element-instances/${key}/variables`, { body });
-    await shop.fail('refund', 'The bank does not know payee.iban');
+  async function failed(id: string, attributes: string, variables: object, message: string, failures = 1) {
+    const model = `process ${id}\n start: startEvent\n pay: serviceTask type=${id} ${attributes}\n f: start -> pay`;
+    await shop.deployText(`${id}.bpmn`, modelToXml(model));
+    const key = await shop.start(id, variables);
+    const jobs = await shop.activate(id, failures);
+    expect(jobs).toHaveLength(failures);
+    for (const { jobKey } of jobs)
+      await shop.post(`/jobs/${jobKey}/failure`, { retries: 0, errorMessage: message });
     const page = await browser.open(`/processes/${key}`, WIDE);
-    const indented = '{\n  "no": 1234567890123456789,\n  "iban": "old"\n}';
-    expect(await page.locator('.var-value', { hasText: 'iban' }).innerText()).toBe(indented);
-
-    await page.getByRole('button', { name: 'Fix and retry…' }).click();
     const dialog = page.getByRole('dialog');
-    expect(await dialog.locator('textarea:focus').inputValue()).toBe(indented);
-    await page.keyboard.type('new');
-    await dialog.getByLabel('items').fill('[ {"id": 1} ]');
-    await dialog.getByText('Changes payee, then retries once.').waitFor();
+    const set = (body: string) =>
+      send(server, 'PUT', `/element-instances/${key}/variables`, { body: `{"variables":${body}}` });
+    const fix = () => page.getByRole('button', { name: 'Fix and retry…' }).first().click();
+    const retry = () => dialog.getByRole('button', { name: 'Retry' }).click();
+    return { page, dialog, preview: dialog.getByRole('region', { name: 'Preview' }), set, fix, retry };
+  }
+
+  it('in a step without input mappings, by one path with the value that was seen', async () => {
+    const { page, dialog, preview, set, fix, retry } = await failed('refund', '', {}, 'Unknown payee.zip');
+    await set('{"payee":{"no":1234567890123456789,"zip":"123"},"items":[{"id":1}]}');
+    await fix();
+    await dialog.getByLabel('payee.zip').and(page.locator(':focus')).waitFor();
+    expect(await dialog.getByLabel('payee.no').inputValue()).toBe('1234567890123456789');
+    await page.keyboard.type('12345');
+    await preview.getByText('payee.zip: "123" → "12345"').waitFor();
+    await set('{"payee":{"no":1234567890123456789,"zip":"999"}}');
+    await retry();
+    await preview.getByRole('button', { name: 'Load the current values' }).click();
+    await expect.poll(() => dialog.getByLabel('payee.zip').inputValue()).toBe('999');
+
+    await dialog.getByLabel('payee.zip').fill('12345');
+    await dialog.getByText('Changes payee.zip, then retries once.').waitFor();
     const correction = page.waitForRequest(/correction$/);
-    await dialog.getByRole('button', { name: 'Retry' }).click();
-    expect((await correction).postData()).toContain(
-      '"variables":{"payee":{"no":1234567890123456789,"iban":"new"}}',
-    );
+    await retry();
+    expect((await correction).postDataJSON()).toEqual({
+      edits: [{ path: 'payee.zip', scopeKey: expect.any(String), value: '12345', expected: '999' }],
+    });
     await page.getByText('Retrying pay.').waitFor();
     await page.close();
   });
 
+  it('in several loop items, and drops a preview that arrives late', async () => {
+    const loop = 'loop.inputCollection="=items" loop.inputElement=item in.amount="=item.price"';
+    const items = [{ price: 10 }, { price: 20 }];
+    const { page, dialog, preview, fix, retry } = await failed('lines', loop, { items }, 'Too cheap', 2);
+    await page.getByText('Wait states (2)').waitFor();
+    await fix();
+    await dialog.getByLabel('Also fix and retry 1 other failed item').check();
+    let release = () => {};
+    const isReleased = new Promise<void>((resolve) => (release = resolve));
+    const isLate = (request) => request.postData()?.includes('"value":11') === true;
+    await page.route(/dry-run$/, async (route) => {
+      if (isLate(route.request())) await isReleased;
+      await route.continue();
+    });
+    const late = page.waitForRequest(isLate);
+    await dialog.getByLabel('items[1].price').fill('11');
+    await late;
+    await dialog.getByLabel('items[1].price').fill('20');
+    await dialog.getByLabel('items[2].price').fill('30');
+    await preview.getByText('amount: 20 → 30').waitFor();
+    release();
+    await (await (await late).response())?.finished();
+    await preview.getByText('amount: 10 → 20').waitFor();
+    await retry();
+    await page.getByText('Retrying pay.').waitFor();
+    expect((await shop.activate('lines', 2)).map(({ variables }) => variables.amount).sort()).toEqual([
+      20, 30,
+    ]);
+    await page.close();
+  });
+
   it('after its variables were edited and saved', async () => {
-    const model =
-      'process payout\n start: startEvent\n pay: serviceTask type=pay in.iban="=payee.iban"\n f: start -> pay';
-    await shop.deployText('payout.bpmn', modelToXml(model));
-    const key = await shop.start('payout', { payee: { iban: 'old' } });
-    await shop.fail('pay', 'Closed account');
-    const page = await browser.open(`/processes/${key}`, WIDE);
-    const dialog = page.getByRole('dialog');
+    const variables = { payee: { iban: 'old' } };
+    const { page, dialog, preview, fix, retry } = await failed(
+      'payout',
+      'in.iban="=payee.iban"',
+      variables,
+      'Closed',
+    );
     await page.getByRole('button', { name: 'Edit…' }).click();
-    await dialog.getByLabel('payee').fill('{"iban":"new"}');
+    await dialog.getByLabel('payee.iban').fill('new');
+    await preview.getByText("keeps the old value in its copy 'iban'").waitFor();
     await dialog.getByRole('button', { name: 'Save' }).click();
-    await page.getByRole('button', { name: 'Fix and retry…' }).click();
-    await dialog.getByRole('button', { name: 'Retry' }).click();
-    await dialog.getByLabel('Copy iban').selectOption('Compute it again');
-    await dialog.getByRole('button', { name: 'Retry' }).click();
-    expect(await shop.activate('pay')).toMatchObject([{ variables: { iban: 'new' } }]);
+    await page.getByText('Variables saved.').waitFor();
+    await fix();
+    await dialog.getByLabel('Compute iban again').check();
+    await preview.getByText('iban: "old" → "new"').waitFor();
+    await retry();
+    await page.getByText('Retrying pay.').waitFor();
+    expect(await shop.activate('payout')).toMatchObject([{ variables: { iban: 'new' } }]);
     await page.close();
   });
 });

@@ -16,7 +16,8 @@ export function argumentsIn(message: Uint8Array): ToolArguments {
   for (const [name, json] of given) {
     // The numbers in variables and in the values of edits are data, and no keys.
     if (name === 'edits')
-      for (const edit of JsonList.of(json)?.items ?? []) rejectRoundedKeys(name, membersOf(edit).get('scopeKey'));
+      for (const edit of JsonList.of(json)?.items ?? [])
+        rejectRoundedKeys(name, membersOf(edit).get('scopeKey'));
     else if (name !== 'variables') rejectRoundedKeys(name, json);
   }
   return new Map(given);

@@ -21,7 +21,10 @@ interface Definition {
   readonly run?: RunTool;
   /** The schemas of optional arguments that only `run` reads. */
   readonly moreArguments?: Readonly<
-    Record<string, { readonly type: string; readonly description?: string; readonly items?: { readonly type: string } }>
+    Record<
+      string,
+      { readonly type: string; readonly description?: string; readonly items?: { readonly type: string } }
+    >
   >;
   /** What a model can do about a result that is too large. */
   readonly ifTooLarge?: string;

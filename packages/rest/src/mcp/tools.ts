@@ -33,7 +33,7 @@ export const TOOLS: readonly Tool[] = [
     description:
       'Retry what an incident has stopped. A job without retries gets one first. Unless the cause was fixed, a new incident follows. ' +
       'Edits correct the data first, also in the copies that the step reads; check them with previewCorrection. ' +
-'Variables replace whole values. Give scopeId, refresh or force only if a rejection asks for it.',
+      'Variables replace whole values. Give scopeId, refresh or force only if a rejection asks for it.',
     operation: operationAt('POST', '/incidents/{incidentKey}/resolution'),
     moreArguments: CORRECTION_ARGUMENTS,
     run: resolveIncident,

@@ -28,9 +28,6 @@ interface Group {
   sent?: Promise<void> | undefined;
 }
 
-/** The fullest report comes first. A gateway of 1.5 rejects that one, and a gateway of 1.4 both. */
-const REPORTS = ['reportResult', 'reportChanges'];
-
 const UNCHECKED_NOTE =
   'Until its upgrade to Grevy 1.6, the server does not check a correction in a dry run. The real run may still reject it.';
 
@@ -39,14 +36,17 @@ const UPGRADE_ADVICE =
   'variables and their local copies with "grevy set variables --local", and run this command without a correction.';
 
 export function asksForCorrection(options: CorrectionOptions): boolean {
-  return (options.variables ?? options.variableScope ?? options.refresh) !== undefined || newFlagsIn(options).length > 0;
+  return (
+    (options.variables ?? options.variableScope ?? options.refresh) !== undefined ||
+    newFlagsIn(options).length > 0
+  );
 }
 
 export class Correction {
   #edits: readonly Edit[] = [];
   readonly #results: EditResult[] = [];
-  /** The index of the first of `REPORTS` that the server has not rejected. */
-  #reportIndex = 0;
+  /** A gateway of 1.4 rejects the request for a report. */
+  #asksForChanges = true;
   #isUnchecked = false;
   /** By the key of each incident. */
   #groups: ReadonlyMap<string, Group> | undefined;
@@ -79,7 +79,10 @@ export class Correction {
 
   /** Gives the values of the edits their types, before any incident is corrected. */
   async readTypesIn(incidents: readonly Incident[]): Promise<void> {
-    const keys = incidents.flatMap((each) => [each.processInstanceKey, each.rootProcessInstanceKey ?? each.processInstanceKey]);
+    const keys = incidents.flatMap((each) => [
+      each.processInstanceKey,
+      each.rootProcessInstanceKey ?? each.processInstanceKey,
+    ]);
     this.#edits = await this.editArguments.typed((path) => storedTypesAt(path, keys, this.rest));
   }
 
@@ -104,25 +107,29 @@ export class Correction {
     const [first = '', ...others] = incidentKeys;
     const isDryRun = this.options.dryRun === true;
     const path = `/grevy/incidents/${first}/correction${isDryRun ? '/dry-run' : ''}`;
-    const reportIndex = this.#reportIndex;
-    const report = isDryRun ? undefined : REPORTS[reportIndex];
+    const needsNewServer = newFlagsIn(this.options).length > 0;
+    const asksForChanges = this.#asksForChanges && !needsNewServer && !isDryRun;
     const members = this.#members();
     if (others.length > 0) members.push(`"otherIncidentKeys":${JSON.stringify(others)}`);
-    if (report !== undefined) members.push(`"${report}":true`);
+    if (needsNewServer) members.push('"reportResult":true');
+    if (asksForChanges) members.push('"reportChanges":true');
     try {
-      const result = await this.rest.sendText<Partial<EditResult> | undefined>('POST', path, `{${members.join(',')}}`);
+      const result = await this.rest.sendText<Partial<EditResult> | undefined>(
+        'POST',
+        path,
+        `{${members.join(',')}}`,
+      );
       if (result?.changes !== undefined) this.#results.push({ ...result, changes: result.changes });
     } catch (error) {
       if (!(error instanceof RestFailure)) throw error;
       if (!isFromOlderServer(error, path)) throw withFlags(error);
-      if (newFlagsIn(this.options).length > 0) throw upgradeAdvice(this.options, error);
+      if (needsNewServer) throw upgradeAdvice(this.options, error);
       if (isDryRun) {
         this.#isUnchecked = true;
         return;
       }
-      // Brokers of 1.5 behind a newer gateway cannot give the full report either.
-      if (report !== undefined && (error.message.includes(`[${report}]`) || (reportIndex === 0 && error.status !== 404))) {
-        this.#reportIndex = Math.max(this.#reportIndex, reportIndex + 1);
+      if (asksForChanges && error.message.includes('[reportChanges]')) {
+        this.#asksForChanges = false;
         return this.#send(incidentKeys);
       }
       if (others.length === 0) throw new RestFailure(UPGRADE_ADVICE, error.status, error.code);
@@ -144,7 +151,8 @@ export class Correction {
       );
     if (scope !== undefined && scopeKey === undefined) members.push(`"scopeId":${JSON.stringify(scope)}`);
     // A gateway of 1.3 would store the placeholder, but it rejects a request with `refresh`.
-    if (refresh.length > 0 || mayHaveHiddenPart(variables ?? '')) members.push(`"refresh":${JSON.stringify(refresh)}`);
+    if (refresh.length > 0 || mayHaveHiddenPart(variables ?? ''))
+      members.push(`"refresh":${JSON.stringify(refresh)}`);
     if (refreshCopies === true) members.push('"refreshCopies":true');
     if (force === true) members.push('"force":true');
     return members;

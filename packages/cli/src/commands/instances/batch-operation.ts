@@ -91,7 +91,11 @@ export async function runBatchOperation<Row extends object>(
   if (options.dryRun === true && change.preview !== undefined) return change.preview(rows);
   if (options.dryRun === true) return printDryRun({ rows, leftOut }, change, options);
   if (rows.length > 0 && options.yes !== true && !change.isCertain) {
-    const question = [...reasons(leftOut, noun, 'would be left out'), ...((await change.warnings?.(rows)) ?? []), `${verb} ${formatObject(rows.length, change)}`].join('\n');
+    const question = [
+      ...reasons(leftOut, noun, 'would be left out'),
+      ...((await change.warnings?.(rows)) ?? []),
+      `${verb} ${formatObject(rows.length, change)}`,
+    ].join('\n');
     await confirm(question, isForPeople, 'Confirm with --yes, or preview with --dry-run');
   }
   await change.prepare?.(rows);
@@ -126,12 +130,16 @@ async function printDryRun<Row extends object>(
   const more = rows.length > shown.length ? `\n… and ${counted(rows.length - shown.length, noun)} more` : '';
   const table = rows.length === 0 ? '' : `${tableText(columns, shown, lineWidth())}${more}\n`;
   const summary = `This would ${verb.toLowerCase()} ${formatObject(rows.length - failed.length - unchanged, change)}.`;
-  printResult(options, [table + summary, ...lines, ...reasons(leftOut, noun, 'would be left out')].join('\n'), {
-    items: rows,
-    ...(leftOut.length > 0 && { leftOut }),
-    ...(failed.length > 0 && { failed }),
-    ...fields,
-  });
+  printResult(
+    options,
+    [table + summary, ...lines, ...reasons(leftOut, noun, 'would be left out')].join('\n'),
+    {
+      items: rows,
+      ...(leftOut.length > 0 && { leftOut }),
+      ...(failed.length > 0 && { failed }),
+      ...fields,
+    },
+  );
   if (failed.length > 0) throw new CommandFailure(reasons(failed, noun, 'would be rejected').join('\n'));
 }
 
@@ -175,7 +183,8 @@ async function sendAll<Row extends object>(
     // All workers take from the same rows.
     for (const row of waiting) {
       const outcome = await outcomeOf(() => send(row, rows));
-      if (outcome instanceof RestFailure) failed.push({ key: String(row[keyField]), message: outcome.message });
+      if (outcome instanceof RestFailure)
+        failed.push({ key: String(row[keyField]), message: outcome.message });
       if (outcome === UNCHANGED) unchanged++;
       progress.show(`${++ended} of ${rows.length}, ${failed.length} failed`);
     }

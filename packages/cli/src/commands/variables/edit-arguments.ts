@@ -47,7 +47,8 @@ export class EditArguments {
     this.#sets = set.map((argument) => assignmentOf('--set', argument));
     this.#unsets = unset.map((argument) => pathOf('--unset', argument));
     this.#expectations = expect.map((argument) => assignmentOf('--expect', argument));
-    if (expect.length > 0 && this.paths.length === 0) throw new UsageFailure('--expect needs --set or --unset');
+    if (expect.length > 0 && this.paths.length === 0)
+      throw new UsageFailure('--expect needs --set or --unset');
     const expected = this.#expectations.map(({ path }) => path);
     rejectOverlaps(expected, 'Expect each value once');
     rejectOverlaps(this.paths, 'Change each value once');
@@ -67,7 +68,10 @@ export class EditArguments {
     const valuesOf = async (assignments: readonly Assignment[]) => {
       const values = new Map<string, string>();
       for (const each of assignments)
-        values.set(formatVariablePath(each.path), each.isJson ? each.text : jsonFor(each, await typesAt(each.path)));
+        values.set(
+          formatVariablePath(each.path),
+          each.isJson ? each.text : jsonFor(each, await typesAt(each.path)),
+        );
       return values;
     };
     const values = await valuesOf(this.#sets);
@@ -89,7 +93,10 @@ export class EditArguments {
 /** The member `edits` of a request, as text so that numbers keep every digit. */
 export function editsMember(edits: readonly Edit[], scopeKey?: string): string {
   const items = edits.map(({ path, value, expected }) => {
-    const members = [`"path":${JSON.stringify(path)}`, value === undefined ? '"unset":true' : `"value":${value}`];
+    const members = [
+      `"path":${JSON.stringify(path)}`,
+      value === undefined ? '"unset":true' : `"value":${value}`,
+    ];
     if (expected !== undefined) members.push(`"expected":${expected}`);
     if (scopeKey !== undefined) members.push(`"scopeKey":"${scopeKey}"`);
     return `{${members.join(',')}}`;
@@ -105,7 +112,9 @@ function assignmentOf(option: Assignment['option'], argument: string): Assignmen
   const path = pathOf(option, hasColon ? left.slice(0, -1) : left);
   const type = typeOfJson(text);
   if (hasColon && type === undefined)
-    throw new UsageFailure(`${option} needs JSON after :=, but got ${text}. Write ${asString({ option, path, text })}`);
+    throw new UsageFailure(
+      `${option} needs JSON after :=, but got ${text}. Write ${asString({ option, path, text })}`,
+    );
   return { option, path, text, isJson: hasColon || type === 'string' };
 }
 
@@ -119,7 +128,9 @@ function rejectOverlaps(paths: readonly VariablePath[], advice: string): void {
   for (const [index, path] of paths.entries()) {
     const other = paths.slice(0, index).find((each) => isWithin(path, each) || isWithin(each, path));
     if (other !== undefined)
-      throw new UsageFailure(`'${formatVariablePath(other)}' and '${formatVariablePath(path)}' overlap. ${advice}`);
+      throw new UsageFailure(
+        `'${formatVariablePath(other)}' and '${formatVariablePath(path)}' overlap. ${advice}`,
+      );
   }
 }
 
@@ -130,7 +141,8 @@ function jsonFor(assignment: Assignment, stored: ReadonlySet<StoredType>): strin
   const type = typeOfJson(text);
   const [only] = stored.size === 1 ? stored : [];
   const unclear = (problem: string): UsageFailure => {
-    const asJson = type === undefined ? '' : `, or ${option} ${shellWord(`${name}:=${text}`)} for ${withArticle(type)}`;
+    const asJson =
+      type === undefined ? '' : `, or ${option} ${shellWord(`${name}:=${text}`)} for ${withArticle(type)}`;
     return new UsageFailure(`Nothing was changed. ${problem}. Write ${asString(assignment)}${asJson}`);
   };
   if (type === undefined) {

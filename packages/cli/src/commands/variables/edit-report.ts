@@ -85,12 +85,19 @@ function formatChange(change: CorrectedVariable, edits: readonly Edit[], isDryRu
   return `${lost} the ${noun} ${lostFields.join(', ')}${hasMoreLostFields ? ' and more' : ''}.`;
 }
 
-function formatStep({ elementId, elementInstanceKey, inputs, isIncomplete }: CorrectedStep): readonly string[] {
+function formatStep({
+  elementId,
+  elementInstanceKey,
+  inputs,
+  isIncomplete,
+}: CorrectedStep): readonly string[] {
   const isReached = isIncomplete || inputs.some((input) => input.isChanged);
   return [
     `Inputs of ${elementId} (key ${elementInstanceKey})${isReached ? '' : ', of which none changes'}:`,
     ...inputs.map(({ path, before, after, isChanged }) =>
-      isChanged ? `* ${path}: ${before ?? '(missing)'} -> ${after ?? '(missing)'}` : `  ${path}: ${before ?? '(missing)'}`,
+      isChanged
+        ? `* ${path}: ${before ?? '(missing)'} -> ${after ?? '(missing)'}`
+        : `  ${path}: ${before ?? '(missing)'}`,
     ),
     ...(isIncomplete ? ['  Some inputs are not shown.'] : []),
   ];

@@ -10,7 +10,12 @@ import { CommandFailure, UsageFailure } from '../../terminal/failure.js';
 import { jsonObjectArgument, variablesArgument } from '../../terminal/json-argument.js';
 import { isInt64 } from '../../terminal/key-argument.js';
 import { entityOf } from '../entity.js';
-import { type BatchOptions, type Change, runBatchOperation, UNCHANGED } from '../instances/batch-operation.js';
+import {
+  type BatchOptions,
+  type Change,
+  runBatchOperation,
+  UNCHANGED,
+} from '../instances/batch-operation.js';
 import { selectInstances } from '../instances/instance-selection.js';
 import { INSTANCE_COLUMNS } from '../instances/instances.js';
 import { type Edit, EditArguments, type EditOptions, editsMember } from './edit-arguments.js';
@@ -123,7 +128,11 @@ class VariableUpdate {
     ];
     const path = `/grevy/element-instances/${scopeKey}/variable-edits${dryRun === true ? '/dry-run' : ''}`;
     try {
-      const result = await rest.sendText<VariableEditsResult>('POST', path, `{${[...released, ...added].join(',')}}`);
+      const result = await rest.sendText<VariableEditsResult>(
+        'POST',
+        path,
+        `{${[...released, ...added].join(',')}}`,
+      );
       this.#results.push(result);
       return result.changes.length === 0 && result.skipped.length > 0 ? UNCHANGED : undefined;
     } catch (error) {
@@ -139,7 +148,9 @@ class VariableUpdate {
 
   report(): Report {
     const isDryRun = this.options.dryRun === true;
-    const results = this.#results.filter(({ changes, skipped }) => changes.length > 0 || skipped.length === 0);
+    const results = this.#results.filter(
+      ({ changes, skipped }) => changes.length > 0 || skipped.length === 0,
+    );
     const { lines, fields } = reportOf(results, this.edits, isDryRun);
     const byPath = groupBy(
       this.#results.flatMap((result) => result.skipped),
@@ -149,7 +160,9 @@ class VariableUpdate {
     return {
       lines: [
         ...lines,
-        ...skipped.map(({ path, count }) => `Skipped ${path} in ${counted(count, 'instance')}, where it exists.`),
+        ...skipped.map(
+          ({ path, count }) => `Skipped ${path} in ${counted(count, 'instance')}, where it exists.`,
+        ),
         ...(this.#isUnreported ? [UNREPORTED_NOTE] : []),
       ],
       fields: {

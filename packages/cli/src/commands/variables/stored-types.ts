@@ -59,7 +59,10 @@ async function* variablesNamed(
     const filter = { name: { $eq: name }, processInstanceKey: { $in: keys.slice(first, first + limit) } };
     let after: string | null | undefined;
     do {
-      const { items, page } = await rest.send<SearchPage<Variable>>('POST', path, { filter, page: { limit, after } });
+      const { items, page } = await rest.send<SearchPage<Variable>>('POST', path, {
+        filter,
+        page: { limit, after },
+      });
       yield* items;
       after = items.length < limit ? null : page.endCursor;
     } while (after !== null);

@@ -29,8 +29,13 @@ export function setVariablesCommand(program: Command, onRest: OnRest): Command {
   const command = program
     .command('set-variables')
     .summary('Change variables of process instances')
-    .description('Change variables of a process or element instance, or of all running instances that a search finds')
-    .argument('<key...>', 'key of an instance or element, id of a process, or search terms as for "grevy instances"');
+    .description(
+      'Change variables of a process or element instance, or of all running instances that a search finds',
+    )
+    .argument(
+      '<key...>',
+      'key of an instance or element, id of a process, or search terms as for "grevy instances"',
+    );
   addOptions(command).option('--variables <json>', 'replace whole variables: a JSON object, @FILE, or -');
   addFlags(command, [LOCAL_FLAG]);
   return command.action((words: readonly string[], options: SetVariablesOptions) =>

@@ -25,7 +25,11 @@ export const setVariablesWithWarnings: ZbctlCommand = {
   },
 };
 
-async function warningsFor(key: string, variables: string, { flags, client }: Invocation): Promise<readonly string[]> {
+async function warningsFor(
+  key: string,
+  variables: string,
+  { flags, client }: Invocation,
+): Promise<readonly string[]> {
   if (!(await hasRestApi(gatewayOptions(flags), client, REST_PROBE_TIMEOUT_MS))) return [];
   const { kept, hasMoreKept } = await restClientOf(flags, client).sendText<VariableEditsResult>(
     'POST',

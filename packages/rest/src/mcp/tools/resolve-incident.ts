@@ -42,7 +42,8 @@ export const resolveIncident: RunTool = async (resolution, all, call) => {
   const successors = await successorsOf(scalarOf(given.get('incidentKey') ?? jsonString('')), call).catch(
     () => undefined,
   );
-  if (successors === undefined) return { ...report, note: 'The step was retried, but its outcome could not be read.' };
+  if (successors === undefined)
+    return { ...report, note: 'The step was retried, but its outcome could not be read.' };
   const [next] = successors;
   if (next === undefined) return report;
   throw conflict(
@@ -53,9 +54,9 @@ export const resolveIncident: RunTool = async (resolution, all, call) => {
 /** Only edits get a report, because a cluster that is being upgraded to 1.6 could not give one for the older arguments. */
 async function correct(given: ToolArguments, call: Call): Promise<object | undefined> {
   if (!given.has('edits')) {
- await callOperation(CORRECT, given, call);
- return undefined;
-}
+    await callOperation(CORRECT, given, call);
+    return undefined;
+  }
   const reported = new Map(given).set('reportResult', 'true' as JsonText);
   const { changes, kept, hasMoreKept } = (await callOperation(CORRECT, reported, call)) as CorrectionPreview;
   return { changes, kept, hasMoreKept };

@@ -1,0 +1,111 @@
+// What the text of --set means, and what the commands with edits do at an older server.
+import { describe, expect, it } from 'vitest';
+import { EditArguments, editsMember } from '../src/commands/variables/edit-arguments.js';
+import { grevy, INCIDENT, INSTANCE, pageOf, rejected } from './mock-api.js';
+
+const typed = async (options, ...types) => new EditArguments(options).typed(async () => new Set(types));
+
+it.each([
+  ['a=DE02', ['string'], '"DE02"'],
+  ['a=12345', ['string'], '"12345"'],
+  ['a=+49 30 1', ['string'], '"+49 30 1"'],
+  ['a=', ['string'], '""'],
+  ['a=x=y:=z', ['string'], '"x=y:=z"'],
+  ['a=[urgent] call', ['string'], '"[urgent] call"'],
+  ['a="null"', ['string'], '"null"'],
+  ['a:=30', ['string'], '30'],
+  ['a=12345678901234567891', ['number'], '12345678901234567891'],
+  ['a=null', ['number'], 'null'],
+  ['a="7"', ['number'], '"7"'],
+  ['a=true', ['boolean'], 'true'],
+  ['a={"b":1}', ['object'], '{"b":1}'],
+  ['a=01234', [], '"01234"'],
+  ['a=30', [], '30'],
+  ['a=DE02', ['masked', 'string'], '"DE02"'],
+  ['`a=b:`=1', [], '1'],
+])('--set %s on %j sets %s', async (argument, types, value) => {
+  expect(await typed({ set: [argument] }, ...types)).toMatchObject([{ value }]);
+});
+
+it.each([
+  ['a=30,5', ['number'], `'a' is a number, and "30,5" is not. Write --set 'a="30,5"' for a string`],
+  ['a=', ['number'], 'is a number'],
+  ['a=true', ['string'], `Write --set 'a="true"' for a string, or --set a:=true for a boolean`],
+  ['a=null', ['string'], 'a:=null for null'],
+  ['a={"b":1}', ['string'], 'reads as an object'],
+  ['a=1', ['boolean'], 'reads as a number'],
+  ['a=1234', ['masked'], 'its type is unknown'],
+  ['a=1', ['string', 'number'], 'differ in their types'],
+  ['a={b:1}', [], 'invalid JSON'],
+  ['a:=DE02', [], 'needs JSON'],
+  ['a', [], 'needs PATH=VALUE'],
+  ['a[0]=1', [], 'the first item is a[1]'],
+])('--set %s on %j is rejected', async (argument, types, message) => {
+  await expect(typed({ set: [argument] }, ...types)).rejects.toThrow(message);
+});
+
+it('attaches each expectation to its path', async () => {
+  const edits = await typed({ set: ['a[2].n=3'], unset: ['b'], expect: ['b=null', 'a[2].id=7'] });
+  expect(JSON.parse(`{${editsMember(edits)}}`).edits).toEqual([
+    { path: 'a[2].n', value: 3 },
+    { path: 'b', unset: true, expected: null },
+    { path: 'a[2].id', value: 7, expected: 7 },
+  ]);
+});
+
+it.each([
+  [{ set: ['a=1', 'a=2'] }, 'Change each value once'],
+  [{ unset: ['a[2]'], expect: ['a[2].id=7'] }, 'the whole value'],
+  [{ expect: ['a=1'] }, 'needs --set or --unset'],
+])('rejects %j', async (options, message) => {
+  await expect(typed(options)).rejects.toThrow(message);
+});
+
+describe('at a server of 1.5', () => {
+  const missing = (path) => [`POST ${path}`, rejected(404, `There is no endpoint at /v2${path}`)];
+  const SERVER = {
+    'POST /incidents/search': pageOf([INCIDENT]),
+    'POST /process-instances/search': pageOf([INSTANCE]),
+    'POST /variables/search': pageOf([]),
+    'POST /grevy/incidents/2/correction': rejected(400, 'Request property [edits] is unknown'),
+    'PUT /element-instances/1/variables': {},
+    ...Object.fromEntries(
+      [
+        '/grevy/incidents/2/correction/dry-run',
+        '/grevy/element-instances/1/variable-edits',
+        '/grevy/element-instances/1/variable-edits/dry-run',
+      ].map(missing),
+    ),
+  };
+  const run = async (line) => {
+    const result = await grevy(line.replace(' ', ' process:order --yes '), SERVER);
+    return { ...result, writes: result.requests.filter(([route]) => !/search|\/grevy\//.test(route)) };
+  };
+
+  it.each([
+    ['retry --set a=1', '--set'],
+    ['retry --unset a --dry-run', '--unset'],
+    ['retry --variables {"a":1} --force', '--force'],
+    ['set-variables --set a=1', '--set'],
+    ['set-variables --variables {"a":1} --if-missing', '--if-missing'],
+    ['set-variables --variables {"a":1} --refresh-copies', '--refresh-copies'],
+  ])('grevy %s changes nothing', async (line, flag) => {
+    expect(await run(line)).toMatchObject({
+      exitCode: 1,
+      writes: [],
+      stderr: expect.stringContaining(`must run Grevy 1.6 for ${flag}.`),
+    });
+  });
+
+  it.each([
+    ['retry --variables {"a":1} --dry-run', [], 'does not check'],
+    ['set-variables --variables {"a":1} --dry-run', [], 'cannot say'],
+    [
+      'set-variables --variables {"a":1}',
+      [['PUT /element-instances/1/variables', { variables: { a: 1 } }]],
+      'cannot say',
+    ],
+  ])('grevy %s works as before, and says what it cannot report', async (line, writes, note) => {
+    expect(await run(line)).toMatchObject({ exitCode: 0, writes, stdout: expect.stringContaining(note) });
+  });
+});

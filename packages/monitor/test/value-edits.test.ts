@@ -1,0 +1,83 @@
+// What "Fix and retry" and "Edit variables" make of the values that a person types.
+import { expect, it } from 'vitest';
+import { editCommandOf, retryCommandOf } from '../src/repair/fix-requests.js';
+import { fieldNamedBy } from '../src/repair/named-field.js';
+import { editOf, fieldsOf, initialEntryOf, validationErrorOfEntry } from '../src/repair/value-edits.js';
+import { jsonOf } from '../src/server/json-text.js';
+
+const fieldsIn = (value: string, isWhole = false) => fieldsOf({ name: 'a', scopeKey: '1', value }, isWhole);
+const entryOf = (stored: string, typed: object) => ({ ...initialEntryOf(fieldsIn(stored)[0]), ...typed });
+
+it('offers the single values of a variable with their paths, types and exact digits', () => {
+  const json = '{"no":12345678901234567890,"a b":[{"on":true},[]],"iban":"(hidden)","none":null}';
+  expect(fieldsIn(json).map(({ path, type, value }) => [path, type, value])).toEqual([
+    ['a.no', 'NUMBER', '12345678901234567890'],
+    ['a.`a b`[1].on', 'BOOLEAN', 'true'],
+    ['a.`a b`[2]', 'LIST', '[]'],
+    ['a.iban', undefined, '"(hidden)"'],
+    ['a.none', 'NULL', 'null'],
+  ]);
+  expect(fieldsIn(json, true)).toMatchObject([{ path: 'a', value: json, isMasked: true }]);
+});
+
+it.each([
+  ['"1"', { text: '12345' }, '"value":"12345","expected":"1"'],
+  ['"1"', { text: '' }, '"value":"","expected":"1"'],
+  ['"30,00"', { text: '30', type: 'NUMBER' }, '"value":30,"expected":"30,00"'],
+  ['1', { text: ' 12345678901234567891 ' }, '"value":12345678901234567891,"expected":1'],
+  ['1', { type: 'NULL' }, '"value":null,"expected":1'],
+  ['null', { type: 'REMOVED' }, '"unset":true,"expected":null'],
+  ['"(hidden)"', { text: 'DE02', type: 'STRING' }, '"value":"DE02","expected":"(hidden)"'],
+])('edits %s with %j', (stored, typed, members) => {
+  expect(jsonOf(editOf(entryOf(stored, typed)))).toBe(`{"path":"a","scopeKey":"1",${members}}`);
+});
+
+it.each([
+  ['"(hidden)"', {}, undefined],
+  ['"No (hidden)"', {}, undefined],
+  ['[]', { text: '[ ]' }, undefined],
+  ['"(hidden)"', { text: '1234' }, 'Choose the type'],
+  ['null', { text: '5' }, 'Choose the type'],
+  ['"(hidden)"', { type: 'STRING' }, 'Enter the whole'],
+  ['"No (hidden)"', { text: 'Yes (hidden)' }, 'Enter the whole'],
+  ['1', { text: '1,5' }, 'Enter a number'],
+  ['1', { text: '01' }, 'Enter a number'],
+  ['1', { type: 'BOOLEAN' }, 'Choose true or false'],
+])('sends nothing for %s with %j', (stored, typed, error) => {
+  const entry = entryOf(stored, typed);
+  expect([editOf(entry), validationErrorOfEntry(entry)]).toEqual([
+    undefined,
+    error && expect.stringContaining(error),
+  ]);
+});
+
+it('shows the command that makes the same edits', () => {
+  const edits = [editOf(entryOf('"1"', { text: '2', type: 'NUMBER' }))];
+  const flags = `--set a:=2 --expect 'a="1"'`;
+  expect(editCommandOf(edits, true)).toBe(`grevy set-variables 1 --local ${flags} --refresh-copies`);
+  const incidents = [{ incidentKey: '9', errorType: 'JOB_NO_RETRIES' }];
+  const repair = { incidents, edits, refresh: [], force: true, retries: 2 };
+  expect(retryCommandOf(repair, '1', 'pay')).toBe(
+    `grevy retry --retries 2 9 ${flags} --variable-scope 1 --force`,
+  );
+  expect(editCommandOf([...edits, { ...edits[0], scopeKey: '2' }], false)).toBeUndefined();
+});
+
+it.each([
+  ['JOB_NO_RETRIES', 'The IBAN is wrong', 'payee.iban'],
+  ['JOB_NO_RETRIES', 'items[2].phone has no prefix', 'items[2].phone'],
+  ['JOB_NO_RETRIES', 'Invalid phone', undefined],
+  ['JOB_NO_RETRIES', 'Status 400', undefined],
+  ['JOB_NO_RETRIES', 'No more retries left.', undefined],
+  ['EXTRACT_VALUE_ERROR', "Expected result of the expression 'payee.iban' to be 'NUMBER'", 'payee.iban'],
+  ['EXTRACT_VALUE_ERROR', "Can't evaluate the expression 'result + fee'", 'fee'],
+  ['CONDITION_ERROR', 'Expected at least one result', undefined],
+])('begins %s "%s" with %s', (errorType, errorMessage, path) => {
+  const fields = ['payee.iban', 'items[1].phone', 'items[2].phone', 'result', 'retries', 'fee'].map(
+    (each) => ({
+      path: each,
+      type: each === 'fee' ? 'MISSING' : 'STRING',
+    }),
+  );
+  expect(fieldNamedBy({ errorType, errorMessage }, fields)?.path).toBe(path);
+});
