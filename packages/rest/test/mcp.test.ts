@@ -106,7 +106,7 @@ describe('the tools', () => {
       'getClusterStatus getTopology searchIncidents getIncident resolveIncident searchProcessDefinitions ' +
         'getProcessDefinition getProcessDefinitionXml searchProcessInstances getProcessInstance createProcessInstance ' +
         'searchUserTasks getUserTask assignUserTask searchUserTaskVariables searchVariables getVariable ' +
-        'getWaitingReasons waitForNextStep searchMessages checkModels',
+        'getWaitingReasons previewCorrection waitForNextStep searchMessages checkModels',
     );
     expect(tools.filter((tool) => !tool.annotations.readOnlyHint).map(({ name }) => name)).toEqual(
       WRITING_TOOLS,
@@ -260,6 +260,25 @@ describe('an order with an incident, a user task and a message', () => {
       await admin.text('resolveIncident', { incidentKey: next, variables: { kind: 'a' }, scopeId: 'limit' }),
     ).toBe('Done.');
   });
+
+  it('previews edits by path with masks, and applies them with every digit', async () => {
+    const { incidentKey, processInstanceKey } = await orderWithIncident('A-9');
+    const edits = [
+      { path: 'iban', value: 'DE89370400440532013000', expected: '(hidden)' },
+      { path: 'total', value: 2 ** 60 },
+    ];
+    const preview = await admin.text('previewCorrection', { incidentKey, edits });
+    expect(preview).not.toMatch(/DE\d\d/);
+    expect(JSON.parse(preview).steps[0].inputs).toContainEqual({
+      path: 'iban',
+      before: '"(hidden)"',
+      after: '"(hidden)"',
+      isChanged: true,
+    });
+    const { changes } = await admin.json('resolveIncident', { incidentKey, edits });
+    expect(changes).toEqual(JSON.parse(preview).changes);
+    expect((await first('searchVariables', { processInstanceKey, name: 'total' })).value).toBe(String(2 ** 60));
+  });
 });
 
 describe('checkModels', () => {
@@ -302,6 +321,7 @@ describe('arguments and results', () => {
     ['getIncident', {}, 'No incidentKey provided'],
     ['getIncident', { incidentKey: '1', key: '1' }, '[key] is unknown; known are: incidentKey'],
     ['resolveIncident', { incidentKey: 2 ** 53 + 2 }, 'Pass it as a string'],
+    ['resolveIncident', { incidentKey: '1', edits: [{ scopeKey: 2 ** 53 + 2 }] }, 'Pass it as a string'],
     ['searchIncidents', { filter: { status: 'ACTIVE' } }, '[filter.status] is unknown; known are:'],
     ['searchIncidents', { page: 2 }, '[page] cannot be parsed'],
     ['createProcessInstance', {}, 'At least one of [processDefinitionKey, processDefinitionId]'],
