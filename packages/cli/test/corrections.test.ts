@@ -1,5 +1,6 @@
 // What a worker gets after `grevy retry` with a correction and after `grevy set-variables`, on a server that masks variables.
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { GrevyClient } from '@grevy/client';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { modelToXml } from '@grevy/test-support/models/model-language';
 import { run } from '@grevy/test-support/processes/run-in-process';
 import { deployed, send } from '@grevy/test-support/rest/rest-calls';
@@ -184,6 +185,19 @@ it('names --force in a rejection that guesses, and then applies the correction',
   });
   await grevy(`${line} --force`);
   expect(await failJobs('stray')).toEqual([{ orderID: 1, orderId: 2 }]);
+});
+
+it('lets the client preview and apply edits, with every digit', async () => {
+  const key = await failed('client', 'in.no="=payee.no"', { payee: { no: 1 } });
+  const [{ incidentKey }] = (await post('/incidents/search', { filter: { processInstanceKey: key } })).items;
+  const client = new GrevyClient({ restAddress: server.restAddress, environment: {} });
+  onTestFinished(() => client.close());
+  const request = { incidentKey, edits: [{ path: 'payee.no', value: 12345678901234567891n, expected: 1 }] };
+  const preview = await client.correctIncident({ ...request, dryRun: true });
+  expect(preview.steps[0].inputs).toContainEqual({ path: 'no', before: '1', after: '12345678901234567891', isChanged: true });
+  expect(await client.correctIncident(request)).toEqual(preview);
+  const { kept } = await client.editVariables({ elementInstanceKey: key, edits: [{ path: 'payee.no', unset: true }] });
+  expect(kept).toMatchObject([{ kind: 'COPY', name: 'no' }]);
 });
 
 describe.each(['set-variables', 'set variables'])('grevy %s', (command) => {

@@ -47,6 +47,25 @@ it.each([
     () => userTasks.search({ filter: { tenantId: 't' } }),
     { a: 1 },
   ],
+  [
+    'POST /v2/grevy/incidents/7/correction/dry-run',
+    { edits: [{ path: 'a', value: null, scopeKey: '8' }], force: true, otherIncidentKeys: ['9'], reportResult: true },
+    () =>
+      client.correctIncident({
+        incidentKey: 7n,
+        edits: [{ path: 'a', value: null, scopeKey: 8 }],
+        otherIncidentKeys: [9n],
+        force: true,
+        dryRun: true,
+      }),
+    { a: 1 },
+  ],
+  [
+    'POST /v2/grevy/element-instances/7/variable-edits',
+    { edits: [{ path: 'a[1]', unset: true, expected: 5 }] },
+    () => client.editVariables({ elementInstanceKey: '7', edits: [{ path: 'a[1]', unset: true, expected: 5n }] }),
+    { a: 1 },
+  ],
   ['GET /v2/user-tasks/7', '', () => userTasks.get(TASK), { a: 1 }],
   [
     'POST /v2/user-tasks/7/assignment',

@@ -114,6 +114,8 @@ const HANDLERS: { readonly [N in RestCallName]: Handler<RestCalls[N]> } = {
     const request = { ...readBody(nextStepRequest, body), processInstanceKey };
     return Buffer.from(await services.stepWaits.serve(request, caller, (leave) => call.onCancelled(leave)));
   },
+  CorrectIncident: editCall,
+  EditVariables: editCall,
   UploadDocument: documentCall('UploadDocument'),
   DownloadDocument: documentCall('DownloadDocument'),
   CreateDocumentLink: documentCall('CreateDocumentLink'),
@@ -187,6 +189,13 @@ async function execute<Request, Result>(
     await auditIfRefused(error, audited, caller, services);
     throw error;
   }
+}
+
+/** The result of an edit is filtered with the masks of the REST API. */
+function editCall(): never {
+  const message =
+    'Edits by path need the REST API. Start the server with ports, and give the client the option restAddress.';
+  throw new GrpcError(StatusCode.FAILED_PRECONDITION, message);
 }
 
 function documentCall<N extends keyof DocumentRequests>(name: N): Handler<DocumentRequests[N]> {

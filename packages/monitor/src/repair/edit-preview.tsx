@@ -38,7 +38,8 @@ interface EditPreviewProps {
   readonly preview: Preview<DryRun>;
   readonly nameOf: (elementId: string) => string;
   readonly refreshesCopies: boolean;
-  readonly onRefreshCopies: (isOn: boolean) => void;
+  /** Undefined if the choice is not offered. */
+  readonly onRefreshCopies: ((isOn: boolean) => void) | undefined;
   /** Loads the fields again, after somebody else has changed one. */
   readonly onReload: () => void;
   /** Further choices. */
@@ -69,7 +70,7 @@ export function EditPreview({
           Load the current values
         </button>
       )}
-      {(refreshesCopies || result?.kept.some(({ isRefreshable }) => isRefreshable) === true) && (
+      {onRefreshCopies !== undefined && (refreshesCopies || result?.kept.some(({ isRefreshable }) => isRefreshable) === true) && (
         <Choice isOn={refreshesCopies} onChange={onRefreshCopies}>
           Also refresh the copies of running steps and called processes
         </Choice>

@@ -54,7 +54,9 @@ export function EditVariables({
   const added = useNewVariables(processInstanceKey, fields, isAdding);
   const edits = [...entries.edits, ...added.edits];
   const isComplete = loaded.value !== undefined && entries.isValid && added.isValid && edits.length > 0;
-  const path = `/grevy/element-instances/${processInstanceKey}/variable-edits`;
+  // One request can edit an element and the scopes around it.
+  const edited = [...scopes.keys()].filter((key) => edits.some(({ scopeKey }) => scopeKey === key));
+  const path = `/grevy/element-instances/${edited.at(-1) ?? processInstanceKey}/variable-edits`;
   const body = { edits, ...(refreshCopies && { refreshCopies }) };
   const preview = usePreview<DryRun>(path, isComplete ? body : undefined);
   const submit = async () => {
@@ -126,7 +128,11 @@ export function EditVariables({
           entries.clear();
           loaded.reload();
         }}
-      />
+      >
+        {edited.length > 1 && preview.outcome?.error !== undefined && reasonOf(preview.outcome) === undefined && (
+          <p>Save the variables of parallel elements one element at a time.</p>
+        )}
+      </EditPreview>
     </Dialog>
   );
 }

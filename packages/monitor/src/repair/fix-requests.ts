@@ -61,7 +61,7 @@ export function retryCommandOf(
   return commandLine(
     ...(retries > 1 && isOutOfRetries(errorType) ? ['retry', '--retries', String(retries)] : ['resolve']),
     ...(incidents.length > 1 ? [`instance:${processInstanceKey}`, `element:${elementId}`] : [incidentKey]),
-    ...editFlagsOf(edits, refreshCopies && corrects),
+    ...editFlagsOf(edits, refreshCopies),
     ...(scopeKey === undefined ? [] : ['--variable-scope', scopeKey]),
     ...refresh.flatMap((name) => ['--refresh', name]),
     ...(force && corrects ? ['--force'] : []),

@@ -59,18 +59,17 @@ export function Fix({ processInstanceKey, processId, scopes, place, others, name
   const edits = [...entries.edits, ...added.edits];
   // An override applies only to the request whose rejection the person has read.
   const request = jsonOf([edits, refresh, hasOthers]);
-  const repair = { incidents, edits, refresh, refreshCopies, force: forced === request, retries };
+  const repair = { incidents, edits, refresh, refreshCopies: refreshCopies && edits.length > 0, force: forced === request, retries };
   const correction = correctionOf(repair);
   const preview = usePreview<DryRun>(
     correction.path,
     isValid && loaded.value !== undefined ? correction.body : undefined,
   );
   const rejection = reasonOf(preview.outcome);
-  const outdated = rejection?.kind === 'OUTDATED_COPIES' ? rejection.copies : [];
-  const refreshable = new Set([
-    ...refresh,
-    ...outdated.flatMap((copy) => (copy.isRefreshable ? copy.name : [])),
-  ]);
+  // Without edits, a dry run lists the outdated copies of the step instead of being rejected for them.
+  const kept = edits.length === 0 ? (preview.outcome?.result?.kept ?? []) : [];
+  const outdated = rejection?.kind === 'OUTDATED_COPIES' ? rejection.copies : kept.filter(({ kind }) => kind === 'COPY');
+  const refreshable = new Set([...refresh, ...outdated.flatMap((copy) => (copy.isRefreshable ? copy.name : []))]);
   const steps = stepsOf(repair);
 
   // A second click after a failure continues, because the edits no longer find the values that they expect.
@@ -146,7 +145,7 @@ export function Fix({ processInstanceKey, processId, scopes, place, others, name
         preview={preview}
         nameOf={nameOf}
         refreshesCopies={refreshCopies}
-        onRefreshCopies={setRefreshCopies}
+        onRefreshCopies={edits.length > 0 ? setRefreshCopies : undefined}
         onReload={() => {
           entries.clear();
           loaded.reload();
@@ -173,9 +172,9 @@ export function Fix({ processInstanceKey, processId, scopes, place, others, name
   );
 }
 
-/** A dry run without edits lists the fields. It is forced, because an outdated copy would reject it. */
+/** A dry run without edits lists the fields. */
 function useFields(incidents: Repair['incidents']) {
-  const { path, body } = correctionOf({ incidents, force: true });
+  const { path, body } = correctionOf({ incidents });
   const query = useQuery(
     jsonOf(body),
     async (signal) => {

@@ -19,7 +19,7 @@ export interface Preview<Result> {
 }
 
 /**
- * Each dry run is a command on the log, so it waits for a pause in the typing.
+ * Each dry run costs the partition as much as a command, so it waits for a pause in the typing.
  * @param body undefined while there is nothing to preview
  */
 export function usePreview<Result>(path: string, body: object | undefined): Preview<Result> {
