@@ -39,6 +39,7 @@ export { scalingProgress } from './commands/scale/scale-up.js';
 export { runningPurge } from './commands/purge/purge.js';
 export { queryJobs } from './commands/job-queue/query.js';
 export { queryPeople } from './commands/person.js';
+export { queryVariableChange } from './commands/variable-document/query.js';
 export { querySignOut } from './commands/sign-out.js';
 export { startImportDryRun, type DryRunTarget, type ImportDryRun } from './import/dry-run.js';
 export { holdViolation } from './import/hold.js';

@@ -336,7 +336,7 @@ export const SCHEDULES_PER_PAGE = 100;
 /** The next runs that are shown of a schedule. */
 export const LISTED_RUNS = 3;
 
-/** A correction searches so many element instances for failed steps that were not selected, to refresh their copies too. */
+/** A correction or an edit searches so many element instances for the copies of its variables. */
 export const MAX_VISITED_CORRECTION_SCOPES = 20_000;
 
 /** A correction refreshes such steps only up to this share of a batch, so that they never make it too large. */
@@ -351,3 +351,9 @@ export const MAX_COMPARED_LOOP_ITEMS = 32;
 /** The response to a correction names so many changed variables, and for each so many fields that it has lost. */
 export const MAX_REPORTED_CHANGES = 1_000;
 export const MAX_REPORTED_LOST_FIELDS = 50;
+
+/** The report on a correction has so many steps, so many inputs, fields and copies of each, and values up to this share of a batch. */
+export const CORRECTION_REPORT = { steps: 100, partsOfStep: 500, shareOfValues: 0.5 } as const;
+
+/** Tracing one input back to the variables of its case ends after so many paths. */
+export const MAX_TRACED_PATHS = 10_000;

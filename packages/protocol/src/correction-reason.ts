@@ -18,6 +18,8 @@ export const KEPT_VALUE_KINDS = [
   'COPY',
   'CALLED_PROCESS',
   'SOURCE',
+  'CALLER',
+  'JOB',
   'SUBSCRIPTION',
   'PROPERTY',
   'LOOP',
@@ -82,8 +84,8 @@ export type CorrectionReason =
     }
   | { readonly kind: 'SCOPE_WITHOUT_INCIDENT'; readonly scopeKey: string }
   | { readonly kind: 'UNKNOWN_COPY'; readonly name: string }
-  | { readonly kind: 'MISSING_STEP'; readonly stepId: string }
-  | { readonly kind: 'SEVERAL_HIERARCHIES' | 'BUDGET_SPENT' | 'TOO_LARGE' };
+  | { readonly kind: 'MISSING_STEP' | 'TASK_LISTENERS'; readonly stepId: string }
+  | { readonly kind: 'SEVERAL_HIERARCHIES' | 'BUDGET_SPENT' | 'TOO_LARGE' | 'TOO_MANY_SCOPES' };
 
 /** The response to a command with `reportsOutcome` has the reason as JSON in place of its text. */
 export function encodeCorrectionReason(reason: CorrectionReason): string {

@@ -38,10 +38,17 @@ const PLACEHOLDER_PROBLEMS: Readonly<Record<PlaceholderProblem, string>> = {
 };
 
 export function formatCorrectionReason(reason: CorrectionReason, syntax?: OptionSyntax): string {
-  const override = isOverridable(reason)
-    ? `. To apply the correction as it is, ${syntax?.force === undefined ? 'force it' : `add ${syntax.force}`}`
-    : '';
+  const override = isOverridable(reason) && !offersToKeep(reason) ? `. To apply it as it is, ${forceIt(syntax)}` : '';
   return `Nothing was changed. ${explain(reason, syntax)}${override}`;
+}
+
+function forceIt(syntax: OptionSyntax | undefined): string {
+  return `force the correction${syntax?.force === undefined ? '' : ` with ${syntax.force}`}`;
+}
+
+/** Forcing a correction past outdated copies keeps them, which their own text says. */
+function offersToKeep(reason: CorrectionReason): boolean {
+  return reason.kind === 'OUTDATED_COPIES' && !reason.copies.some(({ isMovedItem }) => isMovedItem);
 }
 
 function explain(reason: CorrectionReason, syntax: OptionSyntax | undefined): string {
@@ -80,7 +87,7 @@ function explain(reason: CorrectionReason, syntax: OptionSyntax | undefined): st
         `Names are case-sensitive, so write '${reason.variable}'. If you do need a new variable, set it before the retry`
       );
     case 'PATH_AS_NAME':
-      return `No variable has the name '${reason.name}'. To correct a field, give the whole value of '${reason.variable}'`;
+      return `No variable has the name '${reason.name}'. To correct a field, edit it by its path, or give the whole value of '${reason.variable}'`;
     case 'UNRESOLVED_PLACEHOLDER':
       return `"(hidden)" in '${reason.name}' cannot keep a masked value, because ${PLACEHOLDER_PROBLEMS[reason.problem]}`;
     case 'INCIDENT_OUTSIDE_SCOPE':
@@ -94,6 +101,13 @@ function explain(reason: CorrectionReason, syntax: OptionSyntax | undefined): st
       return `'${reason.name}' cannot be refreshed, because no input mapping or loop around the incidents computes it`;
     case 'MISSING_STEP':
       return `The element '${reason.stepId}' or its definition is gone`;
+    case 'TASK_LISTENERS':
+      return (
+        `The listeners of '${reason.stepId}' see an update of its variables before it is written, so the update can only set them. ` +
+        'To remove variables, to set only missing ones or to refresh copies, edit the scope around the task'
+      );
+    case 'TOO_MANY_SCOPES':
+      return 'Too many elements are running to refresh all their copies. Edit the variables of a smaller scope, or refresh no copies';
     case 'SEVERAL_HIERARCHIES':
       return 'The incidents of a correction must belong to one process instance and the instances that it has called';
     case 'BUDGET_SPENT':
@@ -102,7 +116,7 @@ function explain(reason: CorrectionReason, syntax: OptionSyntax | undefined): st
         'Correct fewer incidents at a time, or raise camunda.expression.timeout'
       );
     case 'TOO_LARGE':
-      return 'The corrected variables and their copies exceed the maximum message size. Correct fewer incidents at a time';
+      return 'The corrected variables and their copies exceed the maximum message size. Correct fewer incidents at a time, or refresh fewer copies';
     default:
       return `The correction would not reach '${reason.stepId}', because ${explainObstacle(reason, syntax)}`;
   }
@@ -124,7 +138,7 @@ function explainObstacle(obstacle: CorrectionObstacle, syntax: OptionSyntax | un
         : `ask to refresh ${quoted(names)}`;
       return (
         `these local variables may be outdated, and cannot be refreshed safely: ${copies.join(', ')}. ` +
-        `Add their values to the correction, or ${names.length > 0 ? refresh : 'set them in their scopes and retry without one'}`
+        `To keep them, ${forceIt(syntax)}. Otherwise add their values to the correction, or ${names.length > 0 ? refresh : 'set them in their scopes and retry without one'}`
       );
     }
     case 'DROPPED_FIELD':
@@ -164,6 +178,10 @@ export function formatKeptValue({ kind, name, elementId, count }: KeptValue): st
       return `The called process ${element} keeps the old value in '${name}', and may write it back when it ends`;
     case 'SOURCE':
       return `${element} keeps the old value in '${name}', of which only a copy is changed`;
+    case 'CALLER':
+      return `The process that has called ${element} keeps the old value of '${name}', because you may not update it`;
+    case 'JOB':
+      return `A worker has already activated the job of ${element}, with the old value of '${name}'`;
     case 'SUBSCRIPTION':
       return `${element} still waits with the old ${name}. A modification that restarts its step renews it`;
     case 'PROPERTY':

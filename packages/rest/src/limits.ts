@@ -255,3 +255,6 @@ export const JOB_ACTIVITY_MINUTES = 30;
 
 /** A process with its forms, decisions and called processes, in base64. */
 export const MAX_BOUND_MODELS_BYTES = 32 * 1024 * 1024;
+
+/** The preview of a correction lists so many inputs of a step, and as many fields and copies. */
+export const MAX_SHOWN_STEP_VALUES = 200;

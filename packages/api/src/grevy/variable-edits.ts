@@ -20,7 +20,10 @@ const editFields = object(
     unset: optional(flag),
     /** The request is rejected unless the path has this value as the caller sees it, so a masked one is "(hidden)". */
     expected: jsonOrAbsent,
-    /** The scope that has the variable. By default the path refers to the case's own variable, and not to a copy of it. */
+    /**
+     * The scope that has the variable: the element of the request, or one around it. By default, a correction edits the case's own
+     * variable, and not a copy of it.
+     */
     scopeKey: optional(key),
   },
   'refused',
@@ -81,6 +84,8 @@ export const keptValue = object({
    * - COPY: the input or loop item `name` of a running element
    * - CALLED_PROCESS: the variable `name` of a called process, which may write it back when it ends
    * - SOURCE: the variable `name`, of which only a copy was changed
+   * - CALLER: the variable `name` of a calling process that the sender may not update; `elementId` is the called process
+   * - JOB: the variable `name` in a job that a worker has activated
    * - SUBSCRIPTION: the message, signal or timer for which an event or a receive task waits
    * - PROPERTY: something else that was evaluated at the activation, such as the job type or the assignee
    * - LOOP: the items that a running loop has read from `name`

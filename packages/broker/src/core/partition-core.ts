@@ -42,7 +42,7 @@ import { CommandScheduler, type UnprocessedCommands } from './command-scheduler.
 import type { CountEvent } from './counted-events.js';
 import { misrouted } from './misrouted-commands.js';
 import type { Moment } from './moment.js';
-import { resultOfQuery } from './queries.js';
+import { responseToQuery } from './queries.js';
 import { ScheduledChecks } from './scheduled-checks.js';
 import { TurnWriter } from './turn-writer.js';
 import { Turn, type TurnResult } from './turn.js';
@@ -226,13 +226,13 @@ export class PartitionCore {
   query<V extends ValueType>(request: CommandRequest<V>, nowMs: number): EngineResponse | undefined {
     if (this.#phase !== 'LEADING') return undefined;
     if (request.intent !== 'QUERY') return this.#rejectionOfHold(request as DueCommand);
-    const record = resultOfQuery(request, {
+    const requestId = (this.#lastRequestId += 1);
+    return responseToQuery(request, requestId, {
       engine: this.engine,
       nowMs,
       log: () => ({ position: this.#lastPosition, isIdle: this.#isIdle }),
       leadership: () => (this.#leadership ??= `${this.#startedAt.nowMs}/${this.engine.environment.random()}`),
     });
-    return { kind: 'accepted', requestId: (this.#lastRequestId += 1), record };
   }
 
   /**

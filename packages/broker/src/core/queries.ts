@@ -6,9 +6,12 @@ import {
   queryPeople,
   querySchedules,
   querySignOut,
+  queryVariableChange,
   runningPurge,
   scalingProgress,
   type Engine,
+  type EngineResponse,
+  type RequestId,
 } from '@grevy/engine';
 import {
   NO_KEY,
@@ -21,6 +24,7 @@ import {
   type ScheduleValue,
   type SignOutValue,
   type ValueType,
+  type VariableDocumentValue,
 } from '@grevy/protocol';
 
 interface QueriedLeader {
@@ -31,7 +35,20 @@ interface QueriedLeader {
   readonly leadership: () => string;
 }
 
-export function resultOfQuery<V extends ValueType>(
+export function responseToQuery<V extends ValueType>(
+  request: CommandRequest<V>,
+  requestId: RequestId,
+  leader: QueriedLeader,
+): EngineResponse {
+  if (request.valueType !== 'VARIABLE_DOCUMENT')
+    return { kind: 'accepted', requestId, record: resultOfQuery(request, leader) };
+  const { engine, nowMs, log } = leader;
+  const value = request.value as VariableDocumentValue;
+  const dryRun = { ...request, value };
+  return queryVariableChange(engine, dryRun, { requestId, position: log().position + 1, nowMs });
+}
+
+function resultOfQuery<V extends ValueType>(
   request: CommandRequest<V>,
   { engine, nowMs, log, leadership }: QueriedLeader,
 ): ResponseRecord {

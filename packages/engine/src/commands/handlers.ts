@@ -328,7 +328,8 @@ const HANDLERS: { readonly [V in WithCommands]: HandlersByIntent<V> } = {
     COMPLETE_TASK_LISTENER: completeTaskListener,
     DENY_TASK_LISTENER: denyTaskListener,
   },
-  VARIABLE_DOCUMENT: { UPDATE: updateVariables, CORRECT: correctVariables },
+  // The partition answers QUERY without a record.
+  VARIABLE_DOCUMENT: { UPDATE: updateVariables, CORRECT: correctVariables, QUERY: SKIPPED },
 };
 
 const findHandler = intentTable<AnyCommandHandler>(HANDLERS);

@@ -1,9 +1,13 @@
 /** Tells the sender which variables a correction has changed (spec 13 §9.7). The report has names, but no values. */
 import { FeelContext, type FeelValue, fromJson, isList, LimitExceeded } from '@grevy/feel';
 import type { JsonText, VariableChange } from '@grevy/protocol';
+import type { ReportedChange } from '@grevy/protocol/correction-report';
 import { groupBy } from '@grevy/protocol/group-by';
+import type { VariablePath } from '@grevy/protocol/variable-path';
 import type { ElementContext } from '../elements/element.js';
 import { MAX_REPORTED_CHANGES, MAX_REPORTED_LOST_FIELDS } from '../limits.js';
+import { valueAt } from './edited-values.js';
+import type { ReachedVariable } from './reached-variables.js';
 
 export interface Write {
   readonly scope: ElementContext;
@@ -12,14 +16,48 @@ export interface Write {
   readonly previous: JsonText | undefined;
   /** False for a copy that was computed again. */
   readonly isGiven: boolean;
+  /** The variable is deleted once it has taken `value`. */
+  readonly isRemoved?: boolean;
+}
+
+/** An estimate of the two records that write a variable, without its value. */
+const BYTES_PER_WRITE = 300;
+
+export function estimatedBytesOf(writes: readonly Write[]): number {
+  return writes.reduce((sum, { value }) => sum + BYTES_PER_WRITE + 2 * value.length, 0);
+}
+
+/** A variable, or the path of an edit, with its values. Undefined stands for no value. */
+interface Change extends Omit<Write, 'value'> {
+  readonly value: JsonText | undefined;
+  readonly path?: VariablePath | undefined;
+}
+
+/** For a gateway that asks for no report. */
+export function changesOf(writes: readonly Write[]): readonly VariableChange[] {
+  return grouped(writes.filter(({ value, previous }) => value !== previous)).flatMap(
+    ({ kind, path: _path, changedCount: _count, ...change }) => (kind === 'REMOVED' ? [] : { kind, ...change }),
+  );
+}
+
+export function reportedChanges(variables: readonly ReachedVariable[]): readonly ReportedChange[] {
+  return grouped(
+    variables.flatMap(
+      (variable): readonly Change[] =>
+        variable.edits?.map(({ path, value, index }) => ({
+          ...variable,
+          ...{ value, previous: valueAt(variable, path), isGiven: true },
+          path: index === undefined ? undefined : path,
+        })) ?? [{ ...variable, isGiven: false }],
+    ),
+  );
 }
 
 /** The instances of an element share one change. The given variables come first. */
-export function changesOf(writes: readonly Write[]): readonly VariableChange[] {
-  const changed = writes.filter(({ value, previous }) => value !== previous);
+function grouped(changes: readonly Change[]): readonly ReportedChange[] {
   const groups = groupBy(
-    changed.toSorted((one, other) => Number(other.isGiven) - Number(one.isGiven)),
-    (write) => JSON.stringify([kindOf(write), write.scope.element.id, write.name]),
+    changes.toSorted((one, other) => Number(other.isGiven) - Number(one.isGiven)),
+    (change) => JSON.stringify([kindOf(change), change.scope.element.id, change.name, change.path]),
   );
   return [...groups.values()].slice(0, MAX_REPORTED_CHANGES).flatMap((group) => {
     const [first] = group;
@@ -33,26 +71,31 @@ export function changesOf(writes: readonly Write[]): readonly VariableChange[] {
     return {
       kind: kindOf(first),
       name: first.name,
+      path: first.path,
       elementId: element.id,
       bpmnProcessId: value.bpmnProcessId,
       processInstanceKey: value.processInstanceKey,
       count: group.length,
+      changedCount: group.filter((change) => change.value !== change.previous).length,
       lostFields: lost.slice(0, MAX_REPORTED_LOST_FIELDS).map((path) => ({ path })),
       hasMoreLostFields: lost.length > MAX_REPORTED_LOST_FIELDS,
     };
   });
 }
 
-function kindOf({ previous, isGiven }: Write): VariableChange['kind'] {
+function kindOf({ previous, value, isGiven }: Change): ReportedChange['kind'] {
   if (!isGiven) return 'REFRESHED';
+  if (value === undefined) return 'REMOVED';
   return previous === undefined ? 'CREATED' : 'REPLACED';
 }
 
 /** A path leaves out the indexes of lists, as a path in FEEL does, so a field that many items have lost is named once. */
-function lostFieldsOf(writes: readonly Write[]): readonly (readonly string[])[] {
+function lostFieldsOf(changes: readonly Change[]): readonly (readonly string[])[] {
   const lost = new Map<string, readonly string[]>();
   const compare = (before: FeelValue, after: FeelValue, path: readonly string[]): void => {
     if (isList(before) && isList(after)) {
+      // Once a row is removed, the positions no longer say which rows belong together.
+      if (after.length < before.length) return;
       for (const [index, item] of after.entries()) compare(before[index] ?? null, item, path);
     } else if (before instanceof FeelContext) {
       for (const name of before.keys()) {
@@ -64,8 +107,10 @@ function lostFieldsOf(writes: readonly Write[]): readonly (readonly string[])[] 
     }
   };
   try {
-    for (const { previous, value } of writes)
-      if (previous !== undefined) compare(fromJson(previous), fromJson(value), []);
+    for (const { previous, value, path } of changes) {
+      const names = path?.slice(1).filter((step) => typeof step === 'string') ?? [];
+      if (previous !== undefined && value !== undefined) compare(fromJson(previous), fromJson(value), names);
+    }
   } catch (error) {
     // FEEL does not read beyond a certain depth.
     if (!(error instanceof LimitExceeded)) throw error;

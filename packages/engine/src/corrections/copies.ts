@@ -1,15 +1,15 @@
 /** The variables that an element instance has computed from others: its loop item and the targets of its mappings. */
-import type { VariableMapping } from '@grevy/bpmn';
+import { type MappedTarget, mappedTargetsOf, type VariableMapping } from '@grevy/bpmn';
 import {
   CAMUNDA_VARIABLE,
-  compile,
   contextOf,
   type FeelExpression,
   type FeelValue,
   isList,
   type Lookup,
 } from '@grevy/feel';
-import { type JsonText, secretReferenceOf } from '@grevy/protocol';
+import { readExpression, readsOf } from '@grevy/feel/syntax';
+import { documentFromEntries, type JsonText, memoize, secretReferenceOf, stringAt } from '@grevy/protocol';
 import { camundaOfScope } from '../behaviours/variables/camunda-variable.js';
 import { evaluationContextOf } from '../behaviours/variables/expressions.js';
 import { resultText } from '../behaviours/variables/result-text.js';
@@ -17,6 +17,7 @@ import type { ElementContext } from '../elements/element.js';
 import { isFlowNode } from '../elements/transitions.js';
 import { isFailure } from '../failure.js';
 import { variableOf } from '../state/variable-scopes.js';
+import { type Link, linksOfExpression, linksOfTarget } from './links.js';
 import { MovedItems } from './moved-items.js';
 import { parsed, parsedVariablesOf } from './parsed-variables.js';
 
@@ -27,8 +28,13 @@ export interface Copy {
   readonly expression: string;
   /** The names of the variables from which the copy is computed. */
   readonly sources: readonly string[];
+  readonly links: readonly Link[];
+  /** Whether its expression reads the clock or random numbers. */
+  readonly isVolatile: boolean;
   /** Undefined if these variables give no value. */
-  compute(variables: Lookup): FeelValue | undefined;
+  readonly compute: (variables: Lookup) => FeelValue | undefined;
+  /** For a loop item: the item at its position, even if that may be another instance's. */
+  readonly atPosition?: (variables: Lookup) => FeelValue | undefined;
   /** For a loop item: whether these variables may have another item at its position. */
   readonly hasMoved?: (variables: Lookup) => boolean;
   /** For a loop item: whether a sequential loop may reach an item again that it has already started. */
@@ -46,8 +52,12 @@ export function readsOuter(scope: ElementContext, name: string): boolean {
   return first?.sources.includes(name) === true;
 }
 
-/** A model has one expression for all targets. Only corrections need them one by one, and do so for every item of a loop. */
-const COMPILED_TARGETS = new WeakMap<VariableMapping['targets'][number], ReturnType<typeof compile>>();
+const VOLATILE_FUNCTIONS: ReadonlySet<string> = new Set(['now', 'today', 'uuid', 'random number']);
+
+const functionsOf = memoize(({ source }: MappedTarget): readonly string[] => {
+  const tree = readExpression(source);
+  return tree.ok ? readsOf(tree.node).functions : [];
+});
 
 export function targetsOf(scope: ElementContext, mapping: VariableMapping | undefined): readonly Copy[] {
   if (mapping === undefined) return [];
@@ -60,19 +70,18 @@ export function targetsOf(scope: ElementContext, mapping: VariableMapping | unde
       name === CAMUNDA_VARIABLE && variableOf(state, scope.key, name) === undefined
         ? camundaOfScope(state, scope.key, { named, textOf: secretReferenceOf })
         : variables(name);
-  return mapping.targets.map((target) => {
-    const { name, source } = target;
-    const result = COMPILED_TARGETS.get(target) ?? compile(source);
-    COMPILED_TARGETS.set(target, result);
-    return {
-      name,
-      isLoopItem: false,
-      expression: source.trim(),
-      sources: (result.ok ? result.expression : mapping.compiled).freeNames,
-      compute: (variables) =>
-        result.ok ? valueOf(scope, result.expression, withSecrets(variables)) : undefined,
-    };
-  });
+  return mappedTargetsOf(mapping).map((target) => ({
+    name: target.name,
+    isLoopItem: false,
+    expression: target.source,
+    sources: [...new Set(linksOfTarget(target).map(({ source }) => source[0]))],
+    links: linksOfTarget(target),
+    isVolatile: functionsOf(target).some((name) => VOLATILE_FUNCTIONS.has(name)),
+    compute(variables) {
+      const result = target.compiled();
+      return result.ok ? valueOf(scope, result.expression, withSecrets(variables)) : undefined;
+    },
+  }));
 }
 
 interface Collection {
@@ -120,6 +129,10 @@ function loopItemOf(scope: ElementContext): readonly Copy[] {
     const { moved, storedTexts } = comparisonOf(collectionIn(variables));
     return index + 1 < storedTexts.length && storedTexts.some((_, at) => at <= index && moved.hasMoved(at));
   };
+  const atPosition = (variables: Lookup): FeelValue | undefined => {
+    const { list } = collectionIn(variables);
+    return list !== undefined && isList(list) ? list[index] : undefined;
+  };
   const compute = (variables: Lookup): FeelValue | undefined => {
     const collection = collectionIn(variables);
     const { list } = collection;
@@ -141,7 +154,10 @@ function loopItemOf(scope: ElementContext): readonly Copy[] {
       isLoopItem: true,
       expression: scope.element.id,
       sources: inputCollection.compiled.freeNames,
+      links: linksOfExpression(inputCollection),
+      isVolatile: false,
       compute,
+      atPosition,
       hasMoved,
       mayRepeatItems,
     },
@@ -178,4 +194,10 @@ export function valueOf(
 export function textOf(scope: ElementContext, value: FeelValue | undefined): JsonText | undefined {
   const text = value === undefined ? undefined : resultText(scope, value, 'IO_MAPPING_ERROR');
   return isFailure(text) ? undefined : text;
+}
+
+/** A reference to a secret is resolved only in the very string into which a mapping has put it (ADR 225). */
+export function keepsSecrets({ processing, key }: ElementContext, name: string, value: JsonText): boolean {
+  const places = processing.state.localVariable(key, name)?.secretPlaces ?? [];
+  return places.every(({ path, text }) => stringAt(documentFromEntries([[name, value]]), path) === text);
 }

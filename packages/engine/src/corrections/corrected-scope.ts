@@ -1,9 +1,9 @@
 /** Decides what a correction means for the local variables of one scope (spec 13 §9.7). Nothing is written here. */
 import type { FeelValue, Lookup } from '@grevy/feel';
-import { documentFromEntries, JSON_NULL, type JsonText, stringAt } from '@grevy/protocol';
+import { JSON_NULL, type JsonText } from '@grevy/protocol';
 import { LOOP_COUNTER } from '../behaviours/activities/loop-input.js';
 import type { ElementContext } from '../elements/element.js';
-import { type Copy, inputCopiesOf, readsOuter, textOf } from './copies.js';
+import { type Copy, inputCopiesOf, keepsSecrets, readsOuter, textOf } from './copies.js';
 import { sourceWithDroppedField } from './dropped-fields.js';
 import type { FailedStep } from './failed-step.js';
 import { parsed, parsedVariablesOf } from './parsed-variables.js';
@@ -41,6 +41,8 @@ export interface ScopeRules extends ScopeTargets {
   readonly mayCompute: boolean;
   /** Whether to check the copies whose sources the correction does not name. */
   readonly checksAllCopies: boolean;
+  /** Whether a loop item is the one at its position, even if the rows seem to have moved. */
+  readonly isForced: boolean;
 }
 
 export function viewOf({ processing, key }: ElementContext, corrected: CorrectedVariables): ScopeView {
@@ -82,7 +84,8 @@ export function correctScope(
   for (const copy of copies) {
     const { name } = copy;
     const view = copy.isLoopItem ? around : inside;
-    const [before, after] = rules.mayCompute ? [copy.compute(view.before), copy.compute(view.after)] : [];
+    const compute = (rules.isForced ? copy.atPosition : undefined) ?? copy.compute;
+    const [before, after] = rules.mayCompute ? [compute(view.before), compute(view.after)] : [];
     // An input mapping may have replaced the loop item.
     const isReplaced = copy.isLoopItem && copies.some((other) => other !== copy && other.name === name);
     const current = isReplaced ? (textOf(scope, before) ?? JSON_NULL) : localValue(scope, name);
@@ -199,14 +202,8 @@ function correctCopy(
 }
 
 /** A constant, a generated ID or a time differs from its expression although no source has changed. */
-function followsItsSources({ sources, expression }: Copy): boolean {
-  return sources.length > 0 && !/\b(?:now|today|uuid|random\s+number)\s*\(/.test(expression);
-}
-
-/** A reference to a secret is resolved only in the very string into which a mapping has put it (ADR 225). */
-function keepsSecrets({ processing, key }: ElementContext, name: string, value: JsonText): boolean {
-  const places = processing.state.localVariable(key, name)?.secretPlaces ?? [];
-  return places.every(({ path, text }) => stringAt(documentFromEntries([[name, value]]), path) === text);
+function followsItsSources({ sources, isVolatile }: Copy): boolean {
+  return sources.length > 0 && !isVolatile;
 }
 
 /** Whether no listener and no inner element can have written the local variables. */

@@ -58,7 +58,8 @@ function becomesNull(before: FeelValue, after: FeelValue, restored: FeelValue): 
 }
 
 function withDroppedFields(previous: FeelValue, value: FeelValue): FeelValue {
-  if (isList(previous) && isList(value))
+  // A removed row is no dropped field, and the rows behind it have other positions.
+  if (isList(previous) && isList(value) && value.length >= previous.length)
     return value.map((item, index) => withDroppedFields(previous[index] ?? null, item));
   if (!(previous instanceof FeelContext && value instanceof FeelContext)) return value;
   const given = [...value.entries()].map(

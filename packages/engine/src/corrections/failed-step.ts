@@ -13,9 +13,11 @@ import { ELEMENTS } from '../elements/registry.js';
 import { contextOf } from '../elements/transitions.js';
 import type { Processing } from '../kernel/processing.js';
 import { MAX_VISITED_CORRECTION_SCOPES } from '../limits.js';
+import type { EngineState } from '../state/engine-state.js';
 import { ownEventTrigger } from '../state/stored-triggers.js';
 
 export interface FailedStep {
+  readonly incidentKey: Key;
   readonly incident: IncidentValue;
   readonly context: ElementContext;
   /** From the step's process instance down to the step itself. */
@@ -28,29 +30,35 @@ export interface FailedStep {
   readonly result: ReadonlyMap<string, JsonText>;
 }
 
-/** Undefined if the element instance or its definition is gone. */
-export function failedStepOf(processing: Processing, incident: IncidentValue): FailedStep | undefined {
+/** From the outermost calling process down to the scope itself. Empty if the element instance or its definition is gone. */
+export function scopesAround(processing: Processing, key: Key): readonly ElementContext[] {
   const { state } = processing;
   const path: ElementContext[] = [];
-  let instance = state.elementInstances.get(incident.elementInstanceKey);
+  let instance = state.elementInstances.get(key);
   while (instance !== undefined && !state.hasLostDefinition(instance.value)) {
     path.push(contextOf(processing, ELEMENTS, instance.key, instance.value));
     instance = state.elementInstances.get(
       state.parentScopeOf(instance.key) ?? instance.value.parentElementInstanceKey,
     );
   }
-  const context = path.reverse().at(-1);
+  return path.reverse();
+}
+
+export function failedStepOf(processing: Processing, incidentKey: Key, incident: IncidentValue): FailedStep | undefined {
+  const { state } = processing;
+  const path = scopesAround(processing, incident.elementInstanceKey);
+  const context = path.at(-1);
   if (context === undefined) return undefined;
   const start = path.findIndex(({ value }) => value.processInstanceKey === incident.processInstanceKey);
-  const repeatsActivation =
-    incident.jobKey < 0 && state.instanceOf(context.key).state === 'ELEMENT_ACTIVATING';
-  const trigger = repeatsActivation ? undefined : ownEventTrigger(state, context.key);
+  const isRepeated = incident.jobKey < 0 && repeatsActivation(context);
+  const trigger = isRepeated ? undefined : ownEventTrigger(state, context.key);
   return {
+    incidentKey,
     incident,
     context,
     scopes: path.slice(start),
     callers: path.slice(0, start),
-    repeatsActivation,
+    repeatsActivation: isRepeated,
     result: new Map(documentEntries(trigger?.variables ?? EMPTY_DOCUMENT)),
   };
 }
@@ -62,13 +70,29 @@ export function* failedStepsIn(processing: Processing, scopeKeys: readonly Key[]
   for (const scopeKey of visited) {
     for (const child of state.childrenOf(scopeKey)) {
       if (visited.add(child.key).size > MAX_VISITED_CORRECTION_SCOPES) return;
-      const key = state.incidentOfElement(child.key) ?? state.incidentOfJob(child.jobKey);
-      const incident =
-        key === undefined || child.state === 'ELEMENT_COMPLETING' ? undefined : state.incidents.get(key);
-      const step = incident && failedStepOf(processing, incident.value);
+      const key = incidentBeforeCompletion(state, child.key);
+      const step = key === undefined ? undefined : failedStepOf(processing, key, state.incidents.getOrThrow(key).value);
       if (step !== undefined) yield step;
     }
   }
+}
+
+/** The key of the incident of an element instance that has yet to use its inputs. */
+export function incidentBeforeCompletion(state: EngineState, key: Key): Key | undefined {
+  const instance = state.instanceOf(key);
+  if (instance.state === 'ELEMENT_COMPLETING') return undefined;
+  return state.incidentOfElement(key) ?? state.incidentOfJob(instance.jobKey);
+}
+
+/** Whether the scope has an incident whose resolution computes the loop item and the input mappings again. */
+export function repeatsActivation({ processing: { state }, key }: ElementContext): boolean {
+  return state.instanceOf(key).state === 'ELEMENT_ACTIVATING' && state.incidentOfElement(key) !== undefined;
+}
+
+/** The sender learns nothing about the values in other processes, and changes none of them. */
+export function mayUpdate({ processing, value }: Pick<ElementContext, 'processing' | 'value'>): boolean {
+  const permittedIds = processing.permittedProcessIds('UPDATE_PROCESS_INSTANCE');
+  return permittedIds?.includes(value.bpmnProcessId) !== false && !processing.state.isBanned(value.processInstanceKey);
 }
 
 export function scopeOf({ element, key }: ElementContext): CorrectionScope {

@@ -58,7 +58,7 @@ export function areCopies(outer: Namesake, inner: Namesake, name: string, given:
 }
 
 /** A result without output mappings has been merged into the outer variable, and a called process returns the variables that it got. */
-function isSharedResult(outer: Namesake, { scope, value }: Namesake, name: string): boolean {
+export function isSharedResult(outer: Namesake, { scope, value }: Namesake, name: string): boolean {
   const { element, processing, key } = scope;
   if (isFlowNode(scope) && scope.element.outputMappings === undefined)
     return value === outer.value || processing.state.localVariable(key, name) === undefined;

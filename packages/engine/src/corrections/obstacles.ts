@@ -10,15 +10,27 @@ import { type CorrectedVariables, type ScopeView, withCorrections } from './corr
 import { type FailedStep, scopeOf } from './failed-step.js';
 import { parsedVariablesOf } from './parsed-variables.js';
 
-export function findObstacle(
-  { context: step, incident, repeatsActivation }: FailedStep,
+/** The sender can override these, because they rest on a guess. */
+export function findGuessedObstacle(
+  { context: step, repeatsActivation }: FailedStep,
   around: ScopeView,
   corrected: CorrectedVariables,
 ): CorrectionObstacle | undefined {
   return (
+    reorderedLoop(step, step, around) ??
     staleCopies(step, corrected) ??
     emptiedCopy(step, corrected) ??
-    (repeatsActivation ? repeatedInput(step, around, corrected) : undefined) ??
+    (repeatsActivation ? repeatedItem(step, around, corrected) : undefined)
+  );
+}
+
+/** With one of these, the retry would certainly not use the correction. */
+export function findFixedObstacle(
+  { context: step, incident, repeatsActivation }: FailedStep,
+  corrected: CorrectedVariables,
+): CorrectionObstacle | undefined {
+  return (
+    (repeatsActivation ? overwrittenValue(step, inputCopiesOf(step), corrected) : undefined) ??
     appliedOutput(step, incident, corrected) ??
     staleJobType(step, incident, corrected) ??
     submittedVariable(step, corrected)
@@ -54,13 +66,12 @@ function emptiedCopy(step: ElementContext, corrected: CorrectedVariables): Corre
   return undefined;
 }
 
-function repeatedInput(
+function repeatedItem(
   step: ElementContext,
   around: ScopeView,
   corrected: CorrectedVariables,
 ): CorrectionObstacle | undefined {
-  const copies = inputCopiesOf(step);
-  const item = copies.find(
+  const item = inputCopiesOf(step).find(
     ({ isLoopItem, sources }) => isLoopItem && sources.some((name) => corrected.has(name)),
   );
   const keepsItems = step.processing.state.inputCollections.has(step.value.flowScopeKey);
@@ -69,7 +80,7 @@ function repeatedInput(
     (keepsItems ? item.compute(around.after) === undefined : item.hasMoved?.(around.after) === true)
   )
     return { kind: 'KEPT_LOOP_ITEM', stepId: step.element.id, name: item.name };
-  return overwrittenValue(step, copies, corrected);
+  return undefined;
 }
 
 /** The output mappings have succeeded if a later part of the completion has failed. */

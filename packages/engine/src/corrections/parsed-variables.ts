@@ -4,6 +4,7 @@
  */
 import { type FeelValue, fromJson, type Lookup } from '@grevy/feel';
 import type { JsonText, Key } from '@grevy/protocol';
+import { JsonTree } from '@grevy/protocol/json-tree';
 import { variablesOf } from '../behaviours/variables/expressions.js';
 import type { Processing } from '../kernel/processing.js';
 import { variableOf } from '../state/variable-scopes.js';
@@ -22,4 +23,14 @@ export function parsedVariablesOf(processing: Processing, scopeKey: Key): Lookup
     const text = variableOf(processing.state, scopeKey, name);
     return text === undefined ? variablesOf(processing, scopeKey)(name) : parsed(processing, text);
   };
+}
+
+const TREES = new WeakMap<Processing, Map<JsonText, JsonTree>>();
+
+export function treeOf(processing: Processing, text: JsonText | undefined): JsonTree | undefined {
+  if (text === undefined) return undefined;
+  const trees = TREES.get(processing) ?? new Map<JsonText, JsonTree>();
+  const tree = trees.get(text) ?? new JsonTree(text);
+  TREES.set(processing, trees.set(text, tree));
+  return tree;
 }

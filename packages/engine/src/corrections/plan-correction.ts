@@ -1,24 +1,25 @@
-/** Plans all writes of a correction before the first one, so that a rejection changes nothing (spec 13 §9.7, ADR 312). */
+/** Plans all writes of a correction with whole values before the first one, so that a rejection changes nothing (spec 13 §9.7, ADR 312). */
 import type { MultiInstanceBody } from '@grevy/bpmn';
-import { EMPTY_DOCUMENT, type IncidentValue, type Key, type ValueOf } from '@grevy/protocol';
+import { EMPTY_DOCUMENT, type Key, type ValueOf } from '@grevy/protocol';
 import type { ElementContext } from '../elements/element.js';
 import type { Processing } from '../kernel/processing.js';
 import { MAX_UNSELECTED_CORRECTION_SHARE } from '../limits.js';
-import type { Write } from './changes.js';
-import { type FailedStep, failedStepOf, failedStepsIn } from './failed-step.js';
+import { ChangePlan, type Writes } from './change-plan.js';
+import { estimatedBytesOf, type Write } from './changes.js';
+import { type FailedStep, failedStepsIn } from './failed-step.js';
+import type { KeptValue } from './kept-values.js';
 import { type CorrectedScope, Propagation } from './propagation.js';
 import { CorrectionRejection } from './rejection.js';
 import { Targets } from './targets.js';
 
-/** An estimate of the two records that write a variable, without its value. */
-const BYTES_PER_WRITE = 300;
-
-export class CorrectionPlan {
-  /** By the key of the scope. A scope comes before the scopes inside it. */
+export class CorrectionPlan implements Writes {
   readonly writes = new Map<Key, Map<string, Write>>();
-  /** The loops whose input collection reads a corrected variable. */
   readonly loops = new Map<Key, ElementContext<MultiInstanceBody>>();
   readonly changedScopes = new Set<Key>();
+  /** The scopes around the steps that the plan covers. */
+  readonly scopeKeys = new Set<Key>();
+  /** The stale copies that a forced correction leaves as they are. */
+  readonly kept: KeptValue[] = [];
   #estimatedBytes = 0;
 
   /** @returns false if the plan would exceed `maxBytes`; nothing is added then */
@@ -31,10 +32,7 @@ export class CorrectionPlan {
           : [];
       }),
     );
-    const bytes = writes.reduce(
-      (sum, { value }) => sum + BYTES_PER_WRITE + 2 * value.length,
-      this.#estimatedBytes,
-    );
+    const bytes = this.#estimatedBytes + estimatedBytesOf(writes);
     if (bytes > maxBytes) return false;
     this.#estimatedBytes = bytes;
     for (const write of writes) {
@@ -48,7 +46,13 @@ export class CorrectionPlan {
       if (value !== previous) this.changedScopes.add(key);
     }
     for (const { scope, corrected } of path) {
-      const { element } = scope;
+      const { element, key: scopeKey } = scope;
+      if (this.scopeKeys.has(scopeKey)) continue;
+      this.scopeKeys.add(scopeKey);
+      const kind = element.elementType === 'PROCESS' ? 'CALLED_PROCESS' : 'COPY';
+      for (const [name, { value, scope: owner }] of corrected)
+        if (value === undefined && owner.key === scopeKey)
+          this.kept.push({ kind, name, elementId: element.id, scopeKey, isChanged: true });
       if (element.elementType !== 'MULTI_INSTANCE_BODY') continue;
       const collection = element.loop.inputCollection;
       if (collection.kind === 'feel' && collection.compiled.freeNames.some((name) => corrected.has(name)))
@@ -60,17 +64,10 @@ export class CorrectionPlan {
 
 export function planCorrection(
   processing: Processing,
-  incidents: readonly IncidentValue[],
+  steps: readonly FailedStep[],
   correction: ValueOf<'VARIABLE_DOCUMENT'>,
 ): CorrectionPlan | CorrectionRejection {
   const { expressionBudget } = processing;
-  const steps: FailedStep[] = [];
-  for (const incident of incidents) {
-    const step = failedStepOf(processing, incident);
-    if (step === undefined)
-      return new CorrectionRejection({ kind: 'MISSING_STEP', stepId: incident.elementId });
-    steps.push(step);
-  }
   const targets = Targets.find(steps, correction);
   // Without a budget every evaluation fails, which would look like an ambiguous name or a stale copy.
   if (expressionBudget.isSpent) return new CorrectionRejection({ kind: 'BUDGET_SPENT' });
@@ -78,7 +75,7 @@ export function planCorrection(
 
   const { variables, localVariables, refresh } = correction;
   const isEmpty = variables === EMPTY_DOCUMENT && localVariables.length + refresh.length === 0;
-  const propagation = new Propagation(targets, isEmpty);
+  const propagation = new Propagation(targets, isEmpty, correction.isForced);
   const plan = new CorrectionPlan();
   for (const step of steps) {
     const path = propagation.follow(step, true);
@@ -87,6 +84,24 @@ export function planCorrection(
     plan.add(path);
   }
   expressionBudget.withShare(2, () => addUnselectedSteps(processing, steps, propagation, plan));
+  return plan;
+}
+
+/** Follows the writes into the scopes that the plan does not cover, to report their copies or to refresh them. */
+export function planFurtherCopies(
+  processing: Processing,
+  steps: readonly FailedStep[],
+  { refreshesCopies, isForced }: ValueOf<'VARIABLE_DOCUMENT'>,
+  settled: CorrectionPlan,
+): ChangePlan | CorrectionRejection {
+  const given = [...settled.writes.values()]
+    .flatMap((writes) => [...writes.values()])
+    .filter(({ isGiven }) => isGiven)
+    .map((write) => ({ ...write, edits: [{ path: [write.name] as const, value: write.value }] }));
+  const refreshes = refreshesCopies ? 'ALL' : 'NONE';
+  const isNamed = (key: Key, name: string) => settled.writes.get(key)?.has(name) === true;
+  const plan = ChangePlan.of(processing, { given, steps, refreshes, isForced, isNamed, settled });
+  if (plan instanceof ChangePlan) plan.kept.add(settled.kept);
   return plan;
 }
 

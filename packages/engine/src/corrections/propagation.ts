@@ -11,8 +11,8 @@ import {
   type ScopeView,
   viewOf,
 } from './corrected-scope.js';
-import type { FailedStep } from './failed-step.js';
-import { findObstacle, reorderedLoop } from './obstacles.js';
+import { type FailedStep, mayUpdate } from './failed-step.js';
+import { findFixedObstacle, findGuessedObstacle, reorderedLoop } from './obstacles.js';
 import type { Targets } from './targets.js';
 
 export interface CorrectedScope {
@@ -31,6 +31,7 @@ export class Propagation {
   constructor(
     private readonly targets: Targets,
     private readonly checksAllCopies: boolean,
+    private readonly isForced: boolean,
   ) {}
 
   /**
@@ -52,9 +53,10 @@ export class Propagation {
       ...this.targets.of(key),
       mayCompute: true,
       checksAllCopies: this.checksAllCopies,
+      isForced: this.isForced,
     });
     for (const scope of step.scopes.slice(0, -1)) {
-      const obstacle = outer && reorderedLoop(step.context, scope, outer);
+      const obstacle = outer === undefined || this.isForced ? undefined : reorderedLoop(step.context, scope, outer);
       if (obstacle !== undefined) return obstacle;
       outer = this.#views.get(scope.key) ?? viewOf(scope, correctScope(scope, enter(scope), rulesOf(scope)));
       this.#views.set(scope.key, outer);
@@ -63,14 +65,13 @@ export class Propagation {
     const around = enter(step.context);
     const corrected = correctStep(step, around, rulesOf(step.context));
     return (
-      reorderedLoop(step.context, step.context, around) ??
-      findObstacle(step, around, corrected) ?? [...path, { scope: step.context, corrected }]
+      (this.isForced ? undefined : findGuessedObstacle(step, around, corrected)) ??
+      findFixedObstacle(step, corrected) ?? [...path, { scope: step.context, corrected }]
     );
   }
 
   /** Assuming the values of a called instance in its callers shows which of its inputs are stale. */
-  #followCallers({ callers, incident, context }: FailedStep): ScopeView {
-    const permittedIds = context.processing.permittedProcessIds('UPDATE_PROCESS_INSTANCE');
+  #followCallers({ callers, incident }: FailedStep): ScopeView {
     const assumed = [...this.targets.of(incident.processInstanceKey).values];
     const document = documentFromEntries(assumed);
     const views = this.#callerViews.get(document) ?? new Map<Key, ScopeView>();
@@ -89,8 +90,9 @@ export class Propagation {
             ...values,
           ]),
           refreshed,
-          mayCompute: permittedIds?.includes(scope.value.bpmnProcessId) ?? true,
+          mayCompute: mayUpdate(scope),
           checksAllCopies: false,
+          isForced: this.isForced,
         },
       );
       const view = viewOf(scope, corrected);

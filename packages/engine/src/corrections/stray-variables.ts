@@ -5,13 +5,10 @@ import type { ElementContext } from '../elements/element.js';
 import { isFlowNode } from '../elements/transitions.js';
 import { variableOf } from '../state/variable-scopes.js';
 import { type Copy, inputCopiesOf, readsOuter } from './copies.js';
-import type { FailedStep } from './failed-step.js';
+import { type FailedStep, mayUpdate } from './failed-step.js';
+import { treeOf } from './parsed-variables.js';
 
 type Holder = Pick<Extract<CorrectionReason, { kind: 'FIELD_OF_INPUT' }>, 'variable' | 'sources' | 'scopeId'>;
-
-const STRING_LITERAL = /"(?:[^"\\]|\\.)*"/gs;
-/** A name with the fields and indexes that follow it, such as `order.lines[1].price`. */
-const PATH = /([\p{L}_][\p{L}\p{N}_]*)((?:(?:\[[^[\]]*\])?\s*\.\s*`?[\p{L}\p{N}_]+`?)*)/gu;
 
 /** For one name that no scope around the steps has as a variable. */
 export class StrayVariable {
@@ -44,12 +41,8 @@ export class StrayVariable {
     return undefined;
   }
 
-  #inCopies({ context, scopes, callers }: FailedStep): Holder | undefined {
-    const permittedIds = context.processing.permittedProcessIds('UPDATE_PROCESS_INSTANCE');
-    const permittedCallers = callers.filter(
-      ({ value }) => permittedIds?.includes(value.bpmnProcessId) ?? true,
-    );
-    for (const scope of [...permittedCallers, ...scopes].reverse()) {
+  #inCopies({ scopes, callers }: FailedStep): Holder | undefined {
+    for (const scope of [...callers.filter(mayUpdate), ...scopes].reverse()) {
       for (const copy of inputCopiesOf(scope)) {
         const holder = this.#inCopy(scope, copy);
         if (holder !== undefined) return holder;
@@ -58,14 +51,15 @@ export class StrayVariable {
     return undefined;
   }
 
-  #inCopy(scope: ElementContext, { name, expression, sources, isLoopItem }: Copy): Holder | undefined {
-    const paths = isLoopItem ? [] : [...expression.replace(STRING_LITERAL, '""').matchAll(PATH)];
-    const [, source] =
-      paths.find(
-        ([, first = '', fields = '']) =>
-          sources.includes(first) && fields.split(/[\s.`[\]]+/).includes(this.name),
-      ) ?? [];
-    if (source !== undefined) return { variable: source, sources: [] };
+  #inCopy(scope: ElementContext, { name, expression, sources, links, isLoopItem }: Copy): Holder | undefined {
+    const { processing, key } = scope;
+    // The path of a link ends at a filter, so the field of `payees[1].iban` is found in the list.
+    const link = (isLoopItem || !expression.includes(this.name) ? [] : links).find(
+      ({ source: [variable, ...fields] }) =>
+        fields.includes(this.name) ||
+        this.#isFieldIn(treeOf(processing, variableOf(processing.state, key, variable))?.at(fields)?.text),
+    );
+    if (link !== undefined) return { variable: link.source[0], sources: [] };
     const value = scope.processing.state.localVariable(scope.key, name)?.value;
     if (value !== undefined) return this.#isFieldIn(value) ? { variable: name, sources } : undefined;
     // A failed activation has stored no copy.

@@ -43,7 +43,7 @@ export class Targets {
     for (const step of steps) {
       const rejection = targets.#checkScope(step) ?? targets.#placeValues(step);
       if (rejection !== undefined) return rejection;
-      targets.#markRefreshed(step);
+      for (const [key, name] of namedCopies(step, correction.refresh)) targets.of(key).refreshed.add(name);
     }
     return targets.#checkAllUsed(steps) ?? targets;
   }
@@ -104,6 +104,7 @@ export class Targets {
   }
 
   #checkNewName(name: string, step: FailedStep, hasScope: boolean): CorrectionRejection | undefined {
+    if (this.correction.isForced) return undefined;
     const { processing, key } = step.context;
     const isCopy = step.scopes.some((scope) => inputCopiesOf(scope).some((copy) => copy.name === name));
     if (isCopy || step.result.has(name) || variableOf(processing.state, key, name) !== undefined)
@@ -123,7 +124,7 @@ export class Targets {
   ): CorrectionRejection | undefined {
     const [target, ...inner] = namesakes;
     const { values } = this.of(target.scope.key);
-    const value = values.get(name) ?? this.#valueFor(target, name, text);
+    const value = values.get(name) ?? wholeValue(this.correction, target, name, text);
     if (value instanceof CorrectionRejection) return value;
     values.set(name, value);
     let outer = target;
@@ -140,27 +141,6 @@ export class Targets {
     return ambiguous(name, [first, target], { isAcrossIncidents: true });
   }
 
-  #valueFor({ scope, value }: Namesake, name: string, text: JsonText): JsonText | CorrectionRejection {
-    const stored = value ?? variableOf(scope.processing.state, scope.key, name);
-    const [, variable] = /^([^.[]+)[.[]/.exec(name) ?? [];
-    if (stored === undefined && variable !== undefined)
-      return new CorrectionRejection({ kind: 'PATH_AS_NAME', name, variable });
-    return this.correction.keepsMaskedValues ? keepMaskedValues(name, text, stored) : text;
-  }
-
-  /** A name refers to the copy that the step sees. A hidden namesake counts only if a refreshed copy reads it. */
-  #markRefreshed({ scopes }: FailedStep): void {
-    const { refresh } = this.correction;
-    const wanted = new Set(refresh);
-    for (const scope of scopes.toReversed()) {
-      for (const { name, sources } of inputCopiesOf(scope).toReversed()) {
-        if (!wanted.delete(name)) continue;
-        this.of(scope.key).refreshed.add(name);
-        for (const source of sources) if (refresh.includes(source)) wanted.add(source);
-      }
-    }
-  }
-
   #checkAllUsed(steps: readonly FailedStep[]): CorrectionRejection | undefined {
     const keys = new Set(steps.flatMap(({ scopes }) => scopes.map(({ key }) => key)));
     const foreign = [...this.#localVariables.keys()].find((key) => !keys.has(key));
@@ -174,7 +154,34 @@ export class Targets {
   }
 }
 
-function ambiguous(
+export function wholeValue(
+  { keepsMaskedValues }: Correction,
+  { scope, value }: Namesake,
+  name: string,
+  text: JsonText,
+): JsonText | CorrectionRejection {
+  const stored = value ?? variableOf(scope.processing.state, scope.key, name);
+  const [, variable] = /^([^.[]+)[.[]/.exec(name) ?? [];
+  if (stored === undefined && variable !== undefined)
+    return new CorrectionRejection({ kind: 'PATH_AS_NAME', name, variable });
+  return keepsMaskedValues ? keepMaskedValues(name, text, stored) : text;
+}
+
+/** A name refers to the copy that the step sees. A hidden namesake counts only if a named copy reads it. */
+export function namedCopies({ scopes }: FailedStep, names: readonly string[]): readonly (readonly [Key, string])[] {
+  const named: (readonly [Key, string])[] = [];
+  const wanted = new Set(names);
+  for (const scope of scopes.toReversed()) {
+    for (const { name, sources } of inputCopiesOf(scope).toReversed()) {
+      if (!wanted.delete(name)) continue;
+      named.push([scope.key, name]);
+      for (const source of sources) if (names.includes(source)) wanted.add(source);
+    }
+  }
+  return named;
+}
+
+export function ambiguous(
   name: string,
   namesakes: readonly Namesake[],
   { isAcrossIncidents }: { readonly isAcrossIncidents: boolean },

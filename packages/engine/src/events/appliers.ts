@@ -182,7 +182,7 @@ import {
   variablesOfTaskUpdating,
 } from './user-task.js';
 import { changeRequested, completionsMigrated, taskCompletedBy } from './user-task-actor.js';
-import { itemUpdated, listUpdated, variableSet } from './variable.js';
+import { itemUpdated, listUpdated, variableDeleted, variableSet } from './variable.js';
 
 /** The appliers of one intent: index 0 is version 1. Undefined: a version that this engine never wrote. */
 type Versions<V extends ValueType> = readonly (Applier<V> | undefined)[];
@@ -396,6 +396,7 @@ export const APPLIERS: { readonly [V in WithEvents]: AppliersByIntent<V> } = {
     MIGRATED: [noChange],
     LIST_UPDATED: [listUpdated],
     ITEM_UPDATED: [itemUpdated],
+    DELETED: [variableDeleted],
   },
   VARIABLE_DOCUMENT: { UPDATING: [variablesOfTaskUpdating], UPDATED: [noChange], UPDATE_DENIED: [noChange] },
   USER_TASK: {

@@ -15,6 +15,10 @@ export const variableSet: Applier<'VARIABLE'> = (
   if (!state.elementInstances.has(scopeKey)) awaitScope(state, processInstanceKey, scopeKey);
 };
 
+export const variableDeleted: Applier<'VARIABLE'> = (state, key) => {
+  state.variables.delete(key);
+};
+
 export const listUpdated: Applier<'VARIABLE'> = (state, key, { scopeKey, name, value, basePosition }) => {
   state.variables.put(key, { key, scopeKey, name, value, basePosition, secretPlaces: NO_SECRET_PLACES });
 };

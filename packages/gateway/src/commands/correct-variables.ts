@@ -1,19 +1,12 @@
 /** Sets variables so that the steps with incidents read them when they are retried. */
-import {
-  FEATURE_LEVELS,
-  type Key,
-  NO_KEY,
-  perResource,
-  type RejectionType,
-  VALUE_TYPES,
-  type VariableChange,
-} from '@grevy/protocol';
-import { type CorrectionReason, decodeCorrectionReason } from '@grevy/protocol/correction-reason';
-import { formatCorrectionReason } from '@grevy/protocol/correction-words';
-import type { Referenced, UnaryCommand } from '../command.js';
-import { invalidArgument, RejectionError, UpgradeNotFinishedError } from '../errors.js';
+import { FEATURE_LEVELS, type InputOf, NO_KEY, perResource, VALUE_TYPES, type ValueOf, type VariableChange } from '@grevy/protocol';
+import type { CorrectionReport } from '@grevy/protocol/correction-report';
+import type { Caller } from '../caller.js';
+import type { CommandServices, Referenced, UnaryCommand } from '../command.js';
+import { UpgradeNotFinishedError } from '../errors.js';
 import type { GivenKey } from '../given-key.js';
 import { hasMaskedValues, parseVariables } from '../variables.js';
+import { checkUpgraded, editsOf, type ExactChange, possibleKey, readReport, withTypedReason } from './edit-variables.js';
 
 export interface CorrectVariables extends Referenced {
   readonly incidentKey: GivenKey;
@@ -25,72 +18,84 @@ export interface CorrectVariables extends Referenced {
   readonly localVariables: readonly { readonly scopeKey: GivenKey; readonly variables: string }[];
 }
 
-export class CorrectionError extends RejectionError {
-  constructor(
-    rejectionType: RejectionType,
-    readonly typedReason: CorrectionReason,
-  ) {
-    super('CORRECT', rejectionType, formatCorrectionReason(typedReason));
-  }
+export interface CorrectWithReport extends CorrectVariables, ExactChange {
+  readonly isForced: boolean;
 }
 
-/** Until all brokers are upgraded, the changes are unknown, and a rejection is no `CorrectionError`. */
+const permission = perResource('PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE');
+
+/** Until all brokers have feature level 10, the changes are unknown, and a rejection is no `CorrectionError`. */
 export const correctVariables: UnaryCommand<CorrectVariables, readonly VariableChange[] | undefined> = {
-  permission: perResource('PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE'),
-  execute: async (request, caller, { bus, commands, settings }) => {
-    const variables = parseVariables(request.variables);
-    const localVariables = request.localVariables.map((local) => ({
-      scopeKey: possibleKey(local.scopeKey, 'scope'),
-      variables: parseVariables(local.variables),
-    }));
-    const value = VALUE_TYPES.VARIABLE_DOCUMENT.value.create({
-      scopeKey: NO_KEY,
-      variables,
-      localVariables,
-      otherIncidentKeys: request.otherIncidentKeys.map((key) => possibleKey(key, 'incident')),
-      scopeId: request.scopeId,
-      refresh: request.refresh,
-      keepsMaskedValues: [{ variables }, ...localVariables].some((each) =>
-        hasMaskedValues(each.variables, caller.access, settings),
-      ),
-    });
-    const send = (reportsOutcome: boolean) =>
-      commands.sendByKey(
-        {
-          valueType: 'VARIABLE_DOCUMENT',
-          intent: 'CORRECT',
-          keyOfRecord: 'entity',
-          operationReference: request.operationReference,
-          valueFor: () => ({ ...value, reportsOutcome }),
-          unknownKey: (key) => ({
-            rejectionType: 'NOT_FOUND',
-            reason: `Expected to correct variables for incident with key '${key}', but no such incident was found`,
-          }),
-        },
-        request.incidentKey,
-        caller,
-      );
-    const topology = bus.topology();
+  permission,
+  execute: async (request, caller, services) => {
+    const topology = services.bus.topology();
     if (topology !== undefined && (topology.lowerFeatureLevel ?? Infinity) >= FEATURE_LEVELS.GREVY_1_5) {
       try {
-        return (await send(true)).value.changes;
+        return (await send('CORRECT', request, { reportsOutcome: true }, caller, services)).changes;
       } catch (error) {
         // A partition raises its level a moment after the cluster.
-        if (!(error instanceof UpgradeNotFinishedError)) throw withTypedReason(error);
+        if (!(error instanceof UpgradeNotFinishedError)) throw error;
       }
     }
-    await send(false);
+    await send('CORRECT', request, {}, caller, services);
     return undefined;
   },
 };
 
-function withTypedReason(error: unknown): unknown {
-  if (!(error instanceof RejectionError)) return error;
-  const reason = decodeCorrectionReason(error.reason);
-  return reason === undefined ? error : new CorrectionError(error.rejectionType, reason);
-}
+/** For everything that needs feature level 11. */
+export const correctWithReport: UnaryCommand<CorrectWithReport, CorrectionReport> = {
+  permission,
+  execute: async (request, caller, services) => {
+    const { isForced, refreshesCopies, isDryRun } = request;
+    const edits = editsOf(request.edits, caller.access, services.settings);
+    checkUpgraded(services);
+    const fields = { edits, isForced, refreshesCopies, reportsOutcome: true, reportsResult: true };
+    return readReport((await send(isDryRun ? 'QUERY' : 'CORRECT', request, fields, caller, services)).report);
+  },
+};
 
-function possibleKey(key: GivenKey, entity: string): Key {
-  if (typeof key !== 'number') throw invalidArgument(`No ${entity} has the key '${key}'`);
-  return key;
+async function send(
+  intent: 'CORRECT' | 'QUERY',
+  request: CorrectVariables,
+  fields: Partial<InputOf<'VARIABLE_DOCUMENT'>>,
+  caller: Caller,
+  { commands, settings }: CommandServices,
+): Promise<ValueOf<'VARIABLE_DOCUMENT'>> {
+  const variables = parseVariables(request.variables);
+  const localVariables = request.localVariables.map((local) => ({
+    scopeKey: possibleKey(local.scopeKey, 'scope'),
+    variables: parseVariables(local.variables),
+  }));
+  const value = VALUE_TYPES.VARIABLE_DOCUMENT.value.create({
+    ...fields,
+    scopeKey: NO_KEY,
+    variables,
+    localVariables,
+    otherIncidentKeys: request.otherIncidentKeys.map((key) => possibleKey(key, 'incident')),
+    scopeId: request.scopeId,
+    refresh: request.refresh,
+    keepsMaskedValues: [{ variables }, ...localVariables].some((each) =>
+      hasMaskedValues(each.variables, caller.access, settings),
+    ),
+  });
+  const response = await commands
+    .sendByKey(
+      {
+        valueType: 'VARIABLE_DOCUMENT',
+        intent,
+        keyOfRecord: 'entity',
+        operationReference: request.operationReference,
+        valueFor: () => value,
+        unknownKey: (key) => ({
+          rejectionType: 'NOT_FOUND',
+          reason: `Expected to correct variables for incident with key '${key}', but no such incident was found`,
+        }),
+      },
+      request.incidentKey,
+      caller,
+    )
+    .catch((error: unknown) => {
+      throw withTypedReason('CORRECT', error);
+    });
+  return response.value;
 }

@@ -1,6 +1,7 @@
 /** VARIABLE_DOCUMENT (spec 03 §8.18): variables that a client sets. */
 import { DEFAULT_TENANT_JSON, VARIABLE_UPDATE_SEMANTICS } from '../enums.js';
-import { EMPTY_DOCUMENT } from '../json-text.js';
+import { EMPTY_DOCUMENT, NO_JSON } from '../json-text.js';
+import { NO_KEY } from '../key.js';
 import type { Infer } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
@@ -9,12 +10,24 @@ import {
   STORED_ONLY_SINCE_1_3,
   STORED_ONLY_SINCE_1_4,
   STORED_ONLY_SINCE_1_5,
+  STORED_ONLY_SINCE_1_6,
 } from '../schema/since.js';
 
 const scopeVariables = object((field) => ({
   scopeKey: field.key(),
   variables: field.document(EMPTY_DOCUMENT),
 }));
+
+/** Sets or removes the value at a path of `variable-path.ts`. */
+const variableEdit = object((field) => ({
+  path: field.string(),
+  /** `NO_JSON` removes the value. */
+  value: field.jsonText(NO_JSON),
+  /** `NO_JSON` if any value may be stored. */
+  expected: field.jsonText(NO_JSON),
+  scopeKey: field.key(NO_KEY),
+}));
+export type VariableEdit = Infer<typeof variableEdit>;
 
 const lostField = object((field) => ({ path: field.identifiers() }));
 
@@ -48,10 +61,21 @@ export const variableDocument = object(
     refresh: field.identifiers(STORED_ONLY_SINCE_1_4),
     /** Only in commands: whether the placeholder of a masked value stands for the stored value. */
     keepsMaskedValues: field.boolean(false, STORED_ONLY_SINCE_1_4),
-    /** Only in CORRECT: whether the sender can read `changes` and typed reasons, which a gateway of 1.4 cannot. */
+    /** Only in commands: whether the sender can read `changes` and typed reasons, which a gateway of 1.4 cannot. */
     reportsOutcome: field.boolean(false, STORED_ONLY_SINCE_1_5),
     /** Only in the response to such a command. */
     changes: field.listOf(variableChange, STORED_ONLY_SINCE_1_5),
+    /** Only in commands, as are the next four fields. In UPDATE, they all need `reportsResult`. */
+    edits: field.listOf(variableEdit, STORED_ONLY_SINCE_1_6),
+    /** Only in CORRECT: whether to override the rejections that guess an intention. */
+    isForced: field.boolean(false, STORED_ONLY_SINCE_1_6),
+    /** Only in UPDATE: whether to skip the variables and paths that have a value. */
+    ifMissing: field.boolean(false, STORED_ONLY_SINCE_1_6),
+    /** Whether to refresh the copies of all running steps and called processes. */
+    refreshesCopies: field.boolean(false, STORED_ONLY_SINCE_1_6),
+    reportsResult: field.boolean(false, STORED_ONLY_SINCE_1_6),
+    /** Only in the response to a command with `reportsResult`: a `CorrectionReport` as JSON. */
+    report: field.string('', STORED_ONLY_SINCE_1_6),
   }),
   { tenantId: DEFAULT_TENANT_JSON },
 );
@@ -65,4 +89,6 @@ export const variableDocumentIntents = {
   UPDATE_DENIED: event(3, SINCE_8_9),
   /** The key of the command is that of an incident (spec 13 §9.7). */
   CORRECT: command(100, STORED_ONLY_SINCE_1_3),
+  /** The dry run of CORRECT, or without a key of UPDATE. It is never written to a log. */
+  QUERY: command(101, STORED_ONLY_SINCE_1_6),
 } as const;

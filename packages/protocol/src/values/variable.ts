@@ -3,7 +3,7 @@ import { DEFAULT_TENANT_ID } from '../enums.js';
 import type { Infer } from '../schema/description.js';
 import { event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
-import { STORED_ONLY_SINCE_8_10, STORED_ONLY_SINCE_8_9 } from '../schema/since.js';
+import { STORED_ONLY_SINCE_1_6, STORED_ONLY_SINCE_8_10, STORED_ONLY_SINCE_8_9 } from '../schema/since.js';
 import { secretPlace } from './secret-place.js';
 
 export const variable = object((field) => ({
@@ -33,4 +33,6 @@ export const variableIntents = {
   /** An item of a long output collection has changed. Exporters get both as UPDATED with the whole value (ADR 244). */
   LIST_UPDATED: event(100, STORED_ONLY_SINCE_8_9),
   ITEM_UPDATED: event(101, STORED_ONLY_SINCE_8_9),
+  /** An edit has removed the variable. Exporters get only the UPDATED before it, with null or the value of an outer variable. */
+  DELETED: event(102, STORED_ONLY_SINCE_1_6),
 } as const;

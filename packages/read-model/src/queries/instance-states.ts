@@ -53,7 +53,7 @@ const INSTANCES = `
           iif(v.isTruncated, coalesce((SELECT value FROM largeValues WHERE key = v.key), ''), v.value), substr(v.value, 1, 1))), char(10))
       FROM variables v INDEXED BY variablesByInstance CROSS JOIN names n ON n.id = v.name LEFT JOIN elementInstances s ON s.key = v.scope
       WHERE ${IS_READ} AND v.instance = p.key AND +n.name IN (SELECT value FROM json_each(?2))
-        AND (v.scope IS NULL OR s.state = ${ACTIVE} AND ${isNotDropped('v')})) AS variables
+        AND (v.scope IS NULL OR s.state = ${ACTIVE}) AND ${isNotDropped('v')}) AS variables
   FROM json_each(?1) k CROSS JOIN processInstances p ON p.key = k.value`;
 
 const KEYS = `

@@ -87,6 +87,7 @@ import type { SequenceFlowsQuery } from './sequence-flows.js';
 import type { StartForm, StartFormQuery } from './start-form.js';
 import type { StoppedSchedule } from './problems/stopped-schedules.js';
 import type { ShownFieldsQuery } from './shown-fields.js';
+import type { ChangedValue, ShownValuesQuery } from './shown-values.js';
 import type { StartTimersQuery } from './start-timers.js';
 import type { SubscriptionStatistics, SubscriptionStatisticsQuery } from './subscription-statistics.js';
 import type { TaskWorkloadQuery, WorkloadCounts } from './task-workload.js';
@@ -150,6 +151,7 @@ export interface Queries {
   readonly 'start-form': QueryType<StartFormQuery, StartForm>;
   readonly 'feed-installation': QueryType<object, string | undefined>;
   readonly 'shown-fields': QueryType<ShownFieldsQuery, readonly string[]>;
+  readonly 'shown-values': QueryType<ShownValuesQuery, readonly ChangedValue[]>;
   readonly 'start-timers': QueryType<StartTimersQuery, readonly StartTimer[]>;
   readonly 'subscription-statistics': QueryType<
     SubscriptionStatisticsQuery,

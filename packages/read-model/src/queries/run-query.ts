@@ -59,6 +59,7 @@ import { SEQUENCE_FLOWS } from './sequence-flows.js';
 import { START_FORM } from './start-form.js';
 import { STOPPED_SCHEDULES } from './problems/stopped-schedules.js';
 import { SHOWN_FIELDS } from './shown-fields.js';
+import { SHOWN_VALUES } from './shown-values.js';
 import { START_TIMERS } from './start-timers.js';
 import { SUBSCRIPTION_STATISTICS } from './subscription-statistics.js';
 import { USAGE } from './usage.js';
@@ -121,6 +122,7 @@ export const QUERY_DEFINITIONS: { readonly [Name in keyof Queries]: DefinitionOf
   'start-form': START_FORM,
   'feed-installation': FEED_INSTALLATION,
   'shown-fields': SHOWN_FIELDS,
+  'shown-values': SHOWN_VALUES,
   'start-timers': START_TIMERS,
   'subscription-statistics': SUBSCRIPTION_STATISTICS,
   usage: USAGE,

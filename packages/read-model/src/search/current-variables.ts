@@ -32,17 +32,18 @@ const ENDED_WITH_INSTANCE = `holder.state = ${TERMINATED} AND NOT holder.isOutco
   SELECT 1 FROM processInstances ended WHERE ended.key = holder.instance AND ended.state = ${TERMINATED}
   AND coalesce(holder.until > ${TERMINATION_POSITION}, holder.endedMs = ended.endedMs) AND holder.until > ${LAST_START_POSITION})`;
 
-const IS_IN_CURRENT_SCOPE = `(variables.scope IS NULL OR ${isNotDropped('variables')} AND EXISTS (
+const IS_IN_CURRENT_SCOPE = `${isNotDropped('variables')} AND (variables.scope IS NULL OR EXISTS (
   SELECT 1 FROM elementInstances holder
   WHERE ${isReadFrom('holder')} AND holder.key = variables.scope
   AND (holder.state = ${ACTIVE} OR (${ENDED_WITH_INSTANCE}))))`;
 
 export const OWN_VARIABLE = `
   SELECT 1 FROM variables own INDEXED BY variablesByInstance
-  WHERE ${isReadFrom('own')} AND own.instance = found.instance AND own.name = found.localName AND own.scope IS NULL`;
+  WHERE ${isReadFrom('own')} AND own.instance = found.instance AND own.name = found.localName AND own.scope IS NULL
+  AND ${isNotDropped('own')}`;
 
 /** The rule of `currentOwners` as a condition on one row of `variables`. */
-export const IS_CURRENT_VARIABLE = `(variables.scope IS NULL OR (${IS_IN_CURRENT_SCOPE} AND NOT EXISTS (
+export const IS_CURRENT_VARIABLE = `(${IS_IN_CURRENT_SCOPE} AND (variables.scope IS NULL OR NOT EXISTS (
   SELECT 1 FROM (SELECT variables.instance AS instance, variables.name AS localName) found WHERE EXISTS (${OWN_VARIABLE}))))`;
 
 /**

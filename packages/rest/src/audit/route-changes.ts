@@ -112,6 +112,7 @@ const ACTIONS: Readonly<Record<string, Action>> = {
   resumption: { operationType: 'RESUME' },
   revocation: { operationType: 'DELETE' },
   suspension: { operationType: 'SUSPEND' },
+  'variable-edits': { entityType: 'VARIABLE', operationType: 'UPDATE' },
 };
 
 const BY_METHOD: Readonly<Record<string, AuditedOperation>> = {

@@ -96,11 +96,13 @@ function currentStep(partitions: MemoryPartitions, request: NextStepRequest, acc
 function historyOf({ records }: MemoryPartitions, root: Key) {
   const scopes = new Map<Key, ProcessInstanceValue>();
   const incidents = new Map<Key, Step['incidents'][number]>();
-  const writes: RecordOf<'VARIABLE'>['value'][] = [];
+  let writes: RecordOf<'VARIABLE'>['value'][] = [];
   let end: Step['status'] | undefined;
   for (const { recordType, valueType, key, intent, value } of records) {
     if (recordType !== 'EVENT') continue;
-    if (valueType === 'VARIABLE' && intent !== 'MIGRATED') writes.push(value);
+    if (valueType === 'VARIABLE' && intent === 'DELETED')
+      writes = writes.filter(({ scopeKey, name }) => scopeKey !== value.scopeKey || name !== value.name);
+    else if (valueType === 'VARIABLE' && intent !== 'MIGRATED') writes.push(value);
     if (
       valueType === 'PROCESS_INSTANCE' &&
       (value.processInstanceKey === root || scopes.has(value.parentProcessInstanceKey))

@@ -205,7 +205,8 @@ export class ProcessInstance<P extends string = string> {
     const variables = new Map<string, JsonValue>();
     for (const record of this.#records) {
       if (record.valueType !== 'VARIABLE' || !isWanted(record.value.scopeKey)) continue;
-      variables.set(record.value.name, EXACT_JSON.parse(record.value.value) as JsonValue);
+      if (record.intent === 'DELETED') variables.delete(record.value.name);
+      else variables.set(record.value.name, EXACT_JSON.parse(record.value.value) as JsonValue);
     }
     return Object.fromEntries(variables);
   }

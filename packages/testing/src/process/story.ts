@@ -31,6 +31,7 @@ function eventText(record: AnyRecord, processInstanceKey: Key): string | undefin
     case 'PROCESS_INSTANCE':
       return elementText(record.value, intent);
     case 'VARIABLE':
+      if (intent === 'DELETED') return `${record.value.name} was removed`;
       return `${record.value.name} = ${shortened(record.value.value)}`;
     case 'JOB':
       return jobText(record.value, intent);

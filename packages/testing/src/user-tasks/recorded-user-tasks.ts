@@ -70,6 +70,7 @@ class TaskHistory {
     else if (record.valueType === 'JOB') this.#applyJob(record);
     else if (record.valueType === 'PROCESS' && intent === 'CREATED')
       this.#files.set(key, record.value.resource);
+    else if (record.valueType === 'VARIABLE' && intent === 'DELETED') this.#variables.delete(key);
     else if (record.valueType === 'VARIABLE' && intent !== 'MIGRATED') this.#variables.set(key, record.value);
     else if (record.valueType === 'PROCESS_INSTANCE') {
       if (intent === 'ELEMENT_ACTIVATING' || intent === 'ELEMENT_MIGRATED')

@@ -107,10 +107,18 @@ export function startCalledProcess(
 
 function variablesForCalledProcess({ processing, element, key }: ElementContext<CallActivity>): JsonDocument {
   if (element.propagateAllParentVariables) return visibleVariables(processing.state, key);
-  const hasInputs = element.inputMappings !== undefined || element.listeners.start.length > 0;
-  // The loop variables alone are not handed over, as in 8.3.
-  if (!hasInputs && element.flowScope.elementType === 'MULTI_INSTANCE_BODY') return EMPTY_DOCUMENT;
-  return localDocument(processing.state, key);
+  return passesLocalVariables(element) ? localDocument(processing.state, key) : EMPTY_DOCUMENT;
+}
+
+/** Whether the called process gets the variable of this name that the call activity sees. */
+export function passesVariable({ processing, element, key }: ElementContext<CallActivity>, name: string): boolean {
+  if (element.propagateAllParentVariables) return true;
+  return passesLocalVariables(element) && processing.state.localVariable(key, name) !== undefined;
+}
+
+/** The loop variables alone are not handed over, as in 8.3. */
+function passesLocalVariables({ inputMappings, listeners, flowScope }: CallActivity): boolean {
+  return inputMappings !== undefined || listeners.start.length > 0 || flowScope.elementType !== 'MULTI_INSTANCE_BODY';
 }
 
 /**

@@ -182,8 +182,9 @@ const FINAL_STEPS: Readonly<Record<ChangingState, (context: ElementContext, task
     processing.event('USER_TASK', 'UPDATED', value.userTaskKey, value);
     processing.event('VARIABLE_DOCUMENT', 'UPDATED', variableDocumentKey, document);
     const request = processing.takeAwaitedResult(value.userTaskKey);
-    if (request !== undefined)
-      processing.respondTo(request.requestId, 'VARIABLE_DOCUMENT', 'UPDATED', variableDocumentKey, document);
+    if (request === undefined) return;
+    const response = request.response?.valueType === 'VARIABLE_DOCUMENT' ? request.response.value : document;
+    processing.respondTo(request.requestId, 'VARIABLE_DOCUMENT', 'UPDATED', variableDocumentKey, response);
   },
 
   COMPLETING(context, task) {

@@ -53,6 +53,12 @@ export function setLocalVariable(
   finishWrite(processing, owner, changes);
 }
 
+export function deleteVariable(processing: Processing, scopeKey: Key, owner: VariableOwner, name: string): void {
+  const variable = processing.state.localVariable(scopeKey, name);
+  if (variable !== undefined)
+    processing.event('VARIABLE', 'DELETED', variable.key, variableValue(scopeKey, owner, name, variable.value));
+}
+
 /**
  * Sets a variable to a list that differs from its value in one item. Of a long list only that item is written, but for the first
  * time in each window of the log (ADR 244).

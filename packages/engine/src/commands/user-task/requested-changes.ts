@@ -6,6 +6,7 @@ import {
   VALUE_TYPES,
   type JsonDocument,
   type Key,
+  type ResponseRecord,
   type UserTaskValue,
 } from '@grevy/protocol';
 import { completerOf, senderOf } from '../../behaviours/user-tasks/actors.js';
@@ -78,10 +79,11 @@ export function requestChange(
   processing: Processing,
   intent: 'ASSIGNING' | 'CLAIMING' | 'UPDATING' | 'COMPLETING',
   value: UserTaskValue,
+  response?: ResponseRecord,
 ): void {
   // A change whose last step would not fit into a batch could never end. That step has the variables up to three times.
   processing.batch.requireCapacityFor(3 * VALUE_TYPES.USER_TASK.value.measureSize(value));
-  if (processing.hasRequest) processing.awaitResult(value.userTaskKey, []);
+  if (processing.hasRequest) processing.awaitResult(value.userTaskKey, [], response);
   const instance = processing.state.instanceOf(value.elementInstanceKey);
   const context = contextOf(processing, ELEMENTS, instance.key, instance.value);
   const actor = intent === 'COMPLETING' ? completerOf(context, value.assignee) : senderOf(processing);

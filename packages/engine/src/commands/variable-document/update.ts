@@ -13,9 +13,10 @@ import type { Processing } from '../../kernel/processing.js';
 import { notFound, Rejection } from '../../kernel/rejection.js';
 import { guarded, toUpdateInstance } from '../../permissions/guarded.js';
 import type { ElementInstance } from '../../state/element-instance.js';
-import { checkUnchanging, requestChange } from '../user-task/requested-changes.js';
-import type { UserTask } from '../../state/user-tasks.js';
 import { variableOf } from '../../state/variable-scopes.js';
+import { editVariables } from './edit.js';
+import { taskToUpdate, updateVariablesOfTask } from './task-variables.js';
+import { reject, rejectIfBudgetSpent, rejectTooLarge } from './typed-rejections.js';
 
 export const updateVariables = guarded<'VARIABLE_DOCUMENT', ElementInstance>({
   find(processing, { value: { scopeKey } }) {
@@ -28,21 +29,19 @@ export const updateVariables = guarded<'VARIABLE_DOCUMENT', ElementInstance>({
   },
   needs: toUpdateInstance,
   process(processing, scope, command) {
-    const { state } = processing;
     const value = command.value.keepsMaskedValues
       ? withMaskedValues(processing, command.value)
       : command.value;
-    if (value instanceof Rejection) return processing.rejectWith(value);
-    const task = state.userTasks.ofElement(scope.key);
-    // The variables that an incident asks for cannot wait for the listeners, which wait for the incident.
-    if (task !== undefined && state.incidentOfElement(scope.key) === undefined) {
-      updateVariablesOfTask(processing, task, value);
-      return;
-    }
+    if (value instanceof Rejection) return reject(processing, command.value, value);
+    if (command.value.reportsResult) return editVariables(processing, scope, command.value, value.variables);
+    const task = taskToUpdate(processing, scope.key);
+    if (task !== undefined) return updateVariablesOfTask(processing, task, value);
     mergeDocument(processing, scope.value, value);
     const key = processing.newEvent('VARIABLE_DOCUMENT', 'UPDATED', value);
     processing.respond('VARIABLE_DOCUMENT', 'UPDATED', key, value);
   },
+  onError: rejectIfBudgetSpent,
+  onTooLarge: (processing, command) => command.value.reportsResult && rejectTooLarge(processing, command),
 });
 
 function withMaskedValues(
@@ -59,20 +58,5 @@ function withMaskedValues(
     scopeKey,
     updateSemantics,
     variables: documentFromEntries(entries),
-  });
-}
-
-/** Setting the variables of a user task is an update of the task, which its listeners may deny (spec 31 §5). */
-function updateVariablesOfTask(
-  processing: Processing,
-  { value: task }: UserTask,
-  document: ValueOf<'VARIABLE_DOCUMENT'>,
-): void {
-  if (!checkUnchanging(processing, task, 'update the variables of')) return;
-  processing.newEvent('VARIABLE_DOCUMENT', 'UPDATING', document);
-  requestChange(processing, 'UPDATING', {
-    ...task,
-    variables: document.variables,
-    changedAttributes: ['variables'],
   });
 }

@@ -234,7 +234,7 @@ export function subjectOfPart({ valueType, intent, key, value }: AnyRecord): Sub
       return resource(value.resourceName);
     case 'VARIABLE':
       return {
-        operationType: AUDITED_OPERATIONS.indexOf(intent === 'CREATED' ? 'CREATE' : 'UPDATE'),
+        operationType: AUDITED_OPERATIONS.indexOf(intent === 'CREATED' ? 'CREATE' : intent === 'DELETED' ? 'DELETE' : 'UPDATE'),
         entityKey: key,
         // One correction can change several instances of a call hierarchy.
         instance: value.processInstanceKey,

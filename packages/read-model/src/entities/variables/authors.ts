@@ -105,7 +105,7 @@ export class Authors {
 function isCorrection(command: AnyRecord | undefined): boolean {
   return (
     command?.valueType === 'VARIABLE_DOCUMENT' &&
-    (command.intent === 'CORRECT' || command.value.keepsMaskedValues)
+    (command.intent === 'CORRECT' || command.value.keepsMaskedValues || command.value.reportsResult)
   );
 }
 

@@ -29,6 +29,8 @@ const DROP_INPUTS = `
   SELECT v.key, v.instance, ?4 FROM variables v INDEXED BY variablesByInstance CROSS JOIN names n ON n.id = v.name
   WHERE v.instance = ?1 AND v.scope = ?2 AND v.since < ?4 AND n.name IN (SELECT value FROM json_each(?3))`;
 
+const DROP_VARIABLE = 'INSERT OR IGNORE INTO droppedInputs (variable, instance, since) VALUES (?, ?, ?)';
+
 export function projectVariables(
   tables: Tables,
   { position }: ProjectionStart,
@@ -66,6 +68,9 @@ export function applyVariable(tables: Tables, event: VariableEvent, author = UNK
       if (stored === undefined || event.value.itemIndex > stored.list.size) return;
       return writeItem(tables, event, author, stored, event.value.value);
     }
+    case 'DELETED':
+      tables.changes.touch(event.value.processInstanceKey, event.value.processDefinitionKey);
+      return tables.statements.add(DROP_VARIABLE, event.key, event.value.processInstanceKey, event.position);
     case 'MIGRATED':
   }
 }

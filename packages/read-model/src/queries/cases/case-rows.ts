@@ -144,7 +144,7 @@ export class CaseRows {
       },
       `FROM json_each(?) listed CROSS JOIN variables v INDEXED BY variablesByInstance ON v.instance = listed.value
        WHERE ${isReadFrom('v')} AND v.name IN (SELECT value FROM json_each(?))
-       AND (v.scope IS NULL OR v.name IN (SELECT id FROM names WHERE name = '${DISPLAY_NAME}') AND ${isNotDropped('v')})`,
+       AND (v.scope IS NULL OR v.name IN (SELECT id FROM names WHERE name = '${DISPLAY_NAME}')) AND ${isNotDropped('v')}`,
       [JSON.stringify(unread), JSON.stringify([...this.#names.keys()])],
     );
     for (const { key, isTruncated, instance, scope, name, value } of rows) {

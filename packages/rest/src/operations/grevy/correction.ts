@@ -1,87 +1,127 @@
-/** Correcting variables for the steps with incidents (spec 13 §9.7). */
-import { type CorrectedVariable, correctionRequest, correctionResult } from '@grevy/api';
+/** Correcting variables for the steps with incidents, and editing those of any scope, each with a dry run (spec 13 §9.7). */
+import {
+  type CorrectedVariable,
+  correctionRequest,
+  correctionResult,
+  type Read,
+  variableEditsRequest,
+  variableEditsResult,
+  type VariableEditsResult,
+} from '@grevy/api';
 import { givenKey } from '@grevy/gateway';
-import { CorrectionError, correctVariables } from '@grevy/gateway/commands/correct-variables';
-import { isPermitted, keyToText, rejectionMessage, type VariableChange } from '@grevy/protocol';
+import { correctVariables, correctWithReport } from '@grevy/gateway/commands/correct-variables';
+import { CorrectionError, editVariables, type GivenEdit } from '@grevy/gateway/commands/edit-variables';
+import { EMPTY_DOCUMENT, rejectionMessage } from '@grevy/protocol';
 import { formatCorrectionReason, type OptionSyntax } from '@grevy/protocol/correction-words';
 import type { Call } from '../../call.js';
+import { editsForEngine } from '../../corrections/expected-values.js';
+import { shownChange, shownReport } from '../../corrections/shown-report.js';
 import { jsonBody } from '../../http/request-body.js';
 import { operation } from '../../operation.js';
 import { Problem, problemOf } from '../../problem.js';
-import { ok } from '../../response.js';
+import { ok, type RestResponse } from '../../response.js';
 
 const JSON_SYNTAX: OptionSyntax = {
   refresh: (names) => `"refresh": ${JSON.stringify(names)}`,
   scope: (elementId) => `"scopeId": ${JSON.stringify(elementId)}`,
+  force: '"force": true',
 };
 
-export const CORRECTION_OPERATION = operation({
-  method: 'POST',
-  path: '/grevy/incidents/{incidentKey}/correction',
-  summary:
-    'Set variables, and refresh the copies that the steps with the incidents read; the status is 204 without reportChanges',
-  writes: true,
-  permission: correctVariables.permission,
-  body: jsonBody(correctionRequest),
-  response: ok(correctionResult),
-  handle: async ({ path, body }, call) => {
-    const {
-      variables = '{}',
-      localVariables = [],
-      otherIncidentKeys = [],
-      scopeId = '',
-      refresh = [],
-    } = body;
-    const changes = await call
-      .send(correctVariables, {
-        incidentKey: givenKey(path.incidentKey),
-        otherIncidentKeys: otherIncidentKeys.map((key) => givenKey(key)),
-        scopeId,
-        refresh,
-        variables,
-        localVariables: localVariables.map((local) => ({ ...local, scopeKey: givenKey(local.scopeKey) })),
-        operationReference: body.operationReference,
-      })
-      .catch((error: unknown) => {
-        throw error instanceof CorrectionError ? problemWithReason(error) : error;
-      });
-    if (body.reportChanges !== true || changes === undefined) return undefined;
-    const shown: CorrectedVariable[] = [];
-    for (const change of changes) shown.push(await shownChange(change, call));
-    return { changes: shown };
-  },
-});
+/** A dry run changes nothing, but evaluates expressions with unmasked variables. So it needs the permission of the change. */
+const CHANGE = { method: 'POST', writes: true, permission: correctVariables.permission } as const;
+const CORRECTION = { ...CHANGE, body: jsonBody(correctionRequest), response: ok(correctionResult) };
+const EDITS = { ...CHANGE, body: jsonBody(variableEditsRequest), response: ok(variableEditsResult) };
 
-function problemWithReason(error: CorrectionError): Problem {
-  const { status, title } = problemOf(error);
-  const { rejectionType, typedReason: reason } = error;
-  const detail = rejectionMessage('CORRECT', rejectionType, formatCorrectionReason(reason, JSON_SYNTAX));
-  return new Problem(status, title, detail, {}, reason);
-}
+export const CORRECTION_OPERATIONS = [
+  operation({
+    ...CORRECTION,
+    path: '/grevy/incidents/{incidentKey}/correction',
+    summary:
+      'Edit variables, and refresh the copies that the steps with the incidents read; the status is 204 without a report',
+    handle: ({ path, body }, call) => correct(path.incidentKey, body, false, call).catch(throwWithReason),
+  }),
+  operation({
+    ...CORRECTION,
+    path: '/grevy/incidents/{incidentKey}/correction/dry-run',
+    summary: 'Show the inputs of the failed steps before and after a correction, and the fields that they read',
+    handle: ({ path, body }, call) => correct(path.incidentKey, body, true, call).catch(throwWithReason),
+  }),
+  operation({
+    ...EDITS,
+    path: '/grevy/element-instances/{elementInstanceKey}/variable-edits',
+    summary: 'Edit the variables of an element or process instance by path, and say what keeps an old value',
+    handle: ({ path, body }, call) => edit(path.elementInstanceKey, body, false, call).catch(throwWithReason),
+  }),
+  operation({
+    ...EDITS,
+    path: '/grevy/element-instances/{elementInstanceKey}/variable-edits/dry-run',
+    summary: 'Say what edits of variables would change, and what would keep an old value',
+    handle: ({ path, body }, call) => edit(path.elementInstanceKey, body, true, call).catch(throwWithReason),
+  }),
+];
 
-async function shownChange(change: VariableChange, call: Call): Promise<CorrectedVariable> {
-  const { kind, name, elementId, count, hasMoreLostFields } = change;
-  // The variables have been changed, so a read model that does not respond must not fail the request.
-  const lostFields = await shownFields(change, call).catch(() => undefined);
-  return {
-    kind,
-    name,
-    elementId,
-    count,
-    lostFields: lostFields ?? [],
-    hasMoreLostFields: hasMoreLostFields || lostFields === undefined,
+async function correct(
+  incidentKey: string,
+  body: Read<typeof correctionRequest>,
+  isDryRun: boolean,
+  call: Call,
+): Promise<RestResponse> {
+  const { variables = EMPTY_DOCUMENT, localVariables = [], refresh = [], edits: requested = [] } = body;
+  const request = {
+    incidentKey: givenKey(incidentKey),
+    otherIncidentKeys: (body.otherIncidentKeys ?? []).map((key) => givenKey(key)),
+    scopeId: body.scopeId ?? '',
+    refresh,
+    variables,
+    localVariables: localVariables.map((local) => ({ ...local, scopeKey: givenKey(local.scopeKey) })),
+    operationReference: body.operationReference,
   };
+  const { force = false, refreshCopies: refreshesCopies = false, reportChanges = false } = body;
+  const showsAll = isDryRun || body.reportResult === true;
+  if (!(showsAll || force || refreshesCopies || requested.length > 0)) {
+    const reported = await call.send(correctVariables, request);
+    if (!reportChanges || reported === undefined) return undefined;
+    const changes: CorrectedVariable[] = [];
+    for (const change of reported) changes.push(await shownChange(change, call));
+    return { changes };
+  }
+  // An empty dry run asks for the fields, so it lists outdated copies as kept instead of being rejected for them.
+  const isEmpty = variables === EMPTY_DOCUMENT && localVariables.length + refresh.length + requested.length === 0;
+  const isForced = force || (isDryRun && isEmpty);
+  const send = (edits: readonly GivenEdit[], isOnlyTried: boolean) =>
+    call.send(correctWithReport, { ...request, edits, isForced, refreshesCopies, isDryRun: isOnlyTried });
+  const report = await send(await editsForEngine(requested, 'CORRECT', call, (edits) => send(edits, true)), isDryRun);
+  if (!showsAll && !reportChanges) return undefined;
+  const { skipped: _, ...result } = await shownReport(report, body, isDryRun, call);
+  return showsAll ? result : { changes: result.changes };
 }
 
-/** Undefined if the caller may change the variable, but not read it. */
-async function shownFields(change: VariableChange, call: Call): Promise<readonly string[] | undefined> {
-  const { access } = call;
-  const paths = change.lostFields.map(({ path }) => path);
-  if (paths.length === 0) return [];
-  if (!isPermitted(access.permissions, 'PROCESS_DEFINITION.READ_PROCESS_INSTANCE', change.bpmnProcessId))
-    return undefined;
-  if (access.maskedVariables.length === 0) return paths.map((path) => path.join('.'));
-  const processInstanceKey = keyToText(change.processInstanceKey);
-  const readModel = await call.currentReadModel(processInstanceKey);
-  return readModel.ask('shown-fields', { processInstanceKey, variableName: change.name, paths }, access);
+async function edit(
+  elementInstanceKey: string,
+  body: Read<typeof variableEditsRequest>,
+  isDryRun: boolean,
+  call: Call,
+): Promise<VariableEditsResult> {
+  const send = (edits: readonly GivenEdit[], isOnlyTried: boolean) =>
+    call.send(editVariables, {
+      elementInstanceKey: givenKey(elementInstanceKey),
+      variables: body.variables ?? EMPTY_DOCUMENT,
+      edits,
+      local: body.local === true,
+      ifMissing: body.ifMissing === true,
+      refreshesCopies: body.refreshCopies === true,
+      isDryRun: isOnlyTried,
+      operationReference: body.operationReference,
+    });
+  const edits = await editsForEngine(body.edits ?? [], 'UPDATE', call, (tried) => send(tried, true));
+  const { changes, kept, hasMoreKept, skipped } = await shownReport(await send(edits, isDryRun), body, isDryRun, call);
+  return { changes, kept, hasMoreKept, skipped };
+}
+
+function throwWithReason(error: unknown): never {
+  if (!(error instanceof CorrectionError)) throw error;
+  const { status, title } = problemOf(error);
+  const { intent, rejectionType, typedReason: reason } = error;
+  const detail = rejectionMessage(intent, rejectionType, formatCorrectionReason(reason, JSON_SYNTAX));
+  throw new Problem(status, title, detail, {}, reason);
 }

@@ -45,6 +45,8 @@ const WITHOUT_EFFECT: ReadonlySet<string> = new Set([
     (intent) => `JOB ${intent}`,
   ),
   ...['CREATED', 'DELETED'].map((intent) => `PROCESS_MESSAGE_SUBSCRIPTION ${intent}`),
+  // Exporters do not get this one either. The update before it has set the variable to the value that expressions see.
+  'VARIABLE DELETED',
 ]);
 
 /** A job gets these incidents when a worker activates it, which no worker does in a replay. */

@@ -97,12 +97,16 @@ export function valueFields(value: string): Item {
   return { value: value.slice(0, SHOWN_LENGTH), isTruncated: value.length > SHOWN_LENGTH, whole: { value } };
 }
 
-/** Without the inputs that a migration has dropped. */
+/** Without the inputs that a migration has dropped, and the variables that an edit has removed. */
 function variablesOf(history: History): readonly Variable[] {
   const drops = history
     .eventsOf('PROCESS_INSTANCE_MIGRATION')
     .filter(({ intent }) => intent === 'INPUTS_DROPPED');
+  const removedKeys = new Set<Key | undefined>(
+    history.eventsOf('VARIABLE').flatMap(({ intent, key }) => (intent === 'DELETED' ? key : [])),
+  );
   const isDropped = ({ name, scopeKey, writes }: Variable) =>
+    removedKeys.has(writes[0]?.key) ||
     drops.some(
       ({ key, value, position }) =>
         key === scopeKey &&
@@ -118,7 +122,7 @@ function writtenVariablesOf(history: History): readonly Variable[] {
     .filter(([{ value }]) => !history.isDeleted(value.processInstanceKey))
     .map((events) => {
       const everyValue = valuesOf(events);
-      const writes = events.filter(({ intent }) => intent !== 'MIGRATED');
+      const writes = events.filter(({ intent }) => intent !== 'MIGRATED' && intent !== 'DELETED');
       return { ...events[0].value, key: events[0].key, value: everyValue.at(-1) ?? '', everyValue, writes };
     });
 }
@@ -129,7 +133,7 @@ function valuesOf(events: Group<RecordOf<'VARIABLE'>>): readonly string[] {
     if (intent === 'ITEM_UPDATED') {
       const list = listIn(JSON.parse(values.at(-1) ?? '[]') as Json).map((item) => JSON.stringify(item));
       values.push(`[${list.with(value.itemIndex - 1, value.value).join(',')}]`);
-    } else if (intent !== 'MIGRATED') values.push(value.value);
+    } else if (intent !== 'MIGRATED' && intent !== 'DELETED') values.push(value.value);
   }
   return values;
 }

@@ -1,0 +1,136 @@
+/** VARIABLE_DOCUMENT UPDATE with `reportsResult`: edits the variables of a scope, and reports what keeps an old value (spec 13 §9.7). */
+import { documentEntries, type Key, keyToText, NO_KEY, type ValueOf } from '@grevy/protocol';
+import { formatVariablePath } from '@grevy/protocol/variable-path';
+import { mergeDocument } from '../../behaviours/variables/variables.js';
+import { ChangePlan } from '../../corrections/change-plan.js';
+import type { Write } from '../../corrections/changes.js';
+import { localValue } from '../../corrections/corrected-scope.js';
+import {
+  applyEdits,
+  type Edit,
+  type EditedVariable,
+  type GivenVariable,
+  readEdits,
+  type ScopedEdit,
+  valueAt,
+} from '../../corrections/edited-values.js';
+import { scopesAround } from '../../corrections/failed-step.js';
+import { CorrectionRejection } from '../../corrections/rejection.js';
+import { reportOn } from '../../corrections/report.js';
+import { finishWrites, updateOf, writeVariables } from '../../corrections/write-plan.js';
+import type { ElementContext } from '../../elements/element.js';
+import type { Processing } from '../../kernel/processing.js';
+import { Rejection } from '../../kernel/rejection.js';
+import type { ElementInstance } from '../../state/element-instance.js';
+import { checkUnchanging } from '../user-task/requested-changes.js';
+import { taskToUpdate, updateVariablesOfTask } from './task-variables.js';
+import { reject } from './typed-rejections.js';
+
+type Request = ValueOf<'VARIABLE_DOCUMENT'>;
+
+/** @param variables those of the request, with the stored values in place of their placeholders */
+export function editVariables(
+  processing: Processing,
+  instance: ElementInstance,
+  request: Request,
+  variables: Request['variables'],
+): void {
+  const { key, value: owner } = instance;
+  const scopes = scopesAround(processing, key).filter(
+    ({ value }) => value.processInstanceKey === owner.processInstanceKey,
+  );
+  const scope = scopes.at(-1);
+  if (scope === undefined)
+    return reject(processing, request, new CorrectionRejection({ kind: 'MISSING_STEP', stepId: owner.elementId }));
+  const found = findVariables(scope, scopes, { ...request, variables });
+  if (found instanceof Rejection) return reject(processing, request, found);
+  const refreshes = request.refreshesCopies ? 'ALL' : 'NONE';
+  const plan = ChangePlan.of(processing, { given: found.given, steps: [], refreshes, isForced: false });
+  if (plan instanceof Rejection) return reject(processing, request, plan);
+  const report = reportOn(processing, plan, [], found.skipped);
+  processing.expressionBudget.renew();
+
+  // The given variables are one ordinary update, so conditional events and task listeners see them together.
+  const isInUpdate = ({ scope: { key: scopeKey }, name, isGiven }: Write) =>
+    isGiven && scopeKey === ownerOf(name, scope, scopes, request).key;
+  const all = [...plan.writes.values()].flatMap((writes) => [...writes.values()]);
+  const update = { ...updateOf(key, all.filter(isInUpdate)), updateSemantics: request.updateSemantics };
+  const others = new Map(
+    [...plan.writes]
+      .map(([scopeKey, writes]) => [scopeKey, new Map([...writes].filter(([, each]) => !isInUpdate(each)))] as const)
+      .filter(([, writes]) => writes.size > 0),
+  );
+  const task = all.length === 0 ? undefined : taskToUpdate(processing, key);
+  if (task !== undefined && !checkUnchanging(processing, task.value, 'update the variables of')) return;
+  if (task !== undefined && hasUpdatingListeners(scope)) {
+    if (request.ifMissing || others.size + plan.loops.size > 0 || all.some(({ isRemoved }) => isRemoved))
+      return reject(processing, request, new CorrectionRejection({ kind: 'TASK_LISTENERS', stepId: owner.elementId }));
+    return updateVariablesOfTask(processing, task, update, report);
+  }
+
+  mergeDocument(processing, owner, update);
+  const updates = writeVariables(processing, others);
+  if (task === undefined) {
+    finishWrites(processing, plan);
+    const eventKey = processing.newEvent('VARIABLE_DOCUMENT', 'UPDATED', update);
+    processing.respond('VARIABLE_DOCUMENT', 'UPDATED', eventKey, { ...update, report });
+  } else {
+    updateVariablesOfTask(processing, task, update, report);
+    finishWrites(processing, plan);
+  }
+  for (const each of updates) processing.newEvent('VARIABLE_DOCUMENT', 'UPDATED', each);
+}
+
+function findVariables(
+  scope: ElementContext,
+  scopes: readonly ElementContext[],
+  request: Request,
+): { readonly given: readonly GivenVariable[]; readonly skipped: readonly string[] } | Rejection {
+  const byPath = readEdits(request.edits);
+  if (byPath instanceof Rejection) return byPath;
+  const whole = documentEntries(request.variables).map(
+    ([name, value]): ScopedEdit => ({ path: [name], value, scopeKey: NO_KEY }),
+  );
+  const variables = new Map<string, EditedVariable & { readonly edits: Edit[] }>();
+  const skipped: string[] = [];
+  for (const edit of [...byPath, ...whole]) {
+    const { path, scopeKey } = edit;
+    const [name] = path;
+    const owner =
+      scopeKey === NO_KEY ? ownerOf(name, scope, scopes, request) : scopes.find(({ key }) => key === scopeKey);
+    if (owner === undefined) return foreignScope(scopeKey, scope.key);
+    const id = `${owner.key} ${name}`;
+    const variable = variables.get(id) ?? { scope: owner, name, previous: localValue(owner, name), edits: [] };
+    if (request.ifMissing && valueAt(variable, path) !== undefined) {
+      skipped.push(edit.index === undefined ? name : formatVariablePath(path));
+    } else {
+      variable.edits.push(edit);
+      variables.set(id, variable);
+    }
+  }
+  const given = applyEdits(variables.values());
+  return given instanceof Rejection ? given : { given, skipped };
+}
+
+/** As in an ordinary update: the innermost scope that has the variable, or else the process instance. */
+function ownerOf(
+  name: string,
+  scope: ElementContext,
+  scopes: readonly ElementContext[],
+  { updateSemantics }: Request,
+): ElementContext {
+  if (updateSemantics === 'LOCAL') return scope;
+  return scopes.findLast((each) => localValue(each, name) !== undefined) ?? scopes[0] ?? scope;
+}
+
+function foreignScope(scopeKey: Key, key: Key): Rejection {
+  return new Rejection(
+    'INVALID_ARGUMENT',
+    `Expected the scope of an edit to be the element with key '${keyToText(key)}' or to contain it, but '${keyToText(scopeKey)}' does not`,
+  );
+}
+
+function hasUpdatingListeners({ processing, element }: ElementContext): boolean {
+  const inModel = 'task' in element ? element.task.listeners.updating : [];
+  return inModel.length + processing.state.globalListeners.of('updating').length > 0;
+}

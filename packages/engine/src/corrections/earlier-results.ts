@@ -1,0 +1,81 @@
+/** Finds the variables that finished steps may have computed from a changed value (spec 13 §9.7). Only the model can tell. */
+import { type FlowNode, mappedTargetsOf, type ProcessElement, type VariableMapping } from '@grevy/bpmn';
+import type { ChangedScope } from './changed-scope.js';
+import { localValue } from './corrected-scope.js';
+import { type Link, linksOfExpression, linksOfTarget, WHOLE } from './links.js';
+import { type Influence, influenceOn } from './reached-variables.js';
+
+export interface EarlierResult {
+  readonly name: string;
+  /** The element that computes the variable. */
+  readonly elementId: string;
+}
+
+const COMPUTED: Influence = { parts: [WHOLE], isRepeated: false };
+
+/** The local variables of the scope that an element inside it computes from the scope's changed ones, also through other results. */
+export function earlierResultsIn({ scope, reached }: ChangedScope): readonly EarlierResult[] {
+  const { elements } = scope.processing.state.modelOf(scope.value);
+  const nodes = elements.filter((each): each is FlowNode => 'incoming' in each && isInside(each, scope.element));
+  const influenced = new Map<string, Influence>(reached);
+  const results: EarlierResult[] = [];
+  for (let known = 0; known < influenced.size; ) {
+    known = influenced.size;
+    for (const node of nodes) {
+      for (const name of resultsOf(node, influenced)) {
+        if (influenced.has(name)) continue;
+        influenced.set(name, COMPUTED);
+        if (localValue(scope, name) !== undefined) results.push({ name, elementId: node.id });
+      }
+    }
+  }
+  return results;
+}
+
+/** Whether the inputs of an element, or of one inside it, read an influenced variable. */
+export function hasInfluencedInput(
+  container: FlowNode,
+  elements: readonly ProcessElement[],
+  influenced: ReadonlyMap<string, Influence>,
+): boolean {
+  return elements.some(
+    (each) =>
+      'incoming' in each &&
+      (each === container || isInside(each, container)) &&
+      influenceOn(inputsOf(each), influenced) !== undefined,
+  );
+}
+
+function resultsOf(node: FlowNode, influenced: ReadonlyMap<string, Influence>): readonly string[] {
+  const reads = (links: readonly Link[]) => influenceOn(links, influenced) !== undefined;
+  const around = [node, ...containersOf(node)];
+  // What a worker or a decision returns may depend on all that the element was given.
+  const isInfluenced = around.some((each) => reads(inputsOf(each)));
+  const outputs = mappedTargetsOf(node.outputMappings).filter((each) => isInfluenced || reads(linksOfTarget(each)));
+  const mapsResult = node.outputMappings !== undefined;
+  const own = [
+    'script' in node && !mapsResult && isInfluenced ? node.script.resultVariable : undefined,
+    // A decision reads variables that the process does not name.
+    'calledDecision' in node && !mapsResult ? node.calledDecision.resultVariable : undefined,
+    'loop' in node && isInfluenced ? node.loop.output?.collection : undefined,
+  ];
+  return [...outputs.map(({ name }) => name), ...own.flatMap((name) => name ?? [])];
+}
+
+function inputsOf(node: FlowNode): readonly Link[] {
+  const ofMappings = (mapping: VariableMapping | undefined) => mappedTargetsOf(mapping).flatMap(linksOfTarget);
+  return [
+    ...ofMappings(node.inputMappings),
+    ...('script' in node ? linksOfExpression(node.script.expression) : []),
+    ...('loop' in node ? linksOfExpression(node.loop.inputCollection) : []),
+    ...('loop' in node ? inputsOf(node.innerActivity) : []),
+  ];
+}
+
+function containersOf({ flowScope }: FlowNode): readonly FlowNode[] {
+  return flowScope.elementType === 'PROCESS' ? [] : [flowScope, ...containersOf(flowScope)];
+}
+
+function isInside(node: FlowNode, container: ProcessElement): boolean {
+  return container.elementType === 'PROCESS' || containersOf(node).some((each) => each === container);
+}

@@ -1,0 +1,74 @@
+/** Says which parts of a copy come from which parts of other variables (spec 13 §9.7). */
+import { type Expression, leavesOf, type MappedTarget, mappedTargetsOf } from '@grevy/bpmn';
+import { memoize } from '@grevy/protocol';
+import { isWithin, type PathStep, type VariablePath } from '@grevy/protocol/variable-path';
+
+export interface Link {
+  /** Inside the copy. */
+  readonly at: readonly PathStep[];
+  /** A variable that the copy sees, or a part of it. An earlier copy of the same element counts as a variable. */
+  readonly source: VariablePath;
+  /** Whether the value is passed unchanged. */
+  readonly passes: boolean;
+  /** In a filter, the name may be a field of the item, and then no variable is read. */
+  readonly isInFilter: boolean;
+}
+
+/** A part of a variable that a request reaches. */
+export interface Part {
+  readonly path: readonly PathStep[];
+  /** For a list: the position of an item that is removed from it. */
+  readonly removedItem?: number | undefined;
+}
+
+export const WHOLE: Part = { path: [] };
+
+export const linksOfTarget = memoize((target: MappedTarget): readonly Link[] => {
+  const links = new Map<string, Link>();
+  const add = (link: Link) => links.set(JSON.stringify(link), link);
+  for (const leaf of leavesOf([target])) {
+    const at = leaf.path.slice(1);
+    for (const read of leaf.reads) {
+      const [name = '', ...fields] = [...(read.target?.path ?? []), ...read.rest];
+      if (read.target === undefined || name !== target.name) {
+        add({ at, source: [name, ...fields], passes: leaf.passes === read, isInFilter: read.isInFilter });
+        continue;
+      }
+      // One field of a context may read another.
+      for (const earlier of [...links.values()])
+        if (overlap(earlier.at, fields)) add({ ...earlier, at, passes: false });
+    }
+  }
+  return [...links.values()];
+});
+
+export const linksOfExpression = memoize((expression: Expression): readonly Link[] =>
+  expression.kind === 'static'
+    ? []
+    : mappedTargetsOf({ targets: [{ name: '', source: expression.text }] }).flatMap(linksOfTarget),
+);
+
+export function overlap(one: readonly PathStep[], other: readonly PathStep[]): boolean {
+  return isWithin(one, other) || isWithin(other, one);
+}
+
+/** The part of a copy that a link computes from a part of its source's variable. Undefined if the link does not read that part. */
+export function partThrough({ at, source, passes }: Link, { path, removedItem }: Part): Part | undefined {
+  // In FEEL, a field of a list is the list of that field in all items.
+  const positions: PathStep[] = [];
+  let next = 0;
+  for (const field of source.slice(1)) {
+    for (let step = path[next]; typeof step === 'number' && step !== field; step = path[(next += 1)])
+      positions.push(step);
+    if (next === path.length) break;
+    if (path[next] !== field) return undefined;
+    next += 1;
+  }
+  return passes ? { path: [...at, ...positions, ...path.slice(next)], removedItem } : { path: at };
+}
+
+/** The parts of variables from which a link computes a part of its copy. */
+export function sourceThrough(link: Link, path: readonly PathStep[]): VariablePath | undefined {
+  if (!overlap(link.at, path)) return undefined;
+  return link.passes ? [...link.source, ...path.slice(link.at.length)] : link.source;
+}

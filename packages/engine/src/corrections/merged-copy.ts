@@ -1,0 +1,62 @@
+/** Brings a change into a copy, and keeps the rest of the copy, such as a generated ID or a worker's progress (spec 13 §9.7). */
+import { type JsonText, MAX_PATH_STEPS } from '@grevy/protocol';
+import { groupBy } from '@grevy/protocol/group-by';
+import type { JsonTree } from '@grevy/protocol/json-tree';
+import type { PathStep } from '@grevy/protocol/variable-path';
+import { type Part, WHOLE } from './links.js';
+
+/** Both the copy and its source have changed in one place, and only a person can tell which is right. */
+export const CONFLICT = Symbol('conflict');
+
+/** The stored value of a copy, and the results of its expression without and with the change. Undefined stands for no value. */
+export interface Versions {
+  readonly current: JsonTree | undefined;
+  readonly before: JsonTree | undefined;
+  readonly after: JsonTree | undefined;
+}
+
+/** @param isRepeated whether the source had a given value already, so that `before` may be newer than the copy */
+export function mergedCopy(
+  versions: Versions,
+  parts: readonly Part[],
+  isRepeated: boolean,
+  depth = 0,
+): JsonText | undefined | typeof CONFLICT {
+  const { current, before, after } = versions;
+  if (current?.text === after?.text) return current?.text;
+  const isWhole = parts.some(({ path }) => path.length <= depth);
+  const steps = isWhole ? stepsOf(versions) : parts.flatMap(({ path }) => path[depth] ?? []);
+  if (isWhole || current === undefined || !haveOneShape(versions) || depth === MAX_PATH_STEPS) {
+    if (current?.text === before?.text) return after?.text;
+    if (before?.text === after?.text && !isRepeated) return current?.text;
+    if (current === undefined || !haveOneShape(versions) || depth === MAX_PATH_STEPS) return CONFLICT;
+  }
+  const partsByStep = groupBy(parts, ({ path }) => path[depth]);
+  const children = new Map<PathStep, JsonText | undefined>();
+  for (const step of new Set(steps)) {
+    const inner = {
+      current: current.children.get(step),
+      before: before?.children.get(step),
+      after: after?.children.get(step),
+    };
+    // A field that only the copy has is a worker's own.
+    if (inner.before === undefined && inner.after === undefined && isWhole) continue;
+    const child = mergedCopy(inner, isWhole ? [WHOLE] : (partsByStep.get(step) ?? []), isRepeated, depth + 1);
+    if (child === CONFLICT) return CONFLICT;
+    children.set(step, child);
+  }
+  return current.with(children);
+}
+
+/** The items of lists can be compared by position only if their number is the same. */
+function haveOneShape({ current, before, after }: Versions): boolean {
+  return [before, after].every((other) =>
+    current?.isList === true
+      ? other?.isList === true && other.children.size === current.children.size
+      : current?.isObject === true && other?.isObject === true,
+  );
+}
+
+function stepsOf({ before, after }: Versions): readonly PathStep[] {
+  return [...(before?.children.keys() ?? []), ...(after?.children.keys() ?? [])];
+}

@@ -1,0 +1,124 @@
+/** Traces a value back through input mappings, loop items and call activities to the case's own variables (spec 13 §9.7). */
+import { MAX_PATH_STEPS } from '@grevy/protocol';
+import type { JsonTree } from '@grevy/protocol/json-tree';
+import type { VariablePath } from '@grevy/protocol/variable-path';
+import { passesVariable } from '../behaviours/activities/called-processes.js';
+import { LOOP_COUNTER } from '../behaviours/activities/loop-input.js';
+import type { ElementContext } from '../elements/element.js';
+import { MAX_TRACED_PATHS } from '../limits.js';
+import { variableOf } from '../state/variable-scopes.js';
+import { type Copy, inputCopiesOf } from './copies.js';
+import { localValue } from './corrected-scope.js';
+import { mayUpdate, repeatsActivation } from './failed-step.js';
+import { type Link, sourceThrough } from './links.js';
+import { rowOf } from './loop-rows.js';
+import { parsedVariablesOf, treeOf } from './parsed-variables.js';
+
+export interface Origin {
+  readonly scope: ElementContext;
+  /** The variable or the field may be missing. */
+  readonly path: VariablePath;
+  /** The number of steps at the end of the path that come from the data, and not from the model. */
+  readonly dataSteps: number;
+  /** Whether the value comes from a caller that the sender may not update. */
+  readonly isFromCaller: boolean;
+}
+
+interface Read {
+  /** An index in the scopes. */
+  readonly level: number;
+  readonly path: VariablePath;
+  readonly dataSteps: number;
+  /** For the read of a copy: the number of copies before it, which are all that it sees of its own scope. */
+  readonly earlierCopies?: number;
+  readonly isInFilter?: boolean;
+}
+
+/** @param scopes from the outermost calling process down to the scope that sees the path */
+export function originsOf(scopes: readonly ElementContext[], path: VariablePath): readonly Origin[] {
+  const origins: Origin[] = [];
+  const pending: Read[] = [{ level: scopes.length - 1, path, dataSteps: 0 }];
+  const seen = new Set<string>();
+  for (let read = pending.pop(); read !== undefined && seen.size < MAX_TRACED_PATHS; read = pending.pop()) {
+    const scope = scopes[read.level];
+    const id = JSON.stringify([read.level, read.earlierCopies, read.path]);
+    if (scope === undefined || seen.has(id) || read.path[0] === LOOP_COUNTER) continue;
+    seen.add(id);
+    const next = sourcesOf(scope, scopes[read.level - 1], read);
+    if (typeof next === 'object') pending.push(...next.toReversed());
+    else if (read.isInFilter !== true || localValue(scope, read.path[0]) !== undefined)
+      origins.push({ scope, path: read.path, dataSteps: read.dataSteps, isFromCaller: next === 'caller' });
+  }
+  return origins;
+}
+
+function sourcesOf(
+  scope: ElementContext,
+  outer: ElementContext | undefined,
+  read: Read,
+): readonly Read[] | 'here' | 'caller' {
+  const { level, earlierCopies, dataSteps } = read;
+  const [name, ...steps] = read.path;
+  if (scope.element.elementType === 'PROCESS') return sourcesInCaller(scope, outer, read);
+  const copies = inputCopiesOf(scope).slice(0, earlierCopies);
+  const index = copies.findLastIndex((copy) => copy.name === name);
+  const copy = copies[index];
+  const isLocal = localValue(scope, name) !== undefined;
+  if (copy === undefined || !(isLocal || repeatsActivation(scope))) {
+    const { earlierCopies: _, ...outside } = read;
+    return isLocal && earlierCopies === undefined ? 'here' : [{ ...outside, level: level - 1 }];
+  }
+  return linksIn(scope, copy).flatMap((link) => {
+    const path = sourceThrough(link, steps);
+    if (path === undefined) return [];
+    const inherited = Math.min(dataSteps, path.length - link.source.length);
+    return { level, path, dataSteps: inherited, earlierCopies: index, isInFilter: link.isInFilter };
+  });
+}
+
+/** A loop item comes from one row of its list. */
+function linksIn(scope: ElementContext, copy: Copy): readonly Link[] {
+  if (!copy.isLoopItem) return copy.links;
+  const row = rowOf(scope, parsedVariablesOf(scope.processing, scope.value.flowScopeKey));
+  return row === undefined
+    ? copy.links.map((link) => ({ ...link, at: [], passes: false }))
+    : [{ ...row.link, source: [...row.link.source, row.position], passes: true }];
+}
+
+/** A value that the called process has changed is its own. */
+function sourcesInCaller(
+  scope: ElementContext,
+  call: ElementContext | undefined,
+  read: Read,
+): readonly Read[] | 'here' | 'caller' {
+  const { processing } = scope;
+  const [name, ...steps] = read.path;
+  if (call?.element.elementType !== 'CALL_ACTIVITY') return 'here';
+  if (!passesVariable({ ...call, element: call.element }, name)) return 'here';
+  const [own, passed] = [localValue(scope, name), variableOf(processing.state, call.key, name)].map((text) =>
+    treeOf(processing, text),
+  );
+  if (own !== undefined && passed === undefined) return 'here';
+  if (!mayUpdate(call)) return own === undefined ? 'here' : 'caller';
+  // A path may lead beyond the stored value, to a missing field or to a field of all items of a list.
+  let [inner, outer] = [own, passed];
+  for (const step of steps) {
+    if (inner?.children.has(step) !== true) {
+      if (inner?.isObject === true && outer?.isObject === true && !outer.children.has(step)) outer = inner;
+      return inner?.text === outer?.text ? [{ ...read, level: read.level - 1 }] : 'here';
+    }
+    [inner, outer] = [inner.children.get(step), outer?.children.get(step)];
+  }
+  if (inner?.text === outer?.text) return [{ ...read, level: read.level - 1 }];
+  if (!haveSameSteps(inner, outer) || read.path.length === MAX_PATH_STEPS) return 'here';
+  return [...(inner?.children.keys() ?? [])].map((step) => ({
+    ...read,
+    path: [...read.path, step],
+    dataSteps: read.dataSteps + 1,
+  }));
+}
+
+function haveSameSteps(one: JsonTree | undefined, other: JsonTree | undefined): boolean {
+  if (one?.isObject === true) return other?.isObject === true && one.children.size > 0;
+  return one?.isList === true && other?.isList === true && one.children.size === other.children.size;
+}

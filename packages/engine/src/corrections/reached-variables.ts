@@ -1,0 +1,73 @@
+/**
+ * The variables that a request reaches: those that it names, and the copies that are computed from their edited parts (spec 13 §9.7).
+ * Whether a copy is reached follows from the model and the paths, and not from the values, which may be masked.
+ */
+import type { Lookup } from '@grevy/feel';
+import type { JsonText } from '@grevy/protocol';
+import type { ElementContext } from '../elements/element.js';
+import type { Edit } from './edited-values.js';
+import { type Link, type Part, partThrough } from './links.js';
+import { parsed, parsedVariablesOf } from './parsed-variables.js';
+
+export interface Influence {
+  readonly parts: readonly Part[];
+  /** Whether an edit behind it gives the value that is stored already. */
+  readonly isRepeated: boolean;
+  /** Set if the variable, or one of its sources, cannot take the change. */
+  readonly stale?: { readonly isRefreshable: boolean; readonly isMovedItem?: boolean } | undefined;
+}
+
+export interface ReachedVariable extends Influence {
+  readonly scope: ElementContext;
+  readonly name: string;
+  /** Undefined stands for no variable. */
+  readonly previous: JsonText | undefined;
+  readonly value: JsonText | undefined;
+  /** For a removed variable: the value of the outer one that it has hidden. */
+  readonly uncovered?: JsonText | undefined;
+  /** Undefined for a copy. */
+  readonly edits?: readonly Edit[] | undefined;
+}
+
+/** The variables that a scope sees without and with the change. */
+export interface ChangedView {
+  readonly reached: ReadonlyMap<string, ReachedVariable>;
+  readonly before: Lookup;
+  readonly after: Lookup;
+}
+
+export function viewWith(
+  { processing, key }: ElementContext,
+  reached: ReadonlyMap<string, ReachedVariable>,
+  before = parsedVariablesOf(processing, key),
+): ChangedView {
+  const after: Lookup = (name) => {
+    const variable = reached.get(name);
+    if (variable === undefined) return before(name);
+    const text = variable.value ?? variable.uncovered;
+    return text === undefined ? undefined : parsed(processing, text);
+  };
+  return { reached, before, after };
+}
+
+/** Undefined if the links read nothing that is reached. */
+export function influenceOn(
+  links: readonly Link[],
+  reached: ReadonlyMap<string, Influence>,
+): Influence | undefined {
+  const parts = new Map<string, Part>();
+  const sources: Influence[] = [];
+  for (const link of links) {
+    const source = reached.get(link.source[0]);
+    const through = source?.parts.flatMap((part) => partThrough(link, part) ?? []) ?? [];
+    if (source !== undefined && through.length > 0) sources.push(source);
+    for (const part of through) parts.set(JSON.stringify(part), part);
+  }
+  if (sources.length === 0) return undefined;
+  const stale = sources.flatMap((source) => source.stale ?? []);
+  return {
+    parts: [...parts.values()],
+    isRepeated: sources.some(({ isRepeated }) => isRepeated),
+    stale: stale.length === 0 ? undefined : { isRefreshable: stale.every((each) => each.isRefreshable) },
+  };
+}

@@ -1,0 +1,183 @@
+/** Builds the report on a plan, before any of it is written (spec 13 §9.7). */
+import { mappedTargetsOf } from '@grevy/bpmn';
+import { CAMUNDA_VARIABLE } from '@grevy/feel';
+import type {
+  CorrectionReport,
+  ReportedField,
+  ReportedPart,
+  ReportedStep,
+  ReportedVariable,
+} from '@grevy/protocol/correction-report';
+import type { VariablePath } from '@grevy/protocol/variable-path';
+import { LOOP_COUNTER } from '../behaviours/activities/loop-input.js';
+import type { ElementContext } from '../elements/element.js';
+import { isFlowNode } from '../elements/transitions.js';
+import type { Processing } from '../kernel/processing.js';
+import { CORRECTION_REPORT } from '../limits.js';
+import type { ChangePlan } from './change-plan.js';
+import { reportedChanges } from './changes.js';
+import { inputCopiesOf } from './copies.js';
+import { localValue } from './corrected-scope.js';
+import { expressionsOf } from './evaluated-expressions.js';
+import type { FailedStep } from './failed-step.js';
+import { linksOfExpression, linksOfTarget } from './links.js';
+import { originsOf } from './origins.js';
+import type { ReachedVariable } from './reached-variables.js';
+
+export function reportOn(
+  processing: Processing,
+  plan: ChangePlan,
+  steps: readonly FailedStep[],
+  skipped: readonly string[] = [],
+): string {
+  const variables = new ReportedVariables(processing, plan);
+  const edits = plan.applied.flatMap(({ scope, name, edits: given = [] }) =>
+    given.map(({ index, path }) => ({ edit: index, part: variables.partOf(scope, [name, ...path.slice(1)]) })),
+  );
+  const shown = steps.slice(0, CORRECTION_REPORT.steps).map((step) => reportedStep(step, plan, variables));
+  const report: CorrectionReport = {
+    changes: reportedChanges(plan.applied),
+    ...plan.kept.report(),
+    skipped,
+    variables: variables.all,
+    edits,
+    steps: shown,
+    hasMoreSteps: steps.length > shown.length,
+  };
+  return JSON.stringify(report);
+}
+
+/** Has each variable once, and whole, because a mask may hide a part for what stands beside it. */
+class ReportedVariables {
+  readonly all: ReportedVariable[] = [];
+  readonly #indexes = new Map<string, number>();
+  #freeCharacters: number;
+
+  constructor(
+    { environment }: Processing,
+    private readonly plan: ChangePlan,
+  ) {
+    this.#freeCharacters = environment.limits.maxBatchBytes * CORRECTION_REPORT.shareOfValues;
+  }
+
+  /**
+   * Undefined if the report has no capacity for the variable.
+   * @param computed an input that is not stored
+   */
+  partOf(scope: ElementContext, [name, ...path]: VariablePath, computed?: ReachedVariable): ReportedPart | undefined {
+    const id = JSON.stringify([scope.key, name, computed !== undefined]);
+    const known = this.#indexes.get(id);
+    if (known !== undefined) return { variable: known, path };
+    const reached = computed ?? this.plan.scopeAt(scope.key)?.own.find((each) => each.name === name);
+    const before = (reached === undefined ? localValue(scope, name) : reached.previous) ?? null;
+    const after = reached === undefined ? before : (reached.value ?? reached.uncovered ?? null);
+    const length = (before?.length ?? 0) + (after?.length ?? 0);
+    if (length > this.#freeCharacters) return undefined;
+    this.#freeCharacters -= length;
+    this.#indexes.set(id, this.all.length);
+    const { key: scopeKey, element, value } = scope;
+    const { bpmnProcessId, processInstanceKey } = value;
+    this.all.push({
+      ...{ name, scopeKey, elementId: element.id, bpmnProcessId, processInstanceKey, before },
+      ...(after !== before && { after }),
+      reached: reached === undefined || reached.stale !== undefined ? [] : reached.parts.map((part) => part.path),
+    });
+    return { variable: this.all.length - 1, path };
+  }
+}
+
+function reportedStep(step: FailedStep, plan: ChangePlan, variables: ReportedVariables): ReportedStep {
+  const { incident, context, scopes, callers } = step;
+  const { state } = context.processing;
+  const changed = plan.scopeAt(context.key);
+  let isIncomplete = false;
+  const limited = <Item, Part>(items: readonly Item[], partOf: (item: Item) => Part | undefined): readonly Part[] => {
+    const parts = items.slice(0, CORRECTION_REPORT.partsOfStep).flatMap((item) => partOf(item) ?? []);
+    isIncomplete ||= parts.length < items.length;
+    return parts;
+  };
+  const seen = (path: VariablePath): ReportedPart | undefined => {
+    const [name] = path;
+    const computed = changed?.repeatedInputs.findLast((input) => input.name === name);
+    const owner =
+      changed?.reached.get(name)?.scope ?? scopes.findLast((scope) => localValue(scope, name) !== undefined);
+    return variables.partOf(computed?.scope ?? owner ?? scopes[0] ?? context, path, computed);
+  };
+
+  const reads = readsOf(step);
+  const origins = reads.flatMap(({ path, isMapped }) =>
+    originsOf([...callers, ...scopes], path)
+      .filter(({ scope, path: [name] }) => name !== CAMUNDA_VARIABLE && (scope !== context || step.result.has(name)))
+      .map((origin) => ({ ...origin, input: isMapped ? path : [] })),
+  );
+  const ownCopies = inputCopiesOf(context).map(({ name }): VariablePath => [name]);
+  const reached = [...(changed?.reached.values() ?? [])].flatMap(({ name, parts }) =>
+    parts.map(({ path }): VariablePath => [name, ...path]),
+  );
+  const unmapped = reads.flatMap(({ path, isMapped }) => (isMapped ? [] : [path]));
+  const inputs = limited([...ownCopies, ...unmapped, ...reached], seen);
+  const fields = limited(origins, ({ scope, path, input, dataSteps }): ReportedField | undefined => {
+    const part = variables.partOf(scope, path);
+    return part && { ...part, input, namedSteps: part.path.length - dataSteps };
+  });
+  const copies = limited(copiesSeenBy(step), ([scope, name]) => variables.partOf(scope, [name]));
+  return {
+    incidentKey: step.incidentKey,
+    elementId: context.element.id,
+    elementInstanceKey: context.key,
+    jobType: state.jobs.get(incident.jobKey)?.value.type ?? '',
+    ...{ inputs, fields, copies, isIncomplete },
+  };
+}
+
+interface StepRead {
+  readonly path: VariablePath;
+  /** Whether the path is the target of one of the step's input mappings. */
+  readonly isMapped: boolean;
+}
+
+/** The model says what a step reads, except for a worker or a decision without input mappings, which may read all that it sees. */
+function readsOf({ incident, context, scopes }: FailedStep): readonly StepRead[] {
+  const { processing, element, key } = context;
+  const isCompleting = processing.state.instanceOf(key).state === 'ELEMENT_COMPLETING';
+  const node = isFlowNode(context) ? context.element : undefined;
+  const mapped = mappedTargetsOf(node?.inputMappings).flatMap((target) =>
+    linksOfTarget(target).map(({ at }): VariablePath => [target.name, ...at]),
+  );
+  const evaluated = [
+    ...(incident.jobKey < 0 ? expressionsOf(element).flatMap(linksOfExpression) : []),
+    ...(isCompleting ? mappedTargetsOf(node?.outputMappings).flatMap(linksOfTarget) : []),
+  ].filter(
+    ({ source: [name], isInFilter }) =>
+      name !== CAMUNDA_VARIABLE && (!isInFilter || scopes.some((scope) => localValue(scope, name) !== undefined)),
+  );
+  const readsCase = mapped.some((path) =>
+    originsOf(scopes, path).some((origin) => origin.path[0] !== CAMUNDA_VARIABLE),
+  );
+  const readsAll = !readsCase && (evaluated.length === 0 || 'calledDecision' in element);
+  const visible = readsAll
+    ? scopes.toReversed().flatMap((scope) => processing.state.localVariables(scope.key).map(({ name }) => name))
+    : [];
+  const isTarget = (name: string) => node?.inputMappings?.targets.some((target) => target.name === name);
+  const names = [...new Set(visible)].filter((name) => name !== LOOP_COUNTER && isTarget(name) !== true);
+  const reads = [
+    ...evaluated.map(({ source }) => ({ path: source, isMapped: false })),
+    ...mapped.map((path) => ({ path, isMapped: true })),
+    ...names.map((name): StepRead => ({ path: [name], isMapped: false })),
+  ];
+  return [...new Map(reads.map((read) => [JSON.stringify(read.path), read])).values()];
+}
+
+/** Innermost first. The variables that a worker has stored with the step count as its copies. */
+function copiesSeenBy({ context, scopes, result, repeatsActivation }: FailedStep): readonly (readonly [ElementContext, string])[] {
+  const hidden = new Set([LOOP_COUNTER, ...result.keys()]);
+  return scopes.toReversed().flatMap((scope) => {
+    const copies = new Set(inputCopiesOf(scope).map(({ name }) => name));
+    const names = scope.processing.state.localVariables(scope.key).map(({ name }) => name);
+    // A repeated activation computes the copies of its step anew, so editing them has no effect.
+    const isEditable = (name: string) => (scope === context ? !repeatsActivation : copies.has(name));
+    const seen = names.filter((name) => !hidden.has(name) && isEditable(name));
+    for (const name of names) hidden.add(name);
+    return seen.map((name) => [scope, name] as const);
+  });
+}

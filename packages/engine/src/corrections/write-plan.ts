@@ -1,0 +1,55 @@
+/** Writes the variables of a plan (spec 13 §9.7). */
+import type { MultiInstanceBody } from '@grevy/bpmn';
+import { documentFromEntries, type Key, VALUE_TYPES, type ValueOf } from '@grevy/protocol';
+import { evaluateInputCollection } from '../behaviours/activities/loop-input.js';
+import { deleteVariable, mergeDocument } from '../behaviours/variables/variables.js';
+import type { ElementContext } from '../elements/element.js';
+import { isFailure } from '../failure.js';
+import type { Processing } from '../kernel/processing.js';
+import type { Writes } from './change-plan.js';
+import type { Write } from './changes.js';
+
+type Update = ValueOf<'VARIABLE_DOCUMENT'>;
+
+/** Takes back the writes of a command whose loops could not be given their items. */
+export class BudgetSpentError extends Error {
+  override readonly name = 'BudgetSpentError';
+}
+
+export function updateOf(scopeKey: Key, writes: Iterable<Write>): Update {
+  const variables = documentFromEntries(Array.from(writes, ({ name, value }) => [name, value]));
+  return VALUE_TYPES.VARIABLE_DOCUMENT.value.create({ scopeKey, updateSemantics: 'LOCAL', variables });
+}
+
+/**
+ * Returns the ordinary updates that have the same effect. The caller writes their events last, for exporters and replays. These know
+ * no deleted variables, so a removed one first takes the value that its scope sees from now on.
+ */
+export function writeVariables(processing: Processing, writes: Writes['writes']): readonly Update[] {
+  return [...writes].map(([scopeKey, ofScope]) => {
+    const owner = processing.state.instanceOf(scopeKey).value;
+    const update = updateOf(scopeKey, ofScope.values());
+    mergeDocument(processing, owner, update);
+    return update;
+  });
+}
+
+/** Follows the writes of all variables. */
+export function finishWrites(processing: Processing, { writes, loops }: Writes): void {
+  for (const [scopeKey, ofScope] of writes) {
+    for (const { name, isRemoved } of ofScope.values())
+      if (isRemoved === true) deleteVariable(processing, scopeKey, processing.state.instanceOf(scopeKey).value, name);
+  }
+  for (const body of loops.values()) refreshStoredItems(body);
+}
+
+/** A loop that reads its collection once would give the old items to a repeated activation and to later instances. */
+function refreshStoredItems(body: ElementContext<MultiInstanceBody>): void {
+  const { processing, key } = body;
+  if (!processing.state.inputCollections.has(key)) return;
+  const collection = evaluateInputCollection(body, { stores: true });
+  if (processing.expressionBudget.isSpent) throw new BudgetSpentError();
+  if (isFailure(collection) || collection.event === undefined) return;
+  if (collection.length === processing.state.instanceOf(key).loopCardinality)
+    processing.event('MULTI_INSTANCE', 'INPUT_COLLECTION_EVALUATED', key, collection.event);
+}

@@ -1,0 +1,137 @@
+/** Edits the variables of a scope by path, and reports what keeps an old value. Corrections share the edits and the dry run. */
+import {
+  type Access,
+  FEATURE_LEVELS,
+  type JsonText,
+  type Key,
+  NO_JSON,
+  NO_KEY,
+  perResource,
+  type RejectionType,
+  upgradeNotFinishedMessage,
+  VALUE_TYPES,
+  type VariableEdit,
+} from '@grevy/protocol';
+import { canonicalJson } from '@grevy/protocol/canonical-json';
+import { type CorrectionReason, decodeCorrectionReason } from '@grevy/protocol/correction-reason';
+import type { CorrectionReport } from '@grevy/protocol/correction-report';
+import { formatCorrectionReason } from '@grevy/protocol/correction-words';
+import type { CommandServices, Referenced, UnaryCommand } from '../command.js';
+import { invalidArgument, RejectionError, UpgradeNotFinishedError } from '../errors.js';
+import type { GivenKey } from '../given-key.js';
+import type { GatewaySettings } from '../settings.js';
+import { hasMaskedValues, parseVariables } from '../variables.js';
+
+export interface GivenEdit {
+  readonly path: string;
+  /** JSON text. Undefined removes the value. */
+  readonly value: string | undefined;
+  /** The engine compares this JSON text with the unmasked value, so the caller must be allowed to see that. */
+  readonly expected: string | undefined;
+  readonly scopeKey: GivenKey | undefined;
+}
+
+export interface ExactChange extends Referenced {
+  readonly variables: string;
+  readonly edits: readonly GivenEdit[];
+  readonly refreshesCopies: boolean;
+  readonly isDryRun: boolean;
+}
+
+export interface EditVariables extends ExactChange {
+  readonly elementInstanceKey: GivenKey;
+  readonly local: boolean;
+  readonly ifMissing: boolean;
+}
+
+export class CorrectionError extends RejectionError {
+  constructor(
+    readonly intent: 'CORRECT' | 'UPDATE',
+    rejectionType: RejectionType,
+    readonly typedReason: CorrectionReason,
+  ) {
+    super(intent, rejectionType, formatCorrectionReason(typedReason));
+  }
+}
+
+export const editVariables: UnaryCommand<EditVariables, CorrectionReport> = {
+  permission: perResource('PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE'),
+  execute: async (request, caller, services) => {
+    const { commands, settings } = services;
+    const variables = parseVariables(request.variables);
+    const edits = editsOf(request.edits, caller.access, settings);
+    checkUpgraded(services);
+    const { value } = await commands
+      .sendByKey(
+        {
+          valueType: 'VARIABLE_DOCUMENT',
+          intent: request.isDryRun ? 'QUERY' : 'UPDATE',
+          keyOfRecord: 'none',
+          operationReference: request.operationReference,
+          valueFor: (scopeKey) =>
+            VALUE_TYPES.VARIABLE_DOCUMENT.value.create({
+              scopeKey,
+              updateSemantics: request.local ? 'LOCAL' : 'PROPAGATE',
+              variables,
+              keepsMaskedValues: hasMaskedValues(variables, caller.access, settings),
+              edits,
+              ifMissing: request.ifMissing,
+              refreshesCopies: request.refreshesCopies,
+              reportsOutcome: true,
+              reportsResult: true,
+            }),
+          unknownKey: (key) => ({
+            rejectionType: 'NOT_FOUND',
+            reason: `Expected to update variables for element with key '${key}', but no such element was found`,
+          }),
+        },
+        request.elementInstanceKey,
+        caller,
+      )
+      .catch((error: unknown) => {
+        throw withTypedReason('UPDATE', error);
+      });
+    return readReport(value.report);
+  },
+};
+
+export function editsOf(edits: readonly GivenEdit[], access: Access, settings: GatewaySettings): readonly VariableEdit[] {
+  return edits.map(({ path, value, expected, scopeKey }) => {
+    const text = canonical(value, path);
+    if (value !== undefined && hasMaskedValues(parseVariables(`{"":${text}}`), access, settings))
+      throw invalidArgument(
+        `"(hidden)" in the value for '${path}' stands for a masked value and cannot be stored. Enter the real value, or edit only the fields that change`,
+      );
+    if (scopeKey === NO_KEY) throw invalidArgument(`No scope has the key '${NO_KEY}'`);
+    const key = scopeKey === undefined ? NO_KEY : possibleKey(scopeKey, 'scope');
+    return { path, value: text, expected: canonical(expected, path), scopeKey: key };
+  });
+}
+
+function canonical(json: string | undefined, path: string): JsonText {
+  if (json === undefined) return NO_JSON;
+  const result = canonicalJson(json);
+  if (result.kind !== 'value') throw invalidArgument(`A value in the edit of '${path}' cannot be stored as a variable`);
+  return result.text;
+}
+
+/** A dry run does not pass the check of the log, and a leader of 1.5 could not read it. */
+export function checkUpgraded({ bus }: CommandServices): void {
+  if ((bus.topology()?.lowerFeatureLevel ?? Infinity) < FEATURE_LEVELS.GREVY_1_6)
+    throw new UpgradeNotFinishedError(upgradeNotFinishedMessage('Editing variables by path, with force or with a preview'));
+}
+
+export function readReport(json: string): CorrectionReport {
+  return JSON.parse(json) as CorrectionReport;
+}
+
+export function withTypedReason(intent: CorrectionError['intent'], error: unknown): unknown {
+  if (!(error instanceof RejectionError)) return error;
+  const reason = decodeCorrectionReason(error.reason);
+  return reason === undefined ? error : new CorrectionError(intent, error.rejectionType, reason);
+}
+
+export function possibleKey(key: GivenKey, entity: string): Key {
+  if (typeof key !== 'number') throw invalidArgument(`No ${entity} has the key '${key}'`);
+  return key;
+}

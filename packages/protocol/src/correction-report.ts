@@ -1,0 +1,90 @@
+/**
+ * The engine's report on a correction or on edits of variables (spec 13 §9.7). It travels as JSON in the response, and is never
+ * stored. It has unmasked values, and tells whether a given value equals a stored one, so a gateway must filter it for its caller.
+ */
+import type { KeptValueKind } from './correction-reason.js';
+import type { JsonText } from './json-text.js';
+import type { Key } from './key.js';
+import type { VariableChange } from './values/variable-document.js';
+import type { PathStep, VariablePath } from './variable-path.js';
+
+/** The instances of one element that the request reaches, and those among them in which a value differs afterwards. */
+export interface Reach {
+  readonly count: number;
+  readonly changedCount: number;
+}
+
+export interface ReportedChange extends Omit<VariableChange, 'kind'>, Reach {
+  readonly kind: VariableChange['kind'] | 'REMOVED';
+  /** Only for an edit. */
+  readonly path?: VariablePath | undefined;
+}
+
+export interface ReportedKeptValue extends Reach {
+  readonly kind: KeptValueKind;
+  readonly name: string;
+  readonly elementId: string;
+  /** Of the first instance that is reached, and of the first one in which the value differs. */
+  readonly scopeKey: Key;
+  readonly changedScopeKey?: Key | undefined;
+  readonly isRefreshable: boolean;
+}
+
+export interface ReportedVariable {
+  readonly name: string;
+  readonly scopeKey: Key;
+  readonly elementId: string;
+  readonly bpmnProcessId: string;
+  readonly processInstanceKey: Key;
+  /** Null if the variable does not exist. */
+  readonly before: JsonText | null;
+  /** Absent if the value stays. */
+  readonly after?: JsonText | null;
+  /** The paths inside the variable that the request reaches, even if their values stay. */
+  readonly reached: readonly (readonly PathStep[])[];
+}
+
+/** A variable of the report, or a part of it. */
+export interface ReportedPart {
+  /** An index in `variables`. */
+  readonly variable: number;
+  readonly path: readonly PathStep[];
+}
+
+export interface ReportedEdit {
+  /** An index in the command's `edits`; absent for a whole variable. */
+  readonly edit?: number | undefined;
+  /** Absent if the variable is too large for the report. */
+  readonly part?: ReportedPart | undefined;
+}
+
+export interface ReportedField extends ReportedPart {
+  /** The path of the step's input that reads the field. It is empty if the step reads the field itself. */
+  readonly input: readonly PathStep[];
+  /** So many steps of the path are named by the model. Later ones come from the data, where they may be masked. */
+  readonly namedSteps: number;
+}
+
+export interface ReportedStep {
+  readonly incidentKey: Key;
+  readonly elementId: string;
+  readonly elementInstanceKey: Key;
+  /** Empty if no job has failed. */
+  readonly jobType: string;
+  readonly inputs: readonly ReportedPart[];
+  readonly fields: readonly ReportedField[];
+  readonly copies: readonly ReportedPart[];
+  readonly isIncomplete: boolean;
+}
+
+export interface CorrectionReport {
+  readonly changes: readonly ReportedChange[];
+  readonly kept: readonly ReportedKeptValue[];
+  readonly hasMoreKept: boolean;
+  readonly skipped: readonly string[];
+  readonly variables: readonly ReportedVariable[];
+  /** An edit appears once for each variable that it refers to. */
+  readonly edits: readonly ReportedEdit[];
+  readonly steps: readonly ReportedStep[];
+  readonly hasMoreSteps: boolean;
+}

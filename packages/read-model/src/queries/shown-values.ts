@@ -1,0 +1,45 @@
+/** The variables of a correction's report before and after it, as the caller may see them. The read model may have neither value. */
+import { scalarsIn } from '../masking/json-tokens.js';
+import { HIDDEN } from '../masking/masked-names.js';
+import { MaskedValues, UNKNOWN_VALUES } from '../masking/masked-values.js';
+import { READ_INSTANCES } from '../search/permissions.js';
+import { askOwnerOfInstance, type QueryDefinition } from './query-definition.js';
+
+/** JSON texts; null for a variable that does not exist. */
+export interface ChangedValue {
+  readonly name: string;
+  readonly before: string | null;
+  readonly after: string | null;
+}
+
+export interface ShownValuesQuery {
+  readonly processInstanceKey: string;
+  readonly variables: readonly ChangedValue[];
+  /** The values that the caller has sent, each inside the objects of its path. */
+  readonly given: readonly { readonly name: string; readonly value: string }[];
+}
+
+/** The caller has checked the permission. */
+export const SHOWN_VALUES: QueryDefinition<ShownValuesQuery, readonly ChangedValue[]> = {
+  permission: READ_INSTANCES,
+  run: (_database, { variables }) => variables,
+  merge: askOwnerOfInstance,
+  async mask(variables, { processInstanceKey, given }, { names, unmasked }) {
+    const [mask] = await unmasked.maskedValues([processInstanceKey], false);
+    const { values = [], independentTexts = [], isTooLarge = false } = mask ?? {};
+    const stored = [...values, ...variables.flatMap(({ name, before }) => (before === null ? [] : names.valuesIn(name, before)))];
+    const sent = given.flatMap(({ name, value }) => names.valuesIn(name, value));
+    // If a sent value under another name were hidden for equalling a masked one, a preview would confirm guesses.
+    const own = given.flatMap(({ name, value }) => (names.has(name) ? [] : scalarsIn(names.hideFieldsIn(value))));
+    const masks = (known: readonly string[], independent: readonly string[]) =>
+      isTooLarge ? UNKNOWN_VALUES : new MaskedValues([...new Set(known)], () => independent);
+    const [ofBefore, ofAfter] = [masks(stored, independentTexts), masks([...stored, ...sent], [...independentTexts, ...own])];
+    const shown = (name: string, json: string | null, hidden: MaskedValues) =>
+      json === null ? null : names.has(name) ? HIDDEN : hidden.hideInJson(json, names);
+    return variables.map(({ name, before, after }) => ({
+      name,
+      before: shown(name, before, ofBefore),
+      after: shown(name, after, ofAfter),
+    }));
+  },
+};

@@ -1,0 +1,50 @@
+/**
+ * An edit expects a value as its author saw it, which may be masked. The engine compares unmasked values, so it gets the stored value
+ * that looks like the expected one. The right guess of a masked value is therefore rejected like a wrong one (ADR 312).
+ */
+import { isDeepStrictEqual } from 'node:util';
+import type { Read, variableEdits } from '@grevy/api';
+import { givenKey } from '@grevy/gateway';
+import { CorrectionError, type GivenEdit } from '@grevy/gateway/commands/edit-variables';
+import type { CorrectionReport } from '@grevy/protocol/correction-report';
+import { groupBy } from '@grevy/protocol/group-by';
+import type { Call } from '../call.js';
+import { forbidden, invalidArgument } from '../problem.js';
+import { seesAllValues, shownVariables } from './shown-variables.js';
+
+export async function editsForEngine(
+  requested: Read<typeof variableEdits>,
+  intent: CorrectionError['intent'],
+  call: Call,
+  dryRun: (edits: readonly GivenEdit[]) => Promise<CorrectionReport>,
+): Promise<readonly GivenEdit[]> {
+  const edits = requested.map(({ path, value, expected, scopeKey }) => ({
+    ...{ path, value, expected },
+    scopeKey: scopeKey === undefined ? undefined : givenKey(scopeKey),
+  }));
+  if (edits.every(({ expected }) => expected === undefined) || seesAllValues(call)) return edits;
+  const report = await dryRun(edits.map((edit) => ({ ...edit, expected: undefined })));
+  const variables = await shownVariables(report.variables, {}, call);
+  const targets = groupBy(report.edits, ({ edit }) => edit);
+  return edits.map((edit, index) => {
+    const { path, expected } = edit;
+    if (expected === undefined) return edit;
+    const stored = (targets.get(index) ?? []).map(({ part }) => {
+      if (part === undefined) throw invalidArgument(`The variable of '${path}' is too large to be compared with masks. Leave out "expected"`);
+      const variable = variables[part.variable];
+      if (variable === undefined) throw forbidden(`To expect a value at '${path}', you need the permission READ_PROCESS_INSTANCE.`);
+      return { value: variable.before, path: part.path };
+    });
+    const masked = stored.find((each) => each.value.isMaskedAt(each.path));
+    // `ifMissing` has skipped the edit. Should its value be gone meanwhile, the engine must not compare a guess with another one.
+    if (stored.length === 0) return { ...edit, expected: undefined };
+    if (masked === undefined) return edit;
+    if (!stored.every((each) => looksLike(each.value.textAt(each.path), expected)))
+      throw new CorrectionError(intent, 'INVALID_STATE', { kind: 'UNEXPECTED_VALUE', path });
+    return { ...edit, expected: masked.value.real?.at(masked.path)?.text };
+  });
+}
+
+function looksLike(shown: string | undefined, expected: string): boolean {
+  return shown !== undefined && isDeepStrictEqual(JSON.parse(shown), JSON.parse(expected));
+}
