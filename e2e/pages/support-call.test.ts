@@ -29,7 +29,7 @@ const modelOf = (bank: string) => `process claim
 
 const payoutOf = (bank: string) => `process payout
   start: startEvent
-  notify: serviceTask name="Notify" type=io.camunda:http-json:1 retries=1 loop.inputCollection="=payees" loop.inputElement=payee in.method=POST in.url="http://${bank}/notices" in.authentication="={type: \\"bearer\\", token: \\"s3cret\\"}" in.body="={iban: customer.iban, phone: payee.phone}"
+  notify: serviceTask name="Notify" type=io.camunda:http-json:1 retries=1 loop.inputCollection="=payees" loop.inputElement=payee in.method=POST in.url="http://${bank}/notices" in.authentication.type=bearer in.authentication.token=s3cret in.body="={iban: customer.iban, phone: payee.phone}"
   book: serviceTask name="Book" type=book in.account="=customer.iban" in.phones="=payees.phone"
   f1: start -> notify
   f2: notify -> book`;

@@ -181,7 +181,7 @@ it('names --force in a rejection that guesses, and then applies the correction',
   const line = `retry ${key} --variables {"orderId":2}`;
   expect(await grevy(`${line} --dry-run`)).toMatchObject({
     exitCode: 1,
-    stderr: expect.stringContaining('add --force'),
+    stderr: expect.stringContaining('with --force'),
   });
   await grevy(`${line} --force`);
   expect(await failJobs('stray')).toEqual([{ orderID: 1, orderId: 2 }]);

@@ -9,7 +9,8 @@ import { startEmbeddedApi } from '@grevy/test-support/server/embedded-api';
 import { deployed, send } from '@grevy/test-support/rest/rest-calls';
 
 const IBAN = 'DE02120300000000202051';
-const WRITING_TOOLS = ['resolveIncident', 'createProcessInstance', 'assignUserTask'];
+/** A preview needs the access of the change that it shows. */
+const WRITING_TOOLS = ['resolveIncident', 'createProcessInstance', 'assignUserTask', 'previewCorrection'];
 const ORDER = `
 process order
   start: startEvent
@@ -126,7 +127,7 @@ describe('the tools', () => {
   it('work with the protocol revision of 2026 too', async () => {
     const modern = await connect(server, ADMIN, { versionNegotiation: { mode: { pin: '2026-07-28' } } });
     expect(modern.client.getNegotiatedProtocolVersion()).toBe('2026-07-28');
-    expect((await modern.client.listTools()).tools).toHaveLength(21);
+    expect((await modern.client.listTools()).tools).toHaveLength(22);
     expect(await modern.json('getClusterStatus')).toEqual({ status: 'HEALTHY' });
     expect(await modern.error('getIncident', { incidentKey: '1' })).toContain('NOT_FOUND');
   });

@@ -34,6 +34,17 @@ export async function hasUnseenWarning(preview: Preview<DryRun>): Promise<boolea
   return reasonOf(outcome) !== undefined || (outcome.result?.kept.length ?? 0) > 0;
 }
 
+/** The preview shows a rejection together with its remedies. @throws any other error of the request */
+export async function isRejectedInPreview(request: Promise<unknown>, preview: Preview<DryRun>): Promise<boolean> {
+  try {
+    await request;
+    return false;
+  } catch (error) {
+    if (reasonOf({ error }) !== undefined && reasonOf(await preview.reload()) !== undefined) return true;
+    throw error;
+  }
+}
+
 interface EditPreviewProps {
   readonly preview: Preview<DryRun>;
   readonly nameOf: (elementId: string) => string;

@@ -13,7 +13,7 @@ import { jsonOf } from '../server/json-text.js';
 import { post } from '../server/request.js';
 import { never, useQuery } from '../server/use-query.js';
 import { NEEDS } from '../sign-in/needs.js';
-import { type DryRun, EditPreview, hasUnseenWarning, reasonOf } from './edit-preview.js';
+import { type DryRun, EditPreview, hasUnseenWarning, isRejectedInPreview, reasonOf } from './edit-preview.js';
 import { editCommandOf } from './fix-requests.js';
 import { NewVariableRows, useNewVariables } from './new-variable.js';
 import { usePreview } from './use-preview.js';
@@ -61,10 +61,7 @@ export function EditVariables({
   const preview = usePreview<DryRun>(path, isComplete ? body : undefined);
   const submit = async () => {
     if (await hasUnseenWarning(preview)) return undefined;
-    await post(path, body).catch((error: unknown) => {
-      void preview.reload();
-      throw error;
-    });
+    if (await isRejectedInPreview(post(path, body), preview)) return undefined;
     return { text: 'Variables saved.' };
   };
 

@@ -16,7 +16,7 @@ import { jsonOf } from '../server/json-text.js';
 import { get, post, send } from '../server/request.js';
 import { never, useQuery } from '../server/use-query.js';
 import { NEEDS } from '../sign-in/needs.js';
-import { Choice, type DryRun, EditPreview, hasUnseenWarning, reasonOf } from './edit-preview.js';
+import { Choice, type DryRun, EditPreview, hasUnseenWarning, isRejectedInPreview, reasonOf } from './edit-preview.js';
 import {
   correctionOf,
   type IncidentReason,
@@ -58,8 +58,8 @@ export function Fix({ processInstanceKey, processId, scopes, place, others, name
   const isValid = entries.isValid && added.isValid;
   const edits = [...entries.edits, ...added.edits];
   // An override applies only to the request whose rejection the person has read.
-  const request = jsonOf([edits, refresh, hasOthers]);
-  const repair = { incidents, edits, refresh, refreshCopies: refreshCopies && edits.length > 0, force: forced === request, retries };
+  const content = jsonOf([edits, refresh, hasOthers]);
+  const repair = { incidents, edits, refresh, refreshCopies: refreshCopies && edits.length > 0, force: forced === content, retries };
   const correction = correctionOf(repair);
   const preview = usePreview<DryRun>(
     correction.path,
@@ -68,8 +68,11 @@ export function Fix({ processInstanceKey, processId, scopes, place, others, name
   const rejection = reasonOf(preview.outcome);
   // Without edits, a dry run lists the outdated copies of the step instead of being rejected for them.
   const kept = edits.length === 0 ? (preview.outcome?.result?.kept ?? []) : [];
-  const outdated = rejection?.kind === 'OUTDATED_COPIES' ? rejection.copies : kept.filter(({ kind }) => kind === 'COPY');
-  const refreshable = new Set([...refresh, ...outdated.flatMap((copy) => (copy.isRefreshable ? copy.name : []))]);
+  const outdated =
+    rejection?.kind === 'OUTDATED_COPIES'
+      ? rejection.copies.filter(({ isRefreshable }) => isRefreshable)
+      : kept.filter(({ kind, scopeKey }) => kind === 'COPY' && scopes.has(scopeKey));
+  const refreshable = new Set([...refresh, ...outdated.map((copy) => copy.name)]);
   const steps = stepsOf(repair);
 
   // A second click after a failure continues, because the edits no longer find the values that they expect.
@@ -78,10 +81,8 @@ export function Fix({ processInstanceKey, processId, scopes, place, others, name
     if (await hasUnseenWarning(preview)) return undefined;
     for (const step of steps) {
       if (sent.has(textOf(step))) continue;
-      await send(step.method, step.path, step.body).catch((error: unknown) => {
-        if (sent.size === 0) void preview.reload();
-        throw error;
-      });
+      const request = send(step.method, step.path, step.body);
+      if (await isRejectedInPreview(request, preview)) return undefined;
       sent.add(textOf(step));
     }
     // If the search fails, "Retrying" is still true, and the page shows the outcome.
@@ -163,7 +164,7 @@ export function Fix({ processInstanceKey, processId, scopes, place, others, name
           </Choice>
         ))}
         {(repair.force || (preview.isCurrent && rejection !== undefined && isOverridable(rejection))) && (
-          <Choice isOn={repair.force} onChange={(isOn) => setForced(isOn ? request : undefined)}>
+          <Choice isOn={repair.force} onChange={(isOn) => setForced(isOn ? content : undefined)}>
             Force the correction as it is
           </Choice>
         )}

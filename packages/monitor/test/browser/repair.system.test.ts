@@ -42,7 +42,9 @@ describe.skipIf(CHROMIUM === undefined)('a broken order is repaired with the mou
     await page.getByRole('link', { name: 'Fix and retry…' }).click();
     const dialog = page.getByRole('dialog', { name: 'Fix and retry Charge card' });
     await dialog.getByText('No input of Charge card changes.').waitFor();
-    expect(await dialog.getByLabel('endpoint').count()).toBe(0);
+    await dialog.getByText('The step’s own copies').click();
+    await dialog.getByLabel('endpoint').fill('8080');
+    await dialog.getByText('→ "8080"').waitFor();
     await dialog.getByRole('button', { name: 'Retry' }).click();
     await page.getByText('Retrying Charge card.').waitFor();
     expect(page.url()).toContain(order);
