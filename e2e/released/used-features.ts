@@ -208,6 +208,23 @@ export async function useFeatures(
     targetProcessDefinitionKey: (await target.json()).deployments[0].processDefinition.processDefinitionKey,
   });
 
+  // The previous release has neither these fields nor these routes. The last request writes VARIABLE DELETED.
+  const edits = [{ path: 'note', value: name }];
+  await expect
+    .poll(async () => (await correct({ edits, force: true })).status, EVENTUALLY)
+    .toBe({ ...NEW_FIELD_STATUSES, upgraded: 404 }[stage]);
+  for (const [route, body] of [
+    ['variable-edits/dry-run', { edits }],
+    ['variable-edits', { edits, ifMissing: true, refreshCopies: true }],
+    ['variable-edits', { edits: [{ path: 'note', unset: true }] }],
+  ] as const) {
+    const edit = () =>
+      send(server, 'POST', `/grevy/element-instances/${moved.processInstanceKey}/${route}`, { body });
+    await expect
+      .poll(async () => (await edit()).status, EVENTUALLY)
+      .toBe({ ...NEW_FIELD_STATUSES, released: 404, upgraded: 200 }[stage]);
+  }
+
   for (const change of ['suspension', 'resumption', 'suspension']) {
     await call('POST', `/process-instances/${waiting.processInstanceKey}/${change}`, {});
   }

@@ -38,7 +38,8 @@ const PLACEHOLDER_PROBLEMS: Readonly<Record<PlaceholderProblem, string>> = {
 };
 
 export function formatCorrectionReason(reason: CorrectionReason, syntax?: OptionSyntax): string {
-  const override = isOverridable(reason) && !offersToKeep(reason) ? `. To apply it as it is, ${forceIt(syntax)}` : '';
+  const override =
+    isOverridable(reason) && !offersToKeep(reason) ? `. To apply it as it is, ${forceIt(syntax)}` : '';
   return `Nothing was changed. ${explain(reason, syntax)}${override}`;
 }
 

@@ -107,7 +107,8 @@ export class ChangePlan implements Writes {
     }
     const maxBytes = environment.limits.maxBatchBytes * MAX_UNSELECTED_CORRECTION_SHARE;
     if (refreshes === 'FAILED_STEPS')
-      for (const key of keys) if (incidentBeforeCompletion(state, key) !== undefined) this.#visit(key, true, maxBytes);
+      for (const key of keys)
+        if (incidentBeforeCompletion(state, key) !== undefined) this.#visit(key, true, maxBytes);
     for (const key of keys) this.#visit(key, refreshes === 'ALL');
   }
 
@@ -134,6 +135,7 @@ export class ChangePlan implements Writes {
         settled: isSettled ? (request.settled.writes.get(scope.key) ?? new Map()) : undefined,
         result: this.#steps.get(scope.key)?.result ?? new Map(),
         isForced: request.isForced,
+        refreshes,
         listsInputs: this.#steps.has(scope.key),
       });
       const bytes = this.#estimatedBytes + estimatedBytesOf(changed.own.flatMap(writeOf));
@@ -171,5 +173,14 @@ export class ChangePlan implements Writes {
 function writeOf({ scope, name, previous, value, uncovered, edits }: ReachedVariable): readonly Write[] {
   const isGiven = edits !== undefined;
   if (!isGiven && value === previous) return [];
-  return [{ scope, name, previous, value: value ?? uncovered ?? JSON_NULL, isGiven, isRemoved: value === undefined }];
+  return [
+    {
+      scope,
+      name,
+      previous,
+      value: value ?? uncovered ?? JSON_NULL,
+      isGiven,
+      isRemoved: value === undefined,
+    },
+  ];
 }

@@ -32,10 +32,11 @@ export function changedItem(
   // Only a computed collection can move rows without an edit saying so.
   const isReordered =
     ofCollection !== undefined && row?.link.passes !== true && item.mayRepeatItems?.(body.after) === true;
-  const guarded = () => (isForced ? byPosition(body.after) : item.compute(body.after));
+  const guarded = () => (isForced ? item.whenForced?.(body.after) : item.compute(body.after));
   const whole = ofCollection && { ...ofCollection, parts: [WHOLE] };
   if (row === undefined) {
-    const isMisplaced = isReordered || (whole !== undefined && repeatsActivation(scope) && guarded() === undefined);
+    const isMisplaced =
+      isReordered || (whole !== undefined && repeatsActivation(scope) && guarded() === undefined);
     return { influence: whole, isMisplaced, before, after: guarded };
   }
 

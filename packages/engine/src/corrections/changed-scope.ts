@@ -1,6 +1,7 @@
 /** Computes the local variables that one scope would have if it had been activated with the changed values (spec 13 §9.7). */
 import type { FeelValue, Lookup } from '@grevy/feel';
 import { JSON_NULL, type JsonText } from '@grevy/protocol';
+import { isWithin } from '@grevy/protocol/variable-path';
 import { passesVariable } from '../behaviours/activities/called-processes.js';
 import { LOOP_COUNTER } from '../behaviours/activities/loop-input.js';
 import type { ElementContext } from '../elements/element.js';
@@ -9,7 +10,7 @@ import { changedItem } from './changed-item.js';
 import type { Write } from './changes.js';
 import { type Copy, inputCopiesOf, keepsSecrets, readsOuter, textOf } from './copies.js';
 import { localValue } from './corrected-scope.js';
-import { type GivenVariable, valueAt } from './edited-values.js';
+import { applyEdits, type GivenVariable, valueAt } from './edited-values.js';
 import { mayUpdate, repeatsActivation } from './failed-step.js';
 import { type Part, WHOLE } from './links.js';
 import { CONFLICT, mergedCopy } from './merged-copy.js';
@@ -21,6 +22,7 @@ import {
   type ReachedVariable,
   viewWith,
 } from './reached-variables.js';
+import { CorrectionRejection } from './rejection.js';
 
 export interface ScopeRequest {
   readonly given: ReadonlyMap<string, GivenVariable>;
@@ -31,6 +33,8 @@ export interface ScopeRequest {
   /** The variables with which a failed step was completed. They are no copies, even if a mapping has their name. */
   readonly result: ReadonlyMap<string, JsonText>;
   readonly isForced: boolean;
+  /** Whether the copies of the scope are to follow their sources. */
+  readonly refreshes: boolean;
   /** For a failed step: whether to compute all inputs that a repeated activation gets. */
   readonly listsInputs: boolean;
 }
@@ -60,13 +64,14 @@ export function changeScope(
   request: ScopeRequest,
 ): ChangedScope {
   const isProcess = scope.element.elementType === 'PROCESS';
-  const reached = new Map(isProcess ? receivedBy(scope, around, request) : around.reached);
   const given = new Map([...request.given].map(([name, each]) => [name, reachedByEdits(each, around)]));
+  const reached = new Map(isProcess ? receivedBy(scope, around, request, given) : around.reached);
   // A mapping may have missed a variable that is created now, and a repeated one reads all local variables.
   for (const [name, variable] of given)
     if (variable.previous === undefined || repeatsActivation(scope)) reached.set(name, variable);
   const copies = new CopyChanges(scope, around, request, reached, given);
-  for (const [name, variable] of given) reached.set(name, variable);
+  for (const [name, variable] of given)
+    if (reached.get(name)?.edits !== variable.edits) reached.set(name, variable);
 
   const hiding: string[] = [];
   for (const [name, outer] of reached) {
@@ -102,6 +107,7 @@ function receivedBy(
   scope: ElementContext,
   { scope: call, reached }: ChangedView & { readonly scope?: ElementContext },
   request: ScopeRequest,
+  given: ReadonlyMap<string, ReachedVariable>,
 ): readonly (readonly [string, ReachedVariable])[] {
   if (call?.element.elementType !== 'CALL_ACTIVITY') return [];
   const callActivity = { ...call, element: call.element };
@@ -110,7 +116,10 @@ function receivedBy(
     .map(([name, passed]) => {
       const before = variableOf(scope.processing.state, call.key, name);
       const texts = () => ({ before, after: passed.value ?? passed.uncovered });
-      return [name, settled(merged(scope, name, passed, request, localValue(scope, name), texts), request)];
+      const follow = (influence: Influence) =>
+        settled(merged(scope, name, influence, request, localValue(scope, name), texts), request);
+      const edited = given.get(name);
+      return [name, edited === undefined ? follow(passed) : withInherited(edited, passed, request, follow)];
     });
 }
 
@@ -131,9 +140,41 @@ function merged(
   );
   const isNamed = request.isNamed(name, true);
   const value = isNamed ? after?.text : mergedCopy({ current, before, after }, parts, isRepeated);
-  if (!keepsSecrets(scope, name, (value === CONFLICT ? after?.text : value) ?? JSON_NULL)) return unrefreshable;
+  if (!keepsSecrets(scope, name, (value === CONFLICT ? after?.text : value) ?? JSON_NULL))
+    return unrefreshable;
   if (value === CONFLICT) return { ...variable, value: previous, stale: stale ?? { isRefreshable: true } };
   return { ...variable, value, parts: isNamed ? [WHOLE] : parts };
+}
+
+/** An edit may name one part of a copy, while another part follows its source. */
+function withInherited(
+  given: ReachedVariable,
+  influence: Influence | undefined,
+  { refreshes }: ScopeRequest,
+  follow: (influence: Influence) => ReachedVariable,
+): ReachedVariable {
+  const { edits = [] } = given;
+  const parts = influence?.parts.filter(
+    (part) => !edits.some(({ path }) => isWithin(part.path, path.slice(1))),
+  );
+  if (influence === undefined || parts === undefined || parts.length === 0) return given;
+  const followed = follow({ ...influence, parts });
+  // The positions of the edits refer to the stored lists.
+  const canFollow = refreshes && parts.every(({ removedItem }) => removedItem === undefined);
+  const unchecked = edits.map((edit) => ({ ...edit, expected: undefined }));
+  const result = canFollow
+    ? applyEdits([{ ...given, previous: followed.value, edits: unchecked }])
+    : undefined;
+  const [both] = result instanceof CorrectionRejection ? [] : (result ?? []);
+  if (both === undefined) return { ...given, stale: { isRefreshable: false } };
+  const isRepeated = given.isRepeated || followed.isRepeated;
+  return {
+    ...given,
+    value: both.value,
+    parts: [...given.parts, ...followed.parts],
+    isRepeated,
+    stale: followed.stale,
+  };
 }
 
 function settled(variable: ReachedVariable, request: ScopeRequest): ReachedVariable {
@@ -200,29 +241,36 @@ class CopyChanges {
     const influence =
       (item === undefined ? influenceOn(copy.links, reached) : item.influence) ??
       (request.isNamed(name, false) ? { parts: [WHOLE], isRepeated: false } : undefined);
-    let variable = isComputedAnew ? undefined : this.given.get(name);
-    if (variable === undefined && influence !== undefined && !request.result.has(name)) {
-      variable = merged(scope, name, influence, request, current(), () => {
+    const follow = (inherited: Influence): ReachedVariable => {
+      const followed = merged(scope, name, inherited, request, current(), () => {
         const texts = { before: textOf(scope, computed.before()), after: textOf(scope, computed.after()) };
         return texts.after === undefined && (!isComputedAnew || copy.isLoopItem) ? undefined : texts;
       });
-      if (item !== undefined && variable.stale !== undefined && computed.after() === undefined)
-        variable = { ...variable, stale: { isRefreshable: false, isMovedItem: true } };
-      if (!isComputedAnew) variable = settled(variable, request);
-    }
+      const hasLostRow = item !== undefined && followed.stale !== undefined && computed.after() === undefined;
+      const result = hasLostRow
+        ? { ...followed, stale: { isRefreshable: false, isMovedItem: true } }
+        : followed;
+      return isComputedAnew ? result : settled(result, request);
+    };
+    const given = isComputedAnew ? undefined : this.given.get(name);
+    const inherited = request.result.has(name) ? undefined : influence;
+    const variable =
+      given === undefined ? inherited && follow(inherited) : withInherited(given, inherited, request, follow);
     if (variable === undefined) reached.delete(name);
     else reached.set(name, variable);
     if (request.listsInputs && repeatsActivation(scope)) {
       const [previous, parts] = [current(), []];
-      this.repeatedInputs.push(variable ?? { scope, name, previous, value: previous, parts, isRepeated: false });
+      this.repeatedInputs.push(
+        variable ?? { scope, name, previous, value: previous, parts, isRepeated: false },
+      );
     }
 
     // Later mappings read the FEEL values of earlier ones, in which a date is not yet a string.
     const typed = (text: JsonText | undefined, value: FeelValue = null): FeelValue =>
       text === undefined || text === textOf(scope, value) ? value : parsed(scope.processing, text);
     const valueBefore = once(() => typed(current(), computed.before()));
-    const changed = variable;
-    const valueAfter = changed === undefined ? valueBefore : once(() => typed(changed.value, computed.after()));
+    const valueAfter =
+      variable === undefined ? valueBefore : once(() => typed(variable.value, computed.after()));
     this.#before = (each) => (each === name ? valueBefore() : before(each));
     this.#after = (each) => (each === name ? valueAfter() : after(each));
   }

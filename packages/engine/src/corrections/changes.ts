@@ -36,7 +36,8 @@ interface Change extends Omit<Write, 'value'> {
 /** For a gateway that asks for no report. */
 export function changesOf(writes: readonly Write[]): readonly VariableChange[] {
   return grouped(writes.filter(({ value, previous }) => value !== previous)).flatMap(
-    ({ kind, path: _path, changedCount: _count, ...change }) => (kind === 'REMOVED' ? [] : { kind, ...change }),
+    ({ kind, path: _path, changedCount: _count, ...change }) =>
+      kind === 'REMOVED' ? [] : { kind, ...change },
   );
 }
 

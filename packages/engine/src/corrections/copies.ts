@@ -35,6 +35,8 @@ export interface Copy {
   readonly compute: (variables: Lookup) => FeelValue | undefined;
   /** For a loop item: the item at its position, even if that may be another instance's. */
   readonly atPosition?: (variables: Lookup) => FeelValue | undefined;
+  /** For a loop item: as `atPosition`, but an unchanged item of a longer or shorter list stays. */
+  readonly whenForced?: (variables: Lookup) => FeelValue | undefined;
   /** For a loop item: whether these variables may have another item at its position. */
   readonly hasMoved?: (variables: Lookup) => boolean;
   /** For a loop item: whether a sequential loop may reach an item again that it has already started. */
@@ -133,6 +135,16 @@ function loopItemOf(scope: ElementContext): readonly Copy[] {
     const { list } = collectionIn(variables);
     return list !== undefined && isList(list) ? list[index] : undefined;
   };
+  const whenForced = (variables: Lookup): FeelValue | undefined => {
+    const collection = collectionIn(variables);
+    const { list } = collection;
+    const isResized =
+      list !== undefined &&
+      isList(list) &&
+      list.length !== state.instanceOf(scope.value.flowScopeKey).loopCardinality;
+    const stays = isResized && current !== undefined && comparisonOf(collection).texts.has(current);
+    return stays ? parsed(scope.processing, current) : atPosition(variables);
+  };
   const compute = (variables: Lookup): FeelValue | undefined => {
     const collection = collectionIn(variables);
     const { list } = collection;
@@ -158,6 +170,7 @@ function loopItemOf(scope: ElementContext): readonly Copy[] {
       isVolatile: false,
       compute,
       atPosition,
+      whenForced,
       hasMoved,
       mayRepeatItems,
     },

@@ -84,7 +84,7 @@ export function correctScope(
   for (const copy of copies) {
     const { name } = copy;
     const view = copy.isLoopItem ? around : inside;
-    const compute = (rules.isForced ? copy.atPosition : undefined) ?? copy.compute;
+    const compute = (rules.isForced ? copy.whenForced : undefined) ?? copy.compute;
     const [before, after] = rules.mayCompute ? [compute(view.before), compute(view.after)] : [];
     // An input mapping may have replaced the loop item.
     const isReplaced = copy.isLoopItem && copies.some((other) => other !== copy && other.name === name);

@@ -16,10 +16,12 @@ const COMPUTED: Influence = { parts: [WHOLE], isRepeated: false };
 /** The local variables of the scope that an element inside it computes from the scope's changed ones, also through other results. */
 export function earlierResultsIn({ scope, reached }: ChangedScope): readonly EarlierResult[] {
   const { elements } = scope.processing.state.modelOf(scope.value);
-  const nodes = elements.filter((each): each is FlowNode => 'incoming' in each && isInside(each, scope.element));
+  const nodes = elements.filter(
+    (each): each is FlowNode => 'incoming' in each && isInside(each, scope.element),
+  );
   const influenced = new Map<string, Influence>(reached);
   const results: EarlierResult[] = [];
-  for (let known = 0; known < influenced.size; ) {
+  for (let known = 0; known < influenced.size;) {
     known = influenced.size;
     for (const node of nodes) {
       for (const name of resultsOf(node, influenced)) {
@@ -51,19 +53,37 @@ function resultsOf(node: FlowNode, influenced: ReadonlyMap<string, Influence>): 
   const around = [node, ...containersOf(node)];
   // What a worker or a decision returns may depend on all that the element was given.
   const isInfluenced = around.some((each) => reads(inputsOf(each)));
-  const outputs = mappedTargetsOf(node.outputMappings).filter((each) => isInfluenced || reads(linksOfTarget(each)));
+  const outputs = mappedTargetsOf(node.outputMappings).filter(
+    (each) => isInfluenced || reads(linksOfTarget(each)),
+  );
   const mapsResult = node.outputMappings !== undefined;
   const own = [
     'script' in node && !mapsResult && isInfluenced ? node.script.resultVariable : undefined,
     // A decision reads variables that the process does not name.
     'calledDecision' in node && !mapsResult ? node.calledDecision.resultVariable : undefined,
     'loop' in node && isInfluenced ? node.loop.output?.collection : undefined,
+    ...(mapsResult ? [] : returnedInputsOf(node, reads)),
   ];
   return [...outputs.map(({ name }) => name), ...own.flatMap((name) => name ?? [])];
 }
 
+/** A called process returns the copies that it was given, and they become variables of its caller. */
+function returnedInputsOf(node: FlowNode, reads: (links: readonly Link[]) => boolean): readonly string[] {
+  if (node.elementType !== 'CALL_ACTIVITY' || !node.propagateAllChildVariables) return [];
+  const names: string[] = [];
+  for (const { flowScope, inputMappings } of [...containersOf(node).toReversed(), node]) {
+    const loop = 'loop' in flowScope ? flowScope.loop : undefined;
+    if (loop?.inputElement !== undefined && reads(linksOfExpression(loop.inputCollection)))
+      names.push(loop.inputElement);
+    for (const target of mappedTargetsOf(inputMappings))
+      if (reads(linksOfTarget(target))) names.push(target.name);
+  }
+  return names;
+}
+
 function inputsOf(node: FlowNode): readonly Link[] {
-  const ofMappings = (mapping: VariableMapping | undefined) => mappedTargetsOf(mapping).flatMap(linksOfTarget);
+  const ofMappings = (mapping: VariableMapping | undefined) =>
+    mappedTargetsOf(mapping).flatMap(linksOfTarget);
   return [
     ...ofMappings(node.inputMappings),
     ...('script' in node ? linksOfExpression(node.script.expression) : []),

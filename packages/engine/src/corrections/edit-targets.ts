@@ -170,7 +170,8 @@ function inCallers({ callers, scopes }: FailedStep, own: Namesake, path: Variabl
     if (readsOuter(scope, name)) isPassed = isMissedByMapping = true;
     const isOuterEnd = scope.element.elementType === 'PROCESS' && found.value === undefined;
     if (isPassed && (value !== undefined || (isOuterEnd && isMissedByMapping))) found = { scope, value };
-    if (value !== undefined && scope.element.elementType !== 'PROCESS' && !passesUnchanged(scope, path)) break;
+    if (value !== undefined && scope.element.elementType !== 'PROCESS' && !passesUnchanged(scope, path))
+      break;
   }
   return found;
 }
@@ -187,7 +188,9 @@ function isSameAt(
   if (innerAt !== undefined || path.length === 1) return outerAt === innerAt;
   // A new field needs its object in both.
   const [name, ...steps] = path;
-  return outerAt === undefined && valueAt({ scope, previous: outer }, [name, ...steps.slice(0, -1)]) !== undefined;
+  return (
+    outerAt === undefined && valueAt({ scope, previous: outer }, [name, ...steps.slice(0, -1)]) !== undefined
+  );
 }
 
 /** Whether an input mapping gives the path the value that it has outside the scope. */

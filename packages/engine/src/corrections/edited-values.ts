@@ -1,9 +1,9 @@
 /** Applies edits by path to the stored values of variables (spec 13 §9.7). */
-import { fromJson, LimitExceeded, same } from '@grevy/feel';
-import { type JsonText, type Key, NO_JSON, type VariableEdit } from '@grevy/protocol';
+import { fromJson, same } from '@grevy/feel';
+import { type JsonText, type Key, MAX_PATH_STEPS, NO_JSON, type VariableEdit } from '@grevy/protocol';
 import type { CorrectionReason, PathProblem } from '@grevy/protocol/correction-reason';
 import { groupBy } from '@grevy/protocol/group-by';
-import type { JsonTree } from '@grevy/protocol/json-tree';
+import { JsonTree } from '@grevy/protocol/json-tree';
 import {
   formatVariablePath,
   parseVariablePath,
@@ -66,12 +66,14 @@ export function applyEdits(
   const given: GivenVariable[] = [];
   for (const variable of variables) {
     const { scope, previous, edits } = variable;
+    const tree = treeOf(scope.processing, previous);
     const outdated = edits.find(
-      ({ path, expected }) => expected !== undefined && !areEqual(valueAt(variable, path), expected),
+      ({ path, expected }) =>
+        expected !== undefined && !areEqual(tree?.at(path.slice(1)), new JsonTree(expected)),
     );
     if (outdated !== undefined)
       return new CorrectionRejection({ kind: 'UNEXPECTED_VALUE', path: formatVariablePath(outdated.path) });
-    const value = edited(treeOf(scope.processing, previous), edits, 1);
+    const value = edited(tree, edits, 1);
     if (typeof value === 'object') return new CorrectionRejection(value);
     given.push({ ...variable, value });
   }
@@ -93,7 +95,8 @@ function edited(
   const whole = edits.find(({ path }) => path.length === depth);
   if (whole !== undefined) {
     const other = edits.find((edit) => edit !== whole);
-    if (other === undefined) return whole.value ?? (tree === undefined ? invalid(whole, 'MISSING') : undefined);
+    if (other === undefined)
+      return whole.value ?? (tree === undefined ? invalid(whole, 'MISSING') : undefined);
     const [path, otherPath] = [formatVariablePath(whole.path), formatVariablePath(other.path)];
     return { kind: 'OVERLAPPING_EDITS', path, otherPath };
   }
@@ -113,13 +116,13 @@ function edited(
 }
 
 /** A client that has parsed a value may send `10.0` back as `10`, and its fields in another order. */
-function areEqual(stored: JsonText | undefined, expected: JsonText): boolean {
-  if (stored === undefined || stored === expected) return stored === expected;
-  try {
-    return same(fromJson(stored), fromJson(expected));
-  } catch (error) {
-    // FEEL does not read beyond a certain depth.
-    if (error instanceof LimitExceeded) return false;
-    throw error;
-  }
+function areEqual(stored: JsonTree | undefined, expected: JsonTree, depth = 0): boolean {
+  if (stored === undefined || depth > MAX_PATH_STEPS || stored.text === expected.text)
+    return stored?.text === expected.text;
+  if (stored.isList !== expected.isList || stored.isObject !== expected.isObject) return false;
+  if (!stored.isList && !stored.isObject) return same(fromJson(stored.text), fromJson(expected.text));
+  return (
+    stored.children.size === expected.children.size &&
+    [...expected.children].every(([step, child]) => areEqual(stored.children.get(step), child, depth + 1))
+  );
 }

@@ -23,7 +23,8 @@ export function propertiesOf(element: ExecutableElement): Expressions {
     'candidate users': task?.candidateUsers,
     'due date': task?.dueDate,
     'follow-up date': task?.followUpDate,
-    form: form?.kind === 'formId' ? form.formId : form?.kind === 'externalReference' ? form.reference : undefined,
+    form:
+      form?.kind === 'formId' ? form.formId : form?.kind === 'externalReference' ? form.reference : undefined,
     'called process': 'processId' in element ? element.processId : undefined,
     'business ID': 'businessId' in element ? element.businessId : undefined,
     'active elements': 'activeElementsCollection' in element ? element.activeElementsCollection : undefined,
@@ -55,11 +56,15 @@ export function expressionsOf(element: ExecutableElement): readonly Expression[]
     'script' in element ? element.script.expression : undefined,
     'calledDecision' in element ? element.calledDecision.decisionId : undefined,
     'loop' in element ? element.loop.inputCollection : undefined,
-    ...(scope !== undefined && 'loop' in scope ? [scope.loop.completionCondition, scope.loop.output?.element] : []),
+    ...(scope !== undefined && 'loop' in scope
+      ? [scope.loop.completionCondition, scope.loop.output?.element]
+      : []),
     ...[message?.name, message?.correlationKey, message?.messageId, message?.timeToLive],
     event?.type === 'SIGNAL' ? event.name : undefined,
     event?.type === 'ERROR' && typeof event.errorCode !== 'string' ? event.errorCode : undefined,
-    event?.type === 'ESCALATION' && typeof event.escalationCode !== 'string' ? event.escalationCode : undefined,
+    event?.type === 'ESCALATION' && typeof event.escalationCode !== 'string'
+      ? event.escalationCode
+      : undefined,
   ].flatMap((expression) => expression ?? []);
 }
 

@@ -44,7 +44,11 @@ export function scopesAround(processing: Processing, key: Key): readonly Element
   return path.reverse();
 }
 
-export function failedStepOf(processing: Processing, incidentKey: Key, incident: IncidentValue): FailedStep | undefined {
+export function failedStepOf(
+  processing: Processing,
+  incidentKey: Key,
+  incident: IncidentValue,
+): FailedStep | undefined {
   const { state } = processing;
   const path = scopesAround(processing, incident.elementInstanceKey);
   const context = path.at(-1);
@@ -71,7 +75,8 @@ export function* failedStepsIn(processing: Processing, scopeKeys: readonly Key[]
     for (const child of state.childrenOf(scopeKey)) {
       if (visited.add(child.key).size > MAX_VISITED_CORRECTION_SCOPES) return;
       const key = incidentBeforeCompletion(state, child.key);
-      const step = key === undefined ? undefined : failedStepOf(processing, key, state.incidents.getOrThrow(key).value);
+      const step =
+        key === undefined ? undefined : failedStepOf(processing, key, state.incidents.getOrThrow(key).value);
       if (step !== undefined) yield step;
     }
   }
@@ -92,7 +97,10 @@ export function repeatsActivation({ processing: { state }, key }: ElementContext
 /** The sender learns nothing about the values in other processes, and changes none of them. */
 export function mayUpdate({ processing, value }: Pick<ElementContext, 'processing' | 'value'>): boolean {
   const permittedIds = processing.permittedProcessIds('UPDATE_PROCESS_INSTANCE');
-  return permittedIds?.includes(value.bpmnProcessId) !== false && !processing.state.isBanned(value.processInstanceKey);
+  return (
+    permittedIds?.includes(value.bpmnProcessId) !== false &&
+    !processing.state.isBanned(value.processInstanceKey)
+  );
 }
 
 export function scopeOf({ element, key }: ElementContext): CorrectionScope {

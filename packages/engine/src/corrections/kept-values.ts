@@ -40,7 +40,7 @@ export class KeptValues {
     const isProcess = scope.element.elementType === 'PROCESS';
     const at = placeOf(scope);
     const copies = own
-      .filter(({ edits, stale }) => edits === undefined && (!isRefreshed || stale !== undefined))
+      .filter(({ edits, stale }) => stale !== undefined || (edits === undefined && !isRefreshed))
       .map((copy): KeptValue => ({
         ...at,
         kind: isProcess ? 'CALLED_PROCESS' : 'COPY',
@@ -195,15 +195,19 @@ function keptItems(
   const kept: KeptValue[] = [];
 
   const running = new Set([...state.childrenOf(scope.key)].map((child) => child.loopCounter));
-  const isFinishedRow = parts.some(
-    ({ path: [row], removedItem }) =>
-      typeof row === 'number' ? row <= loopCounter && !running.has(row) : removedItem === undefined,
+  const isFinishedRow = parts.some(({ path: [row], removedItem }) =>
+    typeof row === 'number' ? row <= loopCounter && !running.has(row) : removedItem === undefined,
   );
   const { elements } = state.modelOf(scope.value);
   if (completedChildren > 0 && loop.output !== undefined) {
     const isRead = hasInfluencedInput(innerActivity, elements, reached);
     if (isRead || isFinishedRow)
-      kept.push({ ...placeOf(scope), kind: 'RESULT', name: loop.output.collection, isChanged: isRead || isChanged });
+      kept.push({
+        ...placeOf(scope),
+        kind: 'RESULT',
+        name: loop.output.collection,
+        isChanged: isRead || isChanged,
+      });
   }
 
   const name = links.find(({ source }) => reached.has(source[0]))?.source[0];
@@ -226,7 +230,10 @@ function earlierResults(changed: ChangedScope): readonly KeptValue[] {
   const { scope, reached } = changed;
   const isContainer = 'startEvents' in scope.element || scope.element.elementType === 'AD_HOC_SUB_PROCESS';
   // The items of a large loop mostly have no variables but their copies, and must not each search the model.
-  if (!isContainer || scope.processing.state.localVariables(scope.key).every(({ name }) => isCopyOrCounter(name)))
+  if (
+    !isContainer ||
+    scope.processing.state.localVariables(scope.key).every(({ name }) => isCopyOrCounter(name))
+  )
     return [];
   const hasChanged = [...reached.values()].some(isChanged);
   return earlierResultsIn(changed).map((result) => ({
@@ -237,6 +244,8 @@ function earlierResults(changed: ChangedScope): readonly KeptValue[] {
   }));
 
   function isCopyOrCounter(name: string): boolean {
-    return name === LOOP_COUNTER || reached.has(name) || inputCopiesOf(scope).some((copy) => copy.name === name);
+    return (
+      name === LOOP_COUNTER || reached.has(name) || inputCopiesOf(scope).some((copy) => copy.name === name)
+    );
   }
 }

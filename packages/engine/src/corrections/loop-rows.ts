@@ -39,7 +39,8 @@ export function rowOf(scope: ElementContext, variables: Lookup): Row | undefined
     const list = link.at.length === 0 ? listAt(link.source, variables) : undefined;
     if (list === undefined) return [];
     const own = { link, position: loopCounter };
-    const isCounted = link.passes && list.length === state.instanceOf(scope.value.flowScopeKey).loopCardinality;
+    const isCounted =
+      link.passes && list.length === state.instanceOf(scope.value.flowScopeKey).loopCardinality;
     if (isCounted && (item === undefined || textOf(scope, list[loopCounter - 1]) === item)) return [own];
     const positions = item === undefined ? [] : (positionsIn(scope, list).get(item) ?? []);
     if (positions.length === 0) return isCounted ? [own] : [];

@@ -19,8 +19,12 @@ export function planEdits(
   const { refresh, refreshesCopies, isForced } = correction;
   const given = findEditedVariables(steps, correction);
   if (given instanceof Rejection) return given;
-  const seen = new Set(steps.flatMap((step) => namedCopies(step, refresh).map(([key, name]) => `${key} ${name}`)));
-  const around = new Set(steps.flatMap(({ callers, scopes }) => [...callers, ...scopes].map(({ key }) => key)));
+  const seen = new Set(
+    steps.flatMap((step) => namedCopies(step, refresh).map(([key, name]) => `${key} ${name}`)),
+  );
+  const around = new Set(
+    steps.flatMap(({ callers, scopes }) => [...callers, ...scopes].map(({ key }) => key)),
+  );
   const unused = new Set(refresh);
   const plan = ChangePlan.of(processing, {
     given,
@@ -46,13 +50,17 @@ export function planEdits(
 }
 
 /** Only the sender can say whether the step may go on with an old copy, or its loop with shifted rows. */
-function findOldValue(plan: ChangePlan, { context, callers, scopes }: FailedStep): CorrectionObstacle | undefined {
+function findOldValue(
+  plan: ChangePlan,
+  { context, callers, scopes }: FailedStep,
+): CorrectionObstacle | undefined {
   const stepId = context.element.id;
   const around = [...callers, ...scopes].filter(mayUpdate).flatMap(({ key }) => plan.scopeAt(key) ?? []);
   const name = around.findLast(({ misplacedItem }) => misplacedItem !== undefined)?.misplacedItem;
   if (name !== undefined) return { kind: 'KEPT_LOOP_ITEM', stepId, name };
   const { reached, repeatedInputs = [] } = around.at(-1) ?? {};
-  if (![...(reached?.values() ?? []), ...repeatedInputs].some(({ stale }) => stale !== undefined)) return undefined;
+  if (![...(reached?.values() ?? []), ...repeatedInputs].some(({ stale }) => stale !== undefined))
+    return undefined;
   const copies = around
     .flatMap(({ own }) => own)
     .flatMap(({ name, scope, stale }) => (stale === undefined ? [] : { name, ...scopeOf(scope), ...stale }));
@@ -65,7 +73,12 @@ function findOtherObstacle(plan: ChangePlan, step: FailedStep): CorrectionObstac
     const { scope, previous, value, uncovered, edits } = variable;
     if (value === undefined && step.result.has(name))
       return { kind: 'RESTORED_RESULT', stepId: step.context.element.id, name };
-    corrected.set(name, { scope, previous, value: value ?? uncovered ?? JSON_NULL, isGiven: edits !== undefined });
+    corrected.set(name, {
+      scope,
+      previous,
+      value: value ?? uncovered ?? JSON_NULL,
+      isGiven: edits !== undefined,
+    });
   }
   return findFixedObstacle(step, corrected);
 }

@@ -56,7 +56,8 @@ export class Propagation {
       isForced: this.isForced,
     });
     for (const scope of step.scopes.slice(0, -1)) {
-      const obstacle = outer === undefined || this.isForced ? undefined : reorderedLoop(step.context, scope, outer);
+      const obstacle =
+        outer === undefined || this.isForced ? undefined : reorderedLoop(step.context, scope, outer);
       if (obstacle !== undefined) return obstacle;
       outer = this.#views.get(scope.key) ?? viewOf(scope, correctScope(scope, enter(scope), rulesOf(scope)));
       this.#views.set(scope.key, outer);

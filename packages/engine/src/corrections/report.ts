@@ -32,7 +32,10 @@ export function reportOn(
 ): string {
   const variables = new ReportedVariables(processing, plan);
   const edits = plan.applied.flatMap(({ scope, name, edits: given = [] }) =>
-    given.map(({ index, path }) => ({ edit: index, part: variables.partOf(scope, [name, ...path.slice(1)]) })),
+    given.map(({ index, path }) => ({
+      edit: index,
+      part: variables.partOf(scope, [name, ...path.slice(1)]),
+    })),
   );
   const shown = steps.slice(0, CORRECTION_REPORT.steps).map((step) => reportedStep(step, plan, variables));
   const report: CorrectionReport = {
@@ -64,7 +67,11 @@ class ReportedVariables {
    * Undefined if the report has no capacity for the variable.
    * @param computed an input that is not stored
    */
-  partOf(scope: ElementContext, [name, ...path]: VariablePath, computed?: ReachedVariable): ReportedPart | undefined {
+  partOf(
+    scope: ElementContext,
+    [name, ...path]: VariablePath,
+    computed?: ReachedVariable,
+  ): ReportedPart | undefined {
     const id = JSON.stringify([scope.key, name, computed !== undefined]);
     const known = this.#indexes.get(id);
     if (known !== undefined) return { variable: known, path };
@@ -80,7 +87,8 @@ class ReportedVariables {
     this.all.push({
       ...{ name, scopeKey, elementId: element.id, bpmnProcessId, processInstanceKey, before },
       ...(after !== before && { after }),
-      reached: reached === undefined || reached.stale !== undefined ? [] : reached.parts.map((part) => part.path),
+      reached:
+        reached === undefined || reached.stale !== undefined ? [] : reached.parts.map((part) => part.path),
     });
     return { variable: this.all.length - 1, path };
   }
@@ -91,7 +99,10 @@ function reportedStep(step: FailedStep, plan: ChangePlan, variables: ReportedVar
   const { state } = context.processing;
   const changed = plan.scopeAt(context.key);
   let isIncomplete = false;
-  const limited = <Item, Part>(items: readonly Item[], partOf: (item: Item) => Part | undefined): readonly Part[] => {
+  const limited = <Item, Part>(
+    items: readonly Item[],
+    partOf: (item: Item) => Part | undefined,
+  ): readonly Part[] => {
     const parts = items.slice(0, CORRECTION_REPORT.partsOfStep).flatMap((item) => partOf(item) ?? []);
     isIncomplete ||= parts.length < items.length;
     return parts;
@@ -107,7 +118,10 @@ function reportedStep(step: FailedStep, plan: ChangePlan, variables: ReportedVar
   const reads = readsOf(step);
   const origins = reads.flatMap(({ path, isMapped }) =>
     originsOf([...callers, ...scopes], path)
-      .filter(({ scope, path: [name] }) => name !== CAMUNDA_VARIABLE && (scope !== context || step.result.has(name)))
+      .filter(
+        ({ scope, path: [name] }) =>
+          name !== CAMUNDA_VARIABLE && (scope !== context || step.result.has(name)),
+      )
       .map((origin) => ({ ...origin, input: isMapped ? path : [] })),
   );
   const ownCopies = inputCopiesOf(context).map(({ name }): VariablePath => [name]);
@@ -149,14 +163,17 @@ function readsOf({ incident, context, scopes }: FailedStep): readonly StepRead[]
     ...(isCompleting ? mappedTargetsOf(node?.outputMappings).flatMap(linksOfTarget) : []),
   ].filter(
     ({ source: [name], isInFilter }) =>
-      name !== CAMUNDA_VARIABLE && (!isInFilter || scopes.some((scope) => localValue(scope, name) !== undefined)),
+      name !== CAMUNDA_VARIABLE &&
+      (!isInFilter || scopes.some((scope) => localValue(scope, name) !== undefined)),
   );
   const readsCase = mapped.some((path) =>
     originsOf(scopes, path).some((origin) => origin.path[0] !== CAMUNDA_VARIABLE),
   );
   const readsAll = !readsCase && (evaluated.length === 0 || 'calledDecision' in element);
   const visible = readsAll
-    ? scopes.toReversed().flatMap((scope) => processing.state.localVariables(scope.key).map(({ name }) => name))
+    ? scopes
+        .toReversed()
+        .flatMap((scope) => processing.state.localVariables(scope.key).map(({ name }) => name))
     : [];
   const isTarget = (name: string) => node?.inputMappings?.targets.some((target) => target.name === name);
   const names = [...new Set(visible)].filter((name) => name !== LOOP_COUNTER && isTarget(name) !== true);
@@ -169,7 +186,12 @@ function readsOf({ incident, context, scopes }: FailedStep): readonly StepRead[]
 }
 
 /** Innermost first. The variables that a worker has stored with the step count as its copies. */
-function copiesSeenBy({ context, scopes, result, repeatsActivation }: FailedStep): readonly (readonly [ElementContext, string])[] {
+function copiesSeenBy({
+  context,
+  scopes,
+  result,
+  repeatsActivation,
+}: FailedStep): readonly (readonly [ElementContext, string])[] {
   const hidden = new Set([LOOP_COUNTER, ...result.keys()]);
   return scopes.toReversed().flatMap((scope) => {
     const copies = new Set(inputCopiesOf(scope).map(({ name }) => name));

@@ -168,7 +168,10 @@ export function wholeValue(
 }
 
 /** A name refers to the copy that the step sees. A hidden namesake counts only if a named copy reads it. */
-export function namedCopies({ scopes }: FailedStep, names: readonly string[]): readonly (readonly [Key, string])[] {
+export function namedCopies(
+  { scopes }: FailedStep,
+  names: readonly string[],
+): readonly (readonly [Key, string])[] {
   const named: (readonly [Key, string])[] = [];
   const wanted = new Set(names);
   for (const scope of scopes.toReversed()) {

@@ -38,7 +38,8 @@ export function writeVariables(processing: Processing, writes: Writes['writes'])
 export function finishWrites(processing: Processing, { writes, loops }: Writes): void {
   for (const [scopeKey, ofScope] of writes) {
     for (const { name, isRemoved } of ofScope.values())
-      if (isRemoved === true) deleteVariable(processing, scopeKey, processing.state.instanceOf(scopeKey).value, name);
+      if (isRemoved === true)
+        deleteVariable(processing, scopeKey, processing.state.instanceOf(scopeKey).value, name);
   }
   for (const body of loops.values()) refreshStoredItems(body);
 }

@@ -1,12 +1,27 @@
 /** Sets variables so that the steps with incidents read them when they are retried. */
-import { FEATURE_LEVELS, type InputOf, NO_KEY, perResource, VALUE_TYPES, type ValueOf, type VariableChange } from '@grevy/protocol';
+import {
+  FEATURE_LEVELS,
+  type InputOf,
+  NO_KEY,
+  perResource,
+  VALUE_TYPES,
+  type ValueOf,
+  type VariableChange,
+} from '@grevy/protocol';
 import type { CorrectionReport } from '@grevy/protocol/correction-report';
 import type { Caller } from '../caller.js';
 import type { CommandServices, Referenced, UnaryCommand } from '../command.js';
 import { UpgradeNotFinishedError } from '../errors.js';
 import type { GivenKey } from '../given-key.js';
 import { hasMaskedValues, parseVariables } from '../variables.js';
-import { checkUpgraded, editsOf, type ExactChange, possibleKey, readReport, withTypedReason } from './edit-variables.js';
+import {
+  checkUpgraded,
+  editsOf,
+  type ExactChange,
+  possibleKey,
+  readReport,
+  withTypedReason,
+} from './edit-variables.js';
 
 export interface CorrectVariables extends Referenced {
   readonly incidentKey: GivenKey;

@@ -95,7 +95,11 @@ export const editVariables: UnaryCommand<EditVariables, CorrectionReport> = {
   },
 };
 
-export function editsOf(edits: readonly GivenEdit[], access: Access, settings: GatewaySettings): readonly VariableEdit[] {
+export function editsOf(
+  edits: readonly GivenEdit[],
+  access: Access,
+  settings: GatewaySettings,
+): readonly VariableEdit[] {
   return edits.map(({ path, value, expected, scopeKey }) => {
     const text = canonical(value, path);
     if (value !== undefined && hasMaskedValues(parseVariables(`{"":${text}}`), access, settings))
@@ -111,14 +115,17 @@ export function editsOf(edits: readonly GivenEdit[], access: Access, settings: G
 function canonical(json: string | undefined, path: string): JsonText {
   if (json === undefined) return NO_JSON;
   const result = canonicalJson(json);
-  if (result.kind !== 'value') throw invalidArgument(`A value in the edit of '${path}' cannot be stored as a variable`);
+  if (result.kind !== 'value')
+    throw invalidArgument(`A value in the edit of '${path}' cannot be stored as a variable`);
   return result.text;
 }
 
 /** A dry run does not pass the check of the log, and a leader of 1.5 could not read it. */
 export function checkUpgraded({ bus }: CommandServices): void {
   if ((bus.topology()?.lowerFeatureLevel ?? Infinity) < FEATURE_LEVELS.GREVY_1_6)
-    throw new UpgradeNotFinishedError(upgradeNotFinishedMessage('Editing variables by path, with force or with a preview'));
+    throw new UpgradeNotFinishedError(
+      upgradeNotFinishedMessage('Editing variables by path, with force or with a preview'),
+    );
 }
 
 export function readReport(json: string): CorrectionReport {

@@ -27,13 +27,21 @@ export const SHOWN_VALUES: QueryDefinition<ShownValuesQuery, readonly ChangedVal
   async mask(variables, { processInstanceKey, given }, { names, unmasked }) {
     const [mask] = await unmasked.maskedValues([processInstanceKey], false);
     const { values = [], independentTexts = [], isTooLarge = false } = mask ?? {};
-    const stored = [...values, ...variables.flatMap(({ name, before }) => (before === null ? [] : names.valuesIn(name, before)))];
+    const stored = [
+      ...values,
+      ...variables.flatMap(({ name, before }) => (before === null ? [] : names.valuesIn(name, before))),
+    ];
     const sent = given.flatMap(({ name, value }) => names.valuesIn(name, value));
     // If a sent value under another name were hidden for equalling a masked one, a preview would confirm guesses.
-    const own = given.flatMap(({ name, value }) => (names.has(name) ? [] : scalarsIn(names.hideFieldsIn(value))));
+    const own = given.flatMap(({ name, value }) =>
+      names.has(name) ? [] : scalarsIn(names.hideFieldsIn(value)),
+    );
     const masks = (known: readonly string[], independent: readonly string[]) =>
       isTooLarge ? UNKNOWN_VALUES : new MaskedValues([...new Set(known)], () => independent);
-    const [ofBefore, ofAfter] = [masks(stored, independentTexts), masks([...stored, ...sent], [...independentTexts, ...own])];
+    const [ofBefore, ofAfter] = [
+      masks(stored, independentTexts),
+      masks([...stored, ...sent], [...independentTexts, ...own]),
+    ];
     const shown = (name: string, json: string | null, hidden: MaskedValues) =>
       json === null ? null : names.has(name) ? HIDDEN : hidden.hideInJson(json, names);
     return variables.map(({ name, before, after }) => ({

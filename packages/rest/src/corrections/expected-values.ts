@@ -30,9 +30,13 @@ export async function editsForEngine(
     const { path, expected } = edit;
     if (expected === undefined) return edit;
     const stored = (targets.get(index) ?? []).map(({ part }) => {
-      if (part === undefined) throw invalidArgument(`The variable of '${path}' is too large to be compared with masks. Leave out "expected"`);
+      if (part === undefined)
+        throw invalidArgument(
+          `The variable of '${path}' is too large to be compared with masks. Leave out "expected"`,
+        );
       const variable = variables[part.variable];
-      if (variable === undefined) throw forbidden(`To expect a value at '${path}', you need the permission READ_PROCESS_INSTANCE.`);
+      if (variable === undefined)
+        throw forbidden(`To expect a value at '${path}', you need the permission READ_PROCESS_INSTANCE.`);
       return { value: variable.before, path: part.path };
     });
     const masked = stored.find((each) => each.value.isMaskedAt(each.path));

@@ -21,23 +21,33 @@ export async function shownReport(
   // If a value that equals the stored one were reported as no change, a dry run would confirm guesses.
   const hidesEquality =
     !seesAllValues(call) &&
-    report.edits.some(({ part }) => part === undefined || variables[part.variable]?.before.isMaskedAt(part.path) !== false);
+    report.edits.some(
+      ({ part }) => part === undefined || variables[part.variable]?.before.isMaskedAt(part.path) !== false,
+    );
   const changes: CorrectedVariable[] = [];
   for (const change of report.changes) {
     const count = hidesEquality ? change.count : change.changedCount;
     if (count > 0) changes.push(await shownChange({ ...change, count }, call));
   }
-  const kept = report.kept.flatMap(({ scopeKey, changedScopeKey = scopeKey, count, changedCount, ...value }) =>
-    hidesEquality || changedCount > 0
-      ? { ...value, scopeKey: keyToText(hidesEquality ? scopeKey : changedScopeKey), count: hidesEquality ? count : changedCount }
-      : [],
+  const kept = report.kept.flatMap(
+    ({ scopeKey, changedScopeKey = scopeKey, count, changedCount, ...value }) =>
+      hidesEquality || changedCount > 0
+        ? {
+            ...value,
+            scopeKey: keyToText(hidesEquality ? scopeKey : changedScopeKey),
+            count: hidesEquality ? count : changedCount,
+          }
+        : [],
   );
   const steps = report.steps.map((step) => shownStep(step, variables, hidesEquality));
   const { hasMoreKept, hasMoreSteps, skipped } = report;
   return { changes, kept, hasMoreKept, skipped, steps, hasMoreSteps };
 }
 
-export async function shownChange(change: Omit<ReportedChange, 'changedCount'>, call: Call): Promise<CorrectedVariable> {
+export async function shownChange(
+  change: Omit<ReportedChange, 'changedCount'>,
+  call: Call,
+): Promise<CorrectedVariable> {
   const { kind, name, path, elementId, count, hasMoreLostFields } = change;
   const lostFields = await shownFields(change, call).catch(() => undefined);
   return {
@@ -52,7 +62,10 @@ export async function shownChange(change: Omit<ReportedChange, 'changedCount'>, 
 }
 
 /** Undefined if the caller may change the variable, but not read it. */
-async function shownFields(change: Omit<VariableChange, 'kind'>, call: Call): Promise<readonly string[] | undefined> {
+async function shownFields(
+  change: Omit<VariableChange, 'kind'>,
+  call: Call,
+): Promise<readonly string[] | undefined> {
   const { access } = call;
   const paths = change.lostFields.map(({ path }) => path);
   if (paths.length === 0) return [];

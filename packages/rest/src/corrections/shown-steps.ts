@@ -28,7 +28,11 @@ export function shownStep(
   const isConnector = isConnectorType(step.jobType);
   let { isIncomplete } = step;
   /** Ends at the limit, so a large variable costs no more than a small one. */
-  const collect = <Item>(leaves: Iterable<Leaf>, itemOf: (leaf: Leaf) => Item | undefined, into = new Map<string, Item>()) => {
+  const collect = <Item>(
+    leaves: Iterable<Leaf>,
+    itemOf: (leaf: Leaf) => Item | undefined,
+    into = new Map<string, Item>(),
+  ) => {
     for (const leaf of leaves) {
       const id = `${leaf.variable.scopeKey} ${pathOf(leaf)}`;
       const item = into.has(id) ? undefined : itemOf(leaf);
@@ -49,7 +53,11 @@ export function shownStep(
       const variable = variables[part.variable];
       if (variable === undefined) isIncomplete = true;
       // The variable `error` of a failed job is the response of its service.
-      else if (!(variable.name === 'error' && variable.scopeKey === step.elementInstanceKey && step.jobType !== ''))
+      else if (!(
+        variable.name === 'error' &&
+        variable.scopeKey === step.elementInstanceKey &&
+        step.jobType !== ''
+      ))
         for (const path of expand(variable, part)) yield { variable, path };
     }
   }
@@ -70,10 +78,18 @@ export function shownStep(
     (leaf) => (isOffered(leaf) ? inputAt(leaf, hidesEquality) : undefined),
     changed,
   );
-  const read = step.fields.filter(({ input }) => !isConnector || (input.length > 0 && !input.some(isCredentialName)));
+  const read = step.fields.filter(
+    ({ input }) => !isConnector || (input.length > 0 && !input.some(isCredentialName)),
+  );
   const offered = (leaf: Leaf) => (isOffered(leaf) ? fieldAt(leaf) : undefined);
-  const fields = collect(leavesOf(read, (variable, field) => fieldPaths(variable, field, listsWithRow(read, field))), offered);
-  const copies = collect(leavesOf(step.copies, (variable) => valuePaths(variable, [], [])), offered);
+  const fields = collect(
+    leavesOf(read, (variable, field) => fieldPaths(variable, field, listsWithRow(read, field))),
+    offered,
+  );
+  const copies = collect(
+    leavesOf(step.copies, (variable) => valuePaths(variable, [], [])),
+    offered,
+  );
   return {
     incidentKey: keyToText(step.incidentKey),
     elementId: step.elementId,
@@ -98,7 +114,10 @@ function isCredential({ variable, path }: Leaf): boolean {
 }
 
 function isAddress({ variable, path }: Leaf): boolean {
-  return (variable.name === 'url' && path.length === 0) || URL_OR_SECRET.test(variable.before.real?.at(path)?.text ?? '');
+  return (
+    (variable.name === 'url' && path.length === 0) ||
+    URL_OR_SECRET.test(variable.before.real?.at(path)?.text ?? '')
+  );
 }
 
 /** The single values of an input. An object or a list that is created, removed or hidden is one value. */
@@ -108,10 +127,22 @@ function* inputPaths(variable: ShownVariable, path: Path, skipsUnchanged: boolea
   const [old, next] = [before.shown?.at(path), after.shown?.at(path)];
   const isParentOpen = path.length === 0 || isOpen(before.shown?.at(path.slice(0, -1)));
   // A path may lead into a list, whose items all have the field, or into a value that is hidden or missing.
-  if (old === undefined && !(isParentOpen && fits(before.shown?.at(path.slice(0, -1)), path.at(-1))) && path.length > 0)
-    return yield* before.real?.at(path) === undefined ? inputPaths(variable, path.slice(0, -1), skipsUnchanged) : [path];
+  if (
+    old === undefined &&
+    !(isParentOpen && fits(before.shown?.at(path.slice(0, -1)), path.at(-1))) &&
+    path.length > 0
+  )
+    return yield* before.real?.at(path) === undefined
+      ? inputPaths(variable, path.slice(0, -1), skipsUnchanged)
+      : [path];
   const steps = new Set([...(old?.children.keys() ?? []), ...(next?.children.keys() ?? [])]);
-  if (!isOpen(old) || !isOpen(next) || old.isList !== next.isList || steps.size === 0 || path.length >= MAX_PATH_STEPS - 1)
+  if (
+    !isOpen(old) ||
+    !isOpen(next) ||
+    old.isList !== next.isList ||
+    steps.size === 0 ||
+    path.length >= MAX_PATH_STEPS - 1
+  )
     return yield path;
   for (const step of steps) yield* inputPaths(variable, [...path, step], skipsUnchanged);
 }
@@ -135,7 +166,12 @@ function inputAt(leaf: Leaf, hidesEquality: boolean): StepInput {
   const old = before.textAt(path) ?? null;
   const next = after.textAt(path) ?? null;
   // The successor of a masked value is hidden too, whatever it is.
-  return { path: pathOf(leaf), before: old, after: !isChanged ? old : isMasked && next !== null ? HIDDEN : next, isChanged };
+  return {
+    path: pathOf(leaf),
+    before: old,
+    after: !isChanged ? old : isMasked && next !== null ? HIDDEN : next,
+    isChanged,
+  };
 }
 
 /** A step that has one row of a list as its loop item is not offered the other rows for seeing the whole variable. */
@@ -148,7 +184,13 @@ function listsWithRow(fields: readonly ReportedField[], field: ReportedField): r
 }
 
 /** Follows the path that the step reads through the stored value, up to the first part that is missing. */
-function* fieldPaths(variable: ShownVariable, field: ReportedField, skipped: readonly Path[], at: Path = [], next = 0): Generator<Path> {
+function* fieldPaths(
+  variable: ShownVariable,
+  field: ReportedField,
+  skipped: readonly Path[],
+  at: Path = [],
+  next = 0,
+): Generator<Path> {
   const step = field.path[next];
   const real = variable.before.real?.at(at);
   if (step === undefined) return yield* valuePaths(variable, at, skipped);

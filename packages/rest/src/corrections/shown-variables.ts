@@ -1,5 +1,13 @@
 /** The variables of the engine's report, with the values that the caller may see (spec 13 §9.7). */
-import { documentEntries, documentFromEntries, isPermitted, type JsonDocument, jsonString, type JsonText, keyToText } from '@grevy/protocol';
+import {
+  documentEntries,
+  documentFromEntries,
+  isPermitted,
+  type JsonDocument,
+  jsonString,
+  type JsonText,
+  keyToText,
+} from '@grevy/protocol';
 import type { ReportedVariable } from '@grevy/protocol/correction-report';
 import { groupBy } from '@grevy/protocol/group-by';
 import { JsonTree } from '@grevy/protocol/json-tree';
@@ -85,7 +93,8 @@ function sentValues({ edits = [], variables, localVariables = [] }: SentValues) 
     const parsed = parseVariablePath(path);
     if (!parsed.ok || value === undefined) return [];
     const [name, ...steps] = parsed.path;
-    const wrap = (inner: JsonText, step: PathStep) => (typeof step === 'number' ? inner : documentFromEntries([[step, inner]]));
+    const wrap = (inner: JsonText, step: PathStep) =>
+      typeof step === 'number' ? inner : documentFromEntries([[step, inner]]);
     return { name, value: steps.reduceRight(wrap, value) };
   });
   return [...whole, ...edited];

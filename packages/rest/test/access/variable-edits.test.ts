@@ -35,7 +35,8 @@ beforeAll(async () => {
 }, 60_000);
 afterAll(() => server.stop());
 
-const post = (path: string, body: object | string, headers = ADMIN) => send(server, 'POST', path, { headers, body });
+const post = (path: string, body: object | string, headers = ADMIN) =>
+  send(server, 'POST', path, { headers, body });
 const search = async (kind: string, filter: object) => (await post(`/${kind}/search`, { filter })).body.items;
 const start = async (processDefinitionId: string, variables: object = CASE) =>
   (await post('/process-instances', { processDefinitionId, variables })).body.processInstanceKey;
@@ -122,7 +123,9 @@ describe('a dry run', () => {
     expect(body.changes.map(({ elementId }) => elementId)).toEqual(['notice', 'text']);
     expect(body.kept).toMatchObject([{ kind: 'CALLER', name: 'customer', elementId: 'notice' }]);
     expect(JSON.stringify(body)).not.toContain(incident.key);
-    expect((await incident.preview({ edits: [{ ...edit, scopeKey: incident.key }] }, clerk)).status).toBe(403);
+    expect((await incident.preview({ edits: [{ ...edit, scopeKey: incident.key }] }, clerk)).status).toBe(
+      403,
+    );
   });
 
   it.each([
@@ -160,8 +163,16 @@ it('corrects the case as its preview says, and audits each variable', async () =
     { kind: 'REMOVED', path: 'coupon' },
   ]);
   expect((await correct({ edits, reportResult: true }, olga)).body).toEqual(previewed.body);
-  expect((await correct({ edits })).body.reason).toEqual({ kind: 'INVALID_PATH', path: 'coupon', part: 'coupon', problem: 'MISSING' });
-  expect((await correct({ edits: edits.slice(0, 2) })).body.reason).toEqual({ kind: 'UNEXPECTED_VALUE', path: 'customer.note' });
+  expect((await correct({ edits })).body.reason).toEqual({
+    kind: 'INVALID_PATH',
+    path: 'coupon',
+    part: 'coupon',
+    problem: 'MISSING',
+  });
+  expect((await correct({ edits: edits.slice(0, 2) })).body.reason).toEqual({
+    kind: 'UNEXPECTED_VALUE',
+    path: 'customer.note',
+  });
 
   const audited = async () =>
     (await search('audit-logs', { actorId: 'olga', processInstanceKey: key })).map(

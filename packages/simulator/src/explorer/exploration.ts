@@ -311,6 +311,7 @@ class RunningScenario {
 
   async #call(caller: string, request: Request): Promise<Response> {
     const { product } = this;
+    for (const oracle of this.#oracles) await oracle.beforeCall?.(caller, request);
     const firstRecord = product.records.length;
     const response = await product.call(caller, request);
     this.operations[request.operation] ||= response.isSuccess;

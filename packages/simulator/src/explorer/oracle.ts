@@ -28,6 +28,8 @@ export class Violation extends Error {
 
 /** Each method throws a `Violation`. The requests that an oracle makes itself are not shown to oracles. */
 export interface Oracle {
+  /** Before each request of the scenario. The oracle may read, and changes nothing. */
+  beforeCall?(caller: string, request: Request): Promise<void>;
   /** After each request of the scenario. */
   afterCall?(exchange: Exchange): void | Promise<void>;
   /** After each action of the scenario. `response` is that of a call or a deployment. */

@@ -111,14 +111,21 @@ function variablesForCalledProcess({ processing, element, key }: ElementContext<
 }
 
 /** Whether the called process gets the variable of this name that the call activity sees. */
-export function passesVariable({ processing, element, key }: ElementContext<CallActivity>, name: string): boolean {
+export function passesVariable(
+  { processing, element, key }: ElementContext<CallActivity>,
+  name: string,
+): boolean {
   if (element.propagateAllParentVariables) return true;
   return passesLocalVariables(element) && processing.state.localVariable(key, name) !== undefined;
 }
 
 /** The loop variables alone are not handed over, as in 8.3. */
 function passesLocalVariables({ inputMappings, listeners, flowScope }: CallActivity): boolean {
-  return inputMappings !== undefined || listeners.start.length > 0 || flowScope.elementType !== 'MULTI_INSTANCE_BODY';
+  return (
+    inputMappings !== undefined ||
+    listeners.start.length > 0 ||
+    flowScope.elementType !== 'MULTI_INSTANCE_BODY'
+  );
 }
 
 /**

@@ -53,10 +53,20 @@ export function setLocalVariable(
   finishWrite(processing, owner, changes);
 }
 
-export function deleteVariable(processing: Processing, scopeKey: Key, owner: VariableOwner, name: string): void {
+export function deleteVariable(
+  processing: Processing,
+  scopeKey: Key,
+  owner: VariableOwner,
+  name: string,
+): void {
   const variable = processing.state.localVariable(scopeKey, name);
   if (variable !== undefined)
-    processing.event('VARIABLE', 'DELETED', variable.key, variableValue(scopeKey, owner, name, variable.value));
+    processing.event(
+      'VARIABLE',
+      'DELETED',
+      variable.key,
+      variableValue(scopeKey, owner, name, variable.value),
+    );
 }
 
 /**

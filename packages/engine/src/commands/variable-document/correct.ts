@@ -46,7 +46,8 @@ export const correctVariables = guarded<'VARIABLE_DOCUMENT', ReadonlyMap<Key, In
     const empty = steps.slice(0, 1).map(({ incident }) => updateOf(incident.processInstanceKey, []));
     for (const [index, update] of (updates.length > 0 ? updates : empty).entries()) {
       const key = processing.newEvent('VARIABLE_DOCUMENT', 'UPDATED', update);
-      if (index === 0) processing.respond('VARIABLE_DOCUMENT', 'UPDATED', key, { ...update, changes, report });
+      if (index === 0)
+        processing.respond('VARIABLE_DOCUMENT', 'UPDATED', key, { ...update, changes, report });
     }
   },
   onError: rejectIfBudgetSpent,
@@ -63,7 +64,8 @@ function failedStepsOf(
   const steps: FailedStep[] = [];
   for (const [key, incident] of incidents) {
     const step = failedStepOf(processing, key, incident);
-    if (step === undefined) return new CorrectionRejection({ kind: 'MISSING_STEP', stepId: incident.elementId });
+    if (step === undefined)
+      return new CorrectionRejection({ kind: 'MISSING_STEP', stepId: incident.elementId });
     steps.push(step);
   }
   return steps;

@@ -41,7 +41,11 @@ export function editVariables(
   );
   const scope = scopes.at(-1);
   if (scope === undefined)
-    return reject(processing, request, new CorrectionRejection({ kind: 'MISSING_STEP', stepId: owner.elementId }));
+    return reject(
+      processing,
+      request,
+      new CorrectionRejection({ kind: 'MISSING_STEP', stepId: owner.elementId }),
+    );
   const found = findVariables(scope, scopes, { ...request, variables });
   if (found instanceof Rejection) return reject(processing, request, found);
   const refreshes = request.refreshesCopies ? 'ALL' : 'NONE';
@@ -57,14 +61,21 @@ export function editVariables(
   const update = { ...updateOf(key, all.filter(isInUpdate)), updateSemantics: request.updateSemantics };
   const others = new Map(
     [...plan.writes]
-      .map(([scopeKey, writes]) => [scopeKey, new Map([...writes].filter(([, each]) => !isInUpdate(each)))] as const)
+      .map(
+        ([scopeKey, writes]) =>
+          [scopeKey, new Map([...writes].filter(([, each]) => !isInUpdate(each)))] as const,
+      )
       .filter(([, writes]) => writes.size > 0),
   );
   const task = all.length === 0 ? undefined : taskToUpdate(processing, key);
   if (task !== undefined && !checkUnchanging(processing, task.value, 'update the variables of')) return;
   if (task !== undefined && hasUpdatingListeners(scope)) {
     if (request.ifMissing || others.size + plan.loops.size > 0 || all.some(({ isRemoved }) => isRemoved))
-      return reject(processing, request, new CorrectionRejection({ kind: 'TASK_LISTENERS', stepId: owner.elementId }));
+      return reject(
+        processing,
+        request,
+        new CorrectionRejection({ kind: 'TASK_LISTENERS', stepId: owner.elementId }),
+      );
     return updateVariablesOfTask(processing, task, update, report);
   }
 
@@ -88,19 +99,28 @@ function findVariables(
 ): { readonly given: readonly GivenVariable[]; readonly skipped: readonly string[] } | Rejection {
   const byPath = readEdits(request.edits);
   if (byPath instanceof Rejection) return byPath;
-  const whole = documentEntries(request.variables).map(
-    ([name, value]): ScopedEdit => ({ path: [name], value, scopeKey: NO_KEY }),
-  );
+  const whole = documentEntries(request.variables).map(([name, value]): ScopedEdit => ({
+    path: [name],
+    value,
+    scopeKey: NO_KEY,
+  }));
   const variables = new Map<string, EditedVariable & { readonly edits: Edit[] }>();
   const skipped: string[] = [];
   for (const edit of [...byPath, ...whole]) {
     const { path, scopeKey } = edit;
     const [name] = path;
     const owner =
-      scopeKey === NO_KEY ? ownerOf(name, scope, scopes, request) : scopes.find(({ key }) => key === scopeKey);
+      scopeKey === NO_KEY
+        ? ownerOf(name, scope, scopes, request)
+        : scopes.find(({ key }) => key === scopeKey);
     if (owner === undefined) return foreignScope(scopeKey, scope.key);
     const id = `${owner.key} ${name}`;
-    const variable = variables.get(id) ?? { scope: owner, name, previous: localValue(owner, name), edits: [] };
+    const variable = variables.get(id) ?? {
+      scope: owner,
+      name,
+      previous: localValue(owner, name),
+      edits: [],
+    };
     if (request.ifMissing && valueAt(variable, path) !== undefined) {
       skipped.push(edit.index === undefined ? name : formatVariablePath(path));
     } else {

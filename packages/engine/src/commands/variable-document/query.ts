@@ -17,10 +17,20 @@ import { updateVariables } from './update.js';
 /** @param position the position that the command would have */
 export function queryVariableChange(
   { state, environment, chains }: Engine,
-  { key, value, authorizedTenants, sender }: Pick<CommandRequest<'VARIABLE_DOCUMENT'>, 'key' | 'value' | 'authorizedTenants' | 'sender'>,
-  { requestId, position, nowMs }: { readonly requestId: RequestId; readonly position: number; readonly nowMs: number },
+  {
+    key,
+    value,
+    authorizedTenants,
+    sender,
+  }: Pick<CommandRequest<'VARIABLE_DOCUMENT'>, 'key' | 'value' | 'authorizedTenants' | 'sender'>,
+  {
+    requestId,
+    position,
+    nowMs,
+  }: { readonly requestId: RequestId; readonly position: number; readonly nowMs: number },
 ): EngineResponse {
-  const [intent, handler] = key === NO_KEY ? (['UPDATE', updateVariables] as const) : (['CORRECT', correctVariables] as const);
+  const [intent, handler] =
+    key === NO_KEY ? (['UPDATE', updateVariables] as const) : (['CORRECT', correctVariables] as const);
   const command: RecordOf<'VARIABLE_DOCUMENT'> = {
     ...{ position, sourceRecordPosition: -1, key, timestamp: nowMs, recordType: 'COMMAND' },
     ...{ valueType: 'VARIABLE_DOCUMENT', intent, rejectionType: 'NULL_VAL', rejectionReason: '' },
@@ -33,20 +43,34 @@ export function queryVariableChange(
   const attempt = (process: (processing: Processing) => void): EngineResponse | undefined => {
     state.mark();
     const batch = new Batch(position + 1, position, nowMs, 1, environment.limits.maxBatchBytes);
-    const processing = new Processing(state, environment, batch, command, requestId, new Map(), new LoopCaches(), chains);
+    const processing = new Processing(
+      state,
+      environment,
+      batch,
+      command,
+      requestId,
+      new Map(),
+      new LoopCaches(),
+      chains,
+    );
     try {
       process(processing);
     } finally {
       state.rollback();
     }
     // The listeners of a user task would have their turn first.
-    const [record] = [...(processing.newAwaitedResults?.values() ?? [])].flatMap(({ response }) => response ?? []);
+    const [record] = [...(processing.newAwaitedResults?.values() ?? [])].flatMap(
+      ({ response }) => response ?? [],
+    );
     return processing.responses[0] ?? (record && { kind: 'accepted', requestId, record });
   };
   const held = holdViolation(state, command);
   if (held !== undefined) return rejected('INVALID_STATE', held);
   try {
-    return attempt((processing) => handler.process(processing, command)) ?? rejected('PROCESSING_ERROR', 'The dry run has no result');
+    return (
+      attempt((processing) => handler.process(processing, command)) ??
+      rejected('PROCESSING_ERROR', 'The dry run has no result')
+    );
   } catch (error) {
     const response = attempt((processing) => {
       if (error instanceof BatchSizeExceededError) handler.onTooLarge?.(processing, command);

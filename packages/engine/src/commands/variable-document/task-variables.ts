@@ -22,6 +22,8 @@ export function updateVariablesOfTask(
     processing,
     'UPDATING',
     { ...task, variables: document.variables, changedAttributes: ['variables'] },
-    report === '' ? undefined : { valueType: 'VARIABLE_DOCUMENT', intent: 'UPDATED', key, value: { ...document, report } },
+    report === ''
+      ? undefined
+      : { valueType: 'VARIABLE_DOCUMENT', intent: 'UPDATED', key, value: { ...document, report } },
   );
 }

@@ -8,16 +8,28 @@ import type { Rejection } from '../../kernel/rejection.js';
 
 type Command = RecordOf<'VARIABLE_DOCUMENT'>;
 
-export function reject(processing: Processing, value: ValueOf<'VARIABLE_DOCUMENT'>, rejection: Rejection): void {
+export function reject(
+  processing: Processing,
+  value: ValueOf<'VARIABLE_DOCUMENT'>,
+  rejection: Rejection,
+): void {
   const { type, reason } = rejection;
   const { intent, key } = processing.command;
-  processing.rejectAs('VARIABLE_DOCUMENT', intent === 'CORRECT' ? intent : 'UPDATE', key, value, type, reason);
+  processing.rejectAs(
+    'VARIABLE_DOCUMENT',
+    intent === 'CORRECT' ? intent : 'UPDATE',
+    key,
+    value,
+    type,
+    reason,
+  );
   const isTyped = value.reportsOutcome && rejection instanceof CorrectionRejection;
   processing.respondRejected(type, isTyped ? encodeCorrectionReason(rejection.cause) : reason);
 }
 
 export function rejectIfBudgetSpent(processing: Processing, { value }: Command, error: unknown): boolean {
-  if (error instanceof BudgetSpentError) reject(processing, value, new CorrectionRejection({ kind: 'BUDGET_SPENT' }));
+  if (error instanceof BudgetSpentError)
+    reject(processing, value, new CorrectionRejection({ kind: 'BUDGET_SPENT' }));
   return error instanceof BudgetSpentError;
 }
 

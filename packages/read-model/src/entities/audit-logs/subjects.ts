@@ -234,7 +234,9 @@ export function subjectOfPart({ valueType, intent, key, value }: AnyRecord): Sub
       return resource(value.resourceName);
     case 'VARIABLE':
       return {
-        operationType: AUDITED_OPERATIONS.indexOf(intent === 'CREATED' ? 'CREATE' : intent === 'DELETED' ? 'DELETE' : 'UPDATE'),
+        operationType: AUDITED_OPERATIONS.indexOf(
+          intent === 'CREATED' ? 'CREATE' : intent === 'DELETED' ? 'DELETE' : 'UPDATE',
+        ),
         entityKey: key,
         // One correction can change several instances of a call hierarchy.
         instance: value.processInstanceKey,

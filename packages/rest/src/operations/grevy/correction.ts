@@ -43,7 +43,8 @@ export const CORRECTION_OPERATIONS = [
   operation({
     ...CORRECTION,
     path: '/grevy/incidents/{incidentKey}/correction/dry-run',
-    summary: 'Show the inputs of the failed steps before and after a correction, and the fields that they read',
+    summary:
+      'Show the inputs of the failed steps before and after a correction, and the fields that they read',
     handle: ({ path, body }, call) => correct(path.incidentKey, body, true, call).catch(throwWithReason),
   }),
   operation({
@@ -86,11 +87,15 @@ async function correct(
     return { changes };
   }
   // An empty dry run asks for the fields, so it lists outdated copies as kept instead of being rejected for them.
-  const isEmpty = variables === EMPTY_DOCUMENT && localVariables.length + refresh.length + requested.length === 0;
+  const isEmpty =
+    variables === EMPTY_DOCUMENT && localVariables.length + refresh.length + requested.length === 0;
   const isForced = force || (isDryRun && isEmpty);
   const send = (edits: readonly GivenEdit[], isOnlyTried: boolean) =>
     call.send(correctWithReport, { ...request, edits, isForced, refreshesCopies, isDryRun: isOnlyTried });
-  const report = await send(await editsForEngine(requested, 'CORRECT', call, (edits) => send(edits, true)), isDryRun);
+  const report = await send(
+    await editsForEngine(requested, 'CORRECT', call, (edits) => send(edits, true)),
+    isDryRun,
+  );
   if (!showsAll && !reportChanges) return undefined;
   const { skipped: _, ...result } = await shownReport(report, body, isDryRun, call);
   return showsAll ? result : { changes: result.changes };
@@ -114,7 +119,12 @@ async function edit(
       operationReference: body.operationReference,
     });
   const edits = await editsForEngine(body.edits ?? [], 'UPDATE', call, (tried) => send(tried, true));
-  const { changes, kept, hasMoreKept, skipped } = await shownReport(await send(edits, isDryRun), body, isDryRun, call);
+  const { changes, kept, hasMoreKept, skipped } = await shownReport(
+    await send(edits, isDryRun),
+    body,
+    isDryRun,
+    call,
+  );
   return { changes, kept, hasMoreKept, skipped };
 }
 

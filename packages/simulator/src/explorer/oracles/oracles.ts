@@ -3,6 +3,8 @@ import type { CreateOracle } from '../oracle.js';
 import { accessOracle } from './access/access-oracle.js';
 import { actorsOracle } from './actors.js';
 import { caughtErrorsOracle } from './caught-errors.js';
+import { previewsOracle } from './corrections/previews.js';
+import { rightFromTheStartOracle } from './corrections/right-from-the-start.js';
 import { deadEndsOracle } from './dead-ends.js';
 import { errorsOracle } from './errors.js';
 import { jobActivationsOracle } from './job-activations.js';
@@ -27,6 +29,7 @@ export const SINGLE_RUN_ORACLES: readonly CreateOracle[] = [
   caughtErrorsOracle,
   jobActivationsOracle,
   jobPoliciesOracle,
+  previewsOracle,
   secretsOracle,
   startTimersOracle,
   suspensionOracle,
@@ -37,7 +40,12 @@ export const SINGLE_RUN_ORACLES: readonly CreateOracle[] = [
   searchesOracle,
 ];
 
-export const ORACLES: readonly CreateOracle[] = [...SINGLE_RUN_ORACLES, partitionsOracle, repetitionsOracle];
+export const ORACLES: readonly CreateOracle[] = [
+  ...SINGLE_RUN_ORACLES,
+  partitionsOracle,
+  repetitionsOracle,
+  rightFromTheStartOracle,
+];
 
 /** A scenario with round trips leaves out the costly oracles. That of dead ends cancels the instances, also on both sides. */
 export const ROUND_TRIP_ORACLES: readonly CreateOracle[] = [errorsOracle, deadEndsOracle];

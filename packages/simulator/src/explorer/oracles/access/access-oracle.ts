@@ -150,8 +150,8 @@ function checkResultOfInstance({ request, response }: Exchange, unlimited: Right
 function checkChange(exchange: Exchange, verdict: Verdict): void {
   const { operation } = exchange.request;
   if (verdict === false) throw unpermitted(exchange);
-  // A dry run needs the permissions of the erasure, but sends no command.
-  if (operation.endsWith('/erasure-dry-run')) return;
+  // A dry run needs the permissions of its change, but sends no command.
+  if (operation.endsWith('dry-run')) return;
   // An erasure that finds no finished case starts no batch operation, and says so.
   if (operation.endsWith('/erasure') && objectOf(exchange.response.body)['batchOperationKey'] === null)
     return;

@@ -133,6 +133,8 @@ export const CHANGE_RULES: Rules = {
     onKey('elementInstanceKey', IN_INSTANCE, onProcess(UPDATE)),
     'SetVariables',
     'PUT /element-instances/{elementInstanceKey}/variables',
+    'POST /grevy/element-instances/{elementInstanceKey}/variable-edits',
+    'POST /grevy/element-instances/{elementInstanceKey}/variable-edits/dry-run',
   ),
   'POST /element-instances/ad-hoc-activities/{adHocSubProcessInstanceKey}/activation': onKey(
     'adHocSubProcessInstanceKey',
@@ -144,12 +146,16 @@ export const CHANGE_RULES: Rules = {
     'ResolveIncident',
     'POST /incidents/{incidentKey}/resolution',
   ),
-  'POST /grevy/incidents/{incidentKey}/correction': (context) => {
-    const { incidentKey = null, otherIncidentKeys } = context.fields;
-    const updates = onKey('key', IN_INSTANCE, onProcess(UPDATE));
-    const keys = [incidentKey, ...listOf(otherIncidentKeys)];
-    return all(...keys.map((key) => () => updates({ ...context, fields: { key } })))(context);
-  },
+  ...each(
+    (context) => {
+      const { incidentKey = null, otherIncidentKeys } = context.fields;
+      const updates = onKey('key', IN_INSTANCE, onProcess(UPDATE));
+      const keys = [incidentKey, ...listOf(otherIncidentKeys)];
+      return all(...keys.map((key) => () => updates({ ...context, fields: { key } })))(context);
+    },
+    'POST /grevy/incidents/{incidentKey}/correction',
+    'POST /grevy/incidents/{incidentKey}/correction/dry-run',
+  ),
 
   ...each(firstOf(updatesJob, completesTaskAsJob), 'CompleteJob', 'POST /jobs/{jobKey}/completion'),
   ...each(updatesJob, 'FailJob', 'POST /jobs/{jobKey}/failure', 'ThrowError', 'POST /jobs/{jobKey}/error'),

@@ -2,6 +2,7 @@
 import type { AnyRecord } from '@grevy/protocol';
 import type { Oracle } from '../../oracle.js';
 import type { Product, Request } from '../../product.js';
+import { itemIn, itemsIn, textIn } from '../searches/item.js';
 import { hadChoice } from './partitions.js';
 import { TwinRun } from './twin-run.js';
 
@@ -12,7 +13,7 @@ const REPEATABLE = [
   /^(PUT|PATCH|DELETE) /,
   /^POST \/grevy\/(job-policies|schedules)\//,
   /^POST \/(deployments|decision-definitions\/evaluation)$/,
-  /^POST .*\}\/(deletion|cancellation|business-id-assignment|correction|resolution|completion|failure|error|assignment|suspension|resumption)$/,
+  /^POST .*\}\/(deletion|cancellation|business-id-assignment|correction|variable-edits|resolution|completion|failure|error|assignment|suspension|resumption)$/,
 ];
 
 export function repetitionsOracle(product: Product): Oracle {
@@ -21,12 +22,20 @@ export function repetitionsOracle(product: Product): Oracle {
     installation: { ...product.installation, brokers: 1 },
     isSentTwice: (request, records) =>
       (REPEATABLE.some((pattern) => pattern.test(request.operation)) &&
+        !removesItem(request) &&
         !hasMovedTokensByVariables(records) &&
         !isStuckAtListener(records) &&
         !cancelsStuckInstance(records, product)) ||
       isUniqueMessage(request),
     hadChoice: (outcome) => product.partitionIds.length > 1 && hadChoice(outcome),
   });
+}
+
+/** A position names another item once the first request has removed one. Only an expected value can tell them apart. */
+function removesItem({ body }: Request): boolean {
+  return itemsIn(itemIn(body)['edits']).some(
+    ({ path, unset }) => unset === true && textIn(path).endsWith(']'),
+  );
 }
 
 /** The id of a message is remembered for its time to live. */

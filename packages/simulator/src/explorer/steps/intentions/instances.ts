@@ -31,7 +31,8 @@ export const INSTANCE_INTENTIONS: readonly Intention[] = [
     isEssential: true,
     draw: resolve,
   },
-  { operations: /\{incidentKey\}\/correction$/, weight: 4, draw: correct },
+  { operations: /\{incidentKey\}\/correction/, weight: 8, draw: correct },
+  { operations: /\{elementInstanceKey\}\/variable-edits/, weight: 8, draw: editVariables },
   { operations: /\/ad-hoc-activities\//, weight: 6, isEssential: true, draw: activateAdHoc },
   {
     operations:
@@ -149,6 +150,23 @@ function setVariables(situation: Situation): Fields | undefined {
   );
 }
 
+function editVariables(situation: Situation): Fields | undefined {
+  const fields = setVariables(situation);
+  return fields && { ...fields, ...drawChanges(situation) };
+}
+
+/** A round trip through exported records keeps a removed variable as null, so a crowded scenario removes none. */
+function drawChanges({ dice, isCrowded }: Situation): Fields {
+  if (dice.chance(0.4)) return { variables: drawVariables(dice, 0.5), edits: undefined };
+  const edits = dice.times(1, 2, () => {
+    const name = dice.oneOf(['x', 'x', 'key', 'paid', 'items', 'items[1]', 'items[2]', 'scan.documentId']);
+    const isRemoved = dice.chance(0.2) && !(isCrowded && VARIABLE_NAMES.includes(name));
+    const value = isRemoved ? undefined : drawValue(dice, name.includes('[') ? 'item' : name);
+    return { path: name, value, unset: isRemoved, expected: undefined, scopeKey: undefined };
+  });
+  return { variables: undefined, edits };
+}
+
 function resolve(situation: Situation): Fields | undefined {
   const incident = situation.dice.anyOf(replayedRowsOf(situation.product, (state) => state.incidents));
   return incident && { incidentKey: situation.placeholder('incident', incident.key) };
@@ -166,11 +184,12 @@ function correct(situation: Situation): Fields | undefined {
   return {
     incidentKey: situation.placeholder('incident', incident.key),
     otherIncidentKeys: others.map(({ key }) => situation.placeholder('incident', key)),
-    variables: drawVariables(dice, 0.5),
+    ...drawChanges(situation),
     scopeId: dice.anyOf(['', elementId, bpmnProcessId]) ?? '',
     localVariables: [],
     refresh: [],
     reportChanges: true,
+    reportResult: dice.chance(0.7),
   };
 }
 
