@@ -194,9 +194,17 @@ it('lets the client preview and apply edits, with every digit', async () => {
   onTestFinished(() => client.close());
   const request = { incidentKey, edits: [{ path: 'payee.no', value: 12345678901234567891n, expected: 1 }] };
   const preview = await client.correctIncident({ ...request, dryRun: true });
-  expect(preview.steps[0].inputs).toContainEqual({ path: 'no', before: '1', after: '12345678901234567891', isChanged: true });
+  expect(preview.steps[0].inputs).toContainEqual({
+    path: 'no',
+    before: '1',
+    after: '12345678901234567891',
+    isChanged: true,
+  });
   expect(await client.correctIncident(request)).toEqual(preview);
-  const { kept } = await client.editVariables({ elementInstanceKey: key, edits: [{ path: 'payee.no', unset: true }] });
+  const { kept } = await client.editVariables({
+    elementInstanceKey: key,
+    edits: [{ path: 'payee.no', unset: true }],
+  });
   expect(kept).toMatchObject([{ kind: 'COPY', name: 'no' }]);
 });
 

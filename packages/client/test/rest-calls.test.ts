@@ -49,7 +49,12 @@ it.each([
   ],
   [
     'POST /v2/grevy/incidents/7/correction/dry-run',
-    { edits: [{ path: 'a', value: null, scopeKey: '8' }], force: true, otherIncidentKeys: ['9'], reportResult: true },
+    {
+      edits: [{ path: 'a', value: null, scopeKey: '8' }],
+      force: true,
+      otherIncidentKeys: ['9'],
+      reportResult: true,
+    },
     () =>
       client.correctIncident({
         incidentKey: 7n,
@@ -63,7 +68,8 @@ it.each([
   [
     'POST /v2/grevy/element-instances/7/variable-edits',
     { edits: [{ path: 'a[1]', unset: true, expected: 5 }] },
-    () => client.editVariables({ elementInstanceKey: '7', edits: [{ path: 'a[1]', unset: true, expected: 5n }] }),
+    () =>
+      client.editVariables({ elementInstanceKey: '7', edits: [{ path: 'a[1]', unset: true, expected: 5n }] }),
     { a: 1 },
   ],
   ['GET /v2/user-tasks/7', '', () => userTasks.get(TASK), { a: 1 }],

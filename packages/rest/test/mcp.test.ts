@@ -278,7 +278,9 @@ describe('an order with an incident, a user task and a message', () => {
     });
     const { changes } = await admin.json('resolveIncident', { incidentKey, edits });
     expect(changes).toEqual(JSON.parse(preview).changes);
-    expect((await first('searchVariables', { processInstanceKey, name: 'total' })).value).toBe(String(2 ** 60));
+    expect((await first('searchVariables', { processInstanceKey, name: 'total' })).value).toBe(
+      String(2 ** 60),
+    );
   });
 });
 

@@ -2,6 +2,7 @@
 import type { CorrectedStep, CorrectedVariable, KeptValue } from '@grevy/api';
 import { formatKeptValue } from '@grevy/protocol/correction-words';
 import type { ComponentChildren } from 'preact';
+import { useEffect } from 'preact/hooks';
 import { counted } from '../format/numbers.js';
 import { formatRejection } from '../format/rejections.js';
 import { Icon } from '../parts/icon.js';
@@ -35,7 +36,10 @@ export async function hasUnseenWarning(preview: Preview<DryRun>): Promise<boolea
 }
 
 /** The preview shows a rejection together with its remedies. @throws any other error of the request */
-export async function isRejectedInPreview(request: Promise<unknown>, preview: Preview<DryRun>): Promise<boolean> {
+export async function isRejectedInPreview(
+  request: Promise<unknown>,
+  preview: Preview<DryRun>,
+): Promise<boolean> {
   try {
     await request;
     return false;
@@ -66,43 +70,51 @@ export function EditPreview({
   children,
 }: EditPreviewProps) {
   const { outcome, isCurrent } = preview;
+  // A preview that has grown would cover the field in which the person types.
+  useEffect(() => {
+    document
+      .querySelector(':is(.value-field, .new-variable .field):focus-within')
+      ?.scrollIntoView({ block: 'nearest' });
+  }, [outcome]);
   if (outcome === undefined) return null;
   const { result, error } = outcome;
   return (
     <section class="edit-preview" aria-label="Preview" aria-busy={!isCurrent} aria-live="polite" tabIndex={0}>
       <h3>Preview</h3>
-      {result === undefined ? (
-        <p class="red">{formatRejection(error)}</p>
-      ) : (
-        <Effects dryRun={result} nameOf={nameOf} />
-      )}
+      {result === undefined && <p class="red">{formatRejection(error)}</p>}
+      {result?.kept.map((each, index) => (
+        <p key={index} class="warning">
+          {formatKeptValue({ ...each, elementId: nameOf(each.elementId) })}.
+        </p>
+      ))}
+      {result?.hasMoreKept === true && <p class="warning">More may keep an old value than can be listed.</p>}
       {reasonOf(outcome)?.kind === 'UNEXPECTED_VALUE' && (
         <button type="button" onClick={onReload}>
           Load the current values
         </button>
       )}
-      {onRefreshCopies !== undefined && (refreshesCopies || result?.kept.some(({ isRefreshable }) => isRefreshable) === true) && (
-        <Choice isOn={refreshesCopies} onChange={onRefreshCopies}>
-          Also refresh the copies of running steps and called processes
-        </Choice>
-      )}
+      {onRefreshCopies !== undefined &&
+        (refreshesCopies || result?.kept.some(({ isRefreshable }) => isRefreshable) === true) && (
+          <Choice isOn={refreshesCopies} onChange={onRefreshCopies}>
+            Also refresh the copies of running steps and called processes
+          </Choice>
+        )}
       {children}
+      {result !== undefined && <Effects dryRun={result} nameOf={nameOf} />}
     </section>
   );
 }
 
 function Effects({ dryRun, nameOf }: { dryRun: DryRun; nameOf: EditPreviewProps['nameOf'] }) {
-  const { changes, kept, hasMoreKept, steps = [], hasMoreSteps } = dryRun;
+  const { changes, steps = [], hasMoreSteps } = dryRun;
   return (
     <>
-      {kept.map((each, index) => (
-        <p key={index} class="warning">
-          {formatKeptValue({ ...each, elementId: nameOf(each.elementId) })}.
-        </p>
-      ))}
-      {hasMoreKept && <p class="warning">More may keep an old value than can be listed.</p>}
-      {steps.map((step) => (
-        <StepInputs key={step.incidentKey} step={step} name={nameOf(step.elementId)} />
+      {steps.map((step, index) => (
+        <StepInputs
+          key={step.incidentKey}
+          step={step}
+          name={`${nameOf(step.elementId)}${steps.length > 1 ? ` (${index + 1} of ${steps.length})` : ''}`}
+        />
       ))}
       {hasMoreSteps === true && <p class="soft">The inputs of further items are not shown.</p>}
       {changes.map(({ kind, name, path = name, elementId, count, lostFields }, index) => (

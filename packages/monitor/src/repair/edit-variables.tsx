@@ -126,9 +126,11 @@ export function EditVariables({
           loaded.reload();
         }}
       >
-        {edited.length > 1 && preview.outcome?.error !== undefined && reasonOf(preview.outcome) === undefined && (
-          <p>Save the variables of parallel elements one element at a time.</p>
-        )}
+        {edited.length > 1 &&
+          preview.outcome?.error !== undefined &&
+          reasonOf(preview.outcome) === undefined && (
+            <p>Save the variables of parallel elements one element at a time.</p>
+          )}
       </EditPreview>
     </Dialog>
   );

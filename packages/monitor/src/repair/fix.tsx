@@ -16,7 +16,14 @@ import { jsonOf } from '../server/json-text.js';
 import { get, post, send } from '../server/request.js';
 import { never, useQuery } from '../server/use-query.js';
 import { NEEDS } from '../sign-in/needs.js';
-import { Choice, type DryRun, EditPreview, hasUnseenWarning, isRejectedInPreview, reasonOf } from './edit-preview.js';
+import {
+  Choice,
+  type DryRun,
+  EditPreview,
+  hasUnseenWarning,
+  isRejectedInPreview,
+  reasonOf,
+} from './edit-preview.js';
 import {
   correctionOf,
   type IncidentReason,
@@ -59,7 +66,14 @@ export function Fix({ processInstanceKey, processId, scopes, place, others, name
   const edits = [...entries.edits, ...added.edits];
   // An override applies only to the request whose rejection the person has read.
   const content = jsonOf([edits, refresh, hasOthers]);
-  const repair = { incidents, edits, refresh, refreshCopies: refreshCopies && edits.length > 0, force: forced === content, retries };
+  const repair = {
+    incidents,
+    edits,
+    refresh,
+    refreshCopies: refreshCopies && edits.length > 0,
+    force: forced === content,
+    retries,
+  };
   const correction = correctionOf(repair);
   const preview = usePreview<DryRun>(
     correction.path,
