@@ -352,8 +352,8 @@ export const MAX_COMPARED_LOOP_ITEMS = 32;
 export const MAX_REPORTED_CHANGES = 1_000;
 export const MAX_REPORTED_LOST_FIELDS = 50;
 
-/** The report on a correction has so many steps, so many inputs, fields and copies of each, and values up to this share of a batch. */
-export const CORRECTION_REPORT = { steps: 100, partsOfStep: 500, shareOfValues: 0.5 } as const;
+/** The report on a correction has so many steps, so many inputs, fields and copies of each, and this share of a batch in characters. */
+export const CORRECTION_REPORT = { steps: 100, partsOfStep: 500, share: 0.25 } as const;
 
 /** Tracing one input back to the variables of its case ends after so many paths. */
 export const MAX_TRACED_PATHS = 10_000;

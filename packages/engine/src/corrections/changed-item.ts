@@ -1,9 +1,12 @@
 /** Follows a change of a list into the item of one instance of its loop (spec 13 §9.7). */
-import type { FeelValue } from '@grevy/feel';
+import type { FeelList, FeelValue } from '@grevy/feel';
+import { memoize } from '@grevy/protocol';
+import { groupBy } from '@grevy/protocol/group-by';
+import type { PathStep } from '@grevy/protocol/variable-path';
 import type { ElementContext } from '../elements/element.js';
 import { type Copy, textOf } from './copies.js';
 import { repeatsActivation } from './failed-step.js';
-import { type Part, WHOLE } from './links.js';
+import { type Link, type Part, WHOLE } from './links.js';
 import { listAt, loopOf, positionsIn, type Row, rowOf } from './loop-rows.js';
 import { type ChangedView, type Influence, influenceOn } from './reached-variables.js';
 
@@ -24,64 +27,99 @@ export function changedItem(
   body: ChangedView,
   isForced: boolean,
 ): ChangedItem {
-  const byPosition = (variables: ChangedView['before']) => item.atPosition?.(variables);
-  const ofCollection = influenceOn(item.links, body.reached);
-  const row = rowOf(scope, body.before);
-  const before = () =>
-    row === undefined ? byPosition(body.before) : listAt(row.link.source, body.before)?.[row.position - 1];
-  // Only a computed collection can move rows without an edit saying so.
-  const isReordered =
-    ofCollection !== undefined && row?.link.passes !== true && item.mayRepeatItems?.(body.after) === true;
-  const guarded = () => (isForced ? item.whenForced?.(body.after) : item.compute(body.after));
+  const ofCollection = changeOf(item.links, body)?.influence;
   const whole = ofCollection && { ...ofCollection, parts: [WHOLE] };
+  const row = rowOf(scope, body.before);
+  const isRepeated = repeatsActivation(scope);
+  // Only a computed collection can move rows without an edit saying so.
+  const isComputed = row?.link.passes !== true;
+  const isReordered = whole !== undefined && isComputed && item.mayRepeatItems?.(body.after) === true;
   if (row === undefined) {
-    const isMisplaced =
-      isReordered || (whole !== undefined && repeatsActivation(scope) && guarded() === undefined);
-    return { influence: whole, isMisplaced, before, after: guarded };
+    const after = () => (isForced ? item.whenForced?.(body.after) : item.compute(body.after));
+    const isMisplaced = isReordered || (whole !== undefined && isRepeated && after() === undefined);
+    return { influence: whole, isMisplaced, before: () => item.atPosition?.(body.before), after };
   }
 
-  const ofList = influenceOn([{ ...row.link, passes: true }], body.reached);
-  if (ofList === undefined) return { influence: undefined, isMisplaced: isReordered, before, after: before };
   const [oldRows, rows] = [body.before, body.after].map((view) => listAt(row.link.source, view));
-  const hasOtherLength = rows?.length !== oldRows?.length;
-  const { parts, position } = ofList.parts.some(isReplacement)
-    ? { parts: [WHOLE], position: positionInNewList() }
-    : followRow(row, ofList.parts);
-  const { state } = scope.processing;
-  const keepsItems = state.inputCollections.has(scope.value.flowScopeKey);
-  const takesPosition = repeatsActivation(scope) || loopOf(scope)?.isSequential === true;
-  // A loop that has stored its items takes a corrected list only if that has the same length.
-  const missesChange = keepsItems && hasOtherLength && repeatsActivation(scope) && parts.length > 0;
-  const isShifted = !keepsItems && takesPosition && position !== row.position;
-  const influence = isShifted && repeatsActivation(scope) ? whole : parts[0] && { ...ofList, parts };
-  const after = () => {
-    if (missesChange) return before();
-    if (isShifted && repeatsActivation(scope)) return byPosition(body.after);
-    return position === undefined ? undefined : rows?.[position - 1];
-  };
-  return { influence, isMisplaced: isReordered || missesChange || isShifted, before, after };
+  const oldItem = oldRows?.[row.position - 1];
+  const isResized = rows?.length !== oldRows?.length;
+  const ofList = changeOf(listLinksOf(row.link), body);
+  const { parts, position } =
+    ofList?.isReplaced === true
+      ? {
+          parts: [WHOLE],
+          position: isResized ? positionOfEqualRow(scope, row, oldItem, rows, isForced) : row.position,
+        }
+      : followRow(row, ofList);
+  const newItem = position === undefined ? undefined : rows?.[position - 1];
 
-  /** A list of the same length keeps its positions. In another one, only an unchanged row is recognized. */
-  function positionInNewList(): number | undefined {
-    if (!hasOtherLength || rows === undefined) return row?.position;
-    const equal = positionsIn(scope, rows).get(textOf(scope, before())) ?? [];
-    return equal.find((each) => each === row?.position) ?? equal[0] ?? (isForced ? row?.position : undefined);
-  }
+  const keepsItems = scope.processing.state.inputCollections.has(scope.value.flowScopeKey);
+  // A loop that has stored its items takes a corrected list only if that has the same length.
+  const missesChange = keepsItems && isResized && isRepeated && parts.length > 0;
+  const isShifted = isComputed
+    ? isRepeated &&
+      whole !== undefined &&
+      textOf(scope, item.atPosition?.(body.after)) !== textOf(scope, newItem)
+    : !keepsItems && (isRepeated || loopOf(scope)?.isSequential === true) && position !== row.position;
+  const takesOtherRow = isShifted && isRepeated;
+  return {
+    influence: takesOtherRow ? whole : ofList && parts[0] && { ...ofList.influence, parts },
+    isMisplaced: isReordered || missesChange || isShifted,
+    before: () => oldItem,
+    after: () => (missesChange ? oldItem : takesOtherRow ? item.atPosition?.(body.after) : newItem),
+  };
 }
 
-function isReplacement({ path, removedItem }: Part): boolean {
-  return path.length === 0 && removedItem === undefined;
+/** The change of a list, sorted by rows. */
+interface ListChange {
+  readonly influence: Influence;
+  readonly isReplaced: boolean;
+  readonly removedRows: readonly number[];
+  readonly partsByRow: ReadonlyMap<PathStep | undefined, readonly Part[]>;
+}
+
+/** The items of a loop share the view of its body, so the edits of a list are sorted once for all of them. */
+const changesIn = memoize((_body: ChangedView) => new Map<readonly Link[], ListChange | undefined>());
+const listLinksOf = memoize((link: Link): readonly Link[] => [{ ...link, passes: true }]);
+
+function changeOf(links: readonly Link[], body: ChangedView): ListChange | undefined {
+  const known = changesIn(body);
+  if (known.has(links)) return known.get(links);
+  const influence = influenceOn(links, body.reached);
+  const partsByRow = groupBy(influence?.parts ?? [], ({ path }) => path[0]);
+  const ofList = partsByRow.get(undefined) ?? [];
+  const removedRows = ofList.flatMap(({ removedItem }) => removedItem ?? []);
+  const change = influence && {
+    influence,
+    isReplaced: ofList.length > removedRows.length,
+    removedRows,
+    partsByRow,
+  };
+  known.set(links, change);
+  return change;
+}
+
+/** In a list of another length, only an unchanged row is recognized. */
+function positionOfEqualRow(
+  scope: ElementContext,
+  { position }: Row,
+  item: FeelValue | undefined,
+  rows: FeelList | undefined,
+  isForced: boolean,
+): number | undefined {
+  const equal = (rows && positionsIn(scope, rows).get(textOf(scope, item))) ?? [];
+  return equal.includes(position) ? position : (equal[0] ?? (isForced ? position : undefined));
 }
 
 /** The edited parts of a row, and its position once other rows are removed. */
 function followRow(
   { position }: Row,
-  ofList: readonly Part[],
+  change: ListChange | undefined,
 ): { readonly parts: readonly Part[]; readonly position: number | undefined } {
-  const removed = ofList.flatMap(({ path, removedItem }) => (path.length === 0 ? (removedItem ?? []) : []));
-  if (removed.includes(position)) return { parts: [WHOLE], position: undefined };
+  const { removedRows = [], partsByRow } = change ?? {};
+  if (removedRows.includes(position)) return { parts: [WHOLE], position: undefined };
   return {
-    parts: ofList.flatMap((part) => (part.path[0] === position ? { ...part, path: part.path.slice(1) } : [])),
-    position: position - removed.filter((each) => each < position).length,
+    parts: partsByRow?.get(position)?.map((part) => ({ ...part, path: part.path.slice(1) })) ?? [],
+    position: position - removedRows.filter((each) => each < position).length,
   };
 }

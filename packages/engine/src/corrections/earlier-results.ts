@@ -1,5 +1,8 @@
 /** Finds the variables that finished steps may have computed from a changed value (spec 13 §9.7). Only the model can tell. */
 import { type FlowNode, mappedTargetsOf, type ProcessElement, type VariableMapping } from '@grevy/bpmn';
+import { memoize } from '@grevy/protocol';
+import type { ElementContext } from '../elements/element.js';
+import type { Processing } from '../kernel/processing.js';
 import type { ChangedScope } from './changed-scope.js';
 import { localValue } from './corrected-scope.js';
 import { type Link, linksOfExpression, linksOfTarget, WHOLE } from './links.js';
@@ -15,6 +18,25 @@ const COMPUTED: Influence = { parts: [WHOLE], isRepeated: false };
 
 /** The local variables of the scope that an element inside it computes from the scope's changed ones, also through other results. */
 export function earlierResultsIn({ scope, reached }: ChangedScope): readonly EarlierResult[] {
+  const known = resultsByChange(scope.processing);
+  const { processDefinitionKey } = scope.value;
+  const id = JSON.stringify([
+    processDefinitionKey,
+    scope.element.elementIndex,
+    [...reached].map(([name, { parts }]) => [name, parts]),
+  ]);
+  const results = known.get(id) ?? possibleResultsIn(scope, reached);
+  known.set(id, results);
+  return results.filter(({ name }) => localValue(scope, name) !== undefined);
+}
+
+/** The items of a loop mostly share their change, so the model is searched once for all of them. */
+const resultsByChange = memoize((_processing: Processing) => new Map<string, readonly EarlierResult[]>());
+
+function possibleResultsIn(
+  scope: ElementContext,
+  reached: ReadonlyMap<string, Influence>,
+): readonly EarlierResult[] {
   const { elements } = scope.processing.state.modelOf(scope.value);
   const nodes = elements.filter(
     (each): each is FlowNode => 'incoming' in each && isInside(each, scope.element),
@@ -27,7 +49,7 @@ export function earlierResultsIn({ scope, reached }: ChangedScope): readonly Ear
       for (const name of resultsOf(node, influenced)) {
         if (influenced.has(name)) continue;
         influenced.set(name, COMPUTED);
-        if (localValue(scope, name) !== undefined) results.push({ name, elementId: node.id });
+        results.push({ name, elementId: node.id });
       }
     }
   }

@@ -5,12 +5,11 @@ import type { Key } from '@grevy/protocol';
 import type { KeptValueKind } from '@grevy/protocol/correction-reason';
 import type { ReportedKeptValue } from '@grevy/protocol/correction-report';
 import { groupBy } from '@grevy/protocol/group-by';
-import { LOOP_COUNTER } from '../behaviours/activities/loop-input.js';
 import type { ElementContext } from '../elements/element.js';
 import { isFlowNode } from '../elements/transitions.js';
 import { MAX_REPORTED_CHANGES } from '../limits.js';
 import type { ChangedScope } from './changed-scope.js';
-import { inputCopiesOf, textOf, valueOf } from './copies.js';
+import { textOf, valueOf } from './copies.js';
 import { localValue } from './corrected-scope.js';
 import { earlierResultsIn, hasInfluencedInput } from './earlier-results.js';
 import { type GivenVariable, valueAt } from './edited-values.js';
@@ -229,12 +228,7 @@ function keptItems(
 function earlierResults(changed: ChangedScope): readonly KeptValue[] {
   const { scope, reached } = changed;
   const isContainer = 'startEvents' in scope.element || scope.element.elementType === 'AD_HOC_SUB_PROCESS';
-  // The items of a large loop mostly have no variables but their copies, and must not each search the model.
-  if (
-    !isContainer ||
-    scope.processing.state.localVariables(scope.key).every(({ name }) => isCopyOrCounter(name))
-  )
-    return [];
+  if (!isContainer) return [];
   const hasChanged = [...reached.values()].some(isChanged);
   return earlierResultsIn(changed).map((result) => ({
     ...result,
@@ -242,10 +236,4 @@ function earlierResults(changed: ChangedScope): readonly KeptValue[] {
     scopeKey: scope.key,
     isChanged: hasChanged,
   }));
-
-  function isCopyOrCounter(name: string): boolean {
-    return (
-      name === LOOP_COUNTER || reached.has(name) || inputCopiesOf(scope).some((copy) => copy.name === name)
-    );
-  }
 }

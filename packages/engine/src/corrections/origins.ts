@@ -45,7 +45,7 @@ export function originsOf(scopes: readonly ElementContext[], path: VariablePath)
     if (scope === undefined || seen.has(id) || read.path[0] === LOOP_COUNTER) continue;
     seen.add(id);
     const next = sourcesOf(scope, scopes[read.level - 1], read);
-    if (typeof next === 'object') pending.push(...next.toReversed());
+    if (typeof next === 'object') for (const source of next.toReversed()) pending.push(source);
     else if (read.isInFilter !== true || localValue(scope, read.path[0]) !== undefined)
       origins.push({ scope, path: read.path, dataSteps: read.dataSteps, isFromCaller: next === 'caller' });
   }

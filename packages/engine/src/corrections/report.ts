@@ -24,6 +24,10 @@ import { linksOfExpression, linksOfTarget } from './links.js';
 import { originsOf } from './origins.js';
 import type { ReachedVariable } from './reached-variables.js';
 
+/** Estimates of the JSON around the values and the paths. */
+const CHARACTERS_PER_VARIABLE = 200;
+const CHARACTERS_PER_PART = 50;
+
 export function reportOn(
   processing: Processing,
   plan: ChangePlan,
@@ -60,7 +64,7 @@ class ReportedVariables {
     { environment }: Processing,
     private readonly plan: ChangePlan,
   ) {
-    this.#freeCharacters = environment.limits.maxBatchBytes * CORRECTION_REPORT.shareOfValues;
+    this.#freeCharacters = environment.limits.maxBatchBytes * CORRECTION_REPORT.share;
   }
 
   /**
@@ -73,12 +77,19 @@ class ReportedVariables {
     computed?: ReachedVariable,
   ): ReportedPart | undefined {
     const id = JSON.stringify([scope.key, name, computed !== undefined]);
+    this.#freeCharacters -= CHARACTERS_PER_PART + JSON.stringify(path).length;
+    if (this.#freeCharacters < 0) return undefined;
     const known = this.#indexes.get(id);
     if (known !== undefined) return { variable: known, path };
     const reached = computed ?? this.plan.scopeAt(scope.key)?.own.find((each) => each.name === name);
     const before = (reached === undefined ? localValue(scope, name) : reached.previous) ?? null;
     const after = reached === undefined ? before : (reached.value ?? reached.uncovered ?? null);
-    const length = (before?.length ?? 0) + (after?.length ?? 0);
+    const paths = reached?.stale === undefined ? (reached?.parts.map((part) => part.path) ?? []) : [];
+    const length =
+      CHARACTERS_PER_VARIABLE +
+      JSON.stringify(paths).length +
+      (before?.length ?? 0) +
+      (after === before ? 0 : (after?.length ?? 0));
     if (length > this.#freeCharacters) return undefined;
     this.#freeCharacters -= length;
     this.#indexes.set(id, this.all.length);
@@ -87,8 +98,7 @@ class ReportedVariables {
     this.all.push({
       ...{ name, scopeKey, elementId: element.id, bpmnProcessId, processInstanceKey, before },
       ...(after !== before && { after }),
-      reached:
-        reached === undefined || reached.stale !== undefined ? [] : reached.parts.map((part) => part.path),
+      reached: paths,
     });
     return { variable: this.all.length - 1, path };
   }

@@ -47,7 +47,11 @@ export const correctVariables = guarded<'VARIABLE_DOCUMENT', ReadonlyMap<Key, In
     for (const [index, update] of (updates.length > 0 ? updates : empty).entries()) {
       const key = processing.newEvent('VARIABLE_DOCUMENT', 'UPDATED', update);
       if (index === 0)
-        processing.respond('VARIABLE_DOCUMENT', 'UPDATED', key, { ...update, changes, report });
+        processing.respond('VARIABLE_DOCUMENT', 'UPDATED', key, {
+          ...updateOf(update.scopeKey, []),
+          changes,
+          report,
+        });
     }
   },
   onError: rejectIfBudgetSpent,

@@ -84,7 +84,7 @@ export function editVariables(
   if (task === undefined) {
     finishWrites(processing, plan);
     const eventKey = processing.newEvent('VARIABLE_DOCUMENT', 'UPDATED', update);
-    processing.respond('VARIABLE_DOCUMENT', 'UPDATED', eventKey, { ...update, report });
+    processing.respond('VARIABLE_DOCUMENT', 'UPDATED', eventKey, { ...updateOf(key, []), report });
   } else {
     updateVariablesOfTask(processing, task, update, report);
     finishWrites(processing, plan);
