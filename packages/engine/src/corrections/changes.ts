@@ -7,7 +7,7 @@ import type { VariablePath } from '@grevy/protocol/variable-path';
 import type { ElementContext } from '../elements/element.js';
 import { MAX_REPORTED_CHANGES, MAX_REPORTED_LOST_FIELDS } from '../limits.js';
 import { valueAt } from './edited-values.js';
-import type { ReachedVariable } from './reached-variables.js';
+import type { ReachedVariable } from './plan/reached-variables.js';
 
 export interface Write {
   readonly scope: ElementContext;
@@ -47,7 +47,9 @@ export function reportedChanges(variables: readonly ReachedVariable[]): readonly
       (variable): readonly Change[] =>
         variable.edits?.map(({ path, value, index }) => ({
           ...variable,
-          ...{ value, previous: valueAt(variable, path), isGiven: true },
+          value,
+          previous: valueAt(variable, path),
+          isGiven: true,
           path: index === undefined ? undefined : path,
         })) ?? [{ ...variable, isGiven: false }],
     ),

@@ -3,7 +3,7 @@ import { JSON_NULL, type ValueOf } from '@grevy/protocol';
 import type { CorrectionObstacle } from '@grevy/protocol/correction-reason';
 import type { Processing } from '../kernel/processing.js';
 import { Rejection } from '../kernel/rejection.js';
-import { ChangePlan } from './change-plan.js';
+import { ChangePlan } from './plan/change-plan.js';
 import type { Corrected } from './corrected-scope.js';
 import { findEditedVariables } from './edit-targets.js';
 import { type FailedStep, mayUpdate, scopeOf } from './failed-step.js';

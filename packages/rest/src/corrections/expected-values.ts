@@ -19,7 +19,9 @@ export async function editsForEngine(
   dryRun: (edits: readonly GivenEdit[]) => Promise<CorrectionReport>,
 ): Promise<readonly GivenEdit[]> {
   const edits = requested.map(({ path, value, expected, scopeKey }) => ({
-    ...{ path, value, expected },
+    path,
+    value,
+    expected,
     scopeKey: scopeKey === undefined ? undefined : givenKey(scopeKey),
   }));
   if (edits.every(({ expected }) => expected === undefined) || seesAllValues(call)) return edits;

@@ -121,7 +121,11 @@ function isAddress({ variable, path }: Leaf): boolean {
 }
 
 /** The single values of an input. An object or a list that is created, removed or hidden is one value. */
-function* inputPaths(variable: ShownVariable, path: Path, skipsUnchanged: boolean): Generator<Path> {
+function* inputPaths(
+  variable: ShownVariable,
+  path: Path,
+  skipsUnchanged: boolean,
+): Generator<Path, void, undefined> {
   const { before, after, reached } = variable;
   if (skipsUnchanged && !reached.some((part) => isWithin(path, part) || isWithin(part, path))) return;
   const [old, next] = [before.shown?.at(path), after.shown?.at(path)];
@@ -190,7 +194,7 @@ function* fieldPaths(
   skipped: readonly Path[],
   at: Path = [],
   next = 0,
-): Generator<Path> {
+): Generator<Path, void, undefined> {
   const step = field.path[next];
   const real = variable.before.real?.at(at);
   if (step === undefined) return yield* valuePaths(variable, at, skipped);
@@ -201,7 +205,11 @@ function* fieldPaths(
   for (const row of real.children.keys()) yield* fieldPaths(variable, field, skipped, [...at, row], next);
 }
 
-function* valuePaths(variable: ShownVariable, path: Path, skipped: readonly Path[]): Generator<Path> {
+function* valuePaths(
+  variable: ShownVariable,
+  path: Path,
+  skipped: readonly Path[],
+): Generator<Path, void, undefined> {
   if (skipped.some((list) => isWithin(path, list))) return;
   const steps = [...(variable.before.shown?.at(path)?.children.keys() ?? [])];
   if (steps.length === 0 || path.length >= MAX_PATH_STEPS - 1) return yield path;

@@ -1,13 +1,13 @@
 /** VARIABLE_DOCUMENT CORRECT: sets variables so that the steps with incidents read them when they are retried (spec 13 §9.7). */
 import { type IncidentValue, type Key, keyToText, type ValueOf } from '@grevy/protocol';
-import { ChangePlan, type Writes } from '../../corrections/change-plan.js';
+import { ChangePlan, type Writes } from '../../corrections/plan/change-plan.js';
 import { changesOf } from '../../corrections/changes.js';
 import { type FailedStep, failedStepOf } from '../../corrections/failed-step.js';
 import { planCorrection, planFurtherCopies } from '../../corrections/plan-correction.js';
 import { planEdits } from '../../corrections/plan-edits.js';
 import { CorrectionRejection } from '../../corrections/rejection.js';
-import { reportOn } from '../../corrections/report.js';
-import { finishWrites, updateOf, writeVariables } from '../../corrections/write-plan.js';
+import { reportOn } from '../../corrections/report/report.js';
+import { finishWrites, updateOf, writeVariables } from '../../corrections/plan/write-plan.js';
 import type { Processing } from '../../kernel/processing.js';
 import { notFound, Rejection } from '../../kernel/rejection.js';
 import { guarded, toUpdateInstance } from '../../permissions/guarded.js';

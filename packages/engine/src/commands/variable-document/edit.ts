@@ -2,7 +2,7 @@
 import { documentEntries, type Key, keyToText, NO_KEY, type ValueOf } from '@grevy/protocol';
 import { formatVariablePath } from '@grevy/protocol/variable-path';
 import { mergeDocument } from '../../behaviours/variables/variables.js';
-import { ChangePlan } from '../../corrections/change-plan.js';
+import { ChangePlan } from '../../corrections/plan/change-plan.js';
 import type { Write } from '../../corrections/changes.js';
 import { localValue } from '../../corrections/corrected-scope.js';
 import {
@@ -16,8 +16,8 @@ import {
 } from '../../corrections/edited-values.js';
 import { scopesAround } from '../../corrections/failed-step.js';
 import { CorrectionRejection } from '../../corrections/rejection.js';
-import { reportOn } from '../../corrections/report.js';
-import { finishWrites, updateOf, writeVariables } from '../../corrections/write-plan.js';
+import { reportOn } from '../../corrections/report/report.js';
+import { finishWrites, updateOf, writeVariables } from '../../corrections/plan/write-plan.js';
 import type { ElementContext } from '../../elements/element.js';
 import type { Processing } from '../../kernel/processing.js';
 import { Rejection } from '../../kernel/rejection.js';

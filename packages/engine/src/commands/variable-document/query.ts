@@ -1,6 +1,6 @@
 /**
  * VARIABLE_DOCUMENT QUERY: a dry run. The leader processes the real command and rolls it back, so the sender gets the very response
- * that the command would get. Nothing is written to the log, which keeps the values that a person only tries out (ADR 312).
+ * that the command would get. Nothing is written to the log, which would keep the values that a person only tries out (ADR 312).
  */
 import { type CommandRequest, NO_KEY, type RecordOf } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
@@ -32,13 +32,30 @@ export function queryVariableChange(
   const [intent, handler] =
     key === NO_KEY ? (['UPDATE', updateVariables] as const) : (['CORRECT', correctVariables] as const);
   const command: RecordOf<'VARIABLE_DOCUMENT'> = {
-    ...{ position, sourceRecordPosition: -1, key, timestamp: nowMs, recordType: 'COMMAND' },
-    ...{ valueType: 'VARIABLE_DOCUMENT', intent, rejectionType: 'NULL_VAL', rejectionReason: '' },
-    ...{ brokerVersion: environment.brokerVersion, partitionId: environment.partitionId, recordVersion: 1 },
-    ...{ value, authorizedTenants, sender, processedInBatch: false, operationReference: undefined },
+    position,
+    sourceRecordPosition: -1,
+    key,
+    timestamp: nowMs,
+    recordType: 'COMMAND',
+    valueType: 'VARIABLE_DOCUMENT',
+    intent,
+    rejectionType: 'NULL_VAL',
+    rejectionReason: '',
+    brokerVersion: environment.brokerVersion,
+    partitionId: environment.partitionId,
+    recordVersion: 1,
+    value,
+    authorizedTenants,
+    sender,
+    processedInBatch: false,
+    operationReference: undefined,
   };
   const rejected = (rejectionType: 'INVALID_STATE' | 'PROCESSING_ERROR', reason: string): EngineResponse => ({
-    ...{ kind: 'rejected', requestId, intent, rejectionType, reason },
+    kind: 'rejected',
+    requestId,
+    intent,
+    rejectionType,
+    reason,
   });
   const attempt = (process: (processing: Processing) => void): EngineResponse | undefined => {
     state.mark();

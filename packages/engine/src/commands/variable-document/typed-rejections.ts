@@ -2,7 +2,7 @@
 import { NO_KEY, type RecordOf, VALUE_TYPES, type ValueOf } from '@grevy/protocol';
 import { encodeCorrectionReason } from '@grevy/protocol/correction-reason';
 import { CorrectionRejection } from '../../corrections/rejection.js';
-import { BudgetSpentError } from '../../corrections/write-plan.js';
+import { BudgetSpentError } from '../../corrections/plan/write-plan.js';
 import type { Processing } from '../../kernel/processing.js';
 import type { Rejection } from '../../kernel/rejection.js';
 

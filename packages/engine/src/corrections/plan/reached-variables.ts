@@ -4,10 +4,10 @@
  */
 import type { Lookup } from '@grevy/feel';
 import type { JsonText } from '@grevy/protocol';
-import type { ElementContext } from '../elements/element.js';
-import type { Edit } from './edited-values.js';
-import { type Link, type Part, partThrough } from './links.js';
-import { parsed, parsedVariablesOf } from './parsed-variables.js';
+import type { ElementContext } from '../../elements/element.js';
+import type { Edit } from '../edited-values.js';
+import { type Link, type Part, partThrough } from '../links.js';
+import { parsed, parsedVariablesOf } from '../parsed-variables.js';
 
 export interface Influence {
   readonly parts: readonly Part[];

@@ -1,12 +1,12 @@
 /** Finds the variables that finished steps may have computed from a changed value (spec 13 §9.7). Only the model can tell. */
 import { type FlowNode, mappedTargetsOf, type ProcessElement, type VariableMapping } from '@grevy/bpmn';
 import { memoize } from '@grevy/protocol';
-import type { ElementContext } from '../elements/element.js';
-import type { Processing } from '../kernel/processing.js';
-import type { ChangedScope } from './changed-scope.js';
-import { localValue } from './corrected-scope.js';
-import { type Link, linksOfExpression, linksOfTarget, WHOLE } from './links.js';
-import { type Influence, influenceOn } from './reached-variables.js';
+import type { ElementContext } from '../../elements/element.js';
+import type { Processing } from '../../kernel/processing.js';
+import type { ChangedScope } from '../plan/changed-scope.js';
+import { localValue } from '../corrected-scope.js';
+import { type Link, linksOfExpression, linksOfTarget, WHOLE } from '../links.js';
+import { type Influence, influenceOn } from '../plan/reached-variables.js';
 
 export interface EarlierResult {
   readonly name: string;

@@ -1,6 +1,6 @@
 /** The expressions of an element besides its input mappings, by the time at which it evaluates them (spec 13 §9.7). */
 import type { CatchEvent, Expression, JobDefinition, UserTaskDefinition } from '@grevy/bpmn';
-import type { ExecutableElement } from '../elements/element.js';
+import type { ExecutableElement } from '../../elements/element.js';
 
 /** By the name of the property, in the words of the report. */
 type Expressions = readonly (readonly [name: string, expression: Expression])[];

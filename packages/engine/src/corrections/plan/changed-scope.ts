@@ -2,19 +2,19 @@
 import type { FeelValue, Lookup } from '@grevy/feel';
 import { JSON_NULL, type JsonText } from '@grevy/protocol';
 import { isWithin } from '@grevy/protocol/variable-path';
-import { passesVariable } from '../behaviours/activities/called-processes.js';
-import { LOOP_COUNTER } from '../behaviours/activities/loop-input.js';
-import type { ElementContext } from '../elements/element.js';
-import { variableOf } from '../state/variable-scopes.js';
+import { passesVariable } from '../../behaviours/activities/called-processes.js';
+import { LOOP_COUNTER } from '../../behaviours/activities/loop-input.js';
+import type { ElementContext } from '../../elements/element.js';
+import { variableOf } from '../../state/variable-scopes.js';
 import { changedItem } from './changed-item.js';
-import type { Write } from './changes.js';
-import { type Copy, inputCopiesOf, keepsSecrets, readsOuter, textOf } from './copies.js';
-import { localValue } from './corrected-scope.js';
-import { applyEdits, type GivenVariable, valueAt } from './edited-values.js';
-import { mayUpdate, repeatsActivation } from './failed-step.js';
-import { type Part, WHOLE } from './links.js';
+import type { Write } from '../changes.js';
+import { type Copy, inputCopiesOf, keepsSecrets, readsOuter, textOf } from '../copies.js';
+import { localValue } from '../corrected-scope.js';
+import { applyEdits, type GivenVariable, valueAt } from '../edited-values.js';
+import { mayUpdate, repeatsActivation } from '../failed-step.js';
+import { type Part, WHOLE } from '../links.js';
 import { CONFLICT, mergedCopy } from './merged-copy.js';
-import { parsed, parsedVariablesOf, treeOf } from './parsed-variables.js';
+import { parsed, parsedVariablesOf, treeOf } from '../parsed-variables.js';
 import {
   type ChangedView,
   type Influence,
@@ -22,7 +22,7 @@ import {
   type ReachedVariable,
   viewWith,
 } from './reached-variables.js';
-import { CorrectionRejection } from './rejection.js';
+import { CorrectionRejection } from '../rejection.js';
 
 export interface ScopeRequest {
   readonly given: ReadonlyMap<string, GivenVariable>;

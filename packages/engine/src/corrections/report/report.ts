@@ -9,20 +9,20 @@ import type {
   ReportedVariable,
 } from '@grevy/protocol/correction-report';
 import type { VariablePath } from '@grevy/protocol/variable-path';
-import { LOOP_COUNTER } from '../behaviours/activities/loop-input.js';
-import type { ElementContext } from '../elements/element.js';
-import { isFlowNode } from '../elements/transitions.js';
-import type { Processing } from '../kernel/processing.js';
-import { CORRECTION_REPORT } from '../limits.js';
-import type { ChangePlan } from './change-plan.js';
-import { reportedChanges } from './changes.js';
-import { inputCopiesOf } from './copies.js';
-import { localValue } from './corrected-scope.js';
+import { LOOP_COUNTER } from '../../behaviours/activities/loop-input.js';
+import type { ElementContext } from '../../elements/element.js';
+import { isFlowNode } from '../../elements/transitions.js';
+import type { Processing } from '../../kernel/processing.js';
+import { CORRECTION_REPORT } from '../../limits.js';
+import type { ChangePlan } from '../plan/change-plan.js';
+import { reportedChanges } from '../changes.js';
+import { inputCopiesOf } from '../copies.js';
+import { localValue } from '../corrected-scope.js';
 import { expressionsOf } from './evaluated-expressions.js';
-import type { FailedStep } from './failed-step.js';
-import { linksOfExpression, linksOfTarget } from './links.js';
+import type { FailedStep } from '../failed-step.js';
+import { linksOfExpression, linksOfTarget } from '../links.js';
 import { originsOf } from './origins.js';
-import type { ReachedVariable } from './reached-variables.js';
+import type { ReachedVariable } from '../plan/reached-variables.js';
 
 /** Estimates of the JSON around the values and the paths. */
 const CHARACTERS_PER_VARIABLE = 200;
@@ -96,7 +96,12 @@ class ReportedVariables {
     const { key: scopeKey, element, value } = scope;
     const { bpmnProcessId, processInstanceKey } = value;
     this.all.push({
-      ...{ name, scopeKey, elementId: element.id, bpmnProcessId, processInstanceKey, before },
+      name,
+      scopeKey,
+      elementId: element.id,
+      bpmnProcessId,
+      processInstanceKey,
+      before,
       ...(after !== before && { after }),
       reached: paths,
     });
@@ -150,7 +155,10 @@ function reportedStep(step: FailedStep, plan: ChangePlan, variables: ReportedVar
     elementId: context.element.id,
     elementInstanceKey: context.key,
     jobType: state.jobs.get(incident.jobKey)?.value.type ?? '',
-    ...{ inputs, fields, copies, isIncomplete },
+    inputs,
+    fields,
+    copies,
+    isIncomplete,
   };
 }
 

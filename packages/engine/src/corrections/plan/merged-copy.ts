@@ -3,7 +3,7 @@ import { type JsonText, MAX_PATH_STEPS } from '@grevy/protocol';
 import { groupBy } from '@grevy/protocol/group-by';
 import type { JsonTree } from '@grevy/protocol/json-tree';
 import type { PathStep } from '@grevy/protocol/variable-path';
-import { type Part, WHOLE } from './links.js';
+import { type Part, WHOLE } from '../links.js';
 
 /** Both the copy and its source have changed in one place, and only a person can tell which is right. */
 export const CONFLICT = Symbol('conflict');

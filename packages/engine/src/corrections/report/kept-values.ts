@@ -5,19 +5,19 @@ import type { Key } from '@grevy/protocol';
 import type { KeptValueKind } from '@grevy/protocol/correction-reason';
 import type { ReportedKeptValue } from '@grevy/protocol/correction-report';
 import { groupBy } from '@grevy/protocol/group-by';
-import type { ElementContext } from '../elements/element.js';
-import { isFlowNode } from '../elements/transitions.js';
-import { MAX_REPORTED_CHANGES } from '../limits.js';
-import type { ChangedScope } from './changed-scope.js';
-import { textOf, valueOf } from './copies.js';
-import { localValue } from './corrected-scope.js';
+import type { ElementContext } from '../../elements/element.js';
+import { isFlowNode } from '../../elements/transitions.js';
+import { MAX_REPORTED_CHANGES } from '../../limits.js';
+import type { ChangedScope } from '../plan/changed-scope.js';
+import { textOf, valueOf } from '../copies.js';
+import { localValue } from '../corrected-scope.js';
 import { earlierResultsIn, hasInfluencedInput } from './earlier-results.js';
-import { type GivenVariable, valueAt } from './edited-values.js';
+import { type GivenVariable, valueAt } from '../edited-values.js';
 import { propertiesOf, subscriptionOf } from './evaluated-expressions.js';
-import { mayUpdate, scopesAround } from './failed-step.js';
-import { linksOfExpression } from './links.js';
+import { mayUpdate, scopesAround } from '../failed-step.js';
+import { linksOfExpression } from '../links.js';
 import { originsOf } from './origins.js';
-import { type ChangedView, influenceOn, type ReachedVariable } from './reached-variables.js';
+import { type ChangedView, influenceOn, type ReachedVariable } from '../plan/reached-variables.js';
 
 export interface KeptValue {
   readonly kind: KeptValueKind;
@@ -98,7 +98,11 @@ export class KeptValues {
     const kept = [...groups.values()].slice(0, MAX_REPORTED_CHANGES).flatMap((group) => {
       const changed = group.filter((each) => each.isChanged);
       return group.slice(0, 1).map(({ kind, name, elementId, scopeKey, isRefreshable = false }) => ({
-        ...{ kind, name, elementId, scopeKey, isRefreshable },
+        kind,
+        name,
+        elementId,
+        scopeKey,
+        isRefreshable,
         changedScopeKey: changed[0]?.scopeKey,
         count: group.length,
         changedCount: changed.length,

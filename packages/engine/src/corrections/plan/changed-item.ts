@@ -3,11 +3,11 @@ import type { FeelList, FeelValue } from '@grevy/feel';
 import { memoize } from '@grevy/protocol';
 import { groupBy } from '@grevy/protocol/group-by';
 import type { PathStep } from '@grevy/protocol/variable-path';
-import type { ElementContext } from '../elements/element.js';
-import { type Copy, textOf } from './copies.js';
-import { repeatsActivation } from './failed-step.js';
-import { type Link, type Part, WHOLE } from './links.js';
-import { listAt, loopOf, positionsIn, type Row, rowOf } from './loop-rows.js';
+import type { ElementContext } from '../../elements/element.js';
+import { type Copy, textOf } from '../copies.js';
+import { repeatsActivation } from '../failed-step.js';
+import { type Link, type Part, WHOLE } from '../links.js';
+import { listAt, loopOf, positionsIn, type Row, rowOf } from '../loop-rows.js';
 import { type ChangedView, type Influence, influenceOn } from './reached-variables.js';
 
 export interface ChangedItem {

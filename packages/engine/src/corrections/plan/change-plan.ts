@@ -4,19 +4,19 @@
  */
 import type { MultiInstanceBody } from '@grevy/bpmn';
 import { JSON_NULL, type Key } from '@grevy/protocol';
-import type { ElementContext } from '../elements/element.js';
-import { ELEMENTS } from '../elements/registry.js';
-import { contextOf } from '../elements/transitions.js';
-import type { Processing } from '../kernel/processing.js';
-import { MAX_UNSELECTED_CORRECTION_SHARE, MAX_VISITED_CORRECTION_SCOPES } from '../limits.js';
+import type { ElementContext } from '../../elements/element.js';
+import { ELEMENTS } from '../../elements/registry.js';
+import { contextOf } from '../../elements/transitions.js';
+import type { Processing } from '../../kernel/processing.js';
+import { MAX_UNSELECTED_CORRECTION_SHARE, MAX_VISITED_CORRECTION_SCOPES } from '../../limits.js';
 import { type ChangedScope, changeScope } from './changed-scope.js';
-import { estimatedBytesOf, type Write } from './changes.js';
-import type { GivenVariable } from './edited-values.js';
-import { type FailedStep, incidentBeforeCompletion, mayUpdate, scopesAround } from './failed-step.js';
-import { KeptValues } from './kept-values.js';
+import { estimatedBytesOf, type Write } from '../changes.js';
+import type { GivenVariable } from '../edited-values.js';
+import { type FailedStep, incidentBeforeCompletion, mayUpdate, scopesAround } from '../failed-step.js';
+import { KeptValues } from '../report/kept-values.js';
 import { type ChangedView, influenceOn, type ReachedVariable } from './reached-variables.js';
-import { linksOfExpression } from './links.js';
-import { CorrectionRejection } from './rejection.js';
+import { linksOfExpression } from '../links.js';
+import { CorrectionRejection } from '../rejection.js';
 
 /** What a command writes. */
 export interface Writes {

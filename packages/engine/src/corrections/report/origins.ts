@@ -2,17 +2,17 @@
 import { MAX_PATH_STEPS } from '@grevy/protocol';
 import type { JsonTree } from '@grevy/protocol/json-tree';
 import type { VariablePath } from '@grevy/protocol/variable-path';
-import { passesVariable } from '../behaviours/activities/called-processes.js';
-import { LOOP_COUNTER } from '../behaviours/activities/loop-input.js';
-import type { ElementContext } from '../elements/element.js';
-import { MAX_TRACED_PATHS } from '../limits.js';
-import { variableOf } from '../state/variable-scopes.js';
-import { type Copy, inputCopiesOf } from './copies.js';
-import { localValue } from './corrected-scope.js';
-import { mayUpdate, repeatsActivation } from './failed-step.js';
-import { type Link, sourceThrough } from './links.js';
-import { rowOf } from './loop-rows.js';
-import { parsedVariablesOf, treeOf } from './parsed-variables.js';
+import { passesVariable } from '../../behaviours/activities/called-processes.js';
+import { LOOP_COUNTER } from '../../behaviours/activities/loop-input.js';
+import type { ElementContext } from '../../elements/element.js';
+import { MAX_TRACED_PATHS } from '../../limits.js';
+import { variableOf } from '../../state/variable-scopes.js';
+import { type Copy, inputCopiesOf } from '../copies.js';
+import { localValue } from '../corrected-scope.js';
+import { mayUpdate, repeatsActivation } from '../failed-step.js';
+import { type Link, sourceThrough } from '../links.js';
+import { rowOf } from '../loop-rows.js';
+import { parsedVariablesOf, treeOf } from '../parsed-variables.js';
 
 export interface Origin {
   readonly scope: ElementContext;

@@ -1,13 +1,13 @@
 /** Writes the variables of a plan (spec 13 §9.7). */
 import type { MultiInstanceBody } from '@grevy/bpmn';
 import { documentFromEntries, type Key, VALUE_TYPES, type ValueOf } from '@grevy/protocol';
-import { evaluateInputCollection } from '../behaviours/activities/loop-input.js';
-import { deleteVariable, mergeDocument } from '../behaviours/variables/variables.js';
-import type { ElementContext } from '../elements/element.js';
-import { isFailure } from '../failure.js';
-import type { Processing } from '../kernel/processing.js';
+import { evaluateInputCollection } from '../../behaviours/activities/loop-input.js';
+import { deleteVariable, mergeDocument } from '../../behaviours/variables/variables.js';
+import type { ElementContext } from '../../elements/element.js';
+import { isFailure } from '../../failure.js';
+import type { Processing } from '../../kernel/processing.js';
 import type { Writes } from './change-plan.js';
-import type { Write } from './changes.js';
+import type { Write } from '../changes.js';
 
 type Update = ValueOf<'VARIABLE_DOCUMENT'>;
 
