@@ -87,6 +87,25 @@ it('goes as instance ${order.key} did', async () => {
 `);
   });
 
+  it('repeat edits by path with their refreshed copies, and a removed variable as null', async () => {
+    await using engine = await TestEngine.start();
+    await engine.deploy(model(ORDER.replace('type=charge', 'type=charge in.to="=card.number"')));
+    const order = await engine.start('order', { orderId: 'A-7', card: { number: 1 }, coupon: 'A' });
+    const edits = [
+      { path: 'card.number', value: '2', expected: '', scopeKey: -1 },
+      { path: 'coupon', value: '', expected: '', scopeKey: -1 },
+    ];
+    const value = { scopeKey: keyFromText(order.key), edits, refreshesCopies: true, reportsResult: true };
+    await engine.write({ valueType: 'VARIABLE_DOCUMENT', intent: 'UPDATE', key: -1, value });
+    await engine.jobAt('charge').complete();
+    expect(order.variables).toEqual({ orderId: 'A-7', card: { number: 2 } });
+
+    const { test, resources } = replay(linesOf(engine));
+
+    await runTest(test, resources);
+    expect(test).toMatch(/card: \{ number: 2 \}, coupon: null[^]*variables: \{ to: 2 \}/);
+  });
+
   it('are found by the key among those of others', async () => {
     await using engine = await TestEngine.start();
     await engine.deploy(model(ORDER));
