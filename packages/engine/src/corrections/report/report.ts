@@ -9,20 +9,24 @@ import type {
   ReportedVariable,
 } from '@grevy/protocol/correction-report';
 import type { VariablePath } from '@grevy/protocol/variable-path';
-import { LOOP_COUNTER } from '../behaviours/activities/loop-input.js';
-import type { ElementContext } from '../elements/element.js';
-import { isFlowNode } from '../elements/transitions.js';
-import type { Processing } from '../kernel/processing.js';
-import { CORRECTION_REPORT } from '../limits.js';
-import type { ChangePlan } from './change-plan.js';
-import { reportedChanges } from './changes.js';
-import { inputCopiesOf } from './copies.js';
-import { localValue } from './corrected-scope.js';
+import { LOOP_COUNTER } from '../../behaviours/activities/loop-input.js';
+import type { ElementContext } from '../../elements/element.js';
+import { isFlowNode } from '../../elements/transitions.js';
+import type { Processing } from '../../kernel/processing.js';
+import { CORRECTION_REPORT } from '../../limits.js';
+import type { ChangePlan } from '../plan/change-plan.js';
+import { reportedChanges } from '../changes.js';
+import { inputCopiesOf } from '../copies.js';
+import { localValue } from '../corrected-scope.js';
 import { expressionsOf } from './evaluated-expressions.js';
-import type { FailedStep } from './failed-step.js';
-import { linksOfExpression, linksOfTarget } from './links.js';
+import type { FailedStep } from '../failed-step.js';
+import { linksOfExpression, linksOfTarget } from '../links.js';
 import { originsOf } from './origins.js';
-import type { ReachedVariable } from './reached-variables.js';
+import type { ReachedVariable } from '../plan/reached-variables.js';
+
+/** Estimates of the JSON around the values and the paths. */
+const CHARACTERS_PER_VARIABLE = 200;
+const CHARACTERS_PER_PART = 50;
 
 export function reportOn(
   processing: Processing,
@@ -60,7 +64,7 @@ class ReportedVariables {
     { environment }: Processing,
     private readonly plan: ChangePlan,
   ) {
-    this.#freeCharacters = environment.limits.maxBatchBytes * CORRECTION_REPORT.shareOfValues;
+    this.#freeCharacters = environment.limits.maxBatchBytes * CORRECTION_REPORT.share;
   }
 
   /**
@@ -73,22 +77,33 @@ class ReportedVariables {
     computed?: ReachedVariable,
   ): ReportedPart | undefined {
     const id = JSON.stringify([scope.key, name, computed !== undefined]);
+    this.#freeCharacters -= CHARACTERS_PER_PART + JSON.stringify(path).length;
+    if (this.#freeCharacters < 0) return undefined;
     const known = this.#indexes.get(id);
     if (known !== undefined) return { variable: known, path };
     const reached = computed ?? this.plan.scopeAt(scope.key)?.own.find((each) => each.name === name);
     const before = (reached === undefined ? localValue(scope, name) : reached.previous) ?? null;
     const after = reached === undefined ? before : (reached.value ?? reached.uncovered ?? null);
-    const length = (before?.length ?? 0) + (after?.length ?? 0);
+    const paths = reached?.stale === undefined ? (reached?.parts.map((part) => part.path) ?? []) : [];
+    const length =
+      CHARACTERS_PER_VARIABLE +
+      JSON.stringify(paths).length +
+      (before?.length ?? 0) +
+      (after === before ? 0 : (after?.length ?? 0));
     if (length > this.#freeCharacters) return undefined;
     this.#freeCharacters -= length;
     this.#indexes.set(id, this.all.length);
     const { key: scopeKey, element, value } = scope;
     const { bpmnProcessId, processInstanceKey } = value;
     this.all.push({
-      ...{ name, scopeKey, elementId: element.id, bpmnProcessId, processInstanceKey, before },
+      name,
+      scopeKey,
+      elementId: element.id,
+      bpmnProcessId,
+      processInstanceKey,
+      before,
       ...(after !== before && { after }),
-      reached:
-        reached === undefined || reached.stale !== undefined ? [] : reached.parts.map((part) => part.path),
+      reached: paths,
     });
     return { variable: this.all.length - 1, path };
   }
@@ -140,7 +155,10 @@ function reportedStep(step: FailedStep, plan: ChangePlan, variables: ReportedVar
     elementId: context.element.id,
     elementInstanceKey: context.key,
     jobType: state.jobs.get(incident.jobKey)?.value.type ?? '',
-    ...{ inputs, fields, copies, isIncomplete },
+    inputs,
+    fields,
+    copies,
+    isIncomplete,
   };
 }
 
