@@ -222,6 +222,12 @@ describe.each(['set-variables', 'set variables'])('grevy %s', (command) => {
     expect(stdout + stderr).toContain(kept);
     await grevy(`retry ${key}`);
     expect(await failJobs(id)).toMatchObject([{ account: 'right', payee: { no: 'later' } }]);
+
+    expect(stdout + stderr).toContain('set the old value again');
+    await grevy(`${command} ${key} --set payee.no=right`);
+    expect((await grevy(`${command} ${key} --set payee.no=later --refresh-copies`)).stdout).toContain(
+      'Refreshed account',
+    );
   });
 
   it('lets the engine skip what exists, also in the scope of an element', async () => {

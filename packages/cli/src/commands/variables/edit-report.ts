@@ -29,6 +29,13 @@ const VERBS: Readonly<Record<CorrectedVariable['kind'], readonly [done: string, 
   REMOVED: ['Removed', 'Would remove'],
 };
 
+const REFRESH_ADVICE = 'Add --refresh-copies to give these copies the new value.';
+
+/** Once a source has changed, the engine cannot tell its outdated copy from one that a worker has changed. */
+const LATE_REFRESH_ADVICE =
+  'To refresh these copies, set the old value again, and then the new one with --refresh-copies. ' +
+  'For a failed step, "grevy retry KEY --refresh NAME" is enough.';
+
 export function reportOf(results: readonly EditResult[], edits: readonly Edit[], isDryRun: boolean): Report {
   if (results.length === 0) return { lines: [], fields: {} };
   const changes = summed(results.flatMap((result) => result.changes));
@@ -43,7 +50,7 @@ export function reportOf(results: readonly EditResult[], edits: readonly Edit[],
     ...(changes.length === 0 ? [`The variables ${isDryRun ? 'have' : 'had'} these values already.`] : []),
     ...steps.flatMap(formatStep),
     ...(hasMoreSteps ? ['The inputs of further steps are not shown.'] : []),
-    ...formatKept(kept, hasMoreKept),
+    ...formatKept(kept, hasMoreKept, isDryRun),
   ];
   return {
     // Names and values come from the data of an instance, and may have line breaks.
@@ -56,11 +63,15 @@ export function reportOf(results: readonly EditResult[], edits: readonly Edit[],
   };
 }
 
-export function formatKept(kept: readonly KeptValue[], hasMore: boolean): readonly string[] {
+export function formatKept(
+  kept: readonly KeptValue[],
+  hasMore: boolean,
+  isDryRun: boolean,
+): readonly string[] {
   return [
     ...kept.map((each) => `${formatKeptValue(each)}.`),
     ...(hasMore ? ['More may keep an old value than can be listed.'] : []),
-    ...(kept.some((each) => each.isRefreshable) ? ['--refresh-copies gives the copies the new value.'] : []),
+    ...(kept.some((each) => each.isRefreshable) ? [isDryRun ? REFRESH_ADVICE : LATE_REFRESH_ADVICE] : []),
   ];
 }
 

@@ -36,5 +36,5 @@ async function warningsFor(
     `/grevy/element-instances/${key}/variable-edits/dry-run`,
     `{"variables":${variables},"local":${flags.isOn('local')}}`,
   );
-  return formatKept(kept, hasMoreKept);
+  return formatKept(kept, hasMoreKept, false);
 }
