@@ -116,7 +116,7 @@ describe('a refused change', () => {
     ]);
   });
 
-  it('has one entry for every operation that refuses, and none for a read', async () => {
+  it('has one entry for every operation that refuses, and none for a read or a dry run', async () => {
     for (const [index, operation] of OPERATIONS.entries()) {
       if (operation.response.contentType === 'text/event-stream' || operation.permission === 'none') continue;
       const requests = requestsFor(operation, { ...known, questions: [] });
@@ -131,7 +131,8 @@ describe('a refused change', () => {
       await response.arrayBuffer();
       if (response.status !== 403) continue;
       const results = (await search(server, ADMIN, { actorId })).items.map(({ result }) => result);
-      const isChange = operation.writes || path.includes('/links') || path.endsWith('/import/state');
+      const isWrite = operation.writes && !path.endsWith('dry-run');
+      const isChange = isWrite || path.includes('/links') || path.endsWith('/import/state');
       expect(results, `${method} ${path}`).toEqual(isChange ? ['FAIL'] : []);
     }
   }, 120_000);
