@@ -357,3 +357,9 @@ export const CORRECTION_REPORT = { steps: 100, partsOfStep: 500, share: 0.25 } a
 
 /** Tracing one input back to the variables of its case ends after so many paths. */
 export const MAX_TRACED_PATHS = 10_000;
+
+/** How long an idempotency key stays taken after its start, unless a setting says otherwise (ADR 120). */
+export const DEFAULT_IDEMPOTENCY_KEY_RETENTION_MS = 24 * 3_600_000;
+
+/** Requests that wait for the result of one instance. A partition does not learn that a client has left, so the oldest gives way. */
+export const MAX_WAITS_FOR_RESULT = 32;
