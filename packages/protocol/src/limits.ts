@@ -96,3 +96,6 @@ export const MAX_VARIABLE_EDITS = 1_000;
 
 /** The names and positions in the path of an edit. */
 export const MAX_PATH_STEPS = 64;
+
+/** Characters of the idempotency key of a start. */
+export const MAX_IDEMPOTENCY_KEY_LENGTH = 255;
