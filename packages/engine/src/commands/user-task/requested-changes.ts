@@ -83,7 +83,7 @@ export function requestChange(
 ): void {
   // A change whose last step would not fit into a batch could never end. That step has the variables up to three times.
   processing.batch.requireCapacityFor(3 * VALUE_TYPES.USER_TASK.value.measureSize(value));
-  if (processing.hasRequest) processing.awaitResult(value.userTaskKey, [], response);
+  if (processing.hasRequest) processing.awaitResult(value.userTaskKey, [], { response });
   const instance = processing.state.instanceOf(value.elementInstanceKey);
   const context = contextOf(processing, ELEMENTS, instance.key, instance.value);
   const actor = intent === 'COMPLETING' ? completerOf(context, value.assignee) : senderOf(processing);
