@@ -8,7 +8,7 @@ import {
   keyToText,
   type ValueOf,
 } from '@grevy/protocol';
-import { keepMaskedValues } from '../behaviours/variables/masked-values.js';
+import { keepMaskedValues, masksAt } from '../behaviours/variables/masked-values.js';
 import { variableOf } from '../state/variable-scopes.js';
 import { inputCopiesOf } from './copies.js';
 import { type FailedStep, scopeOf } from './failed-step.js';
@@ -155,7 +155,7 @@ export class Targets {
 }
 
 export function wholeValue(
-  { keepsMaskedValues }: Correction,
+  correction: Correction,
   { scope, value }: Namesake,
   name: string,
   text: JsonText,
@@ -164,7 +164,8 @@ export function wholeValue(
   const [, variable] = /^([^.[]+)[.[]/.exec(name) ?? [];
   if (stored === undefined && variable !== undefined)
     return new CorrectionRejection({ kind: 'PATH_AS_NAME', name, variable });
-  return keepsMaskedValues ? keepMaskedValues(name, text, stored) : text;
+  if (!correction.keepsMaskedValues) return text;
+  return keepMaskedValues(name, text, stored, masksAt(scope.processing.state, scope.key, correction));
 }
 
 /** A name refers to the copy that the step sees. A hidden namesake counts only if a named copy reads it. */

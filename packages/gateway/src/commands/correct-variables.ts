@@ -13,7 +13,7 @@ import type { Caller } from '../caller.js';
 import type { CommandServices, Referenced, UnaryCommand } from '../command.js';
 import { UpgradeNotFinishedError } from '../errors.js';
 import type { GivenKey } from '../given-key.js';
-import { hasMaskedValues, parseVariables } from '../variables.js';
+import { hasMaskedValues, masksForEngine, parseVariables } from '../variables.js';
 import {
   checkUpgraded,
   editsOf,
@@ -89,6 +89,11 @@ async function send(
     otherIncidentKeys: request.otherIncidentKeys.map((key) => possibleKey(key, 'incident')),
     scopeId: request.scopeId,
     refresh: request.refresh,
+    maskedVariables: masksForEngine(
+      [variables, ...localVariables.map((each) => each.variables)],
+      caller.access,
+      settings,
+    ),
     keepsMaskedValues: [{ variables }, ...localVariables].some((each) =>
       hasMaskedValues(each.variables, caller.access, settings),
     ),

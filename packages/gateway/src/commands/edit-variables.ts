@@ -20,7 +20,7 @@ import type { CommandServices, Referenced, UnaryCommand } from '../command.js';
 import { invalidArgument, RejectionError, UpgradeNotFinishedError } from '../errors.js';
 import type { GivenKey } from '../given-key.js';
 import type { GatewaySettings } from '../settings.js';
-import { hasMaskedValues, parseVariables } from '../variables.js';
+import { hasMaskedValues, masksForEngine, parseVariables } from '../variables.js';
 
 export interface GivenEdit {
   readonly path: string;
@@ -74,6 +74,7 @@ export const editVariables: UnaryCommand<EditVariables, CorrectionReport> = {
               updateSemantics: request.local ? 'LOCAL' : 'PROPAGATE',
               variables,
               keepsMaskedValues: hasMaskedValues(variables, caller.access, settings),
+              maskedVariables: masksForEngine([variables], caller.access, settings),
               edits,
               ifMissing: request.ifMissing,
               refreshesCopies: request.refreshesCopies,

@@ -11,10 +11,11 @@ import {
 import type { ReportedVariable } from '@grevy/protocol/correction-report';
 import { groupBy } from '@grevy/protocol/group-by';
 import { JsonTree } from '@grevy/protocol/json-tree';
+import { PLACEHOLDER } from '@grevy/protocol/masked-placeholder';
 import { parseVariablePath, type PathStep } from '@grevy/protocol/variable-path';
 import type { Call } from '../call.js';
 
-export const HIDDEN = jsonString('(hidden)');
+export const HIDDEN = jsonString(PLACEHOLDER);
 
 /** The parts of a request that carry values. */
 export interface SentValues {

@@ -20,7 +20,11 @@ process notice
 process payout
   first: startEvent
   pay: serviceTask type=pay in.account="=customer.iban"
-  f3: first -> pay`;
+  f3: first -> pay
+process review
+  open: startEvent
+  read: userTask native=true
+  f4: open -> read`;
 const CASE = {
   customer: { id: 'c1', iban: OLD, note: 'Hi' },
   items: [{ phone: '030 1' }, { phone: '030 2' }],
@@ -182,6 +186,17 @@ it('corrects the case as its preview says, and audits each variable', async () =
   expect(await search('variables', { processInstanceKey: key, name: 'coupon' })).toEqual([]);
   const withCoupon = { processInstanceKey: key, variables: [{ name: 'coupon', value: { $exists: true } }] };
   expect(await search('process-instances', withCoupon)).toEqual([]);
+});
+
+it('finds no user task by a removed variable', async () => {
+  const key = await start('review');
+  const byCoupon = {
+    processInstanceKey: key,
+    processInstanceVariables: [{ name: 'coupon', value: { $exists: true } }],
+  };
+  await expect.poll(() => search('user-tasks', byCoupon)).toHaveLength(1);
+  await post(`/grevy/element-instances/${key}/variable-edits`, { edits: [{ path: 'coupon', unset: true }] });
+  await expect.poll(() => search('user-tasks', byCoupon)).toEqual([]);
 });
 
 it('names the override in a rejection that guesses', async () => {
