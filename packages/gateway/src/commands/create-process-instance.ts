@@ -6,6 +6,7 @@ import {
   type CommandIntentOf,
   EMPTY_DOCUMENT,
   isPermitted,
+  type JsonDocument,
   NO_KEY,
   perResource,
   unlimitedPermissions,
@@ -20,7 +21,7 @@ import { definitionKeyOf, type GivenKey, givenKeyText } from '../given-key.js';
 import { requestHashOf, type ScopedKey, scopedKeyOf } from '../idempotency-keys.js';
 import { MAX_TIMER_MS } from '../limits.js';
 import type { RecordCommand } from '../routing/command-sender.js';
-import { type GivenVariables, parseVariables } from '../variables.js';
+import { type GivenVariables, parseNewVariables } from '../variables.js';
 
 export interface CreateProcessInstance extends Referenced {
   /** Empty if the key names the definition. */
@@ -51,7 +52,7 @@ export const createProcessInstance: UnaryCommand<
   ValueOf<'PROCESS_INSTANCE_CREATION'>
 > = {
   permission: perResource('PROCESS_DEFINITION.CREATE_PROCESS_INSTANCE'),
-  execute: async (request, caller, { commands, tenants }) => {
+  execute: async (request, caller, { commands, tenants, settings }) => {
     const { bpmnProcessId, businessId } = request;
     const tenantId = tenants.ofRequest('CreateProcessInstance', request.tenantId, caller.access);
     const scopedKey = scopedKeyOf(caller, tenantId);
@@ -63,7 +64,8 @@ export const createProcessInstance: UnaryCommand<
       idempotencyHash: scopedKey?.idempotencyHash ?? '',
     });
     if (overload !== undefined) throw overload;
-    const creation = creationOf('CREATE', request, [], tenantId, scopedKey);
+    const variables = parseNewVariables(request.variables, caller.access, settings);
+    const creation = creationOf('CREATE', request, variables, [], tenantId, scopedKey);
     const created = commands.create('PROCESS_INSTANCE_CREATION', creation, caller);
     return (await (scopedKey === undefined ? created : created.catch(nameKeyDuringUpgrade))).value;
   },
@@ -79,7 +81,15 @@ export const createProcessInstanceWithResult: UnaryCommand<
     const { fetchVariables, requestTimeoutMs: requestedMs } = request;
     const tenantId = tenants.ofRequest('CreateProcessInstanceWithResult', request.tenantId, caller.access);
     const scopedKey = scopedKeyOf(caller, tenantId);
-    const creation = creationOf('CREATE_WITH_AWAITING_RESULT', request, fetchVariables, tenantId, scopedKey);
+    const variables = parseNewVariables(request.variables, caller.access, settings);
+    const creation = creationOf(
+      'CREATE_WITH_AWAITING_RESULT',
+      request,
+      variables,
+      fetchVariables,
+      tenantId,
+      scopedKey,
+    );
     // It gets the time of an ordinary call even with a token about to expire: without a key, the client cannot safely send it again.
     const allowedMs = Math.max(tokenTimeLeftMs(caller, runtime), settings.requestTimeoutMs);
     const timeoutMs =
@@ -102,15 +112,15 @@ function nameKeyDuringUpgrade(error: unknown): never {
   throw new UpgradeNotFinishedError(upgradeNotFinishedMessage('An Idempotency-Key'));
 }
 
-/** @throws GrpcError if the variables are invalid; also NOT_FOUND for a definition key that no definition can have. */
+/** @throws GrpcError (NOT_FOUND) for a definition key that no definition can have. */
 function creationOf(
   intent: CommandIntentOf<'PROCESS_INSTANCE_CREATION'>,
   request: CreateProcessInstance,
+  variables: JsonDocument,
   fetchVariables: readonly string[],
   tenantId: string,
   scopedKey: ScopedKey | undefined,
 ): RecordCommand<'PROCESS_INSTANCE_CREATION'> {
-  const variables = parseVariables(request.variables);
   const { bpmnProcessId, version, startInstructions, operationReference } = request;
   const processDefinitionKey = definitionKeyOf(request.processDefinitionKey, bpmnProcessId);
   if (processDefinitionKey === undefined) {

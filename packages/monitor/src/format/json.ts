@@ -1,6 +1,7 @@
 /** Values that people type and read. */
-import { hasPlaceholder, PLACEHOLDER_REJECTION } from '@grevy/protocol/masked-placeholder';
+import { PLACEHOLDER_REJECTION } from '@grevy/protocol/masked-placeholder';
 import { MAX_JSON_INDENT } from '../limits.js';
+import { hasHiddenPart } from '../server/masks.js';
 
 export { HIDDEN } from '@grevy/api/search';
 
@@ -20,12 +21,12 @@ export function validationErrorOf(text: string): string | undefined {
 
 /** For a value that is stored as it is. */
 export function validationErrorOfNewValue(text: string): string | undefined {
-  return hasPlaceholder(text) ? PLACEHOLDER_REJECTION : validationErrorOf(text);
+  return hasHiddenPart(text) ? PLACEHOLDER_REJECTION : validationErrorOf(text);
 }
 
 /** What is wrong with the variables of a command, which are a JSON object. */
 export function validationErrorOfVariables(text: string): string | undefined {
-  return hasPlaceholder(text) ? PLACEHOLDER_REJECTION : validationErrorOfObject(text);
+  return hasHiddenPart(text) ? PLACEHOLDER_REJECTION : validationErrorOfObject(text);
 }
 
 export function validationErrorOfObject(text: string): string | undefined {

@@ -10,6 +10,7 @@ import { SameAs } from '../parts/copy.js';
 import { Dialog } from '../parts/dialog.js';
 import { Loading } from '../parts/loading.js';
 import { jsonOf } from '../server/json-text.js';
+import { hasHiddenPart } from '../server/masks.js';
 import { post } from '../server/request.js';
 import { never, useQuery } from '../server/use-query.js';
 import { NEEDS } from '../sign-in/needs.js';
@@ -79,7 +80,7 @@ export function EditVariables({
         {field.scopeKey !== previous?.scopeKey && (
           <h3 class="scope-name">Variables of {scopes.get(field.scopeKey)}</h3>
         )}
-        {field.path !== name && !variable.value.includes('(hidden)') && (
+        {field.path !== name && !hasHiddenPart(variable.value) && (
           <button
             type="button"
             class="link as-json"

@@ -1,9 +1,10 @@
 /** Turns what a person has typed into the fields of a dialog into edits by path. */
 import type { EditableField } from '@grevy/api';
 import { formatVariablePath, type PathStep } from '@grevy/protocol/variable-path';
-import { compactJson, HIDDEN, prettyJson, validationErrorOfNewValue } from '../format/json.js';
+import { compactJson, prettyJson, validationErrorOfNewValue } from '../format/json.js';
 import { MAX_FIELD_DEPTH } from '../limits.js';
 import { JsonText, jsonOf, parseExactly } from '../server/json-text.js';
+import { hasHiddenPart, isHiddenValue } from '../server/masks.js';
 
 /** The type of a masked value is undefined if it comes from a search. */
 export type Field = Pick<EditableField, 'path' | 'scopeKey' | 'value' | 'isMasked'> & {
@@ -72,8 +73,9 @@ export function validationErrorOfEntry(entry: Entry): string | undefined {
     case 'JSON':
       return validationErrorOfNewValue(text);
     case 'STRING':
-      if (!field.isMasked) return undefined;
-      return text === '' || text.includes(HIDDEN.slice(1, -1)) ? 'Enter the whole new value.' : undefined;
+      return (field.isMasked && text === '') || hasHiddenPart(text)
+        ? 'Enter the whole new value.'
+        : undefined;
     case 'NULL':
     case 'REMOVED':
       return undefined;
@@ -110,11 +112,11 @@ export function fieldsOf(
     for (const [step, child] of children) visit(child, [...path, type === 'LIST' ? Number(step) + 1 : step]);
     if (children.length > 0) return;
     const value = typeof part === 'object' ? jsonOf(part) : JSON.stringify(part);
-    const isMasked = value.includes(HIDDEN.slice(1, -1));
+    const isMasked = hasHiddenPart(value);
     fields.push({
       path: formatVariablePath(path),
       scopeKey,
-      type: value === HIDDEN ? undefined : type,
+      type: isHiddenValue(value) ? undefined : type,
       value,
       isMasked,
     });

@@ -65,6 +65,8 @@ export const variableDocument = object(
     reportsOutcome: field.boolean(false, STORED_ONLY_SINCE_1_5),
     /** Only in the response to such a command. */
     changes: field.listOf(variableChange, STORED_ONLY_SINCE_1_5),
+    /** Only with `keepsMaskedValues`, and only if a placeholder stands for a repetition: the masks of the sender. */
+    maskedVariables: field.identifiers(STORED_ONLY_SINCE_1_6),
     /** Only in commands, as are the next four fields. In UPDATE, they all need `reportsResult`. */
     edits: field.listOf(variableEdit, STORED_ONLY_SINCE_1_6),
     /** Only in CORRECT: whether to override the rejections that guess an intention. */

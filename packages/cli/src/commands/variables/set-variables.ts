@@ -46,7 +46,7 @@ export async function setVariables(
   const key = words.length === 1 ? words.find(isInt64) : undefined;
   // The placeholder of a masked value was copied from one instance, and says nothing about the others.
   const variables = await (key === undefined
-    ? variablesArgument(options.variables)
+    ? variablesArgument(options.variables, rest)
     : jsonObjectArgument(options.variables ?? '{}', '--variables'));
   const names = documentEntries(variables).map(([name]) => name);
   const paths = [...names, ...edits.paths.map(formatVariablePath)];
