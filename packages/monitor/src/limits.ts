@@ -12,7 +12,7 @@ export const MAX_JSON_INDENT = 32;
 /** A dialog waits for so long a pause in the typing before it sends a dry run. */
 export const PREVIEW_DEBOUNCE_MS = 400;
 
-/** The variables that "Edit variables" loads. */
+/** The variables that a dialog loads. */
 export const MAX_EDITED_VARIABLES = 500;
 
 /** A dialog shows so many fields at once, and has a filter for the others. */

@@ -1,12 +1,14 @@
 /** Fix and retry: edit the values of the case that a failed step reads, see the result, then try again. */
-import type { CorrectionPreview, Incident, SearchPage, WaitState } from '@grevy/api';
+import type { CorrectionPreview, Incident, SearchPage, Variable, WaitState } from '@grevy/api';
 import { incidentInPlainWords, isOutOfRetries } from '@grevy/api/plain-words';
 import { isOverridable } from '@grevy/protocol/correction-words';
+import { formatVariablePath } from '@grevy/protocol/variable-path';
 import { useRef, useState } from 'preact/hooks';
 import { ActionFoot } from '../dialogs/action-foot.js';
 import { callText } from '../format/commands.js';
 import { counted } from '../format/numbers.js';
 import { formatRejection } from '../format/rejections.js';
+import { MAX_EDITED_VARIABLES } from '../limits.js';
 import { SameAs } from '../parts/copy.js';
 import { Dialog } from '../parts/dialog.js';
 import { ErrorMessage } from '../parts/error-message.js';
@@ -61,7 +63,9 @@ export function Fix({ processInstanceKey, processId, scopes, place, others, name
   const loaded = useFields(incidents);
   const { fields = [], copies = [] } = loaded.value ?? {};
   const entries = useEntries([...fields, ...copies]);
-  const added = useNewVariables(processInstanceKey, [...fields, ...copies], false);
+  const existing = [...fields, ...copies].filter(({ value }) => value !== null);
+  const names = useVariableNames(processInstanceKey, [...scopes.keys()]);
+  const added = useNewVariables(processInstanceKey, [...existing, ...names], false);
   const isValid = entries.isValid && added.isValid;
   const edits = [...entries.edits, ...added.edits];
   // An override applies only to the request whose rejection the person has read.
@@ -211,6 +215,22 @@ async function hasFailedAgain({ incidentKey, errorType }: IncidentReason): Promi
     filter: { elementInstanceKey, state: 'ACTIVE' },
   });
   return items.some((each) => each.incidentKey !== incidentKey);
+}
+
+/** A new variable must not replace one that the step does not read either. */
+function useVariableNames(processInstanceKey: string, scopeKeys: readonly string[]) {
+  const filter = { processInstanceKey, scopeKey: { $in: scopeKeys } };
+  const { value } = useQuery(
+    processInstanceKey,
+    (signal) =>
+      post<SearchPage<Variable>>(
+        '/variables/search',
+        { filter, page: { limit: MAX_EDITED_VARIABLES } },
+        signal,
+      ),
+    never,
+  );
+  return (value?.items ?? []).map(({ name, scopeKey }) => ({ path: formatVariablePath([name]), scopeKey }));
 }
 
 function distinct(fields: readonly Field[]): readonly Field[] {

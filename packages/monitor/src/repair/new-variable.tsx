@@ -21,10 +21,10 @@ interface NewVariables {
   replace(index: number, variable: NewVariable): void;
 }
 
-/** @param fields those that the dialog offers already */
+/** @param fields the variables and fields that exist */
 export function useNewVariables(
   scopeKey: string,
-  fields: readonly Field[],
+  fields: readonly Pick<Field, 'scopeKey' | 'path'>[],
   startsWithOne: boolean,
 ): NewVariables {
   const blank = { path: '', value: '', scopeKey };
