@@ -3,12 +3,30 @@ import type {
   CorrectionObstacle,
   CorrectionReason,
   CorrectionScope,
+  KeptValueKind,
+  PathProblem,
   PlaceholderProblem,
 } from './correction-reason.js';
 
 export interface OptionSyntax {
   refresh(names: readonly string[]): string;
   scope(elementId: string): string;
+  /** The option that overrides the rejections that guess an intention, such as `--force`. */
+  readonly force?: string;
+}
+
+const PATH_PROBLEMS: Readonly<Record<PathProblem, string>> = {
+  MISSING: 'does not exist',
+  NOT_AN_OBJECT: 'is not an object',
+  NOT_A_LIST: 'is not a list',
+  BEYOND_LIST: 'is beyond the end of its list. To add an item, give the whole list',
+};
+
+/** These rejections guess that the sender meant something else, so `force` overrides them. */
+export function isOverridable({ kind }: CorrectionReason): boolean {
+  return ['OTHER_CASE', 'FIELD_OF_INPUT', 'DROPPED_FIELD', 'KEPT_LOOP_ITEM', 'OUTDATED_COPIES'].includes(
+    kind,
+  );
 }
 
 const PLACEHOLDER_PROBLEMS: Readonly<Record<PlaceholderProblem, string>> = {
@@ -20,11 +38,28 @@ const PLACEHOLDER_PROBLEMS: Readonly<Record<PlaceholderProblem, string>> = {
 };
 
 export function formatCorrectionReason(reason: CorrectionReason, syntax?: OptionSyntax): string {
-  return `Nothing was changed. ${explain(reason, syntax)}`;
+  const override =
+    isOverridable(reason) && !offersToKeep(reason) ? `. To apply it as it is, ${forceIt(syntax)}` : '';
+  return `Nothing was changed. ${explain(reason, syntax)}${override}`;
+}
+
+function forceIt(syntax: OptionSyntax | undefined): string {
+  return `force the correction${syntax?.force === undefined ? '' : ` with ${syntax.force}`}`;
+}
+
+/** Forcing a correction past outdated copies keeps them, which their own text says. */
+function offersToKeep(reason: CorrectionReason): boolean {
+  return reason.kind === 'OUTDATED_COPIES' && !reason.copies.some(({ isMovedItem }) => isMovedItem);
 }
 
 function explain(reason: CorrectionReason, syntax: OptionSyntax | undefined): string {
   switch (reason.kind) {
+    case 'INVALID_PATH':
+      return `'${reason.path}' cannot be edited, because ${reason.part === reason.path ? 'it' : `'${reason.part}'`} ${PATH_PROBLEMS[reason.problem]}`;
+    case 'OVERLAPPING_EDITS':
+      return `'${reason.path}' and '${reason.otherPath}' overlap. Change each value once`;
+    case 'UNEXPECTED_VALUE':
+      return `'${reason.path}' no longer has the expected value. Read it again, and repeat the edit if it is still right`;
     case 'AMBIGUOUS_NAME': {
       const { name, scopes, isAcrossIncidents } = reason;
       const places = scopes.map((scope) => `in ${formatScope(scope)}`).join(' and ');
@@ -53,7 +88,7 @@ function explain(reason: CorrectionReason, syntax: OptionSyntax | undefined): st
         `Names are case-sensitive, so write '${reason.variable}'. If you do need a new variable, set it before the retry`
       );
     case 'PATH_AS_NAME':
-      return `No variable has the name '${reason.name}'. To correct a field, give the whole value of '${reason.variable}'`;
+      return `No variable has the name '${reason.name}'. To correct a field, edit it by its path, or give the whole value of '${reason.variable}'`;
     case 'UNRESOLVED_PLACEHOLDER':
       return `"(hidden)" in '${reason.name}' cannot keep a masked value, because ${PLACEHOLDER_PROBLEMS[reason.problem]}`;
     case 'INCIDENT_OUTSIDE_SCOPE':
@@ -67,6 +102,13 @@ function explain(reason: CorrectionReason, syntax: OptionSyntax | undefined): st
       return `'${reason.name}' cannot be refreshed, because no input mapping or loop around the incidents computes it`;
     case 'MISSING_STEP':
       return `The element '${reason.stepId}' or its definition is gone`;
+    case 'TASK_LISTENERS':
+      return (
+        `The listeners of '${reason.stepId}' see an update of its variables before it is written, so the update can only set them. ` +
+        'To remove variables, to set only missing ones or to refresh copies, edit the scope around the task'
+      );
+    case 'TOO_MANY_SCOPES':
+      return 'Too many elements are running to refresh all their copies. Edit the variables of a smaller scope, or refresh no copies';
     case 'SEVERAL_HIERARCHIES':
       return 'The incidents of a correction must belong to one process instance and the instances that it has called';
     case 'BUDGET_SPENT':
@@ -75,7 +117,7 @@ function explain(reason: CorrectionReason, syntax: OptionSyntax | undefined): st
         'Correct fewer incidents at a time, or raise camunda.expression.timeout'
       );
     case 'TOO_LARGE':
-      return 'The corrected variables and their copies exceed the maximum message size. Correct fewer incidents at a time';
+      return 'The corrected variables and their copies exceed the maximum message size. Correct fewer incidents at a time, or refresh fewer copies';
     default:
       return `The correction would not reach '${reason.stepId}', because ${explainObstacle(reason, syntax)}`;
   }
@@ -97,7 +139,7 @@ function explainObstacle(obstacle: CorrectionObstacle, syntax: OptionSyntax | un
         : `ask to refresh ${quoted(names)}`;
       return (
         `these local variables may be outdated, and cannot be refreshed safely: ${copies.join(', ')}. ` +
-        `Add their values to the correction, or ${names.length > 0 ? refresh : 'set them in their scopes and retry without one'}`
+        `To keep them, ${forceIt(syntax)}. Otherwise add their values to the correction, or ${names.length > 0 ? refresh : 'set them in their scopes and retry without one'}`
       );
     }
     case 'DROPPED_FIELD':
@@ -117,6 +159,38 @@ function explainObstacle(obstacle: CorrectionObstacle, syntax: OptionSyntax | un
       return `its job keeps the type that was computed from '${obstacle.name}'. Set the variable, and restart the element with a modification`;
     case 'SUBMITTED_VARIABLE':
       return `its listener reads '${obstacle.name}' as it was submitted with the task. Let the listener deny that change, or restart the task with a modification`;
+  }
+}
+
+interface KeptValue {
+  readonly kind: KeptValueKind;
+  readonly name: string;
+  readonly elementId: string;
+  readonly count: number;
+}
+
+/** Says what keeps an old value. The client adds its own option for a copy that can be refreshed. */
+export function formatKeptValue({ kind, name, elementId, count }: KeptValue): string {
+  const element = `'${elementId}'${count > 1 ? ` (${count} instances)` : ''}`;
+  switch (kind) {
+    case 'COPY':
+      return `${element} keeps the old value in its copy '${name}'`;
+    case 'CALLED_PROCESS':
+      return `The called process ${element} keeps the old value in '${name}', and may write it back when it ends`;
+    case 'SOURCE':
+      return `${element} keeps the old value in '${name}', of which only a copy is changed`;
+    case 'CALLER':
+      return `The process that has called ${element} keeps the old value of '${name}', because you may not update it`;
+    case 'JOB':
+      return `A worker has already activated the job of ${element}, with the old value of '${name}'`;
+    case 'SUBSCRIPTION':
+      return `${element} still waits with the old ${name}. A modification that restarts its step renews it`;
+    case 'PROPERTY':
+      return `${element} keeps the old ${name}. A modification that restarts the step renews it`;
+    case 'LOOP':
+      return `The loop ${element} keeps the number or the values of the items that it has read from '${name}'`;
+    case 'RESULT':
+      return `${element} may have computed '${name}' from the old value, and does not compute it again`;
   }
 }
 
