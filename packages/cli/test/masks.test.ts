@@ -102,6 +102,17 @@ describe('with masks', () => {
     }
   });
 
+  it('a copied string is no new variable, except for a program', { tags: 'long' }, async () => {
+    const key = await start({ iban: IBAN });
+    const variables = { note: 'Refund to (hidden)' };
+    for (const command of ['set-variables', 'set variables']) {
+      const { stderr } = await grevy(...command.split(' '), key, '--variables', JSON.stringify(variables));
+      expect(stderr, command).toContain('Enter the real value');
+    }
+    expect(await shown(key)).toEqual({ iban: '(hidden)' });
+    expect((await request('PUT', `/element-instances/${key}/variables`, { variables })).status).toBe(204);
+  });
+
   describe('a string that repeats a masked value', () => {
     const stored = {
       email: 'Roth, Ann <ann@example.org>',

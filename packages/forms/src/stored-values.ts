@@ -13,6 +13,8 @@ export interface Masks {
   readonly names: RegExp;
   /** The strings and numbers under those names, the longest first. */
   readonly values: readonly string[];
+  /** Whether a placeholder inside a string that replaces no stored string is the sender's own text, as in a program's data. */
+  readonly allowsOwnText: boolean;
 }
 
 /**
@@ -53,7 +55,7 @@ export function withStoredValues(
     };
     const onHiddenPart = (pointer: string, text: string): FeelValue => {
       const old = storedAt(pointer);
-      // Where nothing can have been hidden, the text is the person's own.
+      if (typeof old !== 'string' && masks?.allowsOwnText === false) sources.push(undefined);
       if (typeof old !== 'string' || old === text) return text;
       if (!hasMaskedName(pointer) && isShownAs(old, text, masks?.values, budget)) return keep(pointer);
       if (!old.includes(PLACEHOLDER)) sources.push(undefined);

@@ -1,6 +1,7 @@
 /** Lets `grevy set variables` warn of what keeps an old value, which its gRPC call cannot report. */
 import type { VariableEditsResult } from '@grevy/api';
 import { REST_PROBE_TIMEOUT_MS } from '../../limits.js';
+import { RestFailure } from '../../rest/rest-client.js';
 import { restClientOf } from '../../rest/with-rest.js';
 import { formatText } from '../../terminal/format-text.js';
 import { gatewayOptions } from '../../terminal/gateway-options.js';
@@ -8,7 +9,7 @@ import { hasRestApi } from '../../terminal/same-server.js';
 import { singleKey } from '../../zbctl/arguments.js';
 import { setVariables } from '../../zbctl/set-variables.js';
 import { editedVariablesOf } from '../../zbctl/variables.js';
-import type { Invocation, ZbctlCommand } from '../../zbctl/zbctl-command.js';
+import { type Invocation, type ZbctlCommand, ZbctlFailure } from '../../zbctl/zbctl-command.js';
 import { formatKept } from './edit-report.js';
 
 export const setVariablesWithWarnings: ZbctlCommand = {
@@ -17,13 +18,19 @@ export const setVariablesWithWarnings: ZbctlCommand = {
     const run = setVariables.prepare(args);
     return async (invocation) => {
       const variables = editedVariablesOf(invocation.flags);
-      // The command has always worked without the REST API, so a failure there only costs the warnings.
-      const warnings = await warningsFor(singleKey(args), variables, invocation).catch(() => []);
+      const warnings = await warningsFor(singleKey(args), variables, invocation).catch(withoutWarnings);
       await run(invocation);
       for (const warning of warnings) process.stderr.write(`${formatText(warning)}\n`);
     };
   },
 };
+
+/** The command has always worked without the REST API. Only a placeholder that the gRPC call would store stops it. */
+function withoutWarnings(error: unknown): readonly string[] {
+  if (error instanceof RestFailure && error.reason?.kind === 'UNRESOLVED_PLACEHOLDER')
+    throw new ZbctlFailure(error.message);
+  return [];
+}
 
 async function warningsFor(
   key: string,

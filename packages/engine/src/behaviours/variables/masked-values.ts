@@ -5,7 +5,7 @@ import { mayHaveHiddenPart, scalarsOf } from '@grevy/protocol/masked-placeholder
 import { CorrectionRejection } from '../../corrections/rejection.js';
 import type { EngineState } from '../../state/engine-state.js';
 
-type MaskedCommand = Pick<ValueOf<'VARIABLE_DOCUMENT'>, 'maskedVariables'>;
+type MaskedCommand = Pick<ValueOf<'VARIABLE_DOCUMENT'>, 'maskedVariables' | 'reportsOutcome'>;
 
 /** A command may set thousands of variables in one scope. */
 const MASKS_OF_COMMANDS = new WeakMap<MaskedCommand, Map<Key, Masks>>();
@@ -20,7 +20,11 @@ export function masksAt(state: EngineState, scopeKey: Key, command: MaskedComman
   return masks;
 }
 
-function readMasks(state: EngineState, scopeKey: Key, { maskedVariables }: MaskedCommand): Masks {
+function readMasks(
+  state: EngineState,
+  scopeKey: Key,
+  { maskedVariables, reportsOutcome }: MaskedCommand,
+): Masks {
   const names = patternOfMaskedNames(maskedVariables);
   const outerOf = (key: Key) =>
     state.parentScopeOf(key) ?? state.elementInstances.get(key)?.value.parentElementInstanceKey;
@@ -29,7 +33,9 @@ function readMasks(state: EngineState, scopeKey: Key, { maskedVariables }: Maske
     const variables = state.localVariables(key).map(({ name, value }) => [name, value] as const);
     for (const { text, isMasked } of scalarsOf(variables, names)) if (isMasked) values.add(text);
   }
-  return { names, values: [...values].sort((one, other) => other.length - one.length) };
+  // Corrections and edits report their outcome to a person, who may have copied a masked string from another instance.
+  const allowsOwnText = !reportsOutcome;
+  return { names, values: [...values].sort((one, other) => other.length - one.length), allowsOwnText };
 }
 
 export function keepMaskedValues(
