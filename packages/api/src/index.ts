@@ -32,6 +32,8 @@ export * from './grevy/running-versions.js';
 export * from './grevy/modification.js';
 export * from './grevy/next-step.js';
 export * from './grevy/requests.js';
+export * from './grevy/restart.js';
+export type * from './grevy/restart-source.js';
 export * from './grevy/job-activity.js';
 export * from './grevy/job-policies.js';
 export * from './grevy/correction.js';

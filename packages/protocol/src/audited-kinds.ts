@@ -59,6 +59,8 @@ export function withNote(detail: string, note = ''): string {
   return note === '' ? detail : `${detail} (${note})`;
 }
 
+export const RUNTIME_INSTRUCTIONS_LABEL = 'Runtime instructions: terminate after';
+
 interface Instructions {
   readonly startInstructions: readonly { readonly elementId: string }[];
   readonly runtimeInstructions: readonly { readonly afterElementId: string }[];
@@ -77,7 +79,7 @@ export function formatInstructions({ startInstructions, runtimeInstructions }: I
   const ends = runtimeInstructions.map(({ afterElementId }) => afterElementId);
   return [
     ...listed('Start instructions:', starts),
-    ...listed('Runtime instructions: terminate after', ends),
+    ...listed(RUNTIME_INSTRUCTIONS_LABEL, ends),
   ].join('. ');
 }
 

@@ -131,6 +131,7 @@ export type * from './values/idempotency-key.js';
 export { isRepeatedStart, repetitionReason, routingKeyOfStart } from './repeated-start.js';
 export type * from './values/process-draining.js';
 export type * from './values/process-instance-repair.js';
+export * from './values/process-instance-restart.js';
 export type * from './values/process-instance-suspension.js';
 export { batchOperationItem } from './values/batch-operation-chunk.js';
 export { moveInstruction } from './values/process-instance-modification.js';

@@ -92,6 +92,7 @@ import { jobQueue, jobQueueIntents } from './values/job-queue.js';
 import { jobRecovery, jobRecoveryIntents } from './values/job-recovery.js';
 import { lowestKey, lowestKeyIntents } from './values/lowest-key.js';
 import { compactionPoint, compactionPointIntents } from './values/compaction-point.js';
+import { processInstanceRestart, processInstanceRestartIntents } from './values/process-instance-restart.js';
 import { messageQueue, messageQueueIntents } from './values/message-queue.js';
 import { message, messageIntents } from './values/message.js';
 import { idempotencyKey, idempotencyKeyIntents } from './values/idempotency-key.js';
@@ -835,6 +836,14 @@ export const VALUE_TYPES = {
     since: STORED_ONLY_SINCE_1_2,
     owner: 'none',
     consumers: [],
+  },
+  PROCESS_INSTANCE_RESTART: {
+    id: 242,
+    value: processInstanceRestart,
+    intents: processInstanceRestartIntents,
+    since: STORED_ONLY_SINCE_1_6,
+    owner: 'instance',
+    consumers: ['read model'],
   },
   USER_TASK_ACTOR: {
     id: 243,

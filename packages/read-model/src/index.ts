@@ -23,7 +23,7 @@ export { copyPartition, reduceToPartition } from './restoring/divide-file.js';
 export { closedFilesReleased } from './storage/file-release.js';
 export { lastRecordIn, verifyReadModel } from './storage/inspect-file.js';
 export { READ_MODEL_VERSION } from './storage/schema.js';
-export { digestOf } from './entities/document-references/references.js';
+export { digestOf, referencesIn } from './entities/document-references/references.js';
 export { UPLOADED_FOR_HOLDER } from './entities/document-references/row.js';
 export type { ProblemGroup } from './queries/problems/problem-group.js';
 export type { IncidentCause } from './queries/problems/incident-causes.js';

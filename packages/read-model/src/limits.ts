@@ -487,3 +487,6 @@ export const FAST_LOOP = {
   maxCandidates: 1_000,
   maxElementsPerRound: 50,
 } as const;
+
+/** The active elements with which a canceled instance can start again. The content of a loop does not count. */
+export const MAX_RESTARTED_ELEMENTS = 5_000;

@@ -14,6 +14,7 @@ import type { ListingOptions } from './listing.js';
 import type { MessagesOptions } from './events/messages.js';
 import type { MigrateOptions } from './instances/migrate.js';
 import type { ResolveOptions, RetryOptions } from './incidents/resolve.js';
+import type { RestartOptions } from './instances/restart.js';
 import type { EraseOptions } from './history/erase.js';
 import type { SetVariablesOptions } from './instances/set-variables.js';
 import type { SuspensionOptions } from './instances/suspend.js';
@@ -208,6 +209,7 @@ export function addMonitoringCommands(program: Command): void {
     setVariablesCommand(program),
     ...jobCommands(program, onRest),
     ...suspensionCommands(program),
+    restartCommand(program),
     eraseCommand(program),
     waitCommand(program),
   ]) {
@@ -252,6 +254,27 @@ function waitCommand(program: Command): Command {
     .action(async (key: string, options: WaitOptions, self: Command) => {
       const command = await import('./instances/wait.js');
       await onRest(self, (rest) => command.wait(key, rest, options));
+    });
+}
+
+function restartCommand(program: Command): Command {
+  return program
+    .command('restart')
+    .summary('Start canceled process instances again')
+    .description('Start a canceled process instance again where it stood, or all that a search finds. No instance is restarted twice')
+    .argument('<key...>', 'key of the root process instance, or search terms as for "grevy instances"')
+    .option('--from-beginning', 'start with the first variables at the start event; also for completed instances')
+    .option(
+      '--rerun <element>',
+      'accept that this partly done call activity, loop or ad-hoc sub-process runs again as a whole; may be repeated',
+      (id: string, ids: readonly string[] = []) => [...ids, id],
+    )
+    .option('--dry-run', 'only show where the instances would go on, and what would differ')
+    .option('--yes', 'do not ask for confirmation')
+    .option('--json', 'print JSON')
+    .action(async (words: readonly string[], options: RestartOptions, self: Command) => {
+      const command = await import('./instances/restart.js');
+      await onRest(self, (rest) => command.restart(words, rest, options));
     });
 }
 

@@ -93,6 +93,7 @@ import { publishMessage } from './message/publish.js';
 import { activateBatch } from './process-instance-batch/activate.js';
 import { terminateBatch } from './process-instance-batch/terminate.js';
 import {
+  checkRestart,
   createProcessInstance,
   createProcessInstanceWithResult,
 } from './process-instance-creation/create.js';
@@ -297,7 +298,7 @@ const HANDLERS: { readonly [V in WithCommands]: HandlersByIntent<V> } = {
   PROCESS_INSTANCE_BUSINESS_ID: { ASSIGN: assignProcessInstanceBusinessId },
   PROCESS_INSTANCE_CREATION: {
     CREATE: createProcessInstance,
-    CREATE_WITH_AWAITING_RESULT: createProcessInstanceWithResult,
+    CREATE_WITH_AWAITING_RESULT: createProcessInstanceWithResult, CHECK: checkRestart,
   },
   PROCESS_MESSAGE_SUBSCRIPTION: {
     CREATE: acknowledgeOpening,

@@ -7,7 +7,7 @@
  * incident repeats the activation or completion from its beginning.
  */
 import type { ExecutableProcess, FlowNode, SequenceFlow } from '@grevy/bpmn';
-import type { Key, ValueOf } from '@grevy/protocol';
+import type { Key, ValueOf , RestoredElement } from '@grevy/protocol';
 import type { Failure } from '../failure.js';
 import type { Processing } from '../kernel/processing.js';
 
@@ -25,6 +25,8 @@ export interface ElementContext<E extends ExecutableElement = ExecutableElement>
   /** The record value; all events of one element instance share it. */
   readonly value: ProcessInstanceValue;
   readonly elements: ElementRegistry;
+  /** Only while a restart lets the element go on: what its predecessor in the source had evaluated. */
+  readonly restored?: RestoredElement;
 }
 
 /** What an element does once it is activated. */

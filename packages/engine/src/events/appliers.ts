@@ -114,6 +114,7 @@ import {
 } from './message-subscription.js';
 import { messageExpired, messagePublished } from './message.js';
 import { triggered, triggering } from './process-event.js';
+import { elementRestored } from './process-instance-restart.js';
 import { processInstanceCreated } from './process-instance-creation.js';
 import {
   executionListenerReset,
@@ -418,6 +419,7 @@ export const APPLIERS: { readonly [V in WithEvents]: AppliersByIntent<V> } = {
     CORRECTED: [userTaskCorrected],
     MIGRATED: [userTaskChanged, changingTaskMigrated],
   },
+  PROCESS_INSTANCE_RESTART: { RESTARTED: [noChange], ELEMENT_RESTORED: [elementRestored], CHECKED: [noChange] },
   USER_TASK_ACTOR: {
     CHANGE_REQUESTED: [changeRequested],
     COMPLETED: [taskCompletedBy],

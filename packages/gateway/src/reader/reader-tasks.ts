@@ -13,6 +13,7 @@ import {
   type MigratedInstances,
   type MigratedData,
 } from '../model-check/release/migration-target.js';
+import { planRestart, type RestartInput, type RestartPlan } from '../restart/plan-restart.js';
 import { screenDeployment, type Screening } from './screen-deployment.js';
 
 interface Signatures {
@@ -23,6 +24,7 @@ interface Signatures {
   evaluateExpression: { input: ExpressionRequest; result: ExpressionOutcome };
   findLinks: { input: Pick<BoundModel, 'id' | 'base64'>; result: readonly Link[] };
   checkMigratedData: { input: MigratedInstances; result: readonly MigratedData[] };
+  planRestart: { input: RestartInput; result: RestartPlan };
 }
 
 export type TaskName = keyof Signatures;
@@ -47,6 +49,7 @@ const TASKS: { readonly [Name in TaskName]: (input: InputOf<Name>, runtime: Feel
     evaluateExpression,
     findLinks,
     checkMigratedData,
+    planRestart,
   };
 
 export function runTask<Name extends TaskName>(

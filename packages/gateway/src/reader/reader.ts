@@ -38,6 +38,7 @@ export class Reader {
       checkModels: checks,
       findLinks: checks,
       checkMigratedData: checks,
+      planRestart: checks,
       evaluateExpression: createThread(limits, runtime),
     };
   }

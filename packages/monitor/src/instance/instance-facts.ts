@@ -9,6 +9,7 @@ import type {
   ListedInstance,
   ListedProblem,
   ProcessInstance,
+  RestartLinks,
   SearchPage,
   WaitState,
 } from '@grevy/api';
@@ -23,6 +24,7 @@ export interface InstanceFacts {
   readonly caseName: string | null;
   /** From the root down to the one that has called this instance. */
   readonly callers: readonly CallingInstance[];
+  readonly restarts: RestartLinks | undefined;
   readonly places: readonly WaitState[];
   readonly now: InstanceAt;
   /** By element, if there are more of them than `now` holds. */
@@ -61,12 +63,14 @@ export async function instanceFacts(key: string, signal: AbortSignal): Promise<F
   const found = get<ProcessInstance>(`/process-instances/${of}`, signal);
   // The diagram takes longest, so its model is asked for as soon as anybody knows which one it is.
   found.then(({ processDefinitionKey }) => modelOf(processDefinitionKey)).catch(() => undefined);
-  const [instance, callers, places, now, steps, listed] = await Promise.all([
+  const [instance, callers, places, now, steps, restarts, listed] = await Promise.all([
     found,
     get<readonly CallingInstance[]>(`/process-instances/${of}/call-hierarchy`, signal),
     get<Items<WaitState>>(`/grevy/process-instances/${of}/waiting-reasons`, signal),
     momentAt(key, undefined, signal),
     get<InstanceSteps>(`/grevy/process-instances/${of}/steps`, signal),
+    // The links are read from all partitions, and the page is of use while another one is down.
+    get<RestartLinks>(`/grevy/process-instances/${of}/restart`, signal).catch(() => undefined),
     found.then(({ processInstanceKey }) =>
       post<SearchPage<ListedInstance>>(
         '/grevy/process-instances/search',
@@ -82,6 +86,7 @@ export async function instanceFacts(key: string, signal: AbortSignal): Promise<F
     instance,
     caseName: listed.items[0]?.caseName ?? null,
     callers: callers.filter(({ processInstanceKey }) => processInstanceKey !== key),
+    restarts,
     places: places.items,
     now,
     counts: counts?.items,

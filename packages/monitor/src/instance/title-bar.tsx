@@ -7,6 +7,7 @@ import { CancelInstance } from '../dialogs/cancel.js';
 import { EraseCases } from '../dialogs/erase.js';
 import { MakeTest } from '../dialogs/make-test.js';
 import { MoveTokens } from '../dialogs/move-tokens.js';
+import { RestartInstance } from '../dialogs/restart.js';
 import type { Model } from '../diagram/model.js';
 import { Migrate } from '../migration/migrate.js';
 import { Disclosure } from '../parts/disclosure.js';
@@ -117,6 +118,16 @@ export function TitleBar({ instanceKey, facts, model, timeline, at, isPast, isPl
                 </WriteButton>
               </>
             )}
+            {instance?.parentProcessInstanceKey === null && instance.endDate !== null && !facts?.restarts?.restartedAs && (
+              <WriteButton
+                needs={NEEDS.startInstance(processId)}
+                onClick={() =>
+                  openDialog(<RestartInstance processInstanceKey={instanceKey} isCanceled={instance.state === 'TERMINATED'} />)
+                }
+              >
+                Restart…
+              </WriteButton>
+            )}
             {instance !== undefined && instance.endDate !== null && (
               <WriteButton
                 needs={NEEDS.batchDelete(processId)}
@@ -179,7 +190,7 @@ export function TitleBar({ instanceKey, facts, model, timeline, at, isPast, isPl
 }
 
 /** The state of the instance, its process, and the instances that have called it. */
-function Facts({ facts: { instance, callers, steps } }: { facts: InstanceFacts }) {
+function Facts({ facts: { instance, callers, steps, restarts } }: { facts: InstanceFacts }) {
   const { state, hasIncident, startDate, endDate, processDefinitionId, tenantId } = instance;
   const { processDefinitionVersion: version, processDefinitionVersionTag: versionTag } = instance;
   const sign =
@@ -208,7 +219,18 @@ function Facts({ facts: { instance, callers, steps } }: { facts: InstanceFacts }
           Called by {caller.processDefinitionName} <Key value={caller.processInstanceKey} />
         </a>
       ))}
+      <RestartLink label="Restarted from" instanceKey={restarts?.restartedFrom} />
+      <RestartLink label="Restarted as" instanceKey={restarts?.restartedAs} />
     </>
+  );
+}
+
+function RestartLink({ label, instanceKey }: { label: string; instanceKey: string | null | undefined }) {
+  if (!instanceKey) return null;
+  return (
+    <a class="link" href={toInstance(instanceKey)}>
+      {label} <Key value={instanceKey} />
+    </a>
   );
 }
 

@@ -6,6 +6,7 @@ import type { Infer } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
 import { SINCE_8_9, STORED_ONLY, STORED_ONLY_SINCE_1_6, STORED_ONLY_SINCE_8_10 } from '../schema/since.js';
+import { NO_RESTART, restartInstruction } from './process-instance-restart.js';
 
 /** An element to start at. */
 export const processInstanceCreationStartInstruction = object((field) => ({
@@ -42,6 +43,8 @@ export const processInstanceCreation = object((field) => ({
   /** Only in commands, and empty unless the start can be repeated. IDEMPOTENCY_KEY describes both hashes. */
   idempotencyHash: field.string('', STORED_ONLY_SINCE_1_6),
   requestHash: field.string('', STORED_ONLY_SINCE_1_6),
+  /** Only in commands. */
+  restart: field.object(restartInstruction, NO_RESTART, STORED_ONLY_SINCE_1_6),
 }));
 export type ProcessInstanceCreationValue = Infer<typeof processInstanceCreation>;
 
@@ -49,4 +52,6 @@ export const processInstanceCreationIntents = {
   CREATE: command(0),
   CREATED: event(1),
   CREATE_WITH_AWAITING_RESULT: command(2),
+  /** The dry run of a restart. */
+  CHECK: command(100, STORED_ONLY_SINCE_1_6),
 } as const;

@@ -31,6 +31,7 @@ import { MESSAGES } from './messages/entity.js';
 import { PROCESS_DEFINITIONS } from './process-definitions/entity.js';
 import { PROCESS_INSTANCES } from './process-instances/entity.js';
 import { RESOURCES } from './resources/entity.js';
+import { RESTARTS } from './restarts/entity.js';
 import { SEQUENCE_FLOWS } from './sequence-flows/entity.js';
 import { USAGE } from './usage/entity.js';
 import { USER_TASKS } from './user-tasks/entity.js';
@@ -60,6 +61,7 @@ const SEARCHABLE_ENTITIES = {
 const OTHER_ENTITIES = [
   SEQUENCE_FLOWS,
   DEADLOCKS,
+  RESTARTS,
   EVENT_SUBSCRIPTIONS,
   MESSAGES,
   DOCUMENT_REFERENCES,

@@ -40,6 +40,8 @@ export function independentTextsIn(
         return texts().filter((text) => isOrdinary(text) && !wholeValues.isIn(text));
       case 'process':
         return computedNames.has(name) && ORDINARY_NUMBER.test(value) ? texts() : [];
+      // A restart copies a value without its origin.
+      case 'restart':
       case 'unknown':
         return [];
     }

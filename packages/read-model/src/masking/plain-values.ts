@@ -26,14 +26,15 @@ interface ValueRow {
   readonly isTruncated: number;
 }
 
-/** Trimming has moved values out of the variables, and a terminated call may have thrown values to its callers. */
+/** Trimming and restarts keep values outside of the variables, and a terminated call may have thrown values to its callers. */
 const PLAIN_INSTANCES = `FROM (
     WITH RECURSIVE chain(key) AS (
       SELECT value FROM json_each(?)
       UNION SELECT parent FROM chain CROSS JOIN processInstances USING (key) WHERE parent IS NOT NULL LIMIT ${MAX_PLAIN_VALUE_ROWS})
     SELECT key FROM chain) listed
   CROSS JOIN processInstances i ON i.key = listed.key
-  WHERE NOT EXISTS (SELECT 1 FROM trimmedInstances WHERE instance = i.key) AND (i.parent IS NOT NULL
+  WHERE NOT EXISTS (SELECT 1 FROM trimmedInstances WHERE instance = i.key)
+    AND NOT EXISTS (SELECT 1 FROM instanceRestarts WHERE instance = i.key) AND (i.parent IS NOT NULL
     OR NOT EXISTS (SELECT 1 FROM processInstances WHERE root = coalesce(i.root, i.key) AND +state = ${TERMINATED}))`;
 
 const VARIABLES = `json_each(?1) listed CROSS JOIN variables v INDEXED BY variablesByInstance ON v.instance = listed.value`;

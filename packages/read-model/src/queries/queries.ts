@@ -13,6 +13,7 @@ import type {
   InstanceAt,
   InstanceGroup,
   InstanceSteps,
+  RestartSource,
   RunningVersion,
   JobFailure,
   MessageOverview,
@@ -83,6 +84,8 @@ import type { SlowestInstancesQuery } from './performance/slowest-instances.js';
 import type { InstanceFingerprintsQuery } from './instance-fingerprints.js';
 import type { NextStepQuery, NextStepResult } from './next-step.js';
 import type { FoundRequest, RequestsQuery } from './requests.js';
+import type { FoundRestarts, RestartLinksQuery } from './restarts/restart-links.js';
+import type { RestartSourceQuery } from './restarts/restart-source.js';
 import type { SequenceFlowsQuery } from './sequence-flows.js';
 import type { StartForm, StartFormQuery } from './start-form.js';
 import type { StoppedSchedule } from './problems/stopped-schedules.js';
@@ -185,6 +188,8 @@ export interface Queries {
   readonly 'retried-jobs': QueryType<ProblemGroupsQuery, readonly RetriedJobs[]>;
   readonly 'job-queues': QueryType<JobQueuesQuery, readonly JobQueue[]>;
   readonly 'missed-deadlines': QueryType<DeadlinesQuery, readonly MissedDeadline[]>;
+  readonly 'restart-links': QueryType<RestartLinksQuery, readonly FoundRestarts[]>;
+  readonly 'restart-source': QueryType<RestartSourceQuery, readonly RestartSource[]>;
   readonly 'references-of-holders': QueryType<KeysQuery, readonly DocumentReference[]>;
   readonly 'released-references': QueryType<ReleasedReferencesQuery, readonly DocumentReference[]>;
 }

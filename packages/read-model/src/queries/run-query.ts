@@ -55,6 +55,8 @@ import { SLOWEST_INSTANCES_OF_PROCESS } from './performance/slowest-instances.js
 import type { Queries } from './queries.js';
 import type { QueryDefinition } from './query-definition.js';
 import { REQUESTS } from './requests.js';
+import { RESTART_LINKS } from './restarts/restart-links.js';
+import { RESTART_SOURCE } from './restarts/restart-source.js';
 import { SEQUENCE_FLOWS } from './sequence-flows.js';
 import { START_FORM } from './start-form.js';
 import { STOPPED_SCHEDULES } from './problems/stopped-schedules.js';
@@ -151,6 +153,8 @@ export const QUERY_DEFINITIONS: { readonly [Name in keyof Queries]: DefinitionOf
   'retried-jobs': RETRIED_JOBS,
   'job-queues': JOB_QUEUES,
   'missed-deadlines': MISSED_DEADLINES,
+  'restart-links': RESTART_LINKS,
+  'restart-source': RESTART_SOURCE,
   'references-of-holders': REFERENCES_OF_HOLDERS,
   'released-references': RELEASED_REFERENCES,
 };

@@ -85,6 +85,8 @@ export class InstanceRecordBuilder {
     const { since } = this.#times;
     const isTrimmed = this.#rows('SELECT 1 FROM trimmedInstances WHERE instance = ?').length > 0;
     if (since === 0 || isTrimmed) this.#gap = 'It began before the history that is kept.';
+    if (this.#rows('SELECT 1 FROM instanceRestarts WHERE instance = ? AND point > 0').length > 0)
+      this.#gap ??= 'It went on where a canceled instance stood, which a test cannot repeat.';
     const source = isRoot ? this.#addStart() : undefined;
     this.#addLife(isRoot, source);
     this.#addElements();

@@ -160,6 +160,20 @@ CREATE TABLE IF NOT EXISTS largeFormerValues (variable INTEGER NOT NULL, since I
 CREATE TABLE IF NOT EXISTS droppedInputs (variable INTEGER PRIMARY KEY, instance INTEGER NOT NULL, since INTEGER NOT NULL);
 CREATE INDEX IF NOT EXISTS droppedInputsByInstance ON droppedInputs (instance);
 
+-- The source of each restarted instance. Records restart an instance only from feature level 11 on, after which no older release
+-- writes the file.
+CREATE TABLE IF NOT EXISTS instanceRestarts (
+  instance INTEGER PRIMARY KEY, source INTEGER NOT NULL, point INTEGER NOT NULL, since INTEGER NOT NULL,
+  hasFirstVariables INTEGER NOT NULL, writtenValues TEXT NOT NULL
+);
+CREATE INDEX IF NOT EXISTS restartsBySource ON instanceRestarts (source);
+
+-- What a restart needs to know about a termination. A root instance whose termination an older release has projected has no row,
+-- so its tokens are derived from the taken flows. Retention removes the rows whose instances an older release has removed.
+CREATE TABLE IF NOT EXISTS terminatingElements (
+  key INTEGER NOT NULL, instance INTEGER NOT NULL, since INTEGER NOT NULL, tokens TEXT, PRIMARY KEY (instance, key)
+) WITHOUT ROWID;
+
 -- For the search of ended user tasks by a variable. SQLite maintains the index under every release.
 CREATE INDEX IF NOT EXISTS formerValuesByValue ON formerValues (substr(value, 1, ${INDEXED_VALUE_LENGTH}));
 

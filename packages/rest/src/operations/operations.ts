@@ -33,6 +33,7 @@ import { MIGRATION_OPERATIONS } from './grevy/migration.js';
 import { BATCH_COUNT_OPERATIONS } from './grevy/batch-counts.js';
 import { DOCUMENT_ADMINISTRATION_OPERATIONS } from './grevy/documents.js';
 import { ERASURE_OPERATIONS } from './grevy/erasure.js';
+import { RESTART_OPERATIONS } from './grevy/restart.js';
 import { AUDIT_GROUP_OPERATIONS } from './grevy/audit-groups.js';
 import { INCIDENT_JOB_AND_COMMAND_OPERATIONS } from './grevy/incidents-jobs-commands.js';
 import { JOB_POLICY_CHANGE_OPERATIONS } from './grevy/job-policy-changes.js';
@@ -120,6 +121,7 @@ const SINGLE: readonly Operation[] = [
   ...AUDIT_GROUP_OPERATIONS,
   ...BATCH_COUNT_OPERATIONS,
   ...ERASURE_OPERATIONS,
+  ...RESTART_OPERATIONS,
   ...DOCUMENT_ADMINISTRATION_OPERATIONS,
   ...HISTORY_EXPORT_OPERATIONS,
   ...IMPORT_OPERATIONS,

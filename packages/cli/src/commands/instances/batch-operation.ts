@@ -50,8 +50,8 @@ export interface Change<Row> {
   readonly apply: (row: Row, selected: readonly Row[]) => Promise<unknown>;
   /** Finds the rows whose change was accepted but has not helped. They count as failed. */
   readonly verify?: (changed: readonly Row[]) => Promise<readonly Failed[]>;
-  /** Prints the result of a dry run, where that is more than the list of rows. */
-  readonly preview?: (rows: readonly Row[]) => Promise<void>;
+  /** Prints the result of a dry run, where that is more than the list of rows. The notes name the rows that are left out. */
+  readonly preview?: (rows: readonly Row[], notes: readonly string[]) => Promise<void>;
   /** Says what a dry run has not checked. */
   readonly dryRunNote?: string;
   /** Lines that a person should read before confirming. */
@@ -86,7 +86,7 @@ export async function runBatchOperation<Row extends object>(
   const notes = reasons(leftOut, noun, 'would be left out');
   const destination = change.destination === undefined ? '' : ` ${change.destination}`;
   const what = `${counted(rows.length, noun)}${destination}`;
-  if (options.dryRun === true && change.preview !== undefined) return change.preview(rows);
+  if (options.dryRun === true && change.preview !== undefined) return change.preview(rows, notes);
   if (options.dryRun === true) {
     const shown = rows.slice(0, DEFAULT_LISTED_ROWS);
     const more =
@@ -108,7 +108,7 @@ export async function runBatchOperation<Row extends object>(
     await confirm(question, isForPeople, 'Confirm with --yes, or preview with --dry-run');
   }
   await change.prepare?.(rows);
-  const rejected = [...leftOut, ...(await applied(rows, change, new ProgressLine(isForPeople)))];
+  const rejected = [...leftOut, ...(await applied(rows, change, options))];
   const rejectedKeys = new Set(rejected.map(({ key }) => key));
   const ineffective =
     (await change.verify?.(rows.filter((row) => !rejectedKeys.has(String(row[change.keyField]))))) ?? [];
@@ -146,11 +146,13 @@ async function selected<Row extends object>(
   }
 }
 
-async function applied<Row extends object>(
+/** Sends a request for each row, a few at a time, and shows the progress. */
+export async function applied<Row extends object>(
   rows: readonly Row[],
-  { apply, keyField }: Change<Row>,
-  progress: ProgressLine,
+  { apply, keyField }: Pick<Change<Row>, 'apply' | 'keyField'>,
+  options: OutputOptions,
 ): Promise<readonly Failed[]> {
+  const progress = new ProgressLine(options.json !== true);
   const failed: Failed[] = [];
   const waiting = rows.values();
   let ended = 0;

@@ -8,6 +8,7 @@ import type {
   InstanceEvents,
   Items,
   ProcessInstance,
+  RestartLinks,
   SearchPage,
   Variable,
   WaitState,
@@ -41,7 +42,7 @@ export interface InstanceOptions extends OutputOptions {
   readonly allSteps?: boolean;
 }
 
-interface InstanceView {
+interface InstanceView extends Partial<RestartLinks> {
   readonly instance: ProcessInstance;
   readonly waitsFor: readonly WaitState[];
   readonly hold?: HoldPurpose | undefined;
@@ -78,11 +79,16 @@ export async function instance(key: string, rest: RestClient, options: InstanceO
 
 async function viewOf(key: string, rest: RestClient, wanted: WantedEvents): Promise<InstanceView> {
   const path = `/process-instances/${key}`;
-  const [instance, waiting, variables, incidents] = await Promise.all([
+  const [instance, waiting, variables, incidents, links] = await Promise.all([
     rest.send<ProcessInstance>('GET', path),
     rest.send<Items<WaitState> & Pick<InstanceView, 'hold'>>('GET', `/grevy${path}/waiting-reasons`),
     searchVariables({ processInstanceKey: key }, rest),
     rest.send<SearchPage<Incident>>('POST', `${path}/incidents/search`, { filter: { state: 'ACTIVE' } }),
+    // An older server does not know restarts.
+    rest.send<RestartLinks>('GET', `/grevy${path}/restart`).catch((error: unknown) => {
+      if (error instanceof RestFailure) return {};
+      throw error;
+    }),
   ]);
   // The events are read last, so that those of an ended instance have its end.
   const events = await latestEvents(key, wanted, rest).catch((error: unknown) => {
@@ -91,6 +97,7 @@ async function viewOf(key: string, rest: RestClient, wanted: WantedEvents): Prom
   });
   return {
     instance,
+    ...links,
     waitsFor: waiting.items,
     hold: waiting.hold,
     variables: variables.items,
@@ -160,6 +167,8 @@ async function formatView(view: InstanceView, rest: RestClient): Promise<string>
       `Started: ${formatDate(instance.startDate)}`,
       ...(endDate === null ? [] : [`Ended: ${formatDate(endDate)}`]),
       ...(parent === null ? [] : [`Called by: ${parent}`]),
+      ...(view.restartedFrom ? [`Restarted from: ${view.restartedFrom}`] : []),
+      ...(view.restartedAs ? [`Restarted as: ${view.restartedAs}`] : []),
     ].join('\n'),
     'error' in events
       ? `The server cannot list the events: ${events.error}`

@@ -24,6 +24,7 @@ export function openConditionalSubscriptions(
     const key = processing.newEvent('CONDITIONAL_SUBSCRIPTION', 'CREATED', value);
     return processing.state.conditionalSubscriptions.table.getOrThrow(key);
   });
+  if (context.restored?.hasEvaluatedConditions !== true)
   evaluateConditions(processing, context.value.processInstanceKey, opened);
 }
 

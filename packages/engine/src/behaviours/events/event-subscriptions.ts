@@ -29,12 +29,18 @@ export function subscribeToEvents(context: ElementContext): Failure | undefined 
   if (events.length === 0) return undefined;
   const awaited: Awaited[] = [];
   for (const event of events) {
-    const evaluated = evaluateAwaited(context, event);
+    if (context.restored?.endedEventIds.includes(event.id) === true) continue;
+    const evaluated = restoredMessage(context, event) ?? evaluateAwaited(context, event);
     if (isFailure(evaluated)) return evaluated;
     awaited.push(evaluated);
   }
   openSubscriptions(context, awaited);
   return undefined;
+}
+
+function restoredMessage({ restored }: ElementContext, event: CatchEvent): AwaitedMessage | undefined {
+  const kept = restored?.subscriptions.find(({ elementId }) => elementId === event.id);
+  return kept && { kind: 'message', event, messageName: kept.messageName, correlationKey: kept.correlationKey };
 }
 
 export function openSubscriptions(context: ElementContext, awaited: readonly Awaited[]): void {

@@ -67,8 +67,9 @@ export function userTaskValue(
 }
 
 export function createUserTask(context: ElementContext, properties: UserTaskProperties): void {
-  const { processing } = context;
-  beginChange(context, 'CREATING', userTaskValue(context, processing.newKey(), properties, processing.now));
+  const { processing, restored } = context;
+  const assigned = restored?.assignee ? { ...properties, assignee: restored.assignee } : properties;
+  beginChange(context, 'CREATING', userTaskValue(context, processing.newKey(), assigned, processing.now));
 }
 
 /**

@@ -6,6 +6,7 @@ import {
   type IdempotencyKeyValue,
   isPermitted,
   keyToText,
+  NO_RESTART,
   VALUE_TYPES,
   type Key,
   type ValueOf,
@@ -25,6 +26,8 @@ import { startRejection } from '../../permissions/task-list-commands.js';
 import type { ProcessDefinition } from '../../state/process-definition.js';
 import type { CommandHandler } from '../handler.js';
 import { repeatStart } from './repetition.js';
+import { checkingHandler } from './restart-check.js';
+import { InexactRestartError, isRestart, restartInstance } from './restart.js';
 import { retainBusinessId, retainedBusinessIdRejection } from './retained-business-ids.js';
 import { runtimeInstructionViolation } from './runtime-instruction-rules.js';
 import { startInstructionViolation } from './start-instruction-rules.js';
@@ -50,6 +53,8 @@ export const createProcessInstanceWithResult = creationHandler((processing, { va
   processing.awaitResult(value.processInstanceKey, value.fetchVariables),
 );
 
+export const checkRestart = checkingHandler(creationHandler);
+
 function creationHandler(
   respond: (processing: Processing, created: Created) => void,
 ): CommandHandler<'PROCESS_INSTANCE_CREATION'> {
@@ -66,7 +71,7 @@ function creationHandler(
       'earlier' in target ? undefined : startRejection(processing, target, value.variables),
     process(processing, target, { value }) {
       if ('earlier' in target) return repeatStart(processing, target.earlier, value);
-      const retained = retainedBusinessIdRejection(processing, target, value.businessId);
+      const retained = retainedBusinessIdRejection(processing, target, value);
       if (retained !== undefined) return processing.rejectWith(retained);
       const created = create(processing, target, value);
       if (created === undefined) return;
@@ -80,7 +85,7 @@ function creationHandler(
 
 /** A scope of a start instruction that cannot subscribe to its events: the client's model or variables are wrong. */
 function rejectIfScopeCannotSubscribe(processing: Processing, _command: unknown, error: unknown): boolean {
-  if (!(error instanceof ScopeSubscriptionError)) return false;
+  if (!(error instanceof ScopeSubscriptionError || error instanceof InexactRestartError)) return false;
   processing.rejectAndRespond('INVALID_ARGUMENT', error.message);
   return true;
 }
@@ -88,7 +93,8 @@ function rejectIfScopeCannotSubscribe(processing: Processing, _command: unknown,
 function create(processing: Processing, definition: ProcessDefinition, value: Creation): Created | undefined {
   const { processDefinitionKey, bpmnProcessId, version } = definition.value;
   const process = processing.state.processModel(processDefinitionKey);
-  if (process.noneStartEvent === undefined && value.startInstructions.length === 0) {
+  const { restart } = value;
+  if (process.noneStartEvent === undefined && value.startInstructions.length === 0 && !isRestart(restart)) {
     processing.rejectAndRespond(
       'INVALID_STATE',
       'Expected to create instance of process with none start event, but there is no such event',
@@ -120,12 +126,9 @@ function create(processing: Processing, definition: ProcessDefinition, value: Cr
   const processInstanceKey = processing.newKey();
   const processValue = VALUE_TYPES.PROCESS_INSTANCE.value.with(
     valueForProcess(definition.value, processInstanceKey),
-    { tags, businessId, startedBy: senderOf(processing).username },
+    { tags, businessId, startedBy: isRestart(restart) ? restart.startedBy : senderOf(processing).username },
   );
   mergeLocal(processing, processInstanceKey, processValue, value.variables);
-  if (value.startInstructions.length === 0) {
-    processing.followUp('PROCESS_INSTANCE', 'ACTIVATE_ELEMENT', processInstanceKey, processValue);
-  } else {
     const root = {
       processing,
       process,
@@ -134,8 +137,10 @@ function create(processing: Processing, definition: ProcessDefinition, value: Cr
       value: processValue,
       elements: ELEMENTS,
     };
-    activateStartInstructions(root, value.startInstructions);
-  }
+  let { startInstructions } = value;
+  if (startInstructions.length > 0) startInstructions = activateStartInstructions(root, startInstructions);
+  else if (!isRestart(restart))
+    processing.followUp('PROCESS_INSTANCE', 'ACTIVATE_ELEMENT', processInstanceKey, processValue);
   const created = VALUE_TYPES.PROCESS_INSTANCE_CREATION.value.with(value, {
     bpmnProcessId,
     version,
@@ -144,8 +149,12 @@ function create(processing: Processing, definition: ProcessDefinition, value: Cr
     tags,
     idempotencyHash: '',
     requestHash: '',
+    startInstructions,
+    restart: NO_RESTART,
   });
-  return { key: processing.newEvent('PROCESS_INSTANCE_CREATION', 'CREATED', created), value: created };
+  const key = processing.newEvent('PROCESS_INSTANCE_CREATION', 'CREATED', created);
+  if (isRestart(restart)) restartInstance(root, restart);
+  return { key, value: created };
 }
 
 function findProcess(processing: Processing, value: Creation): ProcessDefinition | Rejection {

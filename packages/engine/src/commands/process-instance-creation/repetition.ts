@@ -3,6 +3,7 @@ import {
   EMPTY_DOCUMENT,
   type IdempotencyKeyValue,
   keyToText,
+  NO_RESTART,
   VALUE_TYPES,
   type ValueOf,
 } from '@grevy/protocol';
@@ -32,6 +33,7 @@ export function repeatStart(processing: Processing, earlier: IdempotencyKeyValue
     version,
     processInstanceKey,
     variables: EMPTY_DOCUMENT,
+    restart: NO_RESTART,
     tags: distinctTags(value.tags),
   });
   processing.respond('PROCESS_INSTANCE_CREATION', 'CREATED', processInstanceKey, created);

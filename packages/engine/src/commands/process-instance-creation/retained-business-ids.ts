@@ -1,5 +1,5 @@
 /** With a setting, a client's start keeps its business id taken for a period, as if that were an idempotency key (spec 30 §7.4). */
-import { keyToText, upgradeNotFinishedMessage, utf8Bytes } from '@grevy/protocol';
+import { keyToText, upgradeNotFinishedMessage, utf8Bytes, type ValueOf } from '@grevy/protocol';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import {
@@ -14,7 +14,7 @@ import type { ProcessDefinition } from '../../state/process-definition.js';
 export function retainedBusinessIdRejection(
   processing: Processing,
   { value: definition }: ProcessDefinition,
-  businessId: string,
+  { businessId, restart }: ValueOf<'PROCESS_INSTANCE_CREATION'>,
 ): Rejection | undefined {
   if (!isRetained(processing, businessId)) return undefined;
   if (!processing.state.featureLevel.has('GREVY_1_6'))
@@ -27,7 +27,8 @@ export function retainedBusinessIdRejection(
     bpmnProcessId,
     processDefinitionKey,
   });
-  if (earlier === undefined) return undefined;
+  // A restart takes the id over from its source.
+  if (earlier === undefined || earlier.processInstanceKey === restart.sourceKey) return undefined;
   return new Rejection(
     'ALREADY_EXISTS',
     `Expected to create an instance of process '${bpmnProcessId}' with business id '${businessId}', ` +

@@ -1,21 +1,64 @@
 /** Starts a process instance at given elements instead of its start event (spec 10 §3.3, S14). */
-import type { ExecutableProcess } from '@grevy/bpmn';
+import { reachableFlows, type ExecutableProcess, type FlowNode, type SequenceFlow } from '@grevy/bpmn';
 import { NO_KEY, type ValueOf } from '@grevy/protocol';
+import { flowScopesOf } from '../../behaviours/tokens/activatable-elements.js';
 import { activateInScopes } from '../../behaviours/tokens/element-activation.js';
 import type { ElementContext } from '../../elements/element.js';
 import { invariant } from '../../failure.js';
+import { isJoin, takeFlowInto } from '../process-instance-modification/moves-onto-joins.js';
 
-/** Creates the process instance with the scopes of each element, and asks for the activation of the elements. */
+type StartInstructions = ValueOf<'PROCESS_INSTANCE_CREATION'>['startInstructions'];
+
+/**
+ * Creates the process instance with the scopes of each element, and asks for the activation of the elements.
+ * @returns the instructions of CREATED. A join that waits is named by a flow, for which the applier places no token.
+ */
 export function activateStartInstructions(
   root: ElementContext<ExecutableProcess>,
-  instructions: ValueOf<'PROCESS_INSTANCE_CREATION'>['startInstructions'],
-): void {
-  for (const { elementId } of instructions) {
+  instructions: StartInstructions,
+): StartInstructions {
+  const elements = instructions.map(({ elementId }) => {
     const element = root.process.elementsById.get(elementId);
     invariant(
       element !== undefined && element.elementType !== 'SEQUENCE_FLOW',
       `Expected element '${elementId}' to exist`,
     );
-    activateInScopes(root, { element, ancestorKey: NO_KEY, variables: new Map() });
-  }
+    return element;
+  });
+  const distinct = [...new Set(elements)];
+  const awaitedByJoin = new Map(
+    distinct.filter(isJoin).map((join) => [join, awaitedFlows(root.process, join, distinct)]),
+  );
+  const reachedJoins = new Set<FlowNode>();
+  return elements.map((element) => {
+    const scopeKeys = activateInScopes(root, { element, ancestorKey: NO_KEY, variables: new Map() });
+    const awaited = awaitedByJoin.get(element) ?? [];
+    if (awaited[0] === undefined) return { elementId: element.id };
+    const finished = element.incoming.filter((flow) => !awaited.includes(flow));
+    // An instruction at a join stands for all branches that no other instruction runs.
+    if (!reachedJoins.has(element))
+      for (const flow of finished) takeFlowInto(root, element, scopeKeys.at(-1) ?? root.key, flow);
+    reachedJoins.add(element);
+    return { elementId: (finished[0] ?? awaited[0]).id };
+  });
+}
+
+/** The incoming flows of a join that the other instructions can reach. An element in a sub-process has the paths of that sub-process. */
+function awaitedFlows(
+  process: ExecutableProcess,
+  join: FlowNode,
+  started: readonly FlowNode[],
+): readonly SequenceFlow[] {
+  // Each instruction in an ad-hoc sub-process gets an inner instance of its own.
+  if (join.flowScope.elementType === 'AD_HOC_SUB_PROCESS_INNER_INSTANCE') return [];
+  const reachable = reachableFlows(join, process.elements);
+  const positions = started
+    .flatMap((element) => [element, ...flowScopesOf(element)])
+    .filter((node): node is FlowNode => node !== join && node.elementType !== 'PROCESS');
+  return positions.flatMap((node) => {
+    const flows = reachable.get(node) ?? [];
+    // A token behind the join that returns through a loop reaches every flow, and belongs to the next pass.
+    const isNextPass = flows.length === join.incoming.length && reachableFlows(node, process.elements).has(join);
+    return isNextPass ? [] : flows;
+  });
 }

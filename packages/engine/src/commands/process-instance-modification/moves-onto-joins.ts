@@ -57,7 +57,7 @@ export function arriveAtJoins(
   return instructions;
 }
 
-function isJoin(element: FlowNode): boolean {
+export function isJoin(element: FlowNode): boolean {
   if (element.elementType === 'INCLUSIVE_GATEWAY') return element.join !== undefined;
   return element.elementType === 'PARALLEL_GATEWAY' && element.incoming.length > 1;
 }
@@ -122,6 +122,10 @@ function emptyFlows({ root, scopeKey }: Join, flows: readonly SequenceFlow[]): r
 }
 
 function takeFlow({ root, gateway, scopeKey }: Join, flow: SequenceFlow): void {
+  takeFlowInto(root, gateway, scopeKey, flow);
+}
+
+export function takeFlowInto(root: ElementContext, gateway: FlowNode, scopeKey: Key, flow: SequenceFlow): void {
   root.processing.newEvent('PROCESS_INSTANCE', 'SEQUENCE_FLOW_TAKEN', {
     ...valueFor(root.value, gateway, scopeKey),
     elementId: flow.id,

@@ -304,13 +304,16 @@ export function foldModification(
 }
 
 export function foldCreation(
-  { instances }: FoldedState,
+  { instances, resources }: FoldedState,
   { value }: EventOf<'PROCESS_INSTANCE_CREATION'>,
 ): void {
   const { processInstanceKey, startInstructions, runtimeInstructions } = value;
   if (startInstructions.length + runtimeInstructions.length === 0) return;
   const root = instances.ensureElement(processInstanceKey, processInstanceKey);
-  for (const { elementId } of startInstructions) request(root, elementId);
+  const model = resources.model(value.processDefinitionKey);
+  // A join that waits is listed with a sequence flow, which has a record of its own (spec 10 §3.3).
+  for (const { elementId } of startInstructions)
+    if (model?.elementsById.get(elementId)?.elementType !== 'SEQUENCE_FLOW') request(root, elementId);
   const terminateAfterElementIds = runtimeInstructions.map(({ afterElementId }) => afterElementId);
   if (root.instance === undefined) root.terminateAfterElementIds = terminateAfterElementIds;
   else changeElement(root, { terminateAfterElementIds });

@@ -92,6 +92,7 @@ type Unfolded =
   | 'SIGN_OUT'
   | 'USER_TASK_ACTOR'
   | 'PROCESS_INSTANCE_REPAIR'
+  | 'PROCESS_INSTANCE_RESTART'
   | 'WEBHOOK_CLAIM';
 
 /** A value type that is neither here nor among the unfolded ones does not compile. */

@@ -10,10 +10,12 @@ import {
   GROUP_ASSIGNMENT_ACTION,
   jobPolicyName,
   type Key,
+  keyToText,
   NO_KEY,
   type RecordOf,
   tenantForAudit,
   type UserTaskValue,
+  type ValueOf,
 } from '@grevy/protocol';
 import { keyOrNull, type Tables } from '../../projection/tables.js';
 import { placeOf, tenantOfSender } from '../commands/command-place.js';
@@ -37,7 +39,7 @@ export function subjectOfCommand(tables: Tables, command: AnyRecord): Subject {
     case 'DECISION_EVALUATION':
       return {
         tenantId: authorizedTenants.includes(value.tenantId) ? value.tenantId : tenantOfSender(command),
-        ...(valueType === 'PROCESS_INSTANCE_CREATION' && { description: formatInstructions(value) || null }),
+        ...(valueType === 'PROCESS_INSTANCE_CREATION' && { description: formatCreation(value) }),
       };
     case 'MESSAGE_CORRELATION':
       return { tenantId: value.tenantId, definition: value.processDefinitionKey };
@@ -266,4 +268,10 @@ function subjectOfGroupAssignment({
   return assignee === ''
     ? { operationType, assignee: groupId ?? null, assigneeType: 'GROUP' }
     : { operationType, assignee, assigneeType: null };
+}
+
+function formatCreation(value: ValueOf<'PROCESS_INSTANCE_CREATION'>): string | null {
+  const { sourceKey, elements } = value.restart;
+  if (sourceKey === NO_KEY) return formatInstructions(value) || null;
+  return `Restart of ${keyToText(sourceKey)} ${elements.length === 0 ? 'from the beginning' : 'where it stood'}`;
 }

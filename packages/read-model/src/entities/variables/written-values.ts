@@ -2,6 +2,7 @@
 import { WHOLE_FORMER_VALUE, WHOLE_VALUE } from '../../search/variable-value.js';
 import type { Database } from '../../storage/sqlite.js';
 import { ACTOR_KINDS } from '../../storage/states.js';
+import type { InstanceRestartRow } from '../restarts/row.js';
 import type { TrimmedInstanceRow } from './row.js';
 
 export interface WrittenValue {
@@ -9,7 +10,7 @@ export interface WrittenValue {
   /** JSON text. An overwritten large value may be cut off. */
   readonly value: string;
   /** `form` is the completion of a user task, or a user's start of a process that has a start form. */
-  readonly origin: 'form' | 'client' | 'worker' | 'process' | 'unknown';
+  readonly origin: 'form' | 'client' | 'worker' | 'process' | 'restart' | 'unknown';
   /** 1 if the instance was created with the value. */
   readonly isInitial: number;
 }
@@ -17,6 +18,7 @@ export interface WrittenValue {
 /** The arguments are conditions for the current and for the former values of the process instance `?1`. */
 export const selectWrittenValues = (current: string, former: string): string => `
   SELECT n.name, coalesce(w.value, 'null') AS value, coalesce(w.since < i.since, 0) AS isInitial, CASE
+    WHEN w.since < r.since THEN 'restart'
     WHEN a.kind IS NULL THEN 'unknown'
     WHEN a.kind <> ${ACTOR_KINDS.indexOf('WORKER')} AND EXISTS (SELECT 1 FROM userTasks WHERE key = w.job) THEN 'form'
     WHEN w.job IS NOT NULL THEN 'worker'
@@ -28,7 +30,8 @@ export const selectWrittenValues = (current: string, former: string): string => 
     UNION ALL SELECT name, coalesce(${WHOLE_FORMER_VALUE}, former.value), former.since, former.actor, former.job
     FROM variables v CROSS JOIN formerValues former ON former.variable = v.key WHERE instance = ?1 AND ${former}) w
   CROSS JOIN names n ON n.id = w.name LEFT JOIN actors a ON a.id = w.actor
-  LEFT JOIN processInstances i ON i.key = ?1 LEFT JOIN definitions d ON d.key = i.definition`;
+  LEFT JOIN processInstances i ON i.key = ?1 LEFT JOIN definitions d ON d.key = i.definition
+  LEFT JOIN instanceRestarts r ON r.instance = ?1`;
 
 const WRITTEN_VALUES = selectWrittenValues('true', 'true');
 
@@ -39,7 +42,15 @@ export function writtenValuesOf(
   return database
     .prepare<WrittenValue>(WRITTEN_VALUES)
     .all(instance)
-    .concat(keptValuesOf(database, instance));
+    .concat(keptValuesOf(database, instance), valuesOfSource(database, instance));
+}
+
+/** The values of the instance from which this one was restarted, as far as the copies repeat them. */
+function valuesOfSource(database: Pick<Database, 'prepare'>, instance: number): readonly WrittenValue[] {
+  const row = database
+    .prepare<Pick<InstanceRestartRow, 'writtenValues'>>('SELECT writtenValues FROM instanceRestarts WHERE instance = ?')
+    .get(instance);
+  return JSON.parse(row?.writtenValues ?? '[]') as WrittenValue[];
 }
 
 /** What remains of the values that a running instance has lost; see `retention/trimmed-values.ts`. */

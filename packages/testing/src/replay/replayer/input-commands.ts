@@ -63,7 +63,12 @@ export function startOf(start: RecordOf<'PROCESS_INSTANCE'>, { events, definitio
     tags: value.tags,
     businessId: value.businessId,
   };
-  return { creation: given, sender: creation?.sender };
+  // A join that waits is listed with a sequence flow (spec 10 §3.3).
+  const startInstructions = (creation?.value.startInstructions ?? []).map(({ elementId }) => {
+    const element = model?.elementsById.get(elementId);
+    return { elementId: element?.elementType === 'SEQUENCE_FLOW' ? element.target.id : elementId };
+  });
+  return { creation: { ...given, startInstructions }, sender: creation?.sender };
 }
 
 /** An instance can be migrated while its start listeners run, so its start event may have had another id. */

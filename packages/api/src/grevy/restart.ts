@@ -1,0 +1,86 @@
+/** Starting an ended process instance again, its preview, and the links between both instances. */
+import { listOf, object } from '../schema/composites.js';
+import type { Result } from '../schema/result.js';
+import { choice, flag, key, text } from '../schema/scalars.js';
+import { nullable, optional } from '../schema/schema.js';
+
+const restartPoint = choice('BEGINNING', 'CANCELLATION');
+export type RestartPoint = Result<typeof restartPoint>;
+
+export const restartRequest = object({
+  /** By default `CANCELLATION` for a canceled instance, and `BEGINNING` for a completed one. */
+  from: optional(restartPoint),
+  /** The steps that may run again as a whole if they were partly done. */
+  rerunElementIds: optional(listOf(text)),
+});
+
+const note = { elementId: nullable(text), message: text };
+
+const difference = object({
+  kind: choice(
+    'STEPS_REPEATED',
+    'STEP_RERUN',
+    'JOB_ACTIVATED',
+    'TIMER',
+    'EVENTS_MISSED',
+    'USER_TASK',
+    'INCIDENT',
+    'EVALUATED_AGAIN',
+    'COMPENSATION_LOST',
+    'MESSAGE_LOCK',
+    'MIGRATED',
+    'SUSPENDED',
+  ),
+  ...note,
+});
+export type RestartDifference = Result<typeof difference>;
+
+const refusal = object({
+  kind: choice(
+    'RUNNING',
+    'CALLED_INSTANCE',
+    'NOT_CANCELED',
+    'ALREADY_RESTARTED',
+    'INCOMPLETE_HISTORY',
+    'VERSION_DELETED',
+    'MISSING_DOCUMENT',
+    'PARTLY_DONE',
+    'IN_TRANSITION',
+    'COMPENSATING',
+    'START_INSTRUCTIONS',
+    'BUSINESS_ID_TAKEN',
+    'CORRELATION_KEY_TAKEN',
+    'TOO_LARGE',
+    'REJECTED',
+  ),
+  ...note,
+});
+export type RestartRefusal = Result<typeof refusal>;
+
+const plan = {
+  sourceProcessInstanceKey: key,
+  from: restartPoint,
+  /** The elements at which the new instance goes on, with the joins at which tokens wait. */
+  elementIds: listOf(text),
+  differences: listOf(difference),
+};
+
+export const restartPreview = object({
+  ...plan,
+  /** Empty if the request would succeed. */
+  refusals: listOf(refusal),
+  /** The instance that an earlier request has started. */
+  restartedAs: nullable(key),
+});
+export type RestartPreview = Result<typeof restartPreview>;
+
+export const restartResult = object({
+  ...plan,
+  processInstanceKey: key,
+  /** An earlier request has started the instance, and this one has changed nothing. */
+  isRepeated: flag,
+});
+export type RestartResult = Result<typeof restartResult>;
+
+export const restartLinks = object({ restartedFrom: nullable(key), restartedAs: nullable(key) });
+export type RestartLinks = Result<typeof restartLinks>;

@@ -1,0 +1,141 @@
+/**
+ * Starts a new process instance in the place of an ended one: from its beginning, or where it stood (spec 30 §7.5, ADR 320).
+ *
+ * Invariant: every element and token exists before the first element goes on, so that no scope completes and no join fires early.
+ */
+import type { ExecutableProcess } from '@grevy/bpmn';
+import { CAMUNDA_VARIABLE } from '@grevy/feel';
+import {
+  NO_KEY,
+  secretReferenceOf,
+  stringAt,
+  VALUE_TYPES,
+  type RestartInstruction,
+  type RestoredElement,
+  type SecretPlace,
+} from '@grevy/protocol';
+import { subscribeToEvents } from '../../behaviours/events/event-subscriptions.js';
+import { startProcess } from '../../behaviours/instances/process-starts.js';
+import { evaluationContextOf } from '../../behaviours/variables/expressions.js';
+import { evaluateInputMappings } from '../../behaviours/variables/variable-mappings.js';
+import { mergeLocal } from '../../behaviours/variables/variables.js';
+import type { ElementContext } from '../../elements/element.js';
+import { continueActivation, continueAfterListener, continueCompletion } from '../../elements/lifecycle.js';
+import { isFlowNode, takeSequenceFlow, valueFor, writeActivated } from '../../elements/transitions.js';
+import { invariant, isFailure } from '../../failure.js';
+import { continuationViolation } from '../process-instance/element-guard.js';
+
+type Restored = ElementContext & { readonly restored: RestoredElement };
+
+/** The whole command is taken back. The message quotes no value, because the sender may not be allowed to see the variables. */
+export class InexactRestartError extends Error {
+  override readonly name = 'InexactRestartError';
+}
+
+const RESTART = VALUE_TYPES.PROCESS_INSTANCE_RESTART.value;
+
+export function isRestart({ sourceKey }: RestartInstruction): boolean {
+  return sourceKey !== NO_KEY;
+}
+
+/** @param root has its first variables, and is not activated yet */
+export function restartInstance(root: ElementContext<ExecutableProcess>, restart: RestartInstruction): void {
+  const { processing, key, value } = root;
+  const { sourceKey, hasFirstVariables, repeatedValues, startEventId, startEventVariables } = restart;
+  const all: Restored[] = [];
+  for (const element of restart.elements) all.push(restoreElement(root, all[element.scopeIndex], element));
+  const from = all.length === 0 ? 'BEGINNING' : 'CANCELLATION';
+  const restarted = { processInstanceKey: key, sourceKey, from, hasFirstVariables, repeatedValues } as const;
+  processing.event('PROCESS_INSTANCE_RESTART', 'RESTARTED', key, RESTART.create(restarted));
+  if (from === 'CANCELLATION') {
+    for (const scope of all) restoreTokens(scope);
+    for (const element of all) continueElement(element);
+  } else if (startEventId === '') {
+    processing.followUp('PROCESS_INSTANCE', 'ACTIVATE_ELEMENT', key, value);
+  } else {
+    startProcess(processing, value.processDefinitionKey, key, startEventId, startEventVariables, value);
+  }
+}
+
+function restoreElement(
+  root: ElementContext,
+  scope: ElementContext | undefined,
+  restored: RestoredElement,
+): Restored {
+  const context = { ...(scope === undefined ? root : childOf(scope, restored.elementId)), restored };
+  const { processing, element, key, value } = context;
+  const { phase, interruptingElementId, completions } = restored;
+  processing.event('PROCESS_INSTANCE', 'ELEMENT_ACTIVATING', key, value);
+  mergeLocal(processing, key, value, restored.variables, secretPlacesOf(context));
+  const isCompleting = phase === 'BEFORE_OUTPUTS' || phase === 'END_LISTENERS';
+  if (isCompleting || phase === 'RUNNING_CHILDREN') writeActivated(context);
+  if (isCompleting) processing.event('PROCESS_INSTANCE', 'ELEMENT_COMPLETING', key, value);
+  const state = RESTART.create({
+    processInstanceKey: value.processInstanceKey,
+    completedListeners: phase === 'WAITING' ? element.listeners.start.length : restored.completedListeners,
+    interruptingElementId,
+    completions,
+  });
+  processing.event('PROCESS_INSTANCE_RESTART', 'ELEMENT_RESTORED', key, state);
+  return context;
+}
+
+function childOf(scope: ElementContext, elementId: string): ElementContext {
+  const element = scope.process.elementsById.get(elementId);
+  invariant(
+    element?.flowScope === scope.element && element.elementType !== 'SEQUENCE_FLOW',
+    `Expected '${scope.element.id}' to contain the element '${elementId}'`,
+  );
+  return { ...scope, element, key: scope.processing.newKey(), value: valueFor(scope.value, element, scope.key) };
+}
+
+/**
+ * A copy has only the text of a reference, which proves nothing (ADR 225). So the input mappings are evaluated for their places,
+ * while the copied values stay.
+ */
+function secretPlacesOf(context: Restored): readonly SecretPlace[] | undefined {
+  const { phase, variables } = context.restored;
+  const mappings = isFlowNode(context) ? context.element.inputMappings : undefined;
+  const getsJob = phase === 'START_LISTENERS' || phase === 'WAITING';
+  if (!getsJob || mappings?.compiled.freeNames.includes(CAMUNDA_VARIABLE) !== true) return undefined;
+  const reference = secretReferenceOf('');
+  if (!variables.includes(reference)) return undefined;
+  const inputs = evaluateInputMappings(context, mappings, evaluationContextOf(context.processing, context.key));
+  const isOtherText = ({ path, text }: SecretPlace): boolean => {
+    const copy = stringAt(variables, path);
+    return copy !== text && copy?.includes(reference) === true;
+  };
+  if (isFailure(inputs) || inputs.places?.some(isOtherText) === true) {
+    throw new InexactRestartError(
+      `Expected to copy the inputs of '${context.element.id}', but an input with a secret no longer evaluates to the same text`,
+    );
+  }
+  return inputs.places;
+}
+
+/** Each token asks for the activation of its join, as it did in the source, and the guard lets it wait. */
+function restoreTokens(scope: Restored): void {
+  for (const id of scope.restored.sequenceFlowIds) {
+    const flow = scope.process.elementsById.get(id);
+    invariant(
+      flow?.elementType === 'SEQUENCE_FLOW' && flow.flowScope === scope.element,
+      `Expected '${scope.element.id}' to contain the sequence flow '${id}'`,
+    );
+    takeSequenceFlow({ ...scope, value: valueFor(scope.value, flow.source, scope.key) }, flow);
+  }
+}
+
+function continueElement(context: Restored): void {
+  const { processing, element, key, restored } = context;
+  if (restored.phase === 'RUNNING_CHILDREN') {
+    if (subscribeToEvents(context) === undefined) return;
+    throw new InexactRestartError(
+      `Expected to subscribe to the events of '${element.id}', but one of their expressions fails with the copied variables`,
+    );
+  }
+  // An element that has gone on before this one may have interrupted the scope.
+  if (continuationViolation(processing.state, key) !== undefined) return;
+  if (restored.phase === 'BEFORE_INPUTS') continueActivation(context);
+  else if (restored.phase === 'BEFORE_OUTPUTS') continueCompletion(context);
+  else continueAfterListener(context);
+}

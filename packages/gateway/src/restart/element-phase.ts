@@ -1,0 +1,104 @@
+/**
+ * Finds out where a canceled element stood in its life cycle. The history has only the beginning and the end of an element instance,
+ * so its jobs, its incident and its content are the evidence (spec 30 §7.5).
+ */
+import type { CanceledElement, SourceJobs } from '@grevy/api';
+import type { ExecutableProcess, FlowNode } from '@grevy/bpmn';
+import type { JobListenerEventType, RestoredElement } from '@grevy/protocol';
+
+export type Phase = RestoredElement['phase'];
+
+export interface ElementEvidence {
+  readonly canceled: CanceledElement;
+  readonly element: ExecutableProcess | FlowNode;
+  /** Whether it has active elements or waiting tokens. */
+  readonly isRunningChildren: boolean;
+  /** Whether it has ever activated an element. */
+  readonly hadChildren: boolean;
+}
+
+/**
+ * `PARTLY_DONE` can only run again as a whole. `IN_TRANSITION` had data that only the engine knew, such as a result that it had
+ * not applied yet.
+ */
+export function phaseOf(evidence: ElementEvidence): Phase | 'PARTLY_DONE' | 'IN_TRANSITION' {
+  const { canceled, element, hadChildren } = evidence;
+  const { jobs, userTask } = canceled;
+  const errorType = canceled.incident?.isOfJob === false ? canceled.incident.errorType : undefined;
+  const isTaskEnding = listenersOf(jobs, 'CANCELING') !== undefined;
+  if (canceled.wasTerminating ?? isTaskEnding) return 'IN_TRANSITION';
+  if (evidence.isRunningChildren) return 'RUNNING_CHILDREN';
+  if (errorType === 'MESSAGE_SIZE_EXCEEDED') return 'IN_TRANSITION';
+  if (isOpen(listenersOf(jobs, 'END'))) return 'END_LISTENERS';
+  const isStarting = isOpen(listenersOf(jobs, 'START', 'BEFORE_ALL'));
+  const isLoop = element.elementType === 'MULTI_INSTANCE_BODY' || element.elementType === 'AD_HOC_SUB_PROCESS';
+  if (isLoop && (hadChildren || (errorType === undefined && !isStarting))) return 'PARTLY_DONE';
+  if (canceled.called === 'TERMINATED') return 'PARTLY_DONE';
+
+  if (hasDoneItsWork(evidence)) {
+    const isAtExpression = errorType === 'IO_MAPPING_ERROR' || errorType === 'EXTRACT_VALUE_ERROR';
+    return isAtExpression && !needsItsTrigger(element) ? 'BEFORE_OUTPUTS' : 'IN_TRANSITION';
+  }
+  if (isStarting) return 'START_LISTENERS';
+  if (isOpen(ownJobOf(jobs)) || userTask !== null) return 'WAITING';
+  if (errorType === undefined) return waitsForEvent(element) ? 'WAITING' : 'IN_TRANSITION';
+  if (element.elementType === 'PROCESS' || leavesEvidence(element)) return 'BEFORE_INPUTS';
+  // Such an element, a script for example, raises the same incidents before and after its work.
+  if (errorType === 'IO_MAPPING_ERROR' && element.outputMappings !== undefined)
+    return element.inputMappings === undefined ? 'BEFORE_OUTPUTS' : 'PARTLY_DONE';
+  const mayBeAtEndListener = errorType === 'EXTRACT_VALUE_ERROR' && element.listeners.end.length > 0;
+  return mayBeAtEndListener ? 'PARTLY_DONE' : 'BEFORE_INPUTS';
+}
+
+export function listenersOf(jobs: readonly SourceJobs[], ...types: readonly JobListenerEventType[]): SourceJobs | undefined {
+  return jobs.find(({ eventType }) => types.includes(eventType));
+}
+
+export function ownJobOf(jobs: readonly SourceJobs[]): SourceJobs | undefined {
+  return jobs.find(({ kind }) => kind === 'BPMN_ELEMENT');
+}
+
+export function isOpen(jobs: SourceJobs | undefined): boolean {
+  return jobs !== undefined && jobs.open > 0;
+}
+
+function hasDoneItsWork({ canceled, element, hadChildren }: ElementEvidence): boolean {
+  const { jobs, userTask, called, subscriptions } = canceled;
+  const isOwnMessage = (id: string) => id === element.id || element.elementType === 'EVENT_BASED_GATEWAY';
+  return (
+    hadChildren ||
+    isActivatedByEvent(element) ||
+    listenersOf(jobs, 'END') !== undefined ||
+    (ownJobOf(jobs)?.completed ?? 0) > 0 ||
+    userTask?.isCompleted === true ||
+    called === 'COMPLETED' ||
+    subscriptions.some(({ elementId, hasReceived }) => hasReceived && isOwnMessage(elementId))
+  );
+}
+
+function isActivatedByEvent(element: ExecutableProcess | FlowNode): boolean {
+  if (element.elementType === 'INTERMEDIATE_CATCH_EVENT') return element.isBehindEventBasedGateway;
+  return element.elementType === 'START_EVENT' || element.elementType === 'BOUNDARY_EVENT';
+}
+
+/** The history keeps neither a caught error, nor which event of a gateway has occurred, nor variables that wait for start listeners. */
+function needsItsTrigger(element: ExecutableProcess | FlowNode): boolean {
+  if (element.elementType === 'PROCESS') return false;
+  return (
+    element.elementType === 'EVENT_BASED_GATEWAY' ||
+    element.outputMappings?.readsCaughtError === true ||
+    (isActivatedByEvent(element) && element.listeners.start.length > 0)
+  );
+}
+
+function waitsForEvent(element: ExecutableProcess | FlowNode): boolean {
+  if (element.elementType === 'INTERMEDIATE_CATCH_EVENT') return element.event.type !== 'LINK';
+  return element.elementType === 'RECEIVE_TASK' || element.elementType === 'EVENT_BASED_GATEWAY';
+}
+
+/** Whether `hasDoneItsWork` would have seen the element's work. */
+function leavesEvidence(element: FlowNode): boolean {
+  if ('job' in element || 'task' in element) return true;
+  if ('event' in element) return 'message' in element.event || ('job' in element.event && element.event.job !== undefined);
+  return ['CALL_ACTIVITY', 'RECEIVE_TASK', 'SUB_PROCESS', 'AD_HOC_SUB_PROCESS', 'MULTI_INSTANCE_BODY'].includes(element.elementType);
+}

@@ -1,0 +1,145 @@
+/**
+ * Derives a restart from the history of its source and from its model (spec 30 §7.5, ADR 320). The plan is pure, and serves the
+ * preview and the request alike.
+ *
+ * Invariant: the new instance does what the source would have done, except for the listed differences. Where the history cannot
+ * show that, the plan has a refusal.
+ */
+import type { RestartDifference, RestartRefusal, RestartSource } from '@grevy/api';
+import { type ExecutableProcess, readDeployedBpmn, SEMANTICS_LEVELS } from '@grevy/bpmn';
+import { EMPTY_DOCUMENT, type JsonDocument, type RestartInstruction } from '@grevy/protocol';
+import { Findings, wholeValuesOf } from './findings.js';
+import { restoredElementsOf } from './restored-elements.js';
+
+export interface RestartInput {
+  readonly source: RestartSource;
+  readonly model: { readonly id: string; readonly base64: string };
+  readonly rerunElementIds: readonly string[];
+}
+
+type Start = Pick<RestartInstruction, 'elements' | 'startEventId' | 'startEventVariables' | 'hasFirstVariables'>;
+
+export interface RestartPlan {
+  /** Those that the new instance is created with. An element of `start` has the ones that changed later. */
+  readonly variables: JsonDocument;
+  readonly start: Start;
+  readonly elementIds: readonly string[];
+  readonly differences: readonly RestartDifference[];
+  readonly refusals: readonly RestartRefusal[];
+}
+
+const NO_START: Start = { elements: [], startEventId: '', startEventVariables: EMPTY_DOCUMENT, hasFirstVariables: false };
+
+export function planRestart({ source, model, rerunElementIds }: RestartInput): RestartPlan {
+  const findings = new Findings();
+  const process = processOf(model);
+  let planned: Pick<RestartPlan, 'start' | 'elementIds'> = { start: NO_START, elementIds: [] };
+  if (source.gap !== null) findings.refuse('INCOMPLETE_HISTORY', null, source.gap);
+  else if (process === undefined) findings.refuse('INCOMPLETE_HISTORY', null, 'Its model cannot be read.');
+  else if (source.from === 'BEGINNING') planned = fromBeginning(source, process, findings);
+  else planned = fromCancellation(source, process, rerunElementIds, findings);
+  checkWholeInstance(source, findings);
+  const { differences, refusals } = findings;
+  return { variables: wholeValuesOf(source.firstVariables), ...planned, differences, refusals };
+}
+
+/** The history does not know the semantics level of a definition. An older level accepts what a newer one may not build. */
+function processOf({ id, base64 }: RestartInput['model']): ExecutableProcess | undefined {
+  const resource = { name: id, bytes: Buffer.from(base64, 'base64') };
+  for (const level of Object.values(SEMANTICS_LEVELS).toReversed()) {
+    const read = readDeployedBpmn(resource, level);
+    if (read.ok) return read.processes.find((each) => each.id === id);
+  }
+  return undefined;
+}
+
+function fromBeginning(
+  source: RestartSource,
+  process: ExecutableProcess,
+  findings: Findings,
+): Pick<RestartPlan, 'start' | 'elementIds'> {
+  findings.documentOf(source.firstVariables);
+  findings.differs('STEPS_REPEATED', null, 'Every step runs again, including those that the source has done.');
+  const event = startEventOf(source, process);
+  if (event === undefined) {
+    findings.refuse(
+      'START_INSTRUCTIONS',
+      null,
+      source.continuation === null
+        ? 'It did not begin at a start event that its version has, so its beginning is unknown.'
+        : 'It went on from a canceled instance, and lacks the data with which that one began.',
+    );
+    return { start: NO_START, elementIds: [] };
+  }
+  const start =
+    event === process.noneStartEvent
+      ? NO_START
+      : { ...NO_START, startEventId: event.id, startEventVariables: findings.documentOf(source.firstElement?.variables ?? []) };
+  return { start, elementIds: [event.id] };
+}
+
+function startEventOf(
+  { continuation, firstElement, isMigrated, messageLock }: RestartSource,
+  { startEvents, noneStartEvent }: ExecutableProcess,
+): ExecutableProcess['noneStartEvent'] {
+  if (continuation !== null) return continuation.hasFirstVariables ? noneStartEvent : undefined;
+  const onlyStart = startEvents.length === 1 ? noneStartEvent : undefined;
+  if (firstElement === null) return onlyStart;
+  if (firstElement.type !== 'START_EVENT') return undefined;
+  const event = startEvents.find(({ id }) => id === firstElement.elementId);
+  if (!isMigrated || (event !== undefined && event !== noneStartEvent)) return event;
+  // The former version may have had another start event, whose variables a none start event would lose.
+  return firstElement.variables.length === 0 && messageLock === null ? (event ?? onlyStart) : undefined;
+}
+
+function fromCancellation(
+  source: RestartSource,
+  process: ExecutableProcess,
+  rerunElementIds: readonly string[],
+  findings: Findings,
+): Pick<RestartPlan, 'start' | 'elementIds'> {
+  const elements = restoredElementsOf({ source, process, rerunElementIds, findings });
+  const event = startEventOf(source, process);
+  const hasFirstVariables =
+    event !== undefined && event === process.noneStartEvent && source.firstVariables.every(([, value]) => value !== null);
+  if (source.wasSuspended) {
+    findings.differs(
+      'SUSPENDED',
+      null,
+      'The source was suspended, but the new instance runs. It gets no event that waited for the resumption, and evaluates its conditions again.',
+    );
+  }
+  const elementIds = elements.flatMap(({ elementId, phase, sequenceFlowIds }) => [
+    ...(phase === 'RUNNING_CHILDREN' ? [] : [elementId]),
+    ...sequenceFlowIds.flatMap((id) => {
+      const flow = process.elementsById.get(id);
+      return flow?.elementType === 'SEQUENCE_FLOW' ? flow.target.id : [];
+    }),
+  ]);
+  return { start: { ...NO_START, elements, hasFirstVariables }, elementIds: [...new Set(elementIds)] };
+}
+
+function checkWholeInstance({ hasRuntimeInstructions, isMigrated, messageLock }: RestartSource, findings: Findings): void {
+  if (hasRuntimeInstructions)
+    findings.refuse('START_INSTRUCTIONS', null, 'It was created with runtime instructions, which a restart cannot repeat.');
+  if (isMigrated) {
+    findings.differs(
+      'MIGRATED',
+      null,
+      'The source was migrated. The new instance follows its last version, also where the source had kept a job type, form or event of an earlier one.',
+    );
+  }
+  if (messageLock === null) return;
+  if (messageLock.holderKey !== null) {
+    findings.refuse(
+      'CORRELATION_KEY_TAKEN',
+      null,
+      `A message with its correlation key has since started the instance ${messageLock.holderKey}, which is running.`,
+    );
+  }
+  findings.differs(
+    'MESSAGE_LOCK',
+    null,
+    'The new instance does not hold the correlation key of the start message, so the next such message starts another instance.',
+  );
+}

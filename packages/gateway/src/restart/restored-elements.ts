@@ -1,0 +1,186 @@
+/** Turns the elements of a canceled instance into those that its restart restores (spec 30 §7.5). */
+import type { CanceledElement, RestartSource } from '@grevy/api';
+import type { CatchEvent, ExecutableProcess, FlowNode } from '@grevy/bpmn';
+import { EMPTY_DOCUMENT, restoredElement, type RestoredElement, type TaskCompletion } from '@grevy/protocol';
+import { groupBy } from '@grevy/protocol/group-by';
+import { listDifferences, listLostCompensation } from './element-differences.js';
+import { listenersOf, type Phase, phaseOf } from './element-phase.js';
+import type { Findings } from './findings.js';
+import { SourceRuns } from './scope-tokens.js';
+
+export interface Cancellation {
+  readonly source: RestartSource;
+  readonly process: ExecutableProcess;
+  readonly rerunElementIds: readonly string[];
+  readonly findings: Findings;
+}
+
+/** One canceled element with all that is known about it. */
+export interface Step extends Cancellation {
+  readonly canceled: CanceledElement;
+  readonly element: ExecutableProcess | FlowNode;
+  readonly children: readonly CanceledElement[];
+  /** Whether its scope has another active instance of the same element. */
+  readonly hasSibling: boolean;
+  readonly runs: SourceRuns;
+}
+
+export function restoredElementsOf(cancellation: Cancellation): readonly RestoredElement[] {
+  const { source, process, findings } = cancellation;
+  const runs = new SourceRuns(source, process);
+  const indexes = new Map<number | null, number>(source.elements.map(({ key }, index) => [key, index]));
+  const byScope = groupBy(source.elements, ({ scopeKey }) => scopeKey);
+  const byPlace = groupBy(source.elements, ({ scopeKey, elementId }) => `${scopeKey} ${elementId}`);
+  const restored = source.elements.flatMap((canceled) => {
+    const { key, scopeKey, elementId } = canceled;
+    const element = scopeKey === null ? process : process.elementsById.get(elementId);
+    if (element === undefined || element.elementType === 'SEQUENCE_FLOW') {
+      findings.refuse('INCOMPLETE_HISTORY', elementId, `Its version has no element '${elementId}'.`);
+      return [];
+    }
+    const hasSibling = (byPlace.get(`${scopeKey} ${elementId}`)?.length ?? 0) > 1;
+    const step = { ...cancellation, canceled, element, children: byScope.get(key) ?? [], hasSibling, runs };
+    return { ...restore(step), scopeIndex: indexes.get(scopeKey) ?? -1 };
+  });
+  listLostCompensation(cancellation);
+  return restored;
+}
+
+function restore(step: Step): RestoredElement {
+  const { canceled, element, children, runs, source, findings } = step;
+  const interruptingElementId = interruptionOf(step);
+  const sequenceFlowIds = interruptingElementId === '' ? tokensOf(step) : [];
+  const moving = 'startEvents' in element ? runs.movingElementIn(canceled, interruptingElementId !== '') : undefined;
+  if (moving !== undefined) refuseTransition(step, moving);
+  const isRunningChildren = children.length + sequenceFlowIds.length > 0;
+  const found = phaseOf({ canceled, element, isRunningChildren, hadChildren: runs.in(canceled.key).length > 0 });
+  const isRerun = found === 'PARTLY_DONE';
+  const phase = settle(step, found);
+  const wasSubscribed = phase === 'WAITING' || phase === 'RUNNING_CHILDREN' || isRerun;
+  const isLoop = element.elementType === 'MULTI_INSTANCE_BODY' || element.elementType === 'AD_HOC_SUB_PROCESS';
+  const restored = restoredElement.create({
+    elementId: element.id,
+    phase,
+    completedListeners: isRerun ? 0 : completedListenersOf(step, phase),
+    variables: isRerun && isLoop ? EMPTY_DOCUMENT : findings.documentOf(changedVariablesOf(step)),
+    sequenceFlowIds,
+    interruptingElementId,
+    endedEventIds: wasSubscribed ? endedEventsOf(step, interruptingElementId).map(({ id }) => id) : [],
+    subscriptions: [...new Map(canceled.subscriptions.map((each) => [each.elementId, each])).values()].map(
+      ({ elementId, messageName, correlationKey }) => ({ elementId, messageName, correlationKey }),
+    ),
+    hasEvaluatedConditions: wasSubscribed && !source.wasSuspended,
+    assignee: canceled.userTask?.assignee ?? '',
+    completions: isRerun ? [] : completionsOf(step),
+  });
+  listDifferences(step, restored, wasSubscribed);
+  return restored;
+}
+
+/** The phase in which the element is restored. It does not matter after a refusal. */
+function settle(step: Step, found: ReturnType<typeof phaseOf>): Phase {
+  const { element, findings, rerunElementIds } = step;
+  const { id } = element;
+  if ('event' in element && element.event.type === 'COMPENSATION' && found === 'IN_TRANSITION') {
+    findings.refuse('COMPENSATING', id, `The compensation that '${id}' throws was running.`);
+  } else if (found === 'IN_TRANSITION' || lacksItsEvent(step, found)) {
+    refuseTransition(step, id);
+  } else if (found !== 'PARTLY_DONE') {
+    return found;
+  } else if (rerunElementIds.includes(id)) {
+    findings.differs('STEP_RERUN', id, `'${id}' runs again as a whole, including what it has done already.`);
+  } else {
+    findings.refuse('PARTLY_DONE', id, `'${id}' was partly done, and can only run again as a whole.`);
+  }
+  // A call activity keeps its inputs, and calls its process again.
+  return element.elementType === 'CALL_ACTIVITY' ? 'WAITING' : 'BEFORE_INPUTS';
+}
+
+/** Until its start event is activated, only the engine knows which event has started a scope, and with which variables. */
+function lacksItsEvent({ element }: Step, found: ReturnType<typeof phaseOf>): boolean {
+  if (found !== 'BEFORE_INPUTS' && found !== 'START_LISTENERS') return false;
+  return 'startEvents' in element && element.startEvents.some(({ event }) => event.type !== 'NONE');
+}
+
+function refuseTransition({ findings }: Step, id: string): void {
+  findings.refuse(
+    'IN_TRANSITION',
+    id,
+    `It was canceled while '${id}' was beginning or ending, and the history lacks the state of that moment.`,
+  );
+}
+
+function tokensOf({ canceled, element, runs, findings }: Step): readonly string[] {
+  const flowIds = runs.waitingIn(canceled, element);
+  if (flowIds === undefined) {
+    findings.refuse(
+      'INCOMPLETE_HISTORY',
+      element.id,
+      `It was canceled before version 1.6, and the history does not show which tokens waited at the joins in '${element.id}'.`,
+    );
+  }
+  return flowIds ?? [];
+}
+
+/** An interrupting event sub-process that a client has activated leaves the other elements of its scope alone. */
+function interruptionOf({ process, children }: Step): string {
+  const only = children.length === 1 ? process.elementsById.get(children[0]?.elementId ?? '') : undefined;
+  return only?.elementType === 'EVENT_SUB_PROCESS' && only.startEvent.interrupting ? only.id : '';
+}
+
+function completedListenersOf({ canceled: { jobs }, element, source, findings }: Step, phase: Phase): number {
+  if (phase === 'WAITING' || phase === 'RUNNING_CHILDREN') return 0;
+  const isEnding = phase === 'BEFORE_OUTPUTS' || phase === 'END_LISTENERS';
+  const completed = (isEnding ? listenersOf(jobs, 'END') : listenersOf(jobs, 'START', 'BEFORE_ALL'))?.completed ?? 0;
+  if (completed > 0 && source.isMigrated) {
+    findings.refuse(
+      'IN_TRANSITION',
+      element.id,
+      `It was migrated, and the history does not show which listeners of '${element.id}' belong to its last version.`,
+    );
+  }
+  return completed;
+}
+
+/** The process is created with its first variables, so that it shows the same request, and can start from the beginning later. */
+function changedVariablesOf({ canceled, source }: Step): CanceledElement['variables'] {
+  if (canceled.scopeKey !== null) return canceled.variables;
+  const first = new Map(source.firstVariables);
+  return canceled.variables.filter(([name, value]) => value === null || first.get(name) !== value);
+}
+
+/** The events that the element did not wait for any more, or not yet. */
+function endedEventsOf(step: Step, interruptingElementId: string): readonly CatchEvent[] {
+  const { element, children } = step;
+  const events = 'catchEvents' in element ? element.catchEvents : [];
+  // The completion of the start event opens the subscriptions of its scope.
+  if (children.some(({ type }) => type === 'START_EVENT')) return events;
+  return events.filter((event) =>
+    event.elementType === 'START_EVENT' && interruptingElementId !== '' ? true : hasFiredForGood(step, event),
+  );
+}
+
+/** With two active instances of an activity, the history does not show whose boundary event has fired. */
+function hasFiredForGood({ canceled, runs, hasSibling }: Step, event: CatchEvent): boolean {
+  if (event.elementType === 'RECEIVE_TASK' || event.event.type !== 'TIMER' || event.event.timer.kind === 'cycle') return false;
+  if (event.elementType === 'START_EVENT') return !event.interrupting && runs.of(canceled.key, event.flowScope.id) !== undefined;
+  if (event.elementType !== 'BOUNDARY_EVENT' || event.interrupting || hasSibling) return false;
+  const { since, scopeKey, elementId } = canceled;
+  const isAlone = (runs.of(scopeKey, elementId)?.lastCompletion ?? 0) < since;
+  return isAlone && (runs.of(scopeKey, event.id)?.lastActivation ?? 0) > since;
+}
+
+function completionsOf({ canceled, process, source, findings }: Step): readonly TaskCompletion[] {
+  if (!process.readsCompleters) return [];
+  const known = canceled.completions.flatMap(({ elementId, username }) =>
+    username === null || !process.elementsById.has(elementId) ? [] : { elementId, username },
+  );
+  if (known.length < canceled.completions.length || source.continuation !== null) {
+    findings.refuse(
+      'INCOMPLETE_HISTORY',
+      null,
+      "Its model calls 'completed by', and its history does not show who has completed each of its tasks.",
+    );
+  }
+  return known;
+}

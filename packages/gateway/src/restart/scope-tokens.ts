@@ -1,0 +1,98 @@
+/** The tokens of a canceled scope that had no element instance: those at joins, and those between two elements (spec 30 §7.5). */
+import type { CanceledElement, ElementRuns, RestartSource } from '@grevy/api';
+import type { ExecutableProcess, FlowNode, SequenceFlow } from '@grevy/bpmn';
+import { groupBy } from '@grevy/protocol/group-by';
+
+/** The element instances and taken flows of the source. */
+export class SourceRuns {
+  readonly #byScope: ReadonlyMap<number | null, readonly ElementRuns[]>;
+  readonly #byElement: ReadonlyMap<string, readonly ElementRuns[]>;
+  readonly #flows: ReadonlyMap<string, RestartSource['flows'][number]>;
+
+  constructor(
+    private readonly source: RestartSource,
+    private readonly process: ExecutableProcess,
+  ) {
+    this.#byScope = groupBy(source.runs, ({ scopeKey }) => scopeKey);
+    this.#byElement = groupBy(source.runs, ({ elementId }) => elementId);
+    this.#flows = new Map(source.flows.map((flow) => [flow.elementId, flow]));
+  }
+
+  in(scopeKey: number | null): readonly ElementRuns[] {
+    return this.#byScope.get(scopeKey) ?? [];
+  }
+
+  of(scopeKey: number | null, elementId: string): ElementRuns | undefined {
+    return this.in(scopeKey).find((runs) => runs.isOfVersion && runs.elementId === elementId);
+  }
+
+  /** An element that a token of the scope was moving to, or that moved on while the cancellation was under way. */
+  movingElementIn({ key }: CanceledElement, isInterrupted: boolean): string | undefined {
+    const { position } = this.source;
+    const late = this.in(key).find((runs) => Math.max(runs.lastActivation, runs.lastCompletion) > position);
+    if (late !== undefined || isInterrupted) return late?.elementId;
+    const sent = new Map<FlowNode, number>();
+    for (const { elementId, isOfVersion, completed, lastCompletion } of this.in(key)) {
+      const element = this.process.elementsById.get(elementId);
+      if (!isOfVersion || completed === 0 || element === undefined || element.elementType === 'SEQUENCE_FLOW') continue;
+      const isChoice = element.elementType === 'EXCLUSIVE_GATEWAY' || element.elementType === 'INCLUSIVE_GATEWAY';
+      for (const target of targetsOf(element).filter((each) => !isJoin(each))) {
+        const runs = this.of(key, target.id);
+        if (!isChoice) sent.set(target, (sent.get(target) ?? 0) + completed);
+        // The flows that a gateway has chosen are counted only for the whole instance.
+        const hasMissed = isChoice
+          ? lastCompletion > (runs?.lastActivation ?? 0) && this.#taken(target.incoming) > this.#activations(target.id)
+          : (sent.get(target) ?? 0) > (runs?.activated ?? 0);
+        if (hasMissed) return target.id;
+      }
+    }
+    return undefined;
+  }
+
+  /**
+   * The flows of the tokens at joins. A release before 1.6 has not kept them, so they are derived from the taken flows.
+   * @returns undefined if those do not determine them
+   */
+  waitingIn(canceled: CanceledElement, scope: ExecutableProcess | FlowNode): readonly string[] | undefined {
+    if (canceled.sequenceFlowIds !== null) return canceled.sequenceFlowIds;
+    const waiting: string[] = [];
+    for (const join of this.process.elementsById.values()) {
+      if (join.flowScope !== scope || join.elementType === 'SEQUENCE_FLOW' || !isJoin(join)) continue;
+      if (this.#taken(join.incoming) === 0) continue;
+      if (this.source.isMigrated || this.#activations(scope.id) > 1) return undefined;
+      for (const flow of join.incoming) {
+        const count = this.#tokensOn(flow, this.of(canceled.key, join.id));
+        if (count === undefined) return undefined;
+        waiting.push(...Array<string>(count).fill(flow.id));
+      }
+    }
+    return waiting;
+  }
+
+  #tokensOn({ id, target }: SequenceFlow, fired: ElementRuns | undefined): number | undefined {
+    const { taken = 0, since = 0 } = this.#flows.get(id) ?? {};
+    if (fired === undefined) return taken;
+    // A client may have activated the join without tokens.
+    if (target.elementType === 'PARALLEL_GATEWAY') return taken < fired.activated ? undefined : taken - fired.activated;
+    if (since > fired.lastActivation) return taken;
+    return taken <= 1 ? 0 : undefined;
+  }
+
+  #taken(flows: readonly SequenceFlow[]): number {
+    return flows.reduce((sum, { id }) => sum + (this.#flows.get(id)?.taken ?? 0), 0);
+  }
+
+  #activations(elementId: string): number {
+    return (this.#byElement.get(elementId) ?? []).reduce((sum, { activated }) => sum + activated, 0);
+  }
+}
+
+function isJoin({ elementType, incoming }: FlowNode): boolean {
+  return (elementType === 'PARALLEL_GATEWAY' || elementType === 'INCLUSIVE_GATEWAY') && incoming.length > 1;
+}
+
+/** An event-based gateway activates its event at once, without a token in between. */
+function targetsOf(element: FlowNode): readonly FlowNode[] {
+  if (element.elementType === 'INTERMEDIATE_THROW_EVENT' && element.event.type === 'LINK') return [element.event.target];
+  return element.elementType === 'EVENT_BASED_GATEWAY' ? [] : element.outgoing.map(({ target }) => target);
+}

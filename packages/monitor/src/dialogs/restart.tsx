@@ -1,0 +1,84 @@
+/** Starts an ended process instance again, after it has shown where that goes on and what differs. */
+import type { RestartPoint, RestartPreview, RestartResult } from '@grevy/api';
+import { useState } from 'preact/hooks';
+import { go, toInstance } from '../address.js';
+import { callText, commandLine } from '../format/commands.js';
+import { formatRejection } from '../format/rejections.js';
+import { SameAs } from '../parts/copy.js';
+import { Dialog } from '../parts/dialog.js';
+import { jsonOf } from '../server/json-text.js';
+import { post } from '../server/request.js';
+import { never, useQuery } from '../server/use-query.js';
+import { ActionFoot } from './action-foot.js';
+
+const POINTS: readonly (readonly [RestartPoint, string])[] = [
+  ['CANCELLATION', 'Where it stood, with its variables of that moment'],
+  ['BEGINNING', 'From the beginning, with its first variables'],
+];
+
+interface RestartInstanceProps {
+  readonly processInstanceKey: string;
+  readonly isCanceled: boolean;
+}
+
+export function RestartInstance({ processInstanceKey, isCanceled }: RestartInstanceProps) {
+  const path = `/grevy/process-instances/${processInstanceKey}/restart`;
+  const [from, setFrom] = useState<RestartPoint>(isCanceled ? 'CANCELLATION' : 'BEGINNING');
+  const [accepted, setAccepted] = useState<readonly string[]>([]);
+  const rerunElementIds = from === 'BEGINNING' ? [] : accepted;
+  const body = { from, ...(rerunElementIds.length > 0 && { rerunElementIds }) };
+  const { value, rejection } = useQuery(
+    `${path} ${jsonOf(body)}`,
+    (signal) => post<RestartPreview>(`${path}-dry-run`, body, signal),
+    never,
+  );
+  const preview = value?.from === from ? value : undefined;
+  const { refusals = [], differences = [], elementIds = [], restartedAs = null } = preview ?? {};
+  const partlyDone = refusals.flatMap(({ kind, elementId }) => (kind === 'PARTLY_DONE' ? (elementId ?? []) : []));
+  const send = async () => {
+    const result = await post<RestartResult>(path, body);
+    go(toInstance(result.processInstanceKey));
+    return { text: result.isRepeated ? 'The instance was already restarted.' : 'Instance restarted.' };
+  };
+  const flags = from === 'BEGINNING' ? ['--from-beginning'] : rerunElementIds.flatMap((id) => ['--rerun', id]);
+  const isReady = preview !== undefined && refusals.length === 0 && restartedAs === null;
+  return (
+    <Dialog title="Restart this instance" foot={<ActionFoot close="Go back" action="Restart instance" isReady={isReady} send={send} />}>
+      <p>Creates a new instance with the same version, business ID, tags and requester.</p>
+      {POINTS.filter(([point]) => isCanceled || point === from).map(([point, label]) => (
+        <label key={point} class="check">
+          <input type="radio" name="from" checked={from === point} onChange={() => setFrom(point)} />
+          {label}
+        </label>
+      ))}
+      {preview === undefined && <p>{rejection === undefined ? 'Checking…' : formatRejection(rejection)}</p>}
+      {restartedAs !== null && refusals.length === 0 && <p>It was already restarted as {restartedAs}.</p>}
+      {refusals.map(({ message }) => (
+        <p key={message} class="red" role="alert">
+          {message}
+        </p>
+      ))}
+      {[...new Set([...partlyDone, ...rerunElementIds])].sort().map((id) => (
+        <label key={id} class="check">
+          <input
+            type="checkbox"
+            checked={accepted.includes(id)}
+            onChange={({ currentTarget: { checked } }) => setAccepted(checked ? [...accepted, id] : accepted.filter((each) => each !== id))}
+          />
+          Run {id} again as a whole
+        </label>
+      ))}
+      {elementIds.length > 0 && (
+        <p>
+          Goes on at <b>{elementIds.join(', ')}</b>.{differences.length > 0 && ' What differs:'}
+        </p>
+      )}
+      {differences.map(({ message }) => (
+        <p key={message} class="soft">
+          {message}
+        </p>
+      ))}
+      <SameAs command={commandLine('restart', processInstanceKey, ...flags)} call={callText('POST', path, jsonOf(body))} />
+    </Dialog>
+  );
+}

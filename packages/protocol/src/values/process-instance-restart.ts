@@ -1,0 +1,94 @@
+/**
+ * PROCESS_INSTANCE_RESTART (spec 30 §7.5, ADR 320): a new process instance takes the place of an ended one, its source. The value
+ * type is Grevy's own, and has only events. The command is a PROCESS_INSTANCE_CREATION with `restartInstruction`.
+ */
+import { EMPTY_DOCUMENT } from '../json-text.js';
+import { NO_KEY } from '../key.js';
+import type { Infer } from '../schema/description.js';
+import { event } from '../schema/intents.js';
+import { object } from '../schema/object.js';
+import { taskCompletion } from './user-task-actor.js';
+
+/** The order is stored: append only. */
+export const RESTART_POINTS = ['BEGINNING', 'CANCELLATION'] as const;
+
+/** Where an element stood in its life cycle. The order is stored: append only. */
+export const RESTORED_PHASES = [
+  'BEFORE_INPUTS',
+  'START_LISTENERS',
+  /** The element waits for its job, task or event, which is created again. */
+  'WAITING',
+  /** The element is a scope with active elements or waiting tokens. */
+  'RUNNING_CHILDREN',
+  'BEFORE_OUTPUTS',
+  'END_LISTENERS',
+] as const;
+
+/** A subscription keeps the name and the key that were evaluated when it was opened. */
+const restoredSubscription = object((field) => ({
+  elementId: field.identifier(),
+  messageName: field.string(''),
+  correlationKey: field.string(''),
+}));
+
+export const restoredElement = object((field) => ({
+  elementId: field.identifier(),
+  /** The place of its flow scope in the list of restored elements; -1 for the process. */
+  scopeIndex: field.int(-1),
+  phase: field.enumeration(RESTORED_PHASES),
+  /** How many of the start or end listeners of its phase do not run again. */
+  completedListeners: field.int(0),
+  variables: field.document(EMPTY_DOCUMENT),
+  /** One entry for each token that waits at a join in this scope. */
+  sequenceFlowIds: field.identifiers(),
+  /** The event sub-process that has interrupted this scope. */
+  interruptingElementId: field.identifier(''),
+  /** The events that the element no longer waits for. */
+  endedEventIds: field.identifiers(),
+  subscriptions: field.listOf(restoredSubscription),
+  /** The source has reacted to the present values, so only the next change triggers a conditional event. */
+  hasEvaluatedConditions: field.boolean(false),
+  /** Of a native user task; empty leaves the assignee to the model. */
+  assignee: field.identifier(''),
+  completions: field.listOf(taskCompletion),
+}));
+export type RestoredElement = Infer<typeof restoredElement>;
+
+export const restartInstruction = object((field) => ({
+  sourceKey: field.key(NO_KEY),
+  startedBy: field.identifier(''),
+  /** The process comes first, and every scope before its content. Empty for a start from the beginning. */
+  elements: field.listOf(restoredElement),
+  /** For a start from the beginning at an event other than the none start event. */
+  startEventId: field.identifier(''),
+  startEventVariables: field.document(EMPTY_DOCUMENT),
+  /** The next two are passed on to RESTARTED. */
+  hasFirstVariables: field.boolean(false),
+  repeatedValues: field.string('[]'),
+}));
+export type RestartInstruction = Infer<typeof restartInstruction>;
+
+export const NO_RESTART: RestartInstruction = restartInstruction.create({});
+
+export const processInstanceRestart = object((field) => ({
+  processInstanceKey: field.key(NO_KEY),
+  sourceKey: field.key(NO_KEY),
+  from: field.enumeration(RESTART_POINTS, 'BEGINNING'),
+  /** Whether the instance was created with the variables that its source had at its none start event. */
+  hasFirstVariables: field.boolean(false),
+  /** Only the history reads this: the values of the source that the copies repeat, by which masks recognize those copies. */
+  repeatedValues: field.string('[]'),
+  /** The remaining fields are those of ELEMENT_RESTORED. */
+  completedListeners: field.int(0),
+  interruptingElementId: field.identifier(''),
+  completions: field.listOf(taskCompletion),
+}));
+
+export const processInstanceRestartIntents = {
+  /** Follows the records of all copied variables. */
+  RESTARTED: event(0),
+  /** The key is that of an element instance. The event gives it the state that no other event has. */
+  ELEMENT_RESTORED: event(1),
+  /** A dry run has succeeded. */
+  CHECKED: event(2),
+} as const;

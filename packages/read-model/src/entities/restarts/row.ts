@@ -1,0 +1,28 @@
+/** The rows that link restarted instances, and what a restart needs to know about a termination (ADR 320). */
+
+export interface RestartTables {
+  readonly instanceRestarts: InstanceRestartRow;
+  readonly terminatingElements: TerminatingElementRow;
+}
+
+/** The row belongs to the new instance, whose partition may differ from that of its source. */
+export interface InstanceRestartRow {
+  readonly instance: number;
+  readonly source: number;
+  /** An index in `RESTART_POINTS`. */
+  readonly point: number;
+  /** All values that were written before this position are copies. */
+  readonly since: number;
+  readonly hasFirstVariables: number;
+  /** A JSON list of `WrittenValue`; see `queries/restarts/repeated-values.ts`. */
+  readonly writtenValues: string;
+}
+
+/** Root instances, user tasks and scopes with tokens at joins get this row when their termination begins. */
+export interface TerminatingElementRow {
+  readonly key: number;
+  readonly instance: number;
+  readonly since: number;
+  /** The column of the scope, which the end of the scope clears. */
+  readonly tokens: string | null;
+}

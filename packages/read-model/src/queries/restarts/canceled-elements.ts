@@ -1,0 +1,207 @@
+/** Reads the element instances of a canceled instance as they were when the cancellation began (ADR 320). */
+import type { CanceledElement, ElementRuns, SourceVariables } from '@grevy/api';
+import {
+  AUDITED_OPERATIONS,
+  BPMN_ELEMENT_TYPES,
+  type BpmnElementType,
+  ERROR_TYPES,
+  JOB_KINDS,
+  JOB_LISTENER_EVENT_TYPES,
+} from '@grevy/protocol';
+import { append } from '@grevy/protocol/group-by';
+import { AuditResult } from '../../entities/audit-logs/row.js';
+import { JOB_STATES } from '../../entities/jobs/row.js';
+import type { ProcessInstanceRow } from '../../entities/process-instances/row.js';
+import { USER_TASK_STATES } from '../../entities/user-tasks/row.js';
+import { MAX_RESTARTED_ELEMENTS } from '../../limits.js';
+import { WHOLE_FORMER_VALUE, WHOLE_VALUE } from '../../search/variable-value.js';
+import type { Database } from '../../storage/sqlite.js';
+import { ACTOR_KINDS, COMPLETED, TERMINATED } from '../../storage/states.js';
+
+export interface Cancellation {
+  readonly position: number;
+  /** Whether `terminatingElements` has the rows of this cancellation. */
+  readonly isNoted: boolean;
+}
+
+/** A restart runs these again as a whole, or not at all. */
+export const UNLISTED_CONTENT: readonly BpmnElementType[] = ['MULTI_INSTANCE_BODY', 'AD_HOC_SUB_PROCESS'];
+
+/** The statements below have the instance in `?1`, the keys of element instances in `?2`, and a position in `?3`. */
+const LISTED = '(SELECT value FROM json_each(?2))';
+
+/** Other commands may be processed after the position of the cancellation's command. A modification ends its elements first. */
+const CANCELLATION = `
+  SELECT iif(EXISTS (SELECT 1 FROM elementInstances WHERE instance = ?1 AND until > n.since), n.since, commandPosition) AS position,
+    n.since IS NOT NULL AS isNoted
+  FROM instanceTerminations t LEFT JOIN terminatingElements n ON n.instance = ?1 AND n.key = ?1 WHERE t.instance = ?1`;
+
+const ELEMENTS = `
+  WITH RECURSIVE canceled (key, scopeKey, element, type, since, called) AS (
+    SELECT ?1, NULL, NULL, ${BPMN_ELEMENT_TYPES.indexOf('PROCESS')}, ?2, NULL
+    UNION ALL SELECT i.key, c.key, i.element, i.type, i.since, i.called
+    FROM canceled c CROSS JOIN elementInstances i INDEXED BY elementInstancesByScope ON i.instance = ?1 AND i.scope IS nullif(c.key, ?1)
+    WHERE i.state = ${TERMINATED} AND i.until > ?3
+      AND c.type NOT IN (${UNLISTED_CONTENT.map((type) => BPMN_ELEMENT_TYPES.indexOf(type)).join()})
+    LIMIT ${MAX_RESTARTED_ELEMENTS + 1})
+  SELECT c.key, scopeKey, coalesce(e.elementId, '') AS elementId, c.type, c.since,
+    iif(c.called IS NULL, NULL, coalesce((SELECT state FROM processInstances WHERE key = c.called), ${TERMINATED})) AS calledState,
+    coalesce((SELECT commandPosition FROM instanceTerminations WHERE instance = c.called),
+      (SELECT since FROM terminatingElements WHERE instance = ?1 AND key = c.key)) AS terminatingSince
+  FROM canceled c LEFT JOIN elements e ON e.id = c.element ORDER BY c.key`;
+
+/** A loop's content is not listed, but its tasks hold up an interruption of the loop too. */
+const HAS_TERMINATING_TASK = `
+  SELECT 1 FROM terminatingElements n CROSS JOIN elementInstances i ON i.key = n.key WHERE n.instance = ?1 AND n.since < ?2 AND i.until > ?2`;
+
+const TOKENS = `
+  SELECT n.key AS owner, e.elementId, t.value AS count
+  FROM terminatingElements n CROSS JOIN json_each(n.tokens) t CROSS JOIN elements e ON e.id = CAST(t.key AS INTEGER)
+  WHERE n.instance = ?1 AND n.key IN ${LISTED}`;
+
+const VARIABLES = `
+  SELECT w.owner, n.name, w.value FROM (
+    SELECT key, coalesce(scope, instance) AS owner, name, ${WHOLE_VALUE} AS value
+    FROM variables INDEXED BY variablesByInstance WHERE instance = ?1 AND owner IN ${LISTED} AND since <= ?3
+    UNION ALL SELECT v.key, coalesce(scope, instance) AS owner, name, ${WHOLE_FORMER_VALUE}
+    FROM variables v INDEXED BY variablesByInstance CROSS JOIN formerValues former ON former.variable = v.key
+    WHERE instance = ?1 AND owner IN ${LISTED} AND v.since > ?3
+      AND former.since = (SELECT max(since) FROM formerValues x WHERE x.variable = v.key AND x.since <= ?3)
+  ) w CROSS JOIN names n ON n.id = w.name
+  WHERE NOT EXISTS (SELECT 1 FROM droppedInputs d WHERE d.variable = w.key AND d.since <= ?3) ORDER BY w.key`;
+
+const IS_DONE = `state = ${JOB_STATES.indexOf('COMPLETED')}`;
+
+const JOBS = `
+  SELECT elementInstance AS owner, kind, listenerEventType, sum(${IS_DONE}) AS completed, sum(NOT ${IS_DONE}) AS open,
+    sum(NOT ${IS_DONE} AND (worker <> '' OR deadlineMs IS NOT NULL OR key IN (SELECT job FROM jobTimeouts))) AS activated
+  FROM jobs INDEXED BY jobsByInstance WHERE instance = ?1 AND elementInstance IN ${LISTED} GROUP BY 1, 2, 3`;
+
+const INCIDENTS = `
+  SELECT coalesce(elementInstance, instance) AS owner, errorType, job FROM incidents INDEXED BY incidentsByInstance
+  WHERE instance = ?1 AND owner IN ${LISTED} AND since <= ?3 AND coalesce(until > ?3, true)`;
+
+const IS_COMPLETED_TASK = `state = ${USER_TASK_STATES.indexOf('COMPLETED')}`;
+
+const USER_TASKS = `
+  SELECT elementInstance AS owner, ${IS_COMPLETED_TASK} AS isCompleted, coalesce(assignee, '') AS assignee FROM userTasks
+  WHERE instance = ?1 AND +elementInstance IN ${LISTED} ORDER BY key`;
+
+const SUBSCRIPTIONS = `
+  SELECT elementInstance AS owner, elementId, messageName, coalesce(correlationKey, '') AS correlationKey,
+    key IN (SELECT subscription FROM correlations WHERE instance = ?1) AS hasReceived
+  FROM messageSubscriptions INDEXED BY messageSubscriptionsByInstance WHERE instance = ?1 AND elementInstance IN ${LISTED} ORDER BY key`;
+
+/** As in the engine, a program has no username, and the assignee stands in where nobody signs in. */
+const COMPLETIONS = `
+  WITH RECURSIVE around (task, owner) AS (
+    SELECT key, elementInstance FROM userTasks WHERE instance = ?1 AND +${IS_COMPLETED_TASK}
+    UNION ALL SELECT task, coalesce(i.scope, i.instance) FROM around CROSS JOIN elementInstances i ON i.key = owner),
+  completers AS MATERIALIZED (
+    SELECT l.userTask AS task, l.key AS entry, a.kind, a.name FROM auditLog l CROSS JOIN actors a ON a.id = l.actor
+    WHERE l.instance = ?1 AND +operationType = ${AUDITED_OPERATIONS.indexOf('COMPLETE')} AND +result = ${AuditResult.SUCCESS})
+  SELECT owner, e.elementId, max(coalesce(c.entry, 9e18)) AS last, CASE
+    WHEN c.kind = ${ACTOR_KINDS.indexOf('USER')} THEN c.name WHEN c.name = '' THEN coalesce(t.assignee, '') WHEN c.name <> '' THEN ''
+    END AS username
+  FROM around CROSS JOIN userTasks t ON t.key = around.task CROSS JOIN elements e ON e.id = t.element
+  LEFT JOIN completers c ON c.task = t.key WHERE owner IN ${LISTED} GROUP BY 1, 2 ORDER BY last`;
+
+const RUNS = `
+  SELECT iif(coalesce(scope, instance) IN ${LISTED}, coalesce(scope, instance), NULL) AS scopeKey, elementId,
+    e.definition = ?3 AS isOfVersion, count(*) AS activated, sum(state = ${COMPLETED}) AS completed,
+    max(since) AS lastActivation, max(iif(state = ${COMPLETED}, until, 0)) AS lastCompletion
+  FROM elementInstances i INDEXED BY elementInstancesByScope CROSS JOIN elements e ON e.id = i.element
+  WHERE instance = ?1 GROUP BY 1, i.element`;
+
+interface ElementRow extends Pick<CanceledElement, 'key' | 'scopeKey' | 'elementId' | 'since'> {
+  readonly type: number;
+  readonly calledState: number | null;
+  readonly terminatingSince: number | null;
+}
+
+type Stored<Row, Flag extends keyof Row> = Omit<Row, Flag> & Readonly<Record<Flag, number>>;
+
+export function cancellationOf(database: Database, instance: number): Cancellation | undefined {
+  const row = database.prepare<Stored<Cancellation, 'isNoted'>>(CANCELLATION).get(instance);
+  return row && { position: row.position, isNoted: row.isNoted === 1 };
+}
+
+export function canceledElementsOf(
+  database: Database,
+  { key: instance, since }: ProcessInstanceRow,
+  { position, isNoted }: Cancellation,
+): readonly CanceledElement[] {
+  const rows = database.prepare<ElementRow>(ELEMENTS).all(instance, since, position);
+  const keys = rows.map(({ key }) => key);
+  const read = <Row>(sql: string, ...rest: readonly number[]) => byOwner<Row>(database, sql, instance, keys, rest);
+  const variables = variablesAt(database, instance, keys, position);
+  const tokens = read<{ elementId: string; count: number }>(TOKENS);
+  const jobs = read<Record<'kind' | 'listenerEventType' | 'completed' | 'open' | 'activated', number>>(JOBS);
+  const incidents = read<{ errorType: number; job: number | null }>(INCIDENTS, position);
+  const tasks = read<{ isCompleted: number; assignee: string }>(USER_TASKS);
+  const subscriptions = read<Stored<CanceledElement['subscriptions'][number], 'hasReceived'>>(SUBSCRIPTIONS);
+  const completions = read<CanceledElement['completions'][number]>(COMPLETIONS);
+  const hasTerminatingTask = database.prepare(HAS_TERMINATING_TASK).get(instance, position) !== undefined;
+  return rows.map(({ calledState, terminatingSince, ...row }) => {
+    const { key } = row;
+    const type = BPMN_ELEMENT_TYPES[row.type] ?? 'UNSPECIFIED';
+    const [incident, task] = [incidents.get(key)?.at(-1), tasks.get(key)?.at(-1)];
+    const wasTerminating =
+      (terminatingSince ?? Infinity) < position || (hasTerminatingTask && UNLISTED_CONTENT.includes(type));
+    const waiting = (tokens.get(key) ?? []).flatMap(({ elementId, count }) => Array<string>(count).fill(elementId));
+    return {
+      ...row,
+      type,
+      variables: variables.get(key) ?? [],
+      sequenceFlowIds: isNoted ? waiting : null,
+      wasTerminating: wasTerminating || (isNoted ? false : null),
+      jobs: (jobs.get(key) ?? []).map(({ kind, listenerEventType, completed, open, activated }) => ({
+        kind: JOB_KINDS[kind] ?? 'BPMN_ELEMENT',
+        eventType: JOB_LISTENER_EVENT_TYPES[listenerEventType] ?? 'UNSPECIFIED',
+        completed,
+        open,
+        activated,
+      })),
+      incident: incident ? { errorType: ERROR_TYPES[incident.errorType] ?? 'UNKNOWN', isOfJob: incident.job !== null } : null,
+      userTask: task ? { isCompleted: task.isCompleted === 1, assignee: task.assignee } : null,
+      called: calledState === null ? null : calledState === COMPLETED ? 'COMPLETED' : 'TERMINATED',
+      subscriptions: (subscriptions.get(key) ?? []).map((each) => ({ ...each, hasReceived: each.hasReceived === 1 })),
+      completions: completions.get(key) ?? [],
+    };
+  });
+}
+
+/** The variables of each scope right after the record at the position. */
+export function variablesAt(
+  database: Database,
+  instance: number,
+  scopeKeys: readonly number[],
+  position: number,
+): ReadonlyMap<number, SourceVariables> {
+  const rows = byOwner<{ name: string; value: string | null }>(database, VARIABLES, instance, scopeKeys, [position]);
+  return new Map([...rows].map(([key, own]) => [key, own.map(({ name, value }) => [name, value] as const)]));
+}
+
+export function runsOf(
+  database: Database,
+  { key, definition }: ProcessInstanceRow,
+  scopes: readonly CanceledElement[],
+): readonly ElementRuns[] {
+  return database
+    .prepare<Stored<ElementRuns, 'isOfVersion'>>(RUNS)
+    .all(key, JSON.stringify(scopes.map((scope) => scope.key)), definition)
+    .map((row) => ({ ...row, isOfVersion: row.isOfVersion === 1 }));
+}
+
+function byOwner<Row>(
+  database: Database,
+  sql: string,
+  instance: number,
+  keys: readonly number[],
+  rest: readonly number[],
+): ReadonlyMap<number, readonly Row[]> {
+  const rows = new Map<number, Row[]>();
+  for (const row of database.prepare<Row & { owner: number }>(sql).all(instance, JSON.stringify(keys), ...rest))
+    append(rows, row.owner, row);
+  return rows;
+}

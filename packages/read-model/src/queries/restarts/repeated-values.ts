@@ -1,0 +1,71 @@
+/**
+ * Masking recognizes a copy by the value that it repeats (ADR 149), and a restarted instance lacks the former values and ended scopes
+ * of its source. So it is given the strings and numbers that its copies repeat, each with the names of its variable and its fields.
+ * The masks differ between callers and can change later, so this does not depend on them.
+ */
+import { append } from '@grevy/protocol/group-by';
+import { type WrittenValue, writtenValuesOf } from '../../entities/variables/written-values.js';
+import { isStructure, scalarsIn, STRUCTURE_TOKEN } from '../../masking/json-tokens.js';
+import { prefixOf, TextFinder } from '../../masking/text-finder.js';
+import type { Database } from '../../storage/sqlite.js';
+import { TERMINATED } from '../../storage/states.js';
+
+type Copy = Pick<WrittenValue, 'name' | 'value'>;
+
+/**
+ * @param texts what the new instance gets besides its variables
+ * @returns a JSON list of `WrittenValue`
+ */
+export function repeatedValuesOf(
+  database: Database,
+  source: number,
+  copies: readonly Copy[],
+  texts: readonly string[],
+): string {
+  // The error of a terminated call may have carried its values to the source.
+  const written = database
+    .prepare<{ key: number }>(
+      `SELECT key FROM processInstances WHERE key = ?1 OR root = ?1 AND +state = ${TERMINATED}`,
+    )
+    .all(source)
+    .flatMap(({ key }) => writtenValuesOf(database, key));
+  const finder = new TextFinder(written.flatMap(({ value }) => scalarsIn(value)));
+  const repeated = new Set<string>();
+  for (const text of new Set([...texts, ...copies.flatMap(({ value }) => [value, ...scalarsIn(value)])]))
+    for (const prefix of finder.prefixesIn(text)) repeated.add(prefix);
+
+  const wholeCopies = new Set(copies.map(({ value }) => value));
+  const partsOf = ({ value }: Copy) => [
+    // A copied object is also recognized as a whole, however short its values are.
+    ...(isStructure(value) && wholeCopies.has(value) ? [value] : []),
+    ...leavesOf(value, (scalar) => repeated.has(prefixOf(scalar))),
+  ];
+  const known = new Set(copies.flatMap((copy) => partsOf(copy).map((part) => `${copy.name} ${part}`)));
+  const wholes: Copy[] = [];
+  const leavesByName = new Map<string, string[]>();
+  for (const { name, value } of written) {
+    for (const part of partsOf({ name, value })) {
+      if (known.has(`${name} ${part}`)) continue;
+      known.add(`${name} ${part}`);
+      if (part === value) wholes.push({ name, value });
+      else append(leavesByName, name, part);
+    }
+  }
+  const lists = [...leavesByName].map(([name, leaves]) => ({ name, value: `[${leaves.join()}]` }));
+  return JSON.stringify([...wholes, ...lists].map((each): WrittenValue => ({ ...each, origin: 'restart', isInitial: 0 })));
+}
+
+/** Each wanted string or number inside the objects and lists that lead to it. The many versions of a variable share most of these. */
+function* leavesOf(json: string, isWanted: (scalar: string) => boolean): Generator<string> {
+  const fields: (string | undefined)[] = [];
+  for (const { 0: token, 1: escaped, 2: colon } of json.matchAll(STRUCTURE_TOKEN)) {
+    if (isStructure(token)) fields.push(undefined);
+    else if (token === '}' || token === ']') fields.pop();
+    else if (colon !== undefined) fields[fields.length - 1] = escaped;
+    else if (scalarsIn(token).some(isWanted))
+      yield fields.reduceRight<string>(
+        (inner, field) => (field === undefined ? `[${inner}]` : `{"${field}":${inner}}`),
+        escaped === undefined ? token : `"${escaped}"`,
+      );
+  }
+}

@@ -1,0 +1,36 @@
+/** The restarts that an instance takes part in, as the source or as the new instance (ADR 320). */
+import type { RestartPoint } from '@grevy/api';
+import { RESTART_POINTS } from '@grevy/protocol';
+import type { InstanceRestartRow } from '../../entities/restarts/row.js';
+import { internalQuery } from '../erasure/internal-query.js';
+import { keyOf, keyTextOf } from '../result-rows.js';
+
+export interface RestartLinksQuery {
+  readonly processInstanceKey: string;
+}
+
+/** The result of one shard. */
+export interface FoundRestarts {
+  readonly links: readonly {
+    readonly sourceKey: string;
+    readonly processInstanceKey: string;
+    readonly from: RestartPoint;
+  }[];
+  /** A restart before this time may be missing, because the history has a gap. */
+  readonly completeSinceMs: number;
+}
+
+export const RESTART_LINKS = internalQuery<RestartLinksQuery, FoundRestarts>((database, query) => {
+  const links = database
+    .prepare<Pick<InstanceRestartRow, 'instance' | 'source' | 'point'>>(
+      'SELECT instance, source, point FROM instanceRestarts WHERE instance = ?1 OR source = ?1',
+    )
+    .all(keyOf(query.processInstanceKey))
+    .map(({ instance, source, point }) => ({
+      sourceKey: keyTextOf(source),
+      processInstanceKey: keyTextOf(instance),
+      from: RESTART_POINTS[point] ?? 'BEGINNING',
+    }));
+  const gaps = database.prepare<{ ms: number | null }>('SELECT max(completeSinceMs) AS ms FROM partitions').get();
+  return [{ links, completeSinceMs: gaps?.ms ?? 0 }];
+});

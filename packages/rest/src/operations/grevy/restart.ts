@@ -1,0 +1,51 @@
+/** Starting an ended process instance again (ADR 320). */
+import { restartLinks, restartPreview, restartRequest, restartResult } from '@grevy/api';
+import { restartProcessInstance } from '@grevy/gateway/commands/restart-process-instance';
+import { optionalJsonBody } from '../../http/request-body.js';
+import { operation } from '../../operation.js';
+import { READS_INSTANCES } from '../../permissions.js';
+import { conflict } from '../../problem.js';
+import { linksOf, restart } from '../../process-instances/restart.js';
+import { ok } from '../../response.js';
+
+const { permission } = restartProcessInstance;
+
+export const RESTART_OPERATIONS = [
+  operation({
+    method: 'POST',
+    path: '/grevy/process-instances/{processInstanceKey}/restart-dry-run',
+    summary: 'Where a restart of an ended instance would go on, what would differ, and why it would be refused',
+    writes: false,
+    permission,
+    body: optionalJsonBody(restartRequest),
+    response: ok(restartPreview),
+    handle: async ({ path, body }, call) => {
+      const { isRepeated: _, ...preview } = await restart(path.processInstanceKey, body, true, call);
+      return preview;
+    },
+  }),
+  operation({
+    method: 'POST',
+    path: '/grevy/process-instances/{processInstanceKey}/restart',
+    summary: 'Start an ended instance again, where it was canceled or from the beginning; a repetition starts nothing',
+    writes: true,
+    permission,
+    body: optionalJsonBody(restartRequest),
+    response: ok(restartResult),
+    handle: async ({ path: { processInstanceKey: key }, body }, call) => {
+      const { refusals, restartedAs, ...result } = await restart(key, body, false, call);
+      if (refusals.length === 0 && restartedAs !== null) return { ...result, processInstanceKey: restartedAs };
+      const reasons = refusals.map(({ message }) => message).join(' ');
+      throw conflict(`Process instance ${key} cannot be restarted. ${reasons}`);
+    },
+  }),
+  operation({
+    method: 'GET',
+    path: '/grevy/process-instances/{processInstanceKey}/restart',
+    summary: 'The instance from which this one was restarted, and the one as which it was restarted',
+    writes: false,
+    permission: READS_INSTANCES,
+    response: ok(restartLinks),
+    handle: ({ path }, call) => linksOf(path.processInstanceKey, call),
+  }),
+];

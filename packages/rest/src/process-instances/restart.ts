@@ -1,0 +1,165 @@
+/**
+ * Starts an ended process instance again (spec 30 §7.5, ADR 320).
+ *
+ * Invariant: the source's values are read unmasked, and go only into the command. No response and no error has one of them.
+ */
+import type { ProcessInstance, Read, RestartLinks, RestartPreview, RestartRefusal, restartRequest } from '@grevy/api';
+import { GrpcError, RejectionError, StatusCode, UpgradeNotFinishedError } from '@grevy/gateway';
+import { restartProcessInstance, type RestartPlan } from '@grevy/gateway/commands/restart-process-instance';
+import {
+  documentEntries,
+  FEATURE_LEVELS,
+  FULL_ACCESS,
+  insufficientPermissionsReason,
+  isPermitted,
+  keyFromText,
+  keyToText,
+  NO_KEY,
+  unlimitedPermissions,
+  upgradeNotFinishedMessage,
+} from '@grevy/protocol';
+import { type ReadModel, referencesIn } from '@grevy/read-model';
+import type { Call } from '../call.js';
+import { isExpired, readEntry } from '../documents/document-entry.js';
+import { distinctStores } from '../documents/document-stores.js';
+import { asDamaged } from '../documents/document-sweep.js';
+import { entity, noSuch } from '../entity.js';
+import { forbidden } from '../problem.js';
+
+type Request = Read<typeof restartRequest>;
+
+/** `restartedAs` is the new instance, unless this is a dry run that would start one. */
+export type RestartOutcome = RestartPreview & { readonly isRepeated: boolean };
+
+const NEEDED = ['PROCESS_DEFINITION.READ_PROCESS_INSTANCE', 'PROCESS_DEFINITION.CREATE_PROCESS_INSTANCE'] as const;
+
+export async function restart(key: string, request: Request, isDryRun: boolean, call: Call): Promise<RestartOutcome> {
+  // The earlier restart that has to be found may be on any partition.
+  const readModel = await call.currentReadModel();
+  const instance = await entity('process-instances', key, call.withAllPermissions());
+  const { processInstanceKey: sourceKey, processDefinitionId: id, processDefinitionKey, tenantId } = instance;
+  const missing = NEEDED.find((permission) => !isPermitted(unlimitedPermissions(call.access.permissions), permission, id));
+  if (missing !== undefined) throw forbidden(insufficientPermissionsReason(missing, id));
+  if (!areAllUpgraded(call)) throw new UpgradeNotFinishedError(upgradeNotFinishedMessage('A restart'));
+
+  const from = request.from ?? (instance.state === 'COMPLETED' ? 'BEGINNING' : 'CANCELLATION');
+  const nothing: RestartOutcome = {
+    ...{ sourceProcessInstanceKey: sourceKey, from, elementIds: [], differences: [] },
+    ...{ refusals: [], restartedAs: null, isRepeated: false },
+  };
+  const refused = (...refusals: readonly RestartRefusal[]) => ({ ...nothing, refusals });
+  const unfit = stateRefusal(instance, from);
+  if (unfit !== undefined) return refused(unfit);
+  const found = await readModel.ask('restart-links', { processInstanceKey: sourceKey }, FULL_ACCESS);
+  const earlier = found.flatMap(({ links }) => links).find((link) => link.sourceKey === sourceKey);
+  if (earlier !== undefined) {
+    const restartedAs = earlier.processInstanceKey;
+    return { ...(earlier.from === from ? nothing : refused(alreadyRestarted(restartedAs))), restartedAs, isRepeated: true };
+  }
+  if (found.some(({ completeSinceMs }) => completeSinceMs > Date.parse(instance.endDate ?? '')))
+    return refused(refusal('INCOMPLETE_HISTORY', 'The history has a gap after its end, in which it may have been restarted.'));
+
+  const [source] = await readModel.ask('restart-source', { processInstanceKey: sourceKey, from }, FULL_ACCESS);
+  if (source === undefined) throw noSuch('process-instances', key);
+  const base64 = await modelOf(processDefinitionKey, readModel);
+  if (base64 === undefined) return refused(VERSION_DELETED);
+  const input = { source, model: { id, base64 }, rerunElementIds: request.rerunElementIds ?? [] };
+  const plan = await call.services.gateway.reader.run('planRestart', input, call);
+  const planned = { ...nothing, elementIds: plan.elementIds, differences: plan.differences };
+  const refusals = [...plan.refusals, ...(await missingDocuments(plan, call))];
+  if (refusals.length > 0) return { ...planned, refusals };
+  try {
+    const { processInstanceKey, isRepeated } = await call.send(restartProcessInstance, {
+      sourceKey: keyFromText(sourceKey) ?? NO_KEY,
+      processDefinitionKey: keyFromText(processDefinitionKey) ?? NO_KEY,
+      ...{ tenantId, source, plan, isDryRun },
+    });
+    const restartedAs = processInstanceKey === NO_KEY ? null : keyToText(processInstanceKey);
+    return { ...(isRepeated ? nothing : planned), restartedAs, isRepeated };
+  } catch (error) {
+    return { ...planned, refusals: [refusalOf(error)] };
+  }
+}
+
+export async function linksOf(key: string, call: Call): Promise<RestartLinks> {
+  const { processInstanceKey } = await entity('process-instances', key, call);
+  const readModel = await call.readModel();
+  // An older broker does not know the query, and has no restarts.
+  const found = areAllUpgraded(call) ? await readModel.ask('restart-links', { processInstanceKey }, FULL_ACCESS) : [];
+  const links = found.flatMap((each) => each.links);
+  return {
+    restartedFrom: links.find((link) => link.processInstanceKey === processInstanceKey)?.sourceKey ?? null,
+    restartedAs: links.find((link) => link.sourceKey === processInstanceKey)?.processInstanceKey ?? null,
+  };
+}
+
+function areAllUpgraded({ services }: Call): boolean {
+  return (services.gateway.bus.topology()?.lowerFeatureLevel ?? Infinity) >= FEATURE_LEVELS.GREVY_1_6;
+}
+
+const refusal = (kind: RestartRefusal['kind'], message: string): RestartRefusal => ({ kind, elementId: null, message });
+
+const VERSION_DELETED = refusal('VERSION_DELETED', 'Its version of the process has been deleted.');
+
+const alreadyRestarted = (key: string) =>
+  refusal('ALREADY_RESTARTED', `It has already been restarted from another point, as the instance ${key}.`);
+
+function stateRefusal(instance: ProcessInstance, from: RestartPreview['from']): RestartRefusal | undefined {
+  const { parentProcessInstanceKey: parent, rootProcessInstanceKey: root } = instance;
+  if (parent !== null)
+    return refusal('CALLED_INSTANCE', `It was called by another instance. Restart its root instance ${root ?? parent}.`);
+  if (instance.endDate === null) return refusal('RUNNING', 'It has not ended.');
+  return from === 'CANCELLATION' && instance.state === 'COMPLETED'
+    ? refusal('NOT_CANCELED', 'It has completed, so it can only start from the beginning.')
+    : undefined;
+}
+
+async function modelOf(key: string, readModel: ReadModel): Promise<string | undefined> {
+  const query = { kind: 'process-definitions', key, wantsBytes: true } as const;
+  return (await readModel.ask('definition-resource', query, FULL_ACCESS))?.base64;
+}
+
+/** The copies refer to the documents too, so the erasure or expiry of the source leaves those in place (ADR 125). */
+async function missingDocuments({ variables, start }: RestartPlan, call: Call): Promise<readonly RestartRefusal[]> {
+  const [process, ...elements] = start.elements;
+  const root = new Map([...documentEntries(variables), ...(process ? documentEntries(process.variables) : [])]);
+  const locals = [start.startEventVariables, ...elements.map((each) => each.variables)].flatMap(documentEntries);
+  const names = new Map<string, string>();
+  for (const [name, value] of [...root, ...locals])
+    for (const { document } of referencesIn(value)) names.set(document, name);
+  const missing = new Set<string>();
+  for (const [document, name] of names) if (!missing.has(name) && !(await exists(document, call))) missing.add(name);
+  return [...missing].map((name) => refusal('MISSING_DOCUMENT', `A document that '${name}' refers to no longer exists.`));
+}
+
+/** A reference may leave out its store, and the default store can change, so all stores are searched. */
+async function exists(documentKey: string, { services }: Call): Promise<boolean> {
+  for (const { storage, clock } of distinctStores(services.documents)) {
+    const entry = await readEntry(storage, documentKey).catch(asDamaged);
+    if (entry !== undefined && entry !== 'damaged' && !isExpired(entry, clock.now())) return true;
+  }
+  return false;
+}
+
+/** The engine's own words may quote the business ID, which can be a copy of a masked value. @throws the error unless it is a verdict */
+function refusalOf(error: unknown): RestartRefusal {
+  const tooLarge = refusal('TOO_LARGE', 'Its variables together are larger than one command may be (maxMessageSize).');
+  if (!(error instanceof RejectionError)) {
+    if (error instanceof GrpcError && error.code === StatusCode.INVALID_ARGUMENT) return tooLarge;
+    throw error;
+  }
+  const { rejectionType, reason } = error;
+  const otherKey = /(\d+)\D*$/.exec(reason)?.[1] ?? '';
+  switch (rejectionType) {
+    case 'NOT_FOUND':
+      return VERSION_DELETED;
+    case 'EXCEEDED_BATCH_RECORD_SIZE':
+      return tooLarge;
+    case 'ALREADY_EXISTS':
+      return refusal('BUSINESS_ID_TAKEN', `Its business ID is taken by the instance ${otherKey}.`);
+    case 'INVALID_ARGUMENT':
+      return reason.includes('idempotency key') ? alreadyRestarted(otherKey) : refusal('REJECTED', `${reason}.`);
+    default:
+      throw error;
+  }
+}
