@@ -46,8 +46,10 @@ const ELEMENTS = `
     LIMIT ${MAX_RESTARTED_ELEMENTS + 1})
   SELECT c.key, scopeKey, coalesce(e.elementId, '') AS elementId, c.type, c.since,
     iif(c.called IS NULL, NULL, coalesce((SELECT state FROM processInstances WHERE key = c.called), ${TERMINATED})) AS calledState,
-    coalesce((SELECT commandPosition FROM instanceTerminations WHERE instance = c.called),
-      (SELECT since FROM terminatingElements WHERE instance = ?1 AND key = c.key)) AS terminatingSince
+    coalesce(
+      (SELECT called.commandPosition < own.commandPosition FROM instanceTerminations called, instanceTerminations own
+       WHERE called.instance = c.called AND own.instance = ?1),
+      (SELECT since < ?3 FROM terminatingElements WHERE instance = ?1 AND key = c.key), 0) AS wasTerminating
   FROM canceled c LEFT JOIN elements e ON e.id = c.element ORDER BY c.key`;
 
 /** A loop's content is not listed, but its tasks hold up an interruption of the loop too. */
@@ -116,7 +118,7 @@ const RUNS = `
 interface ElementRow extends Pick<CanceledElement, 'key' | 'scopeKey' | 'elementId' | 'since'> {
   readonly type: number;
   readonly calledState: number | null;
-  readonly terminatingSince: number | null;
+  readonly wasTerminating: number;
 }
 
 type Stored<Row, Flag extends keyof Row> = Omit<Row, Flag> & Readonly<Record<Flag, number>>;
@@ -142,12 +144,12 @@ export function canceledElementsOf(
   const subscriptions = read<Stored<CanceledElement['subscriptions'][number], 'hasReceived'>>(SUBSCRIPTIONS);
   const completions = read<CanceledElement['completions'][number]>(COMPLETIONS);
   const hasTerminatingTask = database.prepare(HAS_TERMINATING_TASK).get(instance, position) !== undefined;
-  return rows.map(({ calledState, terminatingSince, ...row }) => {
+  return rows.map(({ calledState, ...row }) => {
     const { key } = row;
     const type = BPMN_ELEMENT_TYPES[row.type] ?? 'UNSPECIFIED';
     const [incident, task] = [incidents.get(key)?.at(-1), tasks.get(key)?.at(-1)];
     const wasTerminating =
-      (terminatingSince ?? Infinity) < position || (hasTerminatingTask && UNLISTED_CONTENT.includes(type));
+      row.wasTerminating === 1 || (hasTerminatingTask && UNLISTED_CONTENT.includes(type));
     const waiting = (tokens.get(key) ?? []).flatMap(({ elementId, count }) => Array<string>(count).fill(elementId));
     return {
       ...row,

@@ -3,7 +3,7 @@
  * of its source. So it is given the strings and numbers that its copies repeat, each with the names of its variable and its fields.
  * The masks differ between callers and can change later, so this does not depend on them.
  */
-import { append } from '@grevy/protocol/group-by';
+import { append, groupBy } from '@grevy/protocol/group-by';
 import { type WrittenValue, writtenValuesOf } from '../../entities/variables/written-values.js';
 import { isStructure, scalarsIn, STRUCTURE_TOKEN } from '../../masking/json-tokens.js';
 import { prefixOf, TextFinder } from '../../masking/text-finder.js';
@@ -22,22 +22,24 @@ export function repeatedValuesOf(
   copies: readonly Copy[],
   texts: readonly string[],
 ): string {
+  const copied = groupBy(copies, ({ value }) => value);
   // The error of a terminated call may have carried its values to the source.
   const written = database
     .prepare<{ key: number }>(
       `SELECT key FROM processInstances WHERE key = ?1 OR root = ?1 AND +state = ${TERMINATED}`,
     )
     .all(source)
-    .flatMap(({ key }) => writtenValuesOf(database, key));
+    .flatMap(({ key }) => writtenValuesOf(database, key))
+    .filter(({ name, value }) => copied.get(value)?.some((copy) => copy.name === name) !== true);
+  if (written.length === 0) return '[]';
   const finder = new TextFinder(written.flatMap(({ value }) => scalarsIn(value)));
   const repeated = new Set<string>();
   for (const text of new Set([...texts, ...copies.flatMap(({ value }) => [value, ...scalarsIn(value)])]))
     for (const prefix of finder.prefixesIn(text)) repeated.add(prefix);
 
-  const wholeCopies = new Set(copies.map(({ value }) => value));
   const partsOf = ({ value }: Copy) => [
     // A copied object is also recognized as a whole, however short its values are.
-    ...(isStructure(value) && wholeCopies.has(value) ? [value] : []),
+    ...(isStructure(value) && copied.has(value) ? [value] : []),
     ...leavesOf(value, (scalar) => repeated.has(prefixOf(scalar))),
   ];
   const known = new Set(copies.flatMap((copy) => partsOf(copy).map((part) => `${copy.name} ${part}`)));

@@ -1,0 +1,206 @@
+// The law of restarts (spec 30 §7.5): an instance that is canceled and started again does what its twin does that was never canceled,
+// except for what the preview has listed. Two installations get the same requests, and the states of their engines are compared.
+import assert from 'node:assert/strict';
+import { keyFromText, keyToText, partitionOfKey } from '@grevy/protocol';
+import { modelToXml } from '@grevy/test-support/models/model-language';
+import { blockArbitrary, processArbitrary } from '@grevy/test-support/models/random-block';
+import { MESSAGE_NAMES, modelOf, RANDOM_DECISION } from '@grevy/test-support/models/random-process';
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { ADMINISTRATOR, type Product } from '../src/explorer/product.js';
+import { startProduct } from '../src/explorer/product/start-product.js';
+
+const RUNS = Number(process.env['GREVY_RANDOM_RUNS'] ?? 60);
+const STEPS_AFTER_RESTART = 14;
+
+class Case {
+  key = '';
+
+  constructor(readonly product: Product) {}
+
+  static async start(model: string): Promise<Case> {
+    const installation = { brokers: 1, partitions: 1, hasAuthorizations: false, hasTenants: false };
+    const started = new Case(await startProduct(installation, 1));
+    const parts = [
+      { name: 'resources', fileName: 'random.bpmn', text: modelToXml(model) },
+      { name: 'resources', fileName: 'random.dmn', text: RANDOM_DECISION },
+    ];
+    await started.product.call(ADMINISTRATOR, { api: 'rest', operation: 'POST /deployments', parts });
+    const body = { processDefinitionId: 'random', variables: { key: 'k', x: 1 } };
+    started.key = (await started.post('/process-instances', {}, body)).body.processInstanceKey;
+    return started;
+  }
+
+  post(route: string, path: object, body?: object, method = 'POST') {
+    return this.product.call(ADMINISTRATOR, { api: 'rest', operation: `${method} ${route}`, path, body });
+  }
+
+  ofInstance(route: string, body?: object) {
+    const [, prefix = '', action] = /^(\/grevy)?(.*)$/.exec(route);
+    return this.post(`${prefix}/process-instances/{processInstanceKey}${action}`, { processInstanceKey: this.key }, body);
+  }
+
+  /** The element instances in an order that does not depend on keys, each with what can be done to it. */
+  tree(key = keyFromText(this.key)) {
+    const state = this.product.stateOf(partitionOfKey(key));
+    const instance = state.elementInstances.get(key);
+    if (instance === undefined) return { shown: 'ended', actions: [] };
+    const own = (table) => [...table.values()].filter(({ value }) => value.elementInstanceKey === key);
+    const job = state.jobs.get(instance.jobKey) ?? own(state.jobs)[0];
+    const jobKey = job && keyToText(job.key);
+    const task = state.userTasks.ofElement(key);
+    const [incident] = own(state.incidents);
+    const timers = own(state.timers.table).sort((a, b) => a.value.targetElementId.localeCompare(b.value.targetElementId));
+    const called = state.elementInstances.get(instance.calledChildInstanceKey);
+    const children = [...state.childrenOf(key), ...(called ? [called] : [])]
+      .map((child) => this.tree(child.key))
+      .sort((a, b) => JSON.stringify(a.shown).localeCompare(JSON.stringify(b.shown)));
+    const actions = [];
+    if (incident !== undefined) actions.push({ kind: 'incident', key: keyToText(incident.key), jobKey });
+    else if (job !== undefined) actions.push({ kind: job.value.jobKind, key: jobKey });
+    else if (task?.state === 'CREATED') actions.push({ kind: 'task', key: keyToText(task.value.userTaskKey) });
+    for (const { key, value } of timers)
+      actions.push({ kind: 'timer', key: keyToText(key), id: value.targetElementId, left: value.repetitions });
+    const shown = {
+      id: instance.value.elementId,
+      state: instance.state,
+      variables: state.localVariables(key).map(({ name, value }) => `${name}=${value}`).sort(),
+      tokens: instance.takenSequenceFlows.map((each) => `${each.sequenceFlowId} × ${each.count}`).sort(),
+      interruptedBy: instance.interruptingElementId,
+      listener: instance.startedListeners,
+      job: job && `${job.value.type} ${job.value.jobListenerEventType}`,
+      task: task && `${task.state} ${task.value.assignee}`,
+      incident: incident?.value.errorType,
+      timers: timers.map(({ value }) => value.targetElementId),
+      messages: own(state.processMessageSubscriptions.table).map(({ value }) => `${value.elementId} ${value.correlationKey}`).sort(),
+      children: children.map((child) => child.shown),
+    };
+    return { shown, actions: [...actions, ...children.flatMap((child) => child.actions)] };
+  }
+
+  async act({ kind, key, jobKey }, x: number) {
+    if (kind === 'timer') return this.post('/grevy/timers/{timerKey}/firing', { timerKey: key });
+    if (kind === 'task') return this.post('/user-tasks/{userTaskKey}/completion', { userTaskKey: key }, { variables: { x } });
+    if (kind === 'incident') {
+      if (jobKey) await this.post('/jobs/{jobKey}', { jobKey }, { changeset: { retries: 1 } }, 'PATCH');
+      return this.post('/incidents/{incidentKey}/resolution', { incidentKey: key });
+    }
+    if (x === 5 && kind === 'BPMN_ELEMENT') return this.post('/jobs/{jobKey}/failure', { jobKey: key }, { retries: 0 });
+    const hasResult = kind === 'BPMN_ELEMENT' || (kind === 'EXECUTION_LISTENER' && x === 0);
+    return this.post('/jobs/{jobKey}/completion', { jobKey: key }, hasResult ? { variables: { x } } : {});
+  }
+
+  /** A worker, a person or an event does something. */
+  async step([kind, choice, x]: readonly number[]) {
+    const { actions } = this.tree();
+    if (kind > 2 && actions.length > 0) return this.act(actions[choice % actions.length], x);
+    if (kind % 3 === 0) return this.post('/signals/broadcast', {}, { signalName: 'go' });
+    if (kind % 3 === 1) {
+      const variables = choice % 2 === 0 ? { x } : { ping: x };
+      return this.post('/element-instances/{elementInstanceKey}/variables', { elementInstanceKey: this.key }, { variables }, 'PUT');
+    }
+    const awaited = MESSAGE_NAMES.filter((name) => name !== 'start');
+    const message = { name: awaited[choice % awaited.length], correlationKey: 'k', variables: { sent: x } };
+    return this.post('/messages/publication', {}, message);
+  }
+
+  async finishAll(kind: string) {
+    for (let next; (next = this.tree().actions.find((action) => action.kind === kind));) await this.act(next, 1);
+  }
+}
+
+/** Returns how the comparison has ended. */
+async function compare(twin: Case, restarted: Case, before: number[][], after: number[][]): Promise<string> {
+  for (const dice of before) for (const each of [twin, restarted]) await each.step(dice);
+  if (twin.tree().shown === 'ended') return 'completed before';
+  const stood = JSON.stringify(twin.tree().shown);
+  await restarted.ofInstance('/cancellation');
+  await restarted.finishAll('TASK_LISTENER');
+
+  const { refusals, differences } = (await restarted.ofInstance('/grevy/restart-dry-run', {})).body;
+  const lists = (kind: string, id?: string) => differences.some((each) => each.kind === kind && (!id || each.elementId === id));
+  const response = await restarted.ofInstance('/grevy/restart', {});
+  assert.equal(response.status, refusals.length === 0 ? 200 : 409);
+  if (refusals.length > 0) {
+    // A refusal needs a cause that the twin shows.
+    const causes = {
+      PARTLY_DONE: /"id":"(loop|bounded|adHoc|callActivity|scriptTask|businessRuleTask)/,
+      COMPENSATING: /"id":"(handler|intermediateThrowEvent)/,
+      IN_TRANSITION: /TERMINATING|"id":"(handler|intermediateCatchEvent)\d+","state":"ELEMENT_(ACTIVATING|COMPLETING)/,
+    };
+    for (const { kind, message } of refusals) assert.match(stood, causes[kind] ?? /^$/, `${message} ${stood}`);
+    if (refusals.every(({ kind }) => kind === 'PARTLY_DONE')) {
+      const rerun = await restarted.ofInstance('/grevy/restart', { rerunElementIds: refusals.map((each) => each.elementId) });
+      assert.equal(rerun.status, 200, JSON.stringify(rerun.body));
+    }
+    return refusals[0].kind;
+  }
+  assert.deepEqual(response.body.differences, differences);
+  restarted.key = response.body.processInstanceKey;
+
+  // The twin catches up on what the preview has listed.
+  if (differences.some(({ message }) => message.endsWith('is lost.'))) return 'lost a change of a task';
+  const compensations = () => twin.product.records.filter((each) => each.valueType === 'COMPENSATION_SUBSCRIPTION' && each.intent === 'TRIGGERED').length;
+  const compensated = compensations();
+  const incidents = twin.tree().actions.filter(({ kind }) => kind === 'incident');
+  assert.equal(lists('INCIDENT'), incidents.length > 0);
+  for (const incident of incidents) await twin.act(incident, 1);
+  if (lists('USER_TASK')) for (const each of [twin, restarted]) await each.finishAll('TASK_LISTENER');
+
+  for (const dice of [...after, undefined]) {
+    if (lists('COMPENSATION_LOST') && compensations() > compensated) return 'lost a compensation';
+    const [expected, found] = [twin.tree(), restarted.tree()];
+    assert.deepEqual(found.shown, expected.shown);
+    const cycle = expected.actions.find(({ left }, index) => left !== found.actions[index].left);
+    if (cycle !== undefined) {
+      assert(lists('TIMER', cycle.id));
+      return 'began a cycle again';
+    }
+    if (dice === undefined || expected.shown === 'ended') break;
+    assert.equal((await restarted.step(dice)).status, (await twin.step(dice)).status);
+  }
+  const path = ({ product, key }: Case) =>
+    product.records.findLast((each) => each.valueType === 'PROCESS_INSTANCE' && keyToText(each.key) === key).intent;
+  assert.equal(path(restarted), path(twin));
+  return 'equal';
+}
+
+test('a restarted instance does what its twin does', { timeout: RUNS * 10_000 }, async () => {
+  const dice = fc.noBias(fc.tuple(fc.nat(9), fc.nat(99), fc.nat(5)));
+  const job = { kind: 'job', type: 'serviceTask', mapped: true };
+  const outcomes: Record<string, number> = {};
+
+  await fc.assert(
+    fc.asyncProperty(
+      fc.noBias(processArbitrary),
+      fc.noBias(blockArbitrary),
+      fc.option(fc.nat(), { nil: undefined, freq: 2 }),
+      fc.array(dice, { maxLength: 12, size: 'max' }),
+      fc.array(dice, { minLength: STEPS_AFTER_RESTART, maxLength: STEPS_AFTER_RESTART }),
+      async ({ body, events }, beside, listenerSeed, before, after) => {
+        // Most blocks pass without waiting, so the last job keeps the instance running.
+        const blocks = [{ kind: 'parallel', branches: [body, beside] }, job, job];
+        const model = modelOf({ body: { kind: 'sequence', blocks }, startEvents: [], events, listenerSeed });
+        const cases = [await Case.start(model), await Case.start(model)];
+        try {
+          const outcome = await compare(...cases, before, after);
+          outcomes[outcome] = (outcomes[outcome] ?? 0) + 1;
+          for (const { product } of cases) {
+            assert.deepEqual(product.loggedErrors, []);
+            assert(!product.records.some(({ valueType }) => valueType === 'ERROR'));
+          }
+          const [{ product }] = cases.slice(1);
+          assert.deepEqual(product.replayedStateOf(1).tables.dump(), product.stateOf(1).tables.dump());
+        } catch (error) {
+          throw new Error(`${error.message}\n${model}`, { cause: error });
+        } finally {
+          for (const { product } of cases) await product.close();
+        }
+      },
+    ),
+    { numRuns: RUNS, endOnFailure: true },
+  );
+
+  console.log(outcomes);
+  expect(Object.keys(outcomes)).toEqual(expect.arrayContaining(['equal', 'PARTLY_DONE']));
+});
