@@ -221,6 +221,12 @@ export async function useFeatures(
     targetProcessDefinitionKey: (await target.json()).deployments[0].processDefinition.processDefinitionKey,
   });
 
+  // The previous release has no such route, and a restart needs level 11.
+  await call('POST', `/process-instances/${moved.processInstanceKey}/cancellation`);
+  const restart = async () =>
+    (await send(server, 'POST', `/grevy/process-instances/${moved.processInstanceKey}/restart`)).status;
+  await expect.poll(restart, EVENTUALLY).toBe({ released: 404, upgrading: 409, upgraded: 200 }[stage]);
+
   for (const change of ['suspension', 'resumption', 'suspension']) {
     await call('POST', `/process-instances/${waiting.processInstanceKey}/${change}`, {});
   }
@@ -240,5 +246,5 @@ export async function useFeatures(
   await call('POST', '/grevy/ready-roles', clerk);
   await call('DELETE', `/users/${user}`);
   await call('DELETE', `/global-task-listeners/${name}`);
-  return INSTANCES - 1;
+  return INSTANCES;
 }

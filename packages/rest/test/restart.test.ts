@@ -1,4 +1,4 @@
-// Starting an ended instance again, as a client of the REST API sees it on two partitions (spec 30 §7.5). The simulator's
+// Starting an ended instance again, as a client of the REST API sees it on two partitions (spec 30 §7.6). The simulator's
 // restarted-twins.system.test.ts checks the law on random models.
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { modelToXml } from '@grevy/test-support/models/model-language';

@@ -1,4 +1,4 @@
-// The law of restarts (spec 30 §7.5): an instance that is canceled and started again does what its twin does that was never canceled,
+// The law of restarts (spec 30 §7.6): an instance that is canceled and started again does what its twin does that was never canceled,
 // except for what the preview has listed. Two installations get the same requests, and the states of their engines are compared.
 import assert from 'node:assert/strict';
 import { keyFromText, keyToText, partitionOfKey } from '@grevy/protocol';

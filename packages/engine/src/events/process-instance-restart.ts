@@ -1,4 +1,4 @@
-/** PROCESS_INSTANCE_RESTART events (spec 30 §7.5). */
+/** PROCESS_INSTANCE_RESTART events (spec 30 §7.6). */
 import type { Applier } from './applier.js';
 
 export const elementRestored: Applier<'PROCESS_INSTANCE_RESTART'> = (state, key, value) => {

@@ -1,4 +1,4 @@
-/** Sends the planned restart of an ended process instance as one creation, or has the engine check it (spec 30 §7.5). */
+/** Sends the planned restart of an ended process instance as one creation, or has the engine check it (spec 30 §7.6). */
 import type { RestartSource } from '@grevy/api';
 import { type Key, keyToText, NO_KEY, perResource, VALUE_TYPES } from '@grevy/protocol';
 import type { UnaryCommand } from '../command.js';

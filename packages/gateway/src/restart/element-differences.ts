@@ -1,4 +1,4 @@
-/** Lists how a restored element differs from the canceled one (spec 30 §7.5). */
+/** Lists how a restored element differs from the canceled one (spec 30 §7.6). */
 import type { CatchEvent, ExecutableProcess, FlowNode } from '@grevy/bpmn';
 import type { RestoredElement } from '@grevy/protocol';
 import { isOpen, listenersOf, ownJobOf } from './element-phase.js';

@@ -1,6 +1,6 @@
 /**
  * Finds out where a canceled element stood in its life cycle. The history has only the beginning and the end of an element instance,
- * so its jobs, its incident and its content are the evidence (spec 30 §7.5).
+ * so its jobs, its incident and its content are the evidence (spec 30 §7.6).
  */
 import type { CanceledElement, SourceJobs } from '@grevy/api';
 import type { ExecutableProcess, FlowNode } from '@grevy/bpmn';

@@ -1,5 +1,5 @@
 /**
- * Derives a restart from the history of its source and from its model (spec 30 §7.5, ADR 320). The plan is pure, and serves the
+ * Derives a restart from the history of its source and from its model (spec 30 §7.6, ADR 320). The plan is pure, and serves the
  * preview and the request alike.
  *
  * Invariant: the new instance does what the source would have done, except for the listed differences. Where the history cannot

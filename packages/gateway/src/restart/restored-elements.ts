@@ -1,4 +1,4 @@
-/** Turns the elements of a canceled instance into those that its restart restores (spec 30 §7.5). */
+/** Turns the elements of a canceled instance into those that its restart restores (spec 30 §7.6). */
 import type { CanceledElement, RestartSource } from '@grevy/api';
 import type { CatchEvent, ExecutableProcess, FlowNode } from '@grevy/bpmn';
 import { EMPTY_DOCUMENT, restoredElement, type RestoredElement, type TaskCompletion } from '@grevy/protocol';

@@ -1,4 +1,4 @@
-/** The tokens of a canceled scope that had no element instance: those at joins, and those between two elements (spec 30 §7.5). */
+/** The tokens of a canceled scope that had no element instance: those at joins, and those between two elements (spec 30 §7.6). */
 import type { CanceledElement, ElementRuns, RestartSource } from '@grevy/api';
 import type { ExecutableProcess, FlowNode, SequenceFlow } from '@grevy/bpmn';
 import { groupBy } from '@grevy/protocol/group-by';

@@ -73,11 +73,11 @@ export function RestartInstance({ processInstanceKey, isCanceled }: RestartInsta
           Goes on at <b>{elementIds.join(', ')}</b>.{differences.length > 0 && ' What differs:'}
         </p>
       )}
-      {differences.map(({ message }) => (
-        <p key={message} class="soft">
-          {message}
-        </p>
-      ))}
+      <ul class="plain soft">
+        {differences.map(({ message }) => (
+          <li key={message}>{message}</li>
+        ))}
+      </ul>
       <SameAs command={commandLine('restart', processInstanceKey, ...flags)} call={callText('POST', path, jsonOf(body))} />
     </Dialog>
   );

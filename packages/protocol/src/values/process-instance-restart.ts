@@ -1,5 +1,5 @@
 /**
- * PROCESS_INSTANCE_RESTART (spec 30 §7.5, ADR 320): a new process instance takes the place of an ended one, its source. The value
+ * PROCESS_INSTANCE_RESTART (spec 30 §7.6, ADR 320): a new process instance takes the place of an ended one, its source. The value
  * type is Grevy's own, and has only events. The command is a PROCESS_INSTANCE_CREATION with `restartInstruction`.
  */
 import { EMPTY_DOCUMENT } from '../json-text.js';

@@ -1,5 +1,5 @@
 /**
- * Starts an ended process instance again (spec 30 §7.5, ADR 320).
+ * Starts an ended process instance again (spec 30 §7.6, ADR 320).
  *
  * Invariant: the source's values are read unmasked, and go only into the command. No response and no error has one of them.
  */

@@ -63,7 +63,8 @@ function permittedFor({ permission, path }: Pick<Operation, 'permission' | 'path
     }),
   };
   const forLists = path?.startsWith('/grevy/documents') && { 'AUDIT_LOG.READ': ['*'] };
-  return caller('permitted', { [first]: ['*'], ...forItems, ...forLists });
+  const forSource = path?.includes('/restart') && { 'PROCESS_DEFINITION.READ_PROCESS_INSTANCE': ['*'] };
+  return caller('permitted', { [first]: ['*'], ...forItems, ...forLists, ...forSource });
 }
 
 let server: Awaited<ReturnType<typeof startAuthorizedApi>>;

@@ -1,4 +1,4 @@
-/** PROCESS_INSTANCE_CREATION CHECK: a restart is applied and rolled back, so its preview has the engine's own verdict (spec 30 §7.5). */
+/** PROCESS_INSTANCE_CREATION CHECK: a restart is applied and rolled back, so its preview has the engine's own verdict (spec 30 §7.6). */
 import { NO_KEY, VALUE_TYPES } from '@grevy/protocol';
 import type { CommandHandler } from '../handler.js';
 

@@ -1,5 +1,5 @@
 /**
- * Starts a new process instance in the place of an ended one: from its beginning, or where it stood (spec 30 §7.5, ADR 320).
+ * Starts a new process instance in the place of an ended one: from its beginning, or where it stood (spec 30 §7.6, ADR 320).
  *
  * Invariant: every element and token exists before the first element goes on, so that no scope completes and no join fires early.
  */

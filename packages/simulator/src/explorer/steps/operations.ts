@@ -20,6 +20,12 @@ export const EXCUSED_OPERATIONS: Readonly<Record<string, string>> = {
     'Every password has to stay the username, so `identity-steps.ts` makes these requests.',
   DeployResource: 'As POST /deployments.',
   ...Object.fromEntries(
+    ['restart', 'restart-dry-run'].map((action) => [
+      `POST /grevy/process-instances/{processInstanceKey}/${action}`,
+      'A restart needs a twin that was never canceled, which `restarted-twins.system.test.ts` has.',
+    ]),
+  ),
+  ...Object.fromEntries(
     ['begin', 'hold'].map((step) => [
       `POST /grevy/import/${step}`,
       'A hold would reject all further steps. The round trip through an import makes these requests.',

@@ -1,0 +1,43 @@
+// A person starts a canceled instance again in the monitor.
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { CHROMIUM, MonitorBrowser } from '@grevy/test-support/browser/browser';
+import { modelToXml } from '@grevy/test-support/models/model-language';
+import { deployed, send } from '@grevy/test-support/rest/rest-calls';
+import { startServer } from '@grevy/test-support/server/running-server';
+
+const MODEL = `process order
+  start: startEvent
+  fork: parallelGateway
+  pack: serviceTask type=pack loop.inputCollection="=[1,2]"
+  approve: userTask native=true
+  late: boundaryEvent attachedTo=approve timeDuration=P1D
+  f1: start -> fork
+  f2: fork -> pack
+  f3: fork -> approve`;
+
+describe.skipIf(CHROMIUM === undefined)('the page of a canceled instance', { timeout: 120_000 }, () => {
+  it('previews a restart, asks about a partly done loop, and links both instances', async () => {
+    const server = await startServer(['--ephemeral']);
+    onTestFinished(() => server.stop());
+    await deployed(server, modelToXml(MODEL));
+    const { body } = await send(server, 'POST', '/process-instances', { body: { processDefinitionId: 'order' } });
+    await send(server, 'POST', `/process-instances/${body.processInstanceKey}/cancellation`);
+    const browser = await MonitorBrowser.start(server.restAddress);
+    onTestFinished(() => browser.close());
+    const page = await browser.open(`/processes/${body.processInstanceKey}`);
+    const confirm = page.getByRole('button', { name: 'Restart instance' });
+
+    await page.getByRole('button', { name: 'Restart…' }).click();
+    await page.getByText("The timer 'late' begins again.").waitFor();
+    expect(await confirm.isDisabled()).toBe(true);
+    await page.screenshot({ path: '/work/tmp/restart/dialog.png' });
+    await page.getByLabel('Run pack again as a whole').check();
+    await confirm.click();
+
+    await page.getByRole('link', { name: /Restarted from/ }).click();
+    await page.getByRole('link', { name: /Restarted as/ }).waitFor();
+    await page.screenshot({ path: '/work/tmp/restart/link.png' });
+    expect(await page.getByRole('button', { name: 'Restart…' }).count()).toBe(0);
+    expect(browser.takeProblems()).toEqual([]);
+  });
+});
