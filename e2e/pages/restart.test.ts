@@ -30,13 +30,11 @@ describe.skipIf(CHROMIUM === undefined)('the page of a canceled instance', { tim
     await page.getByRole('button', { name: 'Restart…' }).click();
     await page.getByText("The timer 'late' begins again.").waitFor();
     expect(await confirm.isDisabled()).toBe(true);
-    await page.screenshot({ path: '/work/tmp/restart/dialog.png' });
     await page.getByLabel('Run pack again as a whole').check();
     await confirm.click();
 
     await page.getByRole('link', { name: /Restarted from/ }).click();
     await page.getByRole('link', { name: /Restarted as/ }).waitFor();
-    await page.screenshot({ path: '/work/tmp/restart/link.png' });
     expect(await page.getByRole('button', { name: 'Restart…' }).count()).toBe(0);
     expect(browser.takeProblems()).toEqual([]);
   });

@@ -86,7 +86,9 @@ describe('a restart where the instance stood', () => {
     const source = await start(forked('order'), { ...labels, variables: { total: 1 } }, person('rita'));
     await work('order-pack', { total: 2 });
     const before = await activate('order-pay');
-    await cancel(source);
+    await first('/process-instances', { processDefinitionId: 'order' });
+    await post('/process-instances/cancellation', { filter: { processDefinitionId: 'order' } });
+    await stateIs(source, 'TERMINATED');
 
     const shown = await preview(source);
     expect(shown).toMatchObject({ from: 'CANCELLATION', elementIds: ['join', 'pay'], refusals: [], restartedAs: null });

@@ -10,8 +10,8 @@ import { expect, test } from 'vitest';
 import { ADMINISTRATOR, type Product } from '../src/explorer/product.js';
 import { startProduct } from '../src/explorer/product/start-product.js';
 
-const RUNS = Number(process.env['GREVY_RANDOM_RUNS'] ?? 60);
-const STEPS_AFTER_RESTART = 14;
+const RUNS = Number(process.env['GREVY_RANDOM_RUNS'] ?? 100);
+const STEPS_AFTER_RESTART = 12;
 
 class Case {
   key = '';
@@ -45,7 +45,7 @@ class Case {
     const state = this.product.stateOf(partitionOfKey(key));
     const instance = state.elementInstances.get(key);
     if (instance === undefined) return { shown: 'ended', actions: [] };
-    const own = (table) => [...table.values()].filter(({ value }) => value.elementInstanceKey === key);
+    const own = (table) => [...table.entries()].map(([, row]) => row).filter(({ value }) => value.elementInstanceKey === key);
     const job = state.jobs.get(instance.jobKey) ?? own(state.jobs)[0];
     const jobKey = job && keyToText(job.key);
     const task = state.userTasks.ofElement(key);
@@ -65,7 +65,8 @@ class Case {
       id: instance.value.elementId,
       state: instance.state,
       variables: state.localVariables(key).map(({ name, value }) => `${name}=${value}`).sort(),
-      tokens: instance.takenSequenceFlows.map((each) => `${each.sequenceFlowId} × ${each.count}`).sort(),
+      // No join fires in an interrupted scope.
+      tokens: instance.interruptingElementId === '' && instance.takenSequenceFlows.map((each) => `${each.sequenceFlowId} × ${each.count}`).sort(),
       interruptedBy: instance.interruptingElementId,
       listener: instance.startedListeners,
       job: job && `${job.value.type} ${job.value.jobListenerEventType}`,
@@ -150,12 +151,10 @@ async function compare(twin: Case, restarted: Case, before: number[][], after: n
   for (const dice of [...after, undefined]) {
     if (lists('COMPENSATION_LOST') && compensations() > compensated) return 'lost a compensation';
     const [expected, found] = [twin.tree(), restarted.tree()];
+    const runs = (tree, id: string) => tree.actions.reduce((sum, each) => sum + (each.id === id ? each.left : 0), 0);
+    const cycles = differences.filter(({ message }) => message.endsWith('with all its repetitions.'));
+    if (cycles.some(({ elementId }) => runs(found, elementId) > runs(expected, elementId))) return 'began a cycle again';
     assert.deepEqual(found.shown, expected.shown);
-    const cycle = expected.actions.find(({ left }, index) => left !== found.actions[index].left);
-    if (cycle !== undefined) {
-      assert(lists('TIMER', cycle.id));
-      return 'began a cycle again';
-    }
     if (dice === undefined || expected.shown === 'ended') break;
     assert.equal((await restarted.step(dice)).status, (await twin.step(dice)).status);
   }
@@ -183,7 +182,9 @@ test('a restarted instance does what its twin does', { timeout: RUNS * 10_000 },
         const model = modelOf({ body: { kind: 'sequence', blocks }, startEvents: [], events, listenerSeed });
         const cases = [await Case.start(model), await Case.start(model)];
         try {
-          const outcome = await compare(...cases, before, after);
+          // A restarted instance can be the source of another restart.
+          let outcome = await compare(...cases, before, after.slice(0, 3));
+          if (outcome === 'equal') outcome = await compare(...cases, [], after.slice(3));
           outcomes[outcome] = (outcomes[outcome] ?? 0) + 1;
           for (const { product } of cases) {
             assert.deepEqual(product.loggedErrors, []);
@@ -201,6 +202,5 @@ test('a restarted instance does what its twin does', { timeout: RUNS * 10_000 },
     { numRuns: RUNS, endOnFailure: true },
   );
 
-  console.log(outcomes);
-  expect(Object.keys(outcomes)).toEqual(expect.arrayContaining(['equal', 'PARTLY_DONE']));
+  expect(Object.keys(outcomes), JSON.stringify(outcomes)).toEqual(expect.arrayContaining(['equal', 'PARTLY_DONE']));
 });

@@ -31,11 +31,11 @@ function hasComputedJobType(element: ExecutableProcess | FlowNode): boolean {
 
 function listUserTask({ canceled, element, findings }: Step, { assignee }: RestoredElement): void {
   const { id } = element;
-  const kept = 'task' in element && assignee !== '' ? ' for the same assignee' : '';
+  const kept = 'task' in element && assignee !== '' ? ', and only its assignee is kept' : '';
   findings.differs(
     'USER_TASK',
     id,
-    `The task '${id}' is created again${kept}. Its other attributes come from the model, its listeners run again, and a draft in a browser is not carried over.`,
+    `The task '${id}' is created again from the model${kept}. Its listeners run again, and a draft in a browser is not carried over.`,
   );
   if ((['ASSIGNING', 'UPDATING', 'COMPLETING'] as const).some((type) => isOpen(listenersOf(canceled.jobs, type))))
     findings.differs('USER_TASK', id, `A change or completion of '${id}' was waiting for a listener, and is lost.`);

@@ -12,7 +12,7 @@ import { never, useQuery } from '../server/use-query.js';
 import { ActionFoot } from './action-foot.js';
 
 const POINTS: readonly (readonly [RestartPoint, string])[] = [
-  ['CANCELLATION', 'Where it stood, with its variables of that moment'],
+  ['CANCELLATION', 'Where it stood, with its last variables'],
   ['BEGINNING', 'From the beginning, with its first variables'],
 ];
 
@@ -44,6 +44,7 @@ export function RestartInstance({ processInstanceKey, isCanceled }: RestartInsta
   const isReady = preview !== undefined && refusals.length === 0 && restartedAs === null;
   return (
     <Dialog title="Restart this instance" foot={<ActionFoot close="Go back" action="Restart instance" isReady={isReady} send={send} />}>
+      <div class="spaced">
       <p>Creates a new instance with the same version, business ID, tags and requester.</p>
       {POINTS.filter(([point]) => isCanceled || point === from).map(([point, label]) => (
         <label key={point} class="check">
@@ -78,6 +79,7 @@ export function RestartInstance({ processInstanceKey, isCanceled }: RestartInsta
           <li key={message}>{message}</li>
         ))}
       </ul>
+      </div>
       <SameAs command={commandLine('restart', processInstanceKey, ...flags)} call={callText('POST', path, jsonOf(body))} />
     </Dialog>
   );

@@ -27,8 +27,10 @@ export function retainedBusinessIdRejection(
     bpmnProcessId,
     processDefinitionKey,
   });
-  // A restart takes the id over from its source.
-  if (earlier === undefined || earlier.processInstanceKey === restart.sourceKey) return undefined;
+  if (earlier === undefined) return undefined;
+  // A restart takes the id over from its source, which may have taken it over in the same way.
+  const holders = processing.state.idempotencyKeys.takenWith({ idempotencyHash, tenantId }, processing.now);
+  if (holders.some(({ processInstanceKey }) => processInstanceKey === restart.sourceKey)) return undefined;
   return new Rejection(
     'ALREADY_EXISTS',
     `Expected to create an instance of process '${bpmnProcessId}' with business id '${businessId}', ` +
