@@ -20,7 +20,9 @@ describe.skipIf(CHROMIUM === undefined)('the page of a canceled instance', { tim
     const server = await startServer(['--ephemeral']);
     onTestFinished(() => server.stop());
     await deployed(server, modelToXml(MODEL));
-    const { body } = await send(server, 'POST', '/process-instances', { body: { processDefinitionId: 'order' } });
+    const { body } = await send(server, 'POST', '/process-instances', {
+      body: { processDefinitionId: 'order' },
+    });
     await send(server, 'POST', `/process-instances/${body.processInstanceKey}/cancellation`);
     const browser = await MonitorBrowser.start(server.restAddress);
     onTestFinished(() => browser.close());
@@ -30,6 +32,7 @@ describe.skipIf(CHROMIUM === undefined)('the page of a canceled instance', { tim
     await page.getByRole('button', { name: 'Restart…' }).click();
     await page.getByText("The timer 'late' begins again.").waitFor();
     expect(await confirm.isDisabled()).toBe(true);
+    if (process.env.SHOT) await page.screenshot({ path: process.env.SHOT });
     await page.getByLabel('Run pack again as a whole').check();
     await confirm.click();
 

@@ -77,10 +77,7 @@ export function formatInstructions({ startInstructions, runtimeInstructions }: I
   if (startInstructions.length + runtimeInstructions.length === 0) return '';
   const starts = startInstructions.map(({ elementId }) => elementId);
   const ends = runtimeInstructions.map(({ afterElementId }) => afterElementId);
-  return [
-    ...listed('Start instructions:', starts),
-    ...listed(RUNTIME_INSTRUCTIONS_LABEL, ends),
-  ].join('. ');
+  return [...listed('Start instructions:', starts), ...listed(RUNTIME_INSTRUCTIONS_LABEL, ends)].join('. ');
 }
 
 /** The description of the entry that stands for those which a rate limit has left out. */

@@ -18,8 +18,10 @@ afterAll(() => server.stop());
 const get = async (path: string) => (await send(server, 'GET', path, { headers: ADMIN })).body;
 const post = (path: string, body?: object, headers = ADMIN) => send(server, 'POST', path, { body, headers });
 const search = async (path: string, filter: object) => (await post(`${path}/search`, { filter })).body.items;
-const restart = (key: string, body = {}, headers = ADMIN) => post(`/grevy/process-instances/${key}/restart`, body, headers);
-const preview = async (key: string, body = {}) => (await post(`/grevy/process-instances/${key}/restart-dry-run`, body)).body;
+const restart = (key: string, body = {}, headers = ADMIN) =>
+  post(`/grevy/process-instances/${key}/restart`, body, headers);
+const preview = async (key: string, body = {}) =>
+  (await post(`/grevy/process-instances/${key}/restart-dry-run`, body)).body;
 const kindsOf = (notes: { kind: string }[]) => notes.map(({ kind }) => kind).sort();
 const refusalsOf = async (key: string, body = {}) => kindsOf((await preview(key, body)).refusals);
 const stateIs = (key: string, state: string) =>
@@ -39,11 +41,16 @@ async function deploy(model: string): Promise<string> {
 
 /** A process whose steps follow each other. */
 const chain = (id: string, ...steps: string[]) =>
-  [`process ${id}`, 's0: startEvent', ...steps.flatMap((step, n) => [`s${n + 1}: ${step}`, `f${n}: s${n} -> s${n + 1}`])].join('\n');
+  [
+    `process ${id}`,
+    's0: startEvent',
+    ...steps.flatMap((step, n) => [`s${n + 1}: ${step}`, `f${n}: s${n} -> s${n + 1}`]),
+  ].join('\n');
 
 async function start(model: string, request = {}, headers = ADMIN): Promise<string> {
   const processDefinitionKey = await deploy(model);
-  return (await post('/process-instances', { processDefinitionKey, ...request }, headers)).body.processInstanceKey;
+  return (await post('/process-instances', { processDefinitionKey, ...request }, headers)).body
+    .processInstanceKey;
 }
 
 async function activate(type: string) {
@@ -51,7 +58,8 @@ async function activate(type: string) {
   return (await post('/jobs/activation', request)).body.jobs[0];
 }
 
-const work = async (type: string, variables = {}) => post(`/jobs/${(await activate(type)).jobKey}/completion`, { variables });
+const work = async (type: string, variables = {}) =>
+  post(`/jobs/${(await activate(type)).jobKey}/completion`, { variables });
 
 async function cancel(key: string): Promise<string> {
   await post(`/process-instances/${key}/cancellation`);
@@ -91,7 +99,12 @@ describe('a restart where the instance stood', () => {
     await stateIs(source, 'TERMINATED');
 
     const shown = await preview(source);
-    expect(shown).toMatchObject({ from: 'CANCELLATION', elementIds: ['join', 'pay'], refusals: [], restartedAs: null });
+    expect(shown).toMatchObject({
+      from: 'CANCELLATION',
+      elementIds: ['join', 'pay'],
+      refusals: [],
+      restartedAs: null,
+    });
     expect(kindsOf(shown.differences)).toEqual(['JOB_ACTIVATED', 'TIMER']);
     expect(await search('/process-instances', { processDefinitionId: 'order' })).toHaveLength(1);
     const key = (await restart(source, {}, person('olga'))).body.processInstanceKey;
@@ -103,10 +116,21 @@ describe('a restart where the instance stood', () => {
     await stateIs(key, 'COMPLETED');
     expect(await get(`/process-instances/${key}`)).toMatchObject(labels);
     expect(await get(`/grevy/process-instances/${key}/steps`)).toMatchObject({ startedBy: 'rita' });
-    expect(await get(`/grevy/process-instances/${key}/restart`)).toEqual({ restartedFrom: source, restartedAs: null });
-    expect(await get(`/grevy/process-instances/${source}/restart`)).toEqual({ restartedFrom: null, restartedAs: key });
+    expect(await get(`/grevy/process-instances/${key}/restart`)).toEqual({
+      restartedFrom: source,
+      restartedAs: null,
+    });
+    expect(await get(`/grevy/process-instances/${source}/restart`)).toEqual({
+      restartedFrom: null,
+      restartedAs: key,
+    });
     expect(await search('/audit-logs', { actorId: 'olga', processDefinitionId: 'order' })).toMatchObject([
-      { operationType: 'CREATE', entityKey: key, result: 'SUCCESS', entityDescription: `Restart of ${source} where it stood` },
+      {
+        operationType: 'CREATE',
+        entityKey: key,
+        result: 'SUCCESS',
+        entityDescription: `Restart of ${source} where it stood`,
+      },
     ]);
 
     await restarted(key);
@@ -120,16 +144,24 @@ describe('a restart where the instance stood', () => {
     const asOlder = (readModel) => async (name, query, access) => {
       const result = await readModel.ask(name, query, access);
       if (name !== 'restart-source') return result;
-      const elements = result[0].elements.map((each) => ({ ...each, sequenceFlowIds: null, wasTerminating: null }));
+      const elements = result[0].elements.map((each) => ({
+        ...each,
+        sequenceFlowIds: null,
+        wasTerminating: null,
+      }));
       return [{ ...result[0], elements }];
     };
     const gateway = await server.startOtherGateway({
       replace: ({ readModel }) => ({
-        readModel: new Proxy(readModel, { get: (own, name) => (name === 'ask' ? asOlder(own) : (own[name]?.bind?.(own) ?? own[name])) }),
+        readModel: new Proxy(readModel, {
+          get: (own, name) => (name === 'ask' ? asOlder(own) : (own[name]?.bind?.(own) ?? own[name])),
+        }),
       }),
     });
 
-    const { body } = await send(gateway, 'POST', `/grevy/process-instances/${source}/restart`, { headers: ADMIN });
+    const { body } = await send(gateway, 'POST', `/grevy/process-instances/${source}/restart`, {
+      headers: ADMIN,
+    });
 
     await work('older-pay');
     await work('older-ship');
@@ -143,18 +175,27 @@ describe('a restart where the instance stood', () => {
       'userTask native=true',
       `serviceTask type=claim in.by='=completed by("s1")'`,
     );
-    const source = await start(`${model}\n b: boundaryEvent attachedTo=s2 cancelActivity=false onMessage=note correlationKey="=ref"`, {
-      variables: { ref: 'old' },
-    });
-    const taskOf = async (processInstanceKey: string, elementId: string) => first('/user-tasks', { processInstanceKey, elementId });
+    const source = await start(
+      `${model}\n b: boundaryEvent attachedTo=s2 cancelActivity=false onMessage=note correlationKey="=ref"`,
+      {
+        variables: { ref: 'old' },
+      },
+    );
+    const taskOf = async (processInstanceKey: string, elementId: string) =>
+      first('/user-tasks', { processInstanceKey, elementId });
     await post(`/user-tasks/${(await taskOf(source, 's1')).userTaskKey}/completion`, {}, person('ann'));
     await post(`/user-tasks/${(await taskOf(source, 's2')).userTaskKey}/assignment`, { assignee: 'bob' });
-    await send(server, 'PUT', `/element-instances/${source}/variables`, { body: { variables: { ref: 'new' } }, headers: ADMIN });
+    await send(server, 'PUT', `/element-instances/${source}/variables`, {
+      body: { variables: { ref: 'new' } },
+      headers: ADMIN,
+    });
 
     const key = await restarted(await cancel(source));
 
     const task = await first('/user-tasks', { processInstanceKey: key, assignee: 'bob' });
-    expect(await first('/message-subscriptions', { processInstanceKey: key })).toMatchObject({ correlationKey: 'old' });
+    expect(await first('/message-subscriptions', { processInstanceKey: key })).toMatchObject({
+      correlationKey: 'old',
+    });
     await post(`/user-tasks/${task.userTaskKey}/completion`);
     expect((await activate('claim')).variables).toEqual({ ref: 'new', by: 'ann' });
   });
@@ -167,8 +208,13 @@ describe('a restart where the instance stood', () => {
     const child = await first('/process-instances', { parentProcessInstanceKey: source });
 
     expect(await refusalsOf(child.processInstanceKey)).toEqual(['CALLED_INSTANCE']);
-    expect(await restart(source)).toMatchObject({ status: 409, body: { detail: expect.stringContaining("'s1' was partly done") } });
-    expect(kindsOf((await restart(source, { rerunElementIds: ['s1'] })).body.differences)).toEqual(['STEP_RERUN']);
+    expect(await restart(source)).toMatchObject({
+      status: 409,
+      body: { detail: expect.stringContaining("'s1' was partly done") },
+    });
+    expect(kindsOf((await restart(source, { rerunElementIds: ['s1'] })).body.differences)).toEqual([
+      'STEP_RERUN',
+    ]);
     expect(await activate('called-1')).toBeDefined();
   });
 
@@ -176,7 +222,8 @@ describe('a restart where the instance stood', () => {
     const model = (type: string) => chain('moved listeners=cancel:tidy', `serviceTask type=${type}`);
     const source = await start(model('moved-1'), { variables: { status: 'open' } });
     const targetProcessDefinitionKey = await deploy(model('moved-2'));
-    const migrate = async () => (await post(`/grevy/process-instances/${source}/migration`, { targetProcessDefinitionKey })).status;
+    const migrate = async () =>
+      (await post(`/grevy/process-instances/${source}/migration`, { targetProcessDefinitionKey })).status;
     await expect.poll(migrate, EVENTUALLY).toBeLessThan(300);
     await post(`/process-instances/${source}/suspension`);
     await post(`/process-instances/${source}/cancellation`);
@@ -190,7 +237,9 @@ describe('a restart where the instance stood', () => {
 
 describe('a restart from the beginning', () => {
   it('is the only one for an instance that a terminate event has ended, and has the first variables', async () => {
-    const source = await start(chain('short', 'serviceTask type=short', 'endEvent terminate=true'), { variables: { n: 1 } });
+    const source = await start(chain('short', 'serviceTask type=short', 'endEvent terminate=true'), {
+      variables: { n: 1 },
+    });
     await work('short', { n: 2, more: true });
 
     expect(await refusalsOf(source, { from: 'CANCELLATION' })).toEqual(['NOT_CANCELED']);
@@ -199,10 +248,17 @@ describe('a restart from the beginning', () => {
   });
 
   it('begins at the message start event, unless another instance has taken the correlation key', async () => {
-    await deploy(chain('posted', 'serviceTask type=posted').replace('startEvent', 'startEvent onMessage=posted out.got="=sent"'));
+    await deploy(
+      chain('posted', 'serviceTask type=posted').replace(
+        'startEvent',
+        'startEvent onMessage=posted out.got="=sent"',
+      ),
+    );
     const publish = async () => {
       const message = { name: 'posted', correlationKey: 'k', variables: { sent: 7 } };
-      await expect.poll(async () => (await post('/messages/correlation', message)).status, EVENTUALLY).toBe(200);
+      await expect
+        .poll(async () => (await post('/messages/correlation', message)).status, EVENTUALLY)
+        .toBe(200);
       return (await activate('posted')).processInstanceKey;
     };
     const source = await cancel(await publish());
@@ -210,13 +266,18 @@ describe('a restart from the beginning', () => {
 
     expect(await refusalsOf(source)).toEqual(['CORRELATION_KEY_TAKEN']);
     await cancel(successor);
-    expect(kindsOf((await restart(source, { from: 'BEGINNING' })).body.differences)).toContain('MESSAGE_LOCK');
+    expect(kindsOf((await restart(source, { from: 'BEGINNING' })).body.differences)).toContain(
+      'MESSAGE_LOCK',
+    );
     expect((await activate('posted')).variables).toEqual({ got: 7 });
   });
 
   it.each([
     ['START_INSTRUCTIONS', { startInstructions: [{ elementId: 's1' }] }],
-    ['START_INSTRUCTIONS', { runtimeInstructions: [{ type: 'TERMINATE_PROCESS_INSTANCE', afterElementId: 's2' }] }],
+    [
+      'START_INSTRUCTIONS',
+      { runtimeInstructions: [{ type: 'TERMINATE_PROCESS_INSTANCE', afterElementId: 's2' }] },
+    ],
     ['INCOMPLETE_HISTORY', { variables: { text: 'x'.repeat(10_000) } }],
   ])('is refused with %s if the start cannot be repeated', async (kind, request) => {
     const model = chain('unknown', 'serviceTask type=unknown', 'serviceTask type=never');
@@ -235,14 +296,19 @@ describe('a repeated restart', () => {
     const path = `/grevy/process-instances/${source}/restart`;
 
     const replies = await Promise.all(
-      [server, other, server, other].map((gateway, n) => send(gateway, 'POST', path, { headers: person(`operator${n}`) })),
+      [server, other, server, other].map((gateway, n) =>
+        send(gateway, 'POST', path, { headers: person(`operator${n}`) }),
+      ),
     );
 
     const key = replies[0].body.processInstanceKey;
     expect(replies.map(({ body }) => body.processInstanceKey)).toEqual([key, key, key, key]);
     expect(replies.filter(({ body }) => !body.isRepeated)).toHaveLength(1);
     expect((await restart(source)).body).toMatchObject({ processInstanceKey: key, isRepeated: true });
-    expect(await restart(source, { from: 'BEGINNING' })).toMatchObject({ status: 409, body: { detail: expect.stringContaining(key) } });
+    expect(await restart(source, { from: 'BEGINNING' })).toMatchObject({
+      status: 409,
+      body: { detail: expect.stringContaining(key) },
+    });
     expect(await search('/process-instances', { processDefinitionId: 'once' })).toHaveLength(2);
   });
 });
@@ -250,9 +316,17 @@ describe('a repeated restart', () => {
 describe('the guards of a restart', () => {
   it('need the permissions to read the source and to start its process', async () => {
     const source = await cancel(await start(chain('guarded', 'serviceTask type=guarded')));
-    const needed = ['READ_PROCESS_INSTANCE', 'CREATE_PROCESS_INSTANCE'].map((name) => `PROCESS_DEFINITION.${name}`);
+    const needed = ['READ_PROCESS_INSTANCE', 'CREATE_PROCESS_INSTANCE'].map(
+      (name) => `PROCESS_DEFINITION.${name}`,
+    );
     const statusWith = async (permissions: string[], action: string) =>
-      (await post(`/grevy/process-instances/${source}/${action}`, {}, caller('olga', onAll(permissions, ['guarded'])))).status;
+      (
+        await post(
+          `/grevy/process-instances/${source}/${action}`,
+          {},
+          caller('olga', onAll(permissions, ['guarded'])),
+        )
+      ).status;
 
     for (const action of ['restart-dry-run', 'restart']) {
       for (const only of needed) expect(await statusWith([only], action)).toBe(403);
@@ -261,7 +335,12 @@ describe('the guards of a restart', () => {
   });
 
   it('copy a masked value, and hide its copies although the new instance has never had their original', async () => {
-    const model = chain('secret', 'serviceTask type=secret-1 out.note="=card"', 'serviceTask type=secret-2', 'serviceTask type=never');
+    const model = chain(
+      'secret',
+      'serviceTask type=secret-1 out.note="=card"',
+      'serviceTask type=secret-2',
+      'serviceTask type=never',
+    );
     const source = await start(model, { variables: { payer: { card: 'first-1234-5678' } } });
     await work('secret-1', { card: CARD });
     await cancel(source);
@@ -272,28 +351,41 @@ describe('the guards of a restart', () => {
     await first('/variables', { processInstanceKey: again, name: 'note' });
 
     for (const processInstanceKey of [replies[1].processInstanceKey, again]) {
-      replies.push(await search('/variables', { processInstanceKey }), await get(`/grevy/process-instances/${processInstanceKey}/events`));
+      replies.push(
+        await search('/variables', { processInstanceKey }),
+        await get(`/grevy/process-instances/${processInstanceKey}/events`),
+      );
     }
     expect(JSON.stringify(replies)).not.toMatch(/4111|first-1234/);
     const unmasked = await server.startOtherGateway({ maskedVariables: [] });
     const body = { filter: { processInstanceKey: again, name: 'note' } };
-    expect((await send(unmasked, 'POST', '/variables/search', { body, headers: ADMIN })).body.items[0].value).toBe(`"${CARD}"`);
+    expect(
+      (await send(unmasked, 'POST', '/variables/search', { body, headers: ADMIN })).body.items[0].value,
+    ).toBe(`"${CARD}"`);
   });
 
   it('refuse a missing document, and keep a present one when the source is erased', async () => {
     const upload = async () => {
       const body = new FormData();
       body.append('file', new Blob(['receipt']), 'receipt.txt');
-      return (await fetch(`http://${server.restAddress}/v2/documents`, { method: 'POST', body, headers: ADMIN })).json();
+      return (
+        await fetch(`http://${server.restAddress}/v2/documents`, { method: 'POST', body, headers: ADMIN })
+      ).json();
     };
     const [kept, gone] = [await upload(), await upload()];
     const model = chain('filed', 'serviceTask type=filed');
-    const [source, lacking] = [await start(model, { variables: { kept } }), await start(model, { variables: { gone } })];
+    const [source, lacking] = [
+      await start(model, { variables: { kept } }),
+      await start(model, { variables: { gone } }),
+    ];
     await send(server, 'DELETE', `/documents/${gone.documentId}`, { headers: ADMIN });
 
     expect(await refusalsOf(await cancel(lacking))).toEqual(['MISSING_DOCUMENT']);
     await restarted(await cancel(source));
-    expect((await post(`/grevy/process-instances/${source}/erasure`)).body.erased).toMatchObject({ cases: 1, documents: 0 });
+    expect((await post(`/grevy/process-instances/${source}/erasure`)).body.erased).toMatchObject({
+      cases: 1,
+      documents: 0,
+    });
     expect(await get(`/documents/${kept.documentId}?contentHash=${kept.contentHash}`)).toBe('receipt');
   });
 

@@ -37,7 +37,11 @@ class Case {
 
   ofInstance(route: string, body?: object) {
     const [, prefix = '', action] = /^(\/grevy)?(.*)$/.exec(route);
-    return this.post(`${prefix}/process-instances/{processInstanceKey}${action}`, { processInstanceKey: this.key }, body);
+    return this.post(
+      `${prefix}/process-instances/{processInstanceKey}${action}`,
+      { processInstanceKey: this.key },
+      body,
+    );
   }
 
   /** The element instances in an order that does not depend on keys, each with what can be done to it. */
@@ -45,12 +49,15 @@ class Case {
     const state = this.product.stateOf(partitionOfKey(key));
     const instance = state.elementInstances.get(key);
     if (instance === undefined) return { shown: 'ended', actions: [] };
-    const own = (table) => [...table.entries()].map(([, row]) => row).filter(({ value }) => value.elementInstanceKey === key);
+    const own = (table) =>
+      [...table.entries()].map(([, row]) => row).filter(({ value }) => value.elementInstanceKey === key);
     const job = state.jobs.get(instance.jobKey) ?? own(state.jobs)[0];
     const jobKey = job && keyToText(job.key);
     const task = state.userTasks.ofElement(key);
     const [incident] = own(state.incidents);
-    const timers = own(state.timers.table).sort((a, b) => a.value.targetElementId.localeCompare(b.value.targetElementId));
+    const timers = own(state.timers.table).sort((a, b) =>
+      a.value.targetElementId.localeCompare(b.value.targetElementId),
+    );
     const called = state.elementInstances.get(instance.calledChildInstanceKey);
     const children = [...state.childrenOf(key), ...(called ? [called] : [])]
       .map((child) => this.tree(child.key))
@@ -58,22 +65,35 @@ class Case {
     const actions = [];
     if (incident !== undefined) actions.push({ kind: 'incident', key: keyToText(incident.key), jobKey });
     else if (job !== undefined) actions.push({ kind: job.value.jobKind, key: jobKey });
-    else if (task?.state === 'CREATED') actions.push({ kind: 'task', key: keyToText(task.value.userTaskKey) });
+    else if (task?.state === 'CREATED')
+      actions.push({ kind: 'task', key: keyToText(task.value.userTaskKey) });
     for (const { key, value } of timers)
-      actions.push({ kind: 'timer', key: keyToText(key), id: value.targetElementId, left: value.repetitions });
+      actions.push({
+        kind: 'timer',
+        key: keyToText(key),
+        id: value.targetElementId,
+        left: value.repetitions,
+      });
     const shown = {
       id: instance.value.elementId,
       state: instance.state,
-      variables: state.localVariables(key).map(({ name, value }) => `${name}=${value}`).sort(),
+      variables: state
+        .localVariables(key)
+        .map(({ name, value }) => `${name}=${value}`)
+        .sort(),
       // No join fires in an interrupted scope.
-      tokens: instance.interruptingElementId === '' && instance.takenSequenceFlows.map((each) => `${each.sequenceFlowId} × ${each.count}`).sort(),
+      tokens:
+        instance.interruptingElementId === '' &&
+        instance.takenSequenceFlows.map((each) => `${each.sequenceFlowId} × ${each.count}`).sort(),
       interruptedBy: instance.interruptingElementId,
       listener: instance.startedListeners,
       job: job && `${job.value.type} ${job.value.jobListenerEventType}`,
       task: task && `${task.state} ${task.value.assignee}`,
       incident: incident?.value.errorType,
       timers: timers.map(({ value }) => value.targetElementId),
-      messages: own(state.processMessageSubscriptions.table).map(({ value }) => `${value.elementId} ${value.correlationKey}`).sort(),
+      messages: own(state.processMessageSubscriptions.table)
+        .map(({ value }) => `${value.elementId} ${value.correlationKey}`)
+        .sort(),
       children: children.map((child) => child.shown),
     };
     return { shown, actions: [...actions, ...children.flatMap((child) => child.actions)] };
@@ -81,12 +101,14 @@ class Case {
 
   async act({ kind, key, jobKey }, x: number) {
     if (kind === 'timer') return this.post('/grevy/timers/{timerKey}/firing', { timerKey: key });
-    if (kind === 'task') return this.post('/user-tasks/{userTaskKey}/completion', { userTaskKey: key }, { variables: { x } });
+    if (kind === 'task')
+      return this.post('/user-tasks/{userTaskKey}/completion', { userTaskKey: key }, { variables: { x } });
     if (kind === 'incident') {
       if (jobKey) await this.post('/jobs/{jobKey}', { jobKey }, { changeset: { retries: 1 } }, 'PATCH');
       return this.post('/incidents/{incidentKey}/resolution', { incidentKey: key });
     }
-    if (x === 5 && kind === 'BPMN_ELEMENT') return this.post('/jobs/{jobKey}/failure', { jobKey: key }, { retries: 0 });
+    if (x === 5 && kind === 'BPMN_ELEMENT')
+      return this.post('/jobs/{jobKey}/failure', { jobKey: key }, { retries: 0 });
     const hasResult = kind === 'BPMN_ELEMENT' || (kind === 'EXECUTION_LISTENER' && x === 0);
     return this.post('/jobs/{jobKey}/completion', { jobKey: key }, hasResult ? { variables: { x } } : {});
   }
@@ -98,7 +120,12 @@ class Case {
     if (kind % 3 === 0) return this.post('/signals/broadcast', {}, { signalName: 'go' });
     if (kind % 3 === 1) {
       const variables = choice % 2 === 0 ? { x } : { ping: x };
-      return this.post('/element-instances/{elementInstanceKey}/variables', { elementInstanceKey: this.key }, { variables }, 'PUT');
+      return this.post(
+        '/element-instances/{elementInstanceKey}/variables',
+        { elementInstanceKey: this.key },
+        { variables },
+        'PUT',
+      );
     }
     const awaited = MESSAGE_NAMES.filter((name) => name !== 'start');
     const message = { name: awaited[choice % awaited.length], correlationKey: 'k', variables: { sent: x } };
@@ -106,7 +133,8 @@ class Case {
   }
 
   async finishAll(kind: string) {
-    for (let next; (next = this.tree().actions.find((action) => action.kind === kind));) await this.act(next, 1);
+    for (let next; (next = this.tree().actions.find((action) => action.kind === kind));)
+      await this.act(next, 1);
   }
 }
 
@@ -119,7 +147,8 @@ async function compare(twin: Case, restarted: Case, before: number[][], after: n
   await restarted.finishAll('TASK_LISTENER');
 
   const { refusals, differences } = (await restarted.ofInstance('/grevy/restart-dry-run', {})).body;
-  const lists = (kind: string, id?: string) => differences.some((each) => each.kind === kind && (!id || each.elementId === id));
+  const lists = (kind: string, id?: string) =>
+    differences.some((each) => each.kind === kind && (!id || each.elementId === id));
   const response = await restarted.ofInstance('/grevy/restart', {});
   assert.equal(response.status, refusals.length === 0 ? 200 : 409);
   if (refusals.length > 0) {
@@ -127,11 +156,15 @@ async function compare(twin: Case, restarted: Case, before: number[][], after: n
     const causes = {
       PARTLY_DONE: /"id":"(loop|bounded|adHoc|callActivity|scriptTask|businessRuleTask)/,
       COMPENSATING: /"id":"(handler|intermediateThrowEvent)/,
-      IN_TRANSITION: /TERMINATING|"id":"(handler|intermediateCatchEvent)\d+","state":"ELEMENT_(ACTIVATING|COMPLETING)/,
+      IN_TRANSITION:
+        /TERMINATING|"id":"(handler|intermediateCatchEvent)\d+","state":"ELEMENT_(ACTIVATING|COMPLETING)/,
     };
-    for (const { kind, message } of refusals) assert.match(stood, causes[kind] ?? /^$/, `${message} ${stood}`);
+    for (const { kind, message } of refusals)
+      assert.match(stood, causes[kind] ?? /^$/, `${message} ${stood}`);
     if (refusals.every(({ kind }) => kind === 'PARTLY_DONE')) {
-      const rerun = await restarted.ofInstance('/grevy/restart', { rerunElementIds: refusals.map((each) => each.elementId) });
+      const rerun = await restarted.ofInstance('/grevy/restart', {
+        rerunElementIds: refusals.map((each) => each.elementId),
+      });
       assert.equal(rerun.status, 200, JSON.stringify(rerun.body));
     }
     return refusals[0].kind;
@@ -141,7 +174,10 @@ async function compare(twin: Case, restarted: Case, before: number[][], after: n
 
   // The twin catches up on what the preview has listed.
   if (differences.some(({ message }) => message.endsWith('is lost.'))) return 'lost a change of a task';
-  const compensations = () => twin.product.records.filter((each) => each.valueType === 'COMPENSATION_SUBSCRIPTION' && each.intent === 'TRIGGERED').length;
+  const compensations = () =>
+    twin.product.records.filter(
+      (each) => each.valueType === 'COMPENSATION_SUBSCRIPTION' && each.intent === 'TRIGGERED',
+    ).length;
   const compensated = compensations();
   const incidents = twin.tree().actions.filter(({ kind }) => kind === 'incident');
   assert.equal(lists('INCIDENT'), incidents.length > 0);
@@ -151,15 +187,18 @@ async function compare(twin: Case, restarted: Case, before: number[][], after: n
   for (const dice of [...after, undefined]) {
     if (lists('COMPENSATION_LOST') && compensations() > compensated) return 'lost a compensation';
     const [expected, found] = [twin.tree(), restarted.tree()];
-    const runs = (tree, id: string) => tree.actions.reduce((sum, each) => sum + (each.id === id ? each.left : 0), 0);
+    const runs = (tree, id: string) =>
+      tree.actions.reduce((sum, each) => sum + (each.id === id ? each.left : 0), 0);
     const cycles = differences.filter(({ message }) => message.endsWith('with all its repetitions.'));
-    if (cycles.some(({ elementId }) => runs(found, elementId) > runs(expected, elementId))) return 'began a cycle again';
+    if (cycles.some(({ elementId }) => runs(found, elementId) > runs(expected, elementId)))
+      return 'began a cycle again';
     assert.deepEqual(found.shown, expected.shown);
     if (dice === undefined || expected.shown === 'ended') break;
     assert.equal((await restarted.step(dice)).status, (await twin.step(dice)).status);
   }
   const path = ({ product, key }: Case) =>
-    product.records.findLast((each) => each.valueType === 'PROCESS_INSTANCE' && keyToText(each.key) === key).intent;
+    product.records.findLast((each) => each.valueType === 'PROCESS_INSTANCE' && keyToText(each.key) === key)
+      .intent;
   assert.equal(path(restarted), path(twin));
   return 'equal';
 }
@@ -202,5 +241,7 @@ test('a restarted instance does what its twin does', { timeout: RUNS * 10_000 },
     { numRuns: RUNS, endOnFailure: true },
   );
 
-  expect(Object.keys(outcomes), JSON.stringify(outcomes)).toEqual(expect.arrayContaining(['equal', 'PARTLY_DONE']));
+  expect(Object.keys(outcomes), JSON.stringify(outcomes)).toEqual(
+    expect.arrayContaining(['equal', 'PARTLY_DONE']),
+  );
 });

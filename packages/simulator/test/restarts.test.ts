@@ -9,54 +9,75 @@ const DAY_MS = 86_400_000;
 const LONG = { tags: 'long' };
 
 async function installed(lines: string, installation = {}) {
-  const product = await startProduct({ brokers: 1, partitions: 2, hasAuthorizations: false, hasTenants: false, ...installation }, 1);
+  const product = await startProduct(
+    { brokers: 1, partitions: 2, hasAuthorizations: false, hasTenants: false, ...installation },
+    1,
+  );
   onTestFinished(() => product.close());
   const post = async (route: string, body: object, processInstanceKey?: string) =>
-    (await product.call(ADMINISTRATOR, { api: 'rest', operation: `POST ${route}`, body, path: { processInstanceKey } })).body;
+    (
+      await product.call(ADMINISTRATOR, {
+        api: 'rest',
+        operation: `POST ${route}`,
+        body,
+        path: { processInstanceKey },
+      })
+    ).body;
   const text = modelToXml(`process order\n start: startEvent\n ${lines}\n f0: start -> pay`);
   const parts = [{ name: 'resources', fileName: 'order.bpmn', text }];
   await product.call(ADMINISTRATOR, { api: 'rest', operation: 'POST /deployments', parts });
   return {
     product,
     post,
-    start: async (body = {}) => (await post('/process-instances', { processDefinitionId: 'order', ...body })).processInstanceKey,
+    start: async (body = {}) =>
+      (await post('/process-instances', { processDefinitionId: 'order', ...body })).processInstanceKey,
     cancel: (key: string) => post('/process-instances/{processInstanceKey}/cancellation', {}, key),
-    restart: (key: string, action = 'restart') => post(`/grevy/process-instances/{processInstanceKey}/${action}`, {}, key),
-    events: (valueType: string, intent: string) => product.records.filter((each) => each.valueType === valueType && each.intent === intent),
+    restart: (key: string, action = 'restart') =>
+      post(`/grevy/process-instances/{processInstanceKey}/${action}`, {}, key),
+    events: (valueType: string, intent: string) =>
+      product.records.filter((each) => each.valueType === valueType && each.intent === intent),
   };
 }
 
-test('a restart is not repeated after a failover, an added partition and the expiry of its key', LONG, async () => {
-  const { product, start, cancel, restart } = await installed('pay: serviceTask type=pay', { brokers: 3 });
-  const source = await start();
-  await cancel(source);
-  const { processInstanceKey } = await restart(source);
+test(
+  'a restart is not repeated after a failover, an added partition and the expiry of its key',
+  LONG,
+  async () => {
+    const { product, start, cancel, restart } = await installed('pay: serviceTask type=pay', { brokers: 3 });
+    const source = await start();
+    await cancel(source);
+    const { processInstanceKey } = await restart(source);
 
-  await product.disturb({ kind: 'failover', partitionId: partitionOfKey(keyFromText(processInstanceKey)) });
-  await product.disturb({ kind: 'add-partition' });
-  await product.advance(3 * DAY_MS);
+    await product.disturb({ kind: 'failover', partitionId: partitionOfKey(keyFromText(processInstanceKey)) });
+    await product.disturb({ kind: 'add-partition' });
+    await product.advance(3 * DAY_MS);
 
-  expect(await restart(source)).toMatchObject({ processInstanceKey, isRepeated: true });
-});
+    expect(await restart(source)).toMatchObject({ processInstanceKey, isRepeated: true });
+  },
+);
 
 test.each([
   ['unique', { CAMUNDA_PROCESSINSTANCECREATION_BUSINESSIDUNIQUENESSENABLED: 'true' }, 0],
   ['retained', { GREVY_STARTS_BUSINESSIDRETENTION: '1d' }, 2 * DAY_MS],
-])('a %s business ID is taken over from the source, but not from another instance', LONG, async (_kind, environment, waitMs) => {
-  const { product, start, cancel, restart } = await installed('pay: serviceTask type=pay', { environment });
-  const source = await start({ businessId: 'A-1' });
-  await cancel(source);
-  const { processInstanceKey: second } = await restart(source);
-  await cancel(second);
-  expect((await restart(second, 'restart-dry-run')).refusals).toEqual([]);
+])(
+  'a %s business ID is taken over from the source, but not from another instance',
+  LONG,
+  async (_kind, environment, waitMs) => {
+    const { product, start, cancel, restart } = await installed('pay: serviceTask type=pay', { environment });
+    const source = await start({ businessId: 'A-1' });
+    await cancel(source);
+    const { processInstanceKey: second } = await restart(source);
+    await cancel(second);
+    expect((await restart(second, 'restart-dry-run')).refusals).toEqual([]);
 
-  await product.advance(waitMs);
-  const other = await start({ businessId: 'A-1' });
+    await product.advance(waitMs);
+    const other = await start({ businessId: 'A-1' });
 
-  expect((await restart(second, 'restart-dry-run')).refusals).toMatchObject([
-    { kind: 'BUSINESS_ID_TAKEN', message: `Its business ID is taken by the instance ${other}.` },
-  ]);
-});
+    expect((await restart(second, 'restart-dry-run')).refusals).toMatchObject([
+      { kind: 'BUSINESS_ID_TAKEN', message: `Its business ID is taken by the instance ${other}.` },
+    ]);
+  },
+);
 
 test('a reminder and a condition that have fired do not fire again', LONG, async () => {
   const { product, start, cancel, restart, events } = await installed(`pay: serviceTask type=pay
@@ -87,5 +108,7 @@ test('an input keeps its secret, and a text that only looks like one gets none',
       .filter(({ value }) => value.processInstanceKey === instance)
       .map(({ value: { name, value, secretPlaces } }) => ({ name, value, secretPlaces }));
   expect(variablesOf(key)).toEqual(variablesOf(keyFromText(source)));
-  expect(variablesOf(key).filter(({ secretPlaces }) => secretPlaces.length > 0)).toMatchObject([{ name: 'token' }]);
+  expect(variablesOf(key).filter(({ secretPlaces }) => secretPlaces.length > 0)).toMatchObject([
+    { name: 'token' },
+  ]);
 });

@@ -261,15 +261,20 @@ function restartCommand(program: Command): Command {
   return program
     .command('restart')
     .summary('Start canceled process instances again')
-    .description('Start a canceled process instance again where it stood, or all that a search finds. No instance is restarted twice')
+    .description(
+      'Start a canceled process instance again where it stood, or all that a search finds. No instance is restarted twice',
+    )
     .argument('<key...>', 'key of the root process instance, or search terms as for "grevy instances"')
-    .option('--from-beginning', 'start with the first variables at the start event; also for completed instances')
+    .option(
+      '--from-beginning',
+      'start with the first variables at the start event; also for completed instances',
+    )
     .option(
       '--rerun <element>',
       'accept that this partly done call activity, loop or ad-hoc sub-process runs again as a whole; may be repeated',
       (id: string, ids: readonly string[] = []) => [...ids, id],
     )
-    .option('--dry-run', 'only show where the instances would go on, and what would differ')
+    .option('--dry-run', 'only show where the instances would continue, and what would differ')
     .option('--yes', 'do not ask for confirmation')
     .option('--json', 'print JSON')
     .action(async (words: readonly string[], options: RestartOptions, self: Command) => {

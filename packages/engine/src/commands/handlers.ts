@@ -298,7 +298,8 @@ const HANDLERS: { readonly [V in WithCommands]: HandlersByIntent<V> } = {
   PROCESS_INSTANCE_BUSINESS_ID: { ASSIGN: assignProcessInstanceBusinessId },
   PROCESS_INSTANCE_CREATION: {
     CREATE: createProcessInstance,
-    CREATE_WITH_AWAITING_RESULT: createProcessInstanceWithResult, CHECK: checkRestart,
+    CREATE_WITH_AWAITING_RESULT: createProcessInstanceWithResult,
+    CHECK: checkRestart,
   },
   PROCESS_MESSAGE_SUBSCRIPTION: {
     CREATE: acknowledgeOpening,

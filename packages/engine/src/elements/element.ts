@@ -7,7 +7,7 @@
  * incident repeats the activation or completion from its beginning.
  */
 import type { ExecutableProcess, FlowNode, SequenceFlow } from '@grevy/bpmn';
-import type { Key, ValueOf , RestoredElement } from '@grevy/protocol';
+import type { Key, ValueOf, RestoredElement } from '@grevy/protocol';
 import type { Failure } from '../failure.js';
 import type { Processing } from '../kernel/processing.js';
 

@@ -419,7 +419,11 @@ export const APPLIERS: { readonly [V in WithEvents]: AppliersByIntent<V> } = {
     CORRECTED: [userTaskCorrected],
     MIGRATED: [userTaskChanged, changingTaskMigrated],
   },
-  PROCESS_INSTANCE_RESTART: { RESTARTED: [noChange], ELEMENT_RESTORED: [elementRestored], CHECKED: [noChange] },
+  PROCESS_INSTANCE_RESTART: {
+    RESTARTED: [noChange],
+    ELEMENT_RESTORED: [elementRestored],
+    CHECKED: [noChange],
+  },
   USER_TASK_ACTOR: {
     CHANGE_REQUESTED: [changeRequested],
     COMPLETED: [taskCompletedBy],

@@ -24,7 +24,11 @@ export interface Restarted {
 /** The caller has checked that the sender may read the source. */
 export const restartProcessInstance: UnaryCommand<RestartProcessInstance, Restarted> = {
   permission: perResource('PROCESS_DEFINITION.CREATE_PROCESS_INSTANCE'),
-  execute: async ({ sourceKey, processDefinitionKey, tenantId, source, plan, isDryRun }, caller, { commands }) => {
+  execute: async (
+    { sourceKey, processDefinitionKey, tenantId, source, plan, isDryRun },
+    caller,
+    { commands },
+  ) => {
     const { startedBy, businessId, tags, repeatedValues, from } = source;
     const value = VALUE_TYPES.PROCESS_INSTANCE_CREATION.value.create({
       processDefinitionKey,

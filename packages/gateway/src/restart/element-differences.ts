@@ -2,7 +2,7 @@
 import type { CatchEvent, ExecutableProcess, FlowNode } from '@grevy/bpmn';
 import type { RestoredElement } from '@grevy/protocol';
 import { isOpen, listenersOf, ownJobOf } from './element-phase.js';
-import type { Cancellation, Step } from './restored-elements.js';
+import type { Cancellation, Step } from './step.js';
 
 export function listDifferences(step: Step, restored: RestoredElement, wasSubscribed: boolean): void {
   const { canceled, element, findings } = step;
@@ -16,12 +16,14 @@ export function listDifferences(step: Step, restored: RestoredElement, wasSubscr
       `A worker had the job of '${id}', and may already have done its work. The new job has another key and all its retries.`,
     );
   }
-  if (canceled.incident !== null) findings.differs('INCIDENT', id, `'${id}' had an incident, and is tried again.`);
+  if (canceled.incident !== null)
+    findings.differs('INCIDENT', id, `'${id}' had an incident, and is tried again.`);
   if (isOpen(ownJobOf(jobs)) && hasComputedJobType(element))
     findings.differs('EVALUATED_AGAIN', id, `The job type of '${id}' is evaluated again.`);
   if (canceled.userTask?.isCompleted === false) listUserTask(step, restored);
   if (!wasSubscribed || !('catchEvents' in element)) return;
-  for (const event of element.catchEvents) if (!restored.endedEventIds.includes(event.id)) listEvent(step, event);
+  for (const event of element.catchEvents)
+    if (!restored.endedEventIds.includes(event.id)) listEvent(step, event);
 }
 
 function hasComputedJobType(element: ExecutableProcess | FlowNode): boolean {
@@ -37,29 +39,54 @@ function listUserTask({ canceled, element, findings }: Step, { assignee }: Resto
     id,
     `The task '${id}' is created again from the model${kept}. Its listeners run again, and a draft in a browser is not carried over.`,
   );
-  if ((['ASSIGNING', 'UPDATING', 'COMPLETING'] as const).some((type) => isOpen(listenersOf(canceled.jobs, type))))
-    findings.differs('USER_TASK', id, `A change or completion of '${id}' was waiting for a listener, and is lost.`);
+  if (
+    (['ASSIGNING', 'UPDATING', 'COMPLETING'] as const).some((type) =>
+      isOpen(listenersOf(canceled.jobs, type)),
+    )
+  )
+    findings.differs(
+      'USER_TASK',
+      id,
+      `A change or completion of '${id}' was waiting for a listener, and is lost.`,
+    );
 }
 
 function listEvent({ findings }: Step, event: CatchEvent): void {
   const { id } = event;
   const definition = event.elementType === 'RECEIVE_TASK' ? undefined : event.event;
   if (definition?.type === 'TIMER') {
-    const change = { duration: 'begins again', cycle: 'begins again with all its repetitions', date: 'is evaluated again, and fires at once if it is due' };
+    const change = {
+      duration: 'begins again',
+      cycle: 'begins again with all its repetitions',
+      date: 'is evaluated again, and fires at once if it is due',
+    };
     findings.differs('TIMER', id, `The timer '${id}' ${change[definition.timer.kind]}.`);
   } else if (definition?.type === 'SIGNAL') {
     findings.differs('EVENTS_MISSED', id, `'${id}' has missed the signals since the cancellation.`);
-    if (definition.name.kind === 'feel') findings.differs('EVALUATED_AGAIN', id, `The signal name of '${id}' is evaluated again.`);
+    if (definition.name.kind === 'feel')
+      findings.differs('EVALUATED_AGAIN', id, `The signal name of '${id}' is evaluated again.`);
   } else if (definition?.type !== 'CONDITIONAL') {
-    findings.differs('EVENTS_MISSED', id, `'${id}' has missed the messages since the cancellation, unless they are still buffered.`);
+    findings.differs(
+      'EVENTS_MISSED',
+      id,
+      `'${id}' has missed the messages since the cancellation, unless they are still buffered.`,
+    );
   }
 }
 
 export function listLostCompensation({ source, process, findings }: Cancellation): void {
   for (const { elementId, completed } of source.runs) {
     const element = process.elementsById.get(elementId);
-    const activities = element?.elementType === 'MULTI_INSTANCE_BODY' ? [element, element.innerActivity] : [element];
-    if (completed > 0 && activities.some((each) => each && 'compensations' in each && each.compensations.length > 0))
-      findings.differs('COMPENSATION_LOST', elementId, `'${elementId}' was completed in the source, and will not be compensated.`);
+    const activities =
+      element?.elementType === 'MULTI_INSTANCE_BODY' ? [element, element.innerActivity] : [element];
+    if (
+      completed > 0 &&
+      activities.some((each) => each && 'compensations' in each && each.compensations.length > 0)
+    )
+      findings.differs(
+        'COMPENSATION_LOST',
+        elementId,
+        `'${elementId}' was completed in the source, and will not be compensated.`,
+      );
   }
 }

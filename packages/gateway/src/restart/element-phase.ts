@@ -31,7 +31,8 @@ export function phaseOf(evidence: ElementEvidence): Phase | 'PARTLY_DONE' | 'IN_
   if (errorType === 'MESSAGE_SIZE_EXCEEDED') return 'IN_TRANSITION';
   if (isOpen(listenersOf(jobs, 'END'))) return 'END_LISTENERS';
   const isStarting = isOpen(listenersOf(jobs, 'START', 'BEFORE_ALL'));
-  const isLoop = element.elementType === 'MULTI_INSTANCE_BODY' || element.elementType === 'AD_HOC_SUB_PROCESS';
+  const isLoop =
+    element.elementType === 'MULTI_INSTANCE_BODY' || element.elementType === 'AD_HOC_SUB_PROCESS';
   if (isLoop && (hadChildren || (errorType === undefined && !isStarting))) return 'PARTLY_DONE';
   if (canceled.called === 'TERMINATED') return 'PARTLY_DONE';
 
@@ -39,8 +40,8 @@ export function phaseOf(evidence: ElementEvidence): Phase | 'PARTLY_DONE' | 'IN_
     const isAtExpression = errorType === 'IO_MAPPING_ERROR' || errorType === 'EXTRACT_VALUE_ERROR';
     return isAtExpression && !needsItsTrigger(element) ? 'BEFORE_OUTPUTS' : 'IN_TRANSITION';
   }
-  if (isStarting) return 'START_LISTENERS';
   if (isOpen(ownJobOf(jobs)) || userTask !== null) return 'WAITING';
+  if (isStarting) return 'START_LISTENERS';
   if (errorType === undefined) return waitsForEvent(element) ? 'WAITING' : 'IN_TRANSITION';
   if (element.elementType === 'PROCESS' || leavesEvidence(element)) return 'BEFORE_INPUTS';
   // Such an element, a script for example, raises the same incidents before and after its work.
@@ -50,7 +51,10 @@ export function phaseOf(evidence: ElementEvidence): Phase | 'PARTLY_DONE' | 'IN_
   return mayBeAtEndListener ? 'PARTLY_DONE' : 'BEFORE_INPUTS';
 }
 
-export function listenersOf(jobs: readonly SourceJobs[], ...types: readonly JobListenerEventType[]): SourceJobs | undefined {
+export function listenersOf(
+  jobs: readonly SourceJobs[],
+  ...types: readonly JobListenerEventType[]
+): SourceJobs | undefined {
   return jobs.find(({ eventType }) => types.includes(eventType));
 }
 
@@ -99,6 +103,13 @@ function waitsForEvent(element: ExecutableProcess | FlowNode): boolean {
 /** Whether `hasDoneItsWork` would have seen the element's work. */
 function leavesEvidence(element: FlowNode): boolean {
   if ('job' in element || 'task' in element) return true;
-  if ('event' in element) return 'message' in element.event || ('job' in element.event && element.event.job !== undefined);
-  return ['CALL_ACTIVITY', 'RECEIVE_TASK', 'SUB_PROCESS', 'AD_HOC_SUB_PROCESS', 'MULTI_INSTANCE_BODY'].includes(element.elementType);
+  if ('event' in element)
+    return 'message' in element.event || ('job' in element.event && element.event.job !== undefined);
+  return [
+    'CALL_ACTIVITY',
+    'RECEIVE_TASK',
+    'SUB_PROCESS',
+    'AD_HOC_SUB_PROCESS',
+    'MULTI_INSTANCE_BODY',
+  ].includes(element.elementType);
 }

@@ -26,7 +26,11 @@ export class Findings {
   documentOf(variables: SourceVariables): JsonDocument {
     for (const [name, value] of variables) {
       if (value === null)
-        this.refuse('INCOMPLETE_HISTORY', null, `The history has only the beginning of the value that '${name}' had then.`);
+        this.refuse(
+          'INCOMPLETE_HISTORY',
+          null,
+          `The history has only the beginning of the value that '${name}' had then.`,
+        );
     }
     return wholeValuesOf(variables);
   }
@@ -34,5 +38,7 @@ export class Findings {
 
 export function wholeValuesOf(variables: SourceVariables): JsonDocument {
   // The history stores the JSON text of the records.
-  return documentFromEntries(variables.flatMap(([name, value]) => (value === null ? [] : [[name, value as JsonText] as const])));
+  return documentFromEntries(
+    variables.flatMap(([name, value]) => (value === null ? [] : [[name, value as JsonText] as const])),
+  );
 }

@@ -17,7 +17,10 @@ export interface RestartInput {
   readonly rerunElementIds: readonly string[];
 }
 
-type Start = Pick<RestartInstruction, 'elements' | 'startEventId' | 'startEventVariables' | 'hasFirstVariables'>;
+type Start = Pick<
+  RestartInstruction,
+  'elements' | 'startEventId' | 'startEventVariables' | 'hasFirstVariables'
+>;
 
 export interface RestartPlan {
   /** Those that the new instance is created with. An element of `start` has the ones that changed later. */
@@ -28,7 +31,12 @@ export interface RestartPlan {
   readonly refusals: readonly RestartRefusal[];
 }
 
-const NO_START: Start = { elements: [], startEventId: '', startEventVariables: EMPTY_DOCUMENT, hasFirstVariables: false };
+const NO_START: Start = {
+  elements: [],
+  startEventId: '',
+  startEventVariables: EMPTY_DOCUMENT,
+  hasFirstVariables: false,
+};
 
 export function planRestart({ source, model, rerunElementIds }: RestartInput): RestartPlan {
   const findings = new Findings();
@@ -59,7 +67,11 @@ function fromBeginning(
   findings: Findings,
 ): Pick<RestartPlan, 'start' | 'elementIds'> {
   findings.documentOf(source.firstVariables);
-  findings.differs('STEPS_REPEATED', null, 'Every step runs again, including those that the source has done.');
+  findings.differs(
+    'STEPS_REPEATED',
+    null,
+    'Every step runs again, including those that the source has done.',
+  );
   const event = startEventOf(source, process);
   if (event === undefined) {
     findings.refuse(
@@ -74,7 +86,11 @@ function fromBeginning(
   const start =
     event === process.noneStartEvent
       ? NO_START
-      : { ...NO_START, startEventId: event.id, startEventVariables: findings.documentOf(source.firstElement?.variables ?? []) };
+      : {
+          ...NO_START,
+          startEventId: event.id,
+          startEventVariables: findings.documentOf(source.firstElement?.variables ?? []),
+        };
   return { start, elementIds: [event.id] };
 }
 
@@ -101,7 +117,9 @@ function fromCancellation(
   const elements = restoredElementsOf({ source, process, rerunElementIds, findings });
   const event = startEventOf(source, process);
   const hasFirstVariables =
-    event !== undefined && event === process.noneStartEvent && source.firstVariables.every(([, value]) => value !== null);
+    event !== undefined &&
+    event === process.noneStartEvent &&
+    source.firstVariables.every(([, value]) => value !== null);
   if (source.wasSuspended) {
     findings.differs(
       'SUSPENDED',
@@ -119,9 +137,16 @@ function fromCancellation(
   return { start: { ...NO_START, elements, hasFirstVariables }, elementIds: [...new Set(elementIds)] };
 }
 
-function checkWholeInstance({ hasRuntimeInstructions, isMigrated, messageLock }: RestartSource, findings: Findings): void {
+function checkWholeInstance(
+  { hasRuntimeInstructions, isMigrated, messageLock }: RestartSource,
+  findings: Findings,
+): void {
   if (hasRuntimeInstructions)
-    findings.refuse('START_INSTRUCTIONS', null, 'It was created with runtime instructions, which a restart cannot repeat.');
+    findings.refuse(
+      'START_INSTRUCTIONS',
+      null,
+      'It was created with runtime instructions, which a restart cannot repeat.',
+    );
   if (isMigrated) {
     findings.differs(
       'MIGRATED',

@@ -1,29 +1,12 @@
 /** Turns the elements of a canceled instance into those that its restart restores (spec 30 §7.6). */
-import type { CanceledElement, RestartSource } from '@grevy/api';
-import type { CatchEvent, ExecutableProcess, FlowNode } from '@grevy/bpmn';
+import type { CanceledElement } from '@grevy/api';
+import type { CatchEvent } from '@grevy/bpmn';
 import { EMPTY_DOCUMENT, restoredElement, type RestoredElement, type TaskCompletion } from '@grevy/protocol';
 import { groupBy } from '@grevy/protocol/group-by';
 import { listDifferences, listLostCompensation } from './element-differences.js';
 import { listenersOf, type Phase, phaseOf } from './element-phase.js';
-import type { Findings } from './findings.js';
 import { SourceRuns } from './scope-tokens.js';
-
-export interface Cancellation {
-  readonly source: RestartSource;
-  readonly process: ExecutableProcess;
-  readonly rerunElementIds: readonly string[];
-  readonly findings: Findings;
-}
-
-/** One canceled element with all that is known about it. */
-export interface Step extends Cancellation {
-  readonly canceled: CanceledElement;
-  readonly element: ExecutableProcess | FlowNode;
-  readonly children: readonly CanceledElement[];
-  /** Whether its scope has another active instance of the same element. */
-  readonly hasSibling: boolean;
-  readonly runs: SourceRuns;
-}
+import type { Cancellation, Step } from './step.js';
 
 export function restoredElementsOf(cancellation: Cancellation): readonly RestoredElement[] {
   const { source, process, findings } = cancellation;
@@ -50,14 +33,21 @@ function restore(step: Step): RestoredElement {
   const { canceled, element, children, runs, source, findings } = step;
   const interruptingElementId = interruptionOf(step);
   const sequenceFlowIds = interruptingElementId === '' ? tokensOf(step) : [];
-  const moving = 'startEvents' in element ? runs.movingElementIn(canceled, interruptingElementId !== '') : undefined;
+  const moving =
+    'startEvents' in element ? runs.movingElementIn(canceled, interruptingElementId !== '') : undefined;
   if (moving !== undefined) refuseTransition(step, moving);
   const isRunningChildren = children.length + sequenceFlowIds.length > 0;
-  const found = phaseOf({ canceled, element, isRunningChildren, hadChildren: runs.in(canceled.key).length > 0 });
+  const found = phaseOf({
+    canceled,
+    element,
+    isRunningChildren,
+    hadChildren: runs.in(canceled.key).length > 0,
+  });
   const isRerun = found === 'PARTLY_DONE';
   const phase = settle(step, found);
   const wasSubscribed = phase === 'WAITING' || phase === 'RUNNING_CHILDREN' || isRerun;
-  const isLoop = element.elementType === 'MULTI_INSTANCE_BODY' || element.elementType === 'AD_HOC_SUB_PROCESS';
+  const isLoop =
+    element.elementType === 'MULTI_INSTANCE_BODY' || element.elementType === 'AD_HOC_SUB_PROCESS';
   const restored = restoredElement.create({
     elementId: element.id,
     phase,
@@ -131,7 +121,8 @@ function interruptionOf({ process, children }: Step): string {
 function completedListenersOf({ canceled: { jobs }, element, source, findings }: Step, phase: Phase): number {
   if (phase === 'WAITING' || phase === 'RUNNING_CHILDREN') return 0;
   const isEnding = phase === 'BEFORE_OUTPUTS' || phase === 'END_LISTENERS';
-  const completed = (isEnding ? listenersOf(jobs, 'END') : listenersOf(jobs, 'START', 'BEFORE_ALL'))?.completed ?? 0;
+  const completed =
+    (isEnding ? listenersOf(jobs, 'END') : listenersOf(jobs, 'START', 'BEFORE_ALL'))?.completed ?? 0;
   if (completed > 0 && source.isMigrated) {
     findings.refuse(
       'IN_TRANSITION',
@@ -162,8 +153,14 @@ function endedEventsOf(step: Step, interruptingElementId: string): readonly Catc
 
 /** With two active instances of an activity, the history does not show whose boundary event has fired. */
 function hasFiredForGood({ canceled, runs, hasSibling }: Step, event: CatchEvent): boolean {
-  if (event.elementType === 'RECEIVE_TASK' || event.event.type !== 'TIMER' || event.event.timer.kind === 'cycle') return false;
-  if (event.elementType === 'START_EVENT') return !event.interrupting && runs.of(canceled.key, event.flowScope.id) !== undefined;
+  if (
+    event.elementType === 'RECEIVE_TASK' ||
+    event.event.type !== 'TIMER' ||
+    event.event.timer.kind === 'cycle'
+  )
+    return false;
+  if (event.elementType === 'START_EVENT')
+    return !event.interrupting && runs.of(canceled.key, event.flowScope.id) !== undefined;
   if (event.elementType !== 'BOUNDARY_EVENT' || event.interrupting || hasSibling) return false;
   const { since, scopeKey, elementId } = canceled;
   const isAlone = (runs.of(scopeKey, elementId)?.lastCompletion ?? 0) < since;

@@ -34,14 +34,17 @@ export class SourceRuns {
     const sent = new Map<FlowNode, number>();
     for (const { elementId, isOfVersion, completed, lastCompletion } of this.in(key)) {
       const element = this.process.elementsById.get(elementId);
-      if (!isOfVersion || completed === 0 || element === undefined || element.elementType === 'SEQUENCE_FLOW') continue;
-      const isChoice = element.elementType === 'EXCLUSIVE_GATEWAY' || element.elementType === 'INCLUSIVE_GATEWAY';
+      if (!isOfVersion || completed === 0 || element === undefined || element.elementType === 'SEQUENCE_FLOW')
+        continue;
+      const isChoice =
+        element.elementType === 'EXCLUSIVE_GATEWAY' || element.elementType === 'INCLUSIVE_GATEWAY';
       for (const target of targetsOf(element).filter((each) => !isJoin(each))) {
         const runs = this.of(key, target.id);
         if (!isChoice) sent.set(target, (sent.get(target) ?? 0) + completed);
         // The flows that a gateway has chosen are counted only for the whole instance.
         const hasMissed = isChoice
-          ? lastCompletion > (runs?.lastActivation ?? 0) && this.#taken(target.incoming) > this.#activations(target.id)
+          ? lastCompletion > (runs?.lastActivation ?? 0) &&
+            this.#taken(target.incoming) > this.#activations(target.id)
           : (sent.get(target) ?? 0) > (runs?.activated ?? 0);
         if (hasMissed) return target.id;
       }
@@ -73,7 +76,8 @@ export class SourceRuns {
     const { taken = 0, since = 0 } = this.#flows.get(id) ?? {};
     if (fired === undefined) return taken;
     // A client may have activated the join without tokens.
-    if (target.elementType === 'PARALLEL_GATEWAY') return taken < fired.activated ? undefined : taken - fired.activated;
+    if (target.elementType === 'PARALLEL_GATEWAY')
+      return taken < fired.activated ? undefined : taken - fired.activated;
     if (since > fired.lastActivation) return taken;
     return taken <= 1 ? 0 : undefined;
   }
@@ -93,6 +97,7 @@ function isJoin({ elementType, incoming }: FlowNode): boolean {
 
 /** An event-based gateway activates its event at once, without a token in between. */
 function targetsOf(element: FlowNode): readonly FlowNode[] {
-  if (element.elementType === 'INTERMEDIATE_THROW_EVENT' && element.event.type === 'LINK') return [element.event.target];
+  if (element.elementType === 'INTERMEDIATE_THROW_EVENT' && element.event.type === 'LINK')
+    return [element.event.target];
   return element.elementType === 'EVENT_BASED_GATEWAY' ? [] : element.outgoing.map(({ target }) => target);
 }

@@ -34,53 +34,64 @@ export function RestartInstance({ processInstanceKey, isCanceled }: RestartInsta
   );
   const preview = value?.from === from ? value : undefined;
   const { refusals = [], differences = [], elementIds = [], restartedAs = null } = preview ?? {};
-  const partlyDone = refusals.flatMap(({ kind, elementId }) => (kind === 'PARTLY_DONE' ? (elementId ?? []) : []));
+  const partlyDone = refusals.flatMap(({ kind, elementId }) =>
+    kind === 'PARTLY_DONE' ? (elementId ?? []) : [],
+  );
   const send = async () => {
     const result = await post<RestartResult>(path, body);
     go(toInstance(result.processInstanceKey));
     return { text: result.isRepeated ? 'The instance was already restarted.' : 'Instance restarted.' };
   };
-  const flags = from === 'BEGINNING' ? ['--from-beginning'] : rerunElementIds.flatMap((id) => ['--rerun', id]);
+  const flags =
+    from === 'BEGINNING' ? ['--from-beginning'] : rerunElementIds.flatMap((id) => ['--rerun', id]);
   const isReady = preview !== undefined && refusals.length === 0 && restartedAs === null;
   return (
-    <Dialog title="Restart this instance" foot={<ActionFoot close="Go back" action="Restart instance" isReady={isReady} send={send} />}>
+    <Dialog
+      title="Restart this instance"
+      foot={<ActionFoot close="Go back" action="Restart instance" isReady={isReady} send={send} />}
+    >
       <div class="spaced">
-      <p>Creates a new instance with the same version, business ID, tags and requester.</p>
-      {POINTS.filter(([point]) => isCanceled || point === from).map(([point, label]) => (
-        <label key={point} class="check">
-          <input type="radio" name="from" checked={from === point} onChange={() => setFrom(point)} />
-          {label}
-        </label>
-      ))}
-      {preview === undefined && <p>{rejection === undefined ? 'Checking…' : formatRejection(rejection)}</p>}
-      {restartedAs !== null && refusals.length === 0 && <p>It was already restarted as {restartedAs}.</p>}
-      {refusals.map(({ message }) => (
-        <p key={message} class="red" role="alert">
-          {message}
-        </p>
-      ))}
-      {[...new Set([...partlyDone, ...rerunElementIds])].sort().map((id) => (
-        <label key={id} class="check">
-          <input
-            type="checkbox"
-            checked={accepted.includes(id)}
-            onChange={({ currentTarget: { checked } }) => setAccepted(checked ? [...accepted, id] : accepted.filter((each) => each !== id))}
-          />
-          Run {id} again as a whole
-        </label>
-      ))}
-      {elementIds.length > 0 && (
-        <p>
-          Goes on at <b>{elementIds.join(', ')}</b>.{differences.length > 0 && ' What differs:'}
-        </p>
-      )}
-      <ul class="plain soft">
-        {differences.map(({ message }) => (
-          <li key={message}>{message}</li>
+        <p>Creates a new instance with the same version, business ID, tags and requester.</p>
+        {POINTS.filter(([point]) => isCanceled || point === from).map(([point, label]) => (
+          <label key={point} class="check">
+            <input type="radio" name="from" checked={from === point} onChange={() => setFrom(point)} />
+            {label}
+          </label>
         ))}
-      </ul>
+        {preview === undefined && <p>{rejection === undefined ? 'Checking…' : formatRejection(rejection)}</p>}
+        {restartedAs !== null && refusals.length === 0 && <p>It was already restarted as {restartedAs}.</p>}
+        {refusals.map(({ message }) => (
+          <p key={message} class="red" role="alert">
+            {message}
+          </p>
+        ))}
+        {[...new Set([...partlyDone, ...rerunElementIds])].sort().map((id) => (
+          <label key={id} class="check">
+            <input
+              type="checkbox"
+              checked={accepted.includes(id)}
+              onChange={({ currentTarget: { checked } }) =>
+                setAccepted(checked ? [...accepted, id] : accepted.filter((each) => each !== id))
+              }
+            />
+            Run {id} again as a whole
+          </label>
+        ))}
+        {elementIds.length > 0 && (
+          <p>
+            Continues at <b>{elementIds.join(', ')}</b>.{differences.length > 0 && ' What differs:'}
+          </p>
+        )}
+        <ul class="plain soft">
+          {differences.map(({ message }) => (
+            <li key={message}>{message}</li>
+          ))}
+        </ul>
       </div>
-      <SameAs command={commandLine('restart', processInstanceKey, ...flags)} call={callText('POST', path, jsonOf(body))} />
+      <SameAs
+        command={commandLine('restart', processInstanceKey, ...flags)}
+        call={callText('POST', path, jsonOf(body))}
+      />
     </Dialog>
   );
 }

@@ -118,16 +118,23 @@ export function TitleBar({ instanceKey, facts, model, timeline, at, isPast, isPl
                 </WriteButton>
               </>
             )}
-            {instance?.parentProcessInstanceKey === null && instance.endDate !== null && !facts?.restarts?.restartedAs && (
-              <WriteButton
-                needs={NEEDS.startInstance(processId)}
-                onClick={() =>
-                  openDialog(<RestartInstance processInstanceKey={instanceKey} isCanceled={instance.state === 'TERMINATED'} />)
-                }
-              >
-                Restart…
-              </WriteButton>
-            )}
+            {instance?.parentProcessInstanceKey === null &&
+              instance.endDate !== null &&
+              !facts?.restarts?.restartedAs && (
+                <WriteButton
+                  needs={NEEDS.startInstance(processId)}
+                  onClick={() =>
+                    openDialog(
+                      <RestartInstance
+                        processInstanceKey={instanceKey}
+                        isCanceled={instance.state === 'TERMINATED'}
+                      />,
+                    )
+                  }
+                >
+                  Restart…
+                </WriteButton>
+              )}
             {instance !== undefined && instance.endDate !== null && (
               <WriteButton
                 needs={NEEDS.batchDelete(processId)}

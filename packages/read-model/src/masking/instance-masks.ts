@@ -127,7 +127,9 @@ export class InstanceMasks {
       .filter(({ value }) => finder.mayBeIn(value) || value.includes('\\'));
     const ofVariables = independentTextsIn(written, this.names, values, new Set(computedNames));
     // A constant that the model itself puts into a masked variable is meant to be hidden.
-    const fromOutside = finderOf(distinctValues(masked.filter(({ origin }) => origin !== 'process' && origin !== 'restart')));
+    const fromOutside = finderOf(
+      distinctValues(masked.filter(({ origin }) => origin !== 'process' && origin !== 'restart')),
+    );
     return {
       values,
       independentTexts: [

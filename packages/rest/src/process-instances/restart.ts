@@ -3,7 +3,14 @@
  *
  * Invariant: the source's values are read unmasked, and go only into the command. No response and no error has one of them.
  */
-import type { ProcessInstance, Read, RestartLinks, RestartPreview, RestartRefusal, restartRequest } from '@grevy/api';
+import type {
+  ProcessInstance,
+  Read,
+  RestartLinks,
+  RestartPreview,
+  RestartRefusal,
+  restartRequest,
+} from '@grevy/api';
 import { GrpcError, RejectionError, StatusCode, UpgradeNotFinishedError } from '@grevy/gateway';
 import { restartProcessInstance, type RestartPlan } from '@grevy/gateway/commands/restart-process-instance';
 import {
@@ -31,14 +38,24 @@ type Request = Read<typeof restartRequest>;
 /** `restartedAs` is the new instance, unless this is a dry run that would start one. */
 export type RestartOutcome = RestartPreview & { readonly isRepeated: boolean };
 
-const NEEDED = ['PROCESS_DEFINITION.READ_PROCESS_INSTANCE', 'PROCESS_DEFINITION.CREATE_PROCESS_INSTANCE'] as const;
+const NEEDED = [
+  'PROCESS_DEFINITION.READ_PROCESS_INSTANCE',
+  'PROCESS_DEFINITION.CREATE_PROCESS_INSTANCE',
+] as const;
 
-export async function restart(key: string, request: Request, isDryRun: boolean, call: Call): Promise<RestartOutcome> {
+export async function restart(
+  key: string,
+  request: Request,
+  isDryRun: boolean,
+  call: Call,
+): Promise<RestartOutcome> {
   // The earlier restart that has to be found may be on any partition.
   const readModel = await call.currentReadModel();
   const instance = await entity('process-instances', key, call.withAllPermissions());
   const { processInstanceKey: sourceKey, processDefinitionId: id, processDefinitionKey, tenantId } = instance;
-  const missing = NEEDED.find((permission) => !isPermitted(unlimitedPermissions(call.access.permissions), permission, id));
+  const missing = NEEDED.find(
+    (permission) => !isPermitted(unlimitedPermissions(call.access.permissions), permission, id),
+  );
   if (missing !== undefined) throw forbidden(insufficientPermissionsReason(missing, id));
   if (!areAllUpgraded(call)) throw new UpgradeNotFinishedError(upgradeNotFinishedMessage('A restart'));
 
@@ -54,12 +71,25 @@ export async function restart(key: string, request: Request, isDryRun: boolean, 
   const earlier = found.flatMap(({ links }) => links).find((link) => link.sourceKey === sourceKey);
   if (earlier !== undefined) {
     const restartedAs = earlier.processInstanceKey;
-    return { ...(earlier.from === from ? nothing : refused(alreadyRestarted(restartedAs))), restartedAs, isRepeated: true };
+    return {
+      ...(earlier.from === from ? nothing : refused(alreadyRestarted(restartedAs))),
+      restartedAs,
+      isRepeated: true,
+    };
   }
   if (found.some(({ completeSinceMs }) => completeSinceMs > Date.parse(instance.endDate ?? '')))
-    return refused(refusal('INCOMPLETE_HISTORY', 'The history has a gap after its end, in which it may have been restarted.'));
+    return refused(
+      refusal(
+        'INCOMPLETE_HISTORY',
+        'The history has a gap after its end, in which it may have been restarted.',
+      ),
+    );
 
-  const [source] = await readModel.ask('restart-source', { processInstanceKey: sourceKey, from }, FULL_ACCESS);
+  const [source] = await readModel.ask(
+    'restart-source',
+    { processInstanceKey: sourceKey, from },
+    FULL_ACCESS,
+  );
   if (source === undefined) throw noSuch('process-instances', key);
   const base64 = await modelOf(processDefinitionKey, readModel);
   if (base64 === undefined) return refused(VERSION_DELETED);
@@ -85,7 +115,9 @@ export async function linksOf(key: string, call: Call): Promise<RestartLinks> {
   const { processInstanceKey } = await entity('process-instances', key, call);
   const readModel = await call.readModel();
   // An older broker does not know the query, and has no restarts.
-  const found = areAllUpgraded(call) ? await readModel.ask('restart-links', { processInstanceKey }, FULL_ACCESS) : [];
+  const found = areAllUpgraded(call)
+    ? await readModel.ask('restart-links', { processInstanceKey }, FULL_ACCESS)
+    : [];
   const links = found.flatMap((each) => each.links);
   return {
     restartedFrom: links.find((link) => link.processInstanceKey === processInstanceKey)?.sourceKey ?? null,
@@ -97,7 +129,11 @@ function areAllUpgraded({ services }: Call): boolean {
   return (services.gateway.bus.topology()?.lowerFeatureLevel ?? Infinity) >= FEATURE_LEVELS.GREVY_1_6;
 }
 
-const refusal = (kind: RestartRefusal['kind'], message: string): RestartRefusal => ({ kind, elementId: null, message });
+const refusal = (kind: RestartRefusal['kind'], message: string): RestartRefusal => ({
+  kind,
+  elementId: null,
+  message,
+});
 
 const VERSION_DELETED = refusal('VERSION_DELETED', 'Its version of the process has been deleted.');
 
@@ -107,7 +143,10 @@ const alreadyRestarted = (key: string) =>
 function stateRefusal(instance: ProcessInstance, from: RestartPreview['from']): RestartRefusal | undefined {
   const { parentProcessInstanceKey: parent, rootProcessInstanceKey: root } = instance;
   if (parent !== null)
-    return refusal('CALLED_INSTANCE', `It was called by another instance. Restart its root instance ${root ?? parent}.`);
+    return refusal(
+      'CALLED_INSTANCE',
+      `It was called by another instance. Restart its root instance ${root ?? parent}.`,
+    );
   if (instance.endDate === null) return refusal('RUNNING', 'It has not ended.');
   return from === 'CANCELLATION' && instance.state === 'COMPLETED'
     ? refusal('NOT_CANCELED', 'It has completed, so it can only start from the beginning.')
@@ -120,16 +159,27 @@ async function modelOf(key: string, readModel: ReadModel): Promise<string | unde
 }
 
 /** The copies refer to the documents too, so the erasure or expiry of the source leaves those in place (ADR 125). */
-async function missingDocuments({ variables, start }: RestartPlan, call: Call): Promise<readonly RestartRefusal[]> {
+async function missingDocuments(
+  { variables, start }: RestartPlan,
+  call: Call,
+): Promise<readonly RestartRefusal[]> {
   const [process, ...elements] = start.elements;
-  const root = new Map([...documentEntries(variables), ...(process ? documentEntries(process.variables) : [])]);
-  const locals = [start.startEventVariables, ...elements.map((each) => each.variables)].flatMap(documentEntries);
+  const root = new Map([
+    ...documentEntries(variables),
+    ...(process ? documentEntries(process.variables) : []),
+  ]);
+  const locals = [start.startEventVariables, ...elements.map((each) => each.variables)].flatMap(
+    documentEntries,
+  );
   const names = new Map<string, string>();
   for (const [name, value] of [...root, ...locals])
     for (const { document } of referencesIn(value)) names.set(document, name);
   const missing = new Set<string>();
-  for (const [document, name] of names) if (!missing.has(name) && !(await exists(document, call))) missing.add(name);
-  return [...missing].map((name) => refusal('MISSING_DOCUMENT', `A document that '${name}' refers to no longer exists.`));
+  for (const [document, name] of names)
+    if (!missing.has(name) && !(await exists(document, call))) missing.add(name);
+  return [...missing].map((name) =>
+    refusal('MISSING_DOCUMENT', `A document that '${name}' refers to no longer exists.`),
+  );
 }
 
 /** A reference may leave out its store, and the default store can change, so all stores are searched. */
@@ -143,7 +193,10 @@ async function exists(documentKey: string, { services }: Call): Promise<boolean>
 
 /** The engine's own words may quote the business ID, which can be a copy of a masked value. @throws the error unless it is a verdict */
 function refusalOf(error: unknown): RestartRefusal {
-  const tooLarge = refusal('TOO_LARGE', 'Its variables together are larger than one command may be (maxMessageSize).');
+  const tooLarge = refusal(
+    'TOO_LARGE',
+    'Its variables together are larger than one command may be (maxMessageSize).',
+  );
   if (!(error instanceof RejectionError)) {
     if (error instanceof GrpcError && error.code === StatusCode.INVALID_ARGUMENT) return tooLarge;
     throw error;
@@ -158,7 +211,9 @@ function refusalOf(error: unknown): RestartRefusal {
     case 'ALREADY_EXISTS':
       return refusal('BUSINESS_ID_TAKEN', `Its business ID is taken by the instance ${otherKey}.`);
     case 'INVALID_ARGUMENT':
-      return reason.includes('idempotency key') ? alreadyRestarted(otherKey) : refusal('REJECTED', `${reason}.`);
+      return reason.includes('idempotency key')
+        ? alreadyRestarted(otherKey)
+        : refusal('REJECTED', `${reason}.`);
     default:
       throw error;
   }

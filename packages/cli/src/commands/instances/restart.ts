@@ -16,7 +16,11 @@ export interface RestartOptions extends BatchOptions {
 
 const NOUN = 'process instance';
 
-export async function restart(words: readonly string[], rest: RestClient, options: RestartOptions): Promise<void> {
+export async function restart(
+  words: readonly string[],
+  rest: RestClient,
+  options: RestartOptions,
+): Promise<void> {
   const isKey = words.length === 1 && /^\d+$/.test(words[0] ?? '');
   const isFromBeginning = options.fromBeginning === true;
   const body = { ...(isFromBeginning && { from: 'BEGINNING' }), rerunElementIds: options.rerun ?? [] };
@@ -24,7 +28,8 @@ export async function restart(words: readonly string[], rest: RestClient, option
     rest.send<Result>('POST', `/grevy/process-instances/${processInstanceKey}/${action}`, body);
   const previews = new Map<string, RestartPreview>();
   const results: RestartResult[] = [];
-  const shown = (rows: readonly ProcessInstance[]) => rows.flatMap((row) => previews.get(row.processInstanceKey) ?? []);
+  const shown = (rows: readonly ProcessInstance[]) =>
+    rows.flatMap((row) => previews.get(row.processInstanceKey) ?? []);
   const earlier = () => [...previews.values()].filter(isRepetition);
   let leftOut: Narrowed<ProcessInstance>['leftOut'] = [];
 
@@ -47,14 +52,20 @@ export async function restart(words: readonly string[], rest: RestClient, option
       ...(isFromBeginning && { destination: 'from the beginning' }),
       isCertain: false,
       async concerned(found) {
-        const apply = async (row: ProcessInstance) => previews.set(row.processInstanceKey, await send(row, 'restart-dry-run'));
+        const apply = async (row: ProcessInstance) =>
+          previews.set(row.processInstanceKey, await send(row, 'restart-dry-run'));
         leftOut = await applied(found, { apply, keyField: 'processInstanceKey' }, options);
         return found;
       },
       narrow(found) {
         const refused = shown(found).filter(({ refusals }) => refusals.length > 0);
-        leftOut = [...leftOut, ...refused.map((each) => ({ key: each.sourceProcessInstanceKey, message: formatRefusals(each) }))];
-        const rows = found.filter((row) => shown([row]).some((each) => each.refusals.length === 0 && !isRepetition(each)));
+        leftOut = [
+          ...leftOut,
+          ...refused.map((each) => ({ key: each.sourceProcessInstanceKey, message: formatRefusals(each) })),
+        ];
+        const rows = found.filter((row) =>
+          shown([row]).some((each) => each.refusals.length === 0 && !isRepetition(each)),
+        );
         return { rows, leftOut };
       },
       warnings: (rows) => Promise.resolve(formatPlans(shown(rows))),
@@ -67,7 +78,9 @@ export async function restart(words: readonly string[], rest: RestClient, option
       apply: async (row) => results.push(await send(row, 'restart')),
       report: () => ({
         lines: [
-          ...listed(results.map((each) => `  ${each.sourceProcessInstanceKey} is now ${each.processInstanceKey}`)),
+          ...listed(
+            results.map((each) => `  ${each.sourceProcessInstanceKey} is now ${each.processInstanceKey}`),
+          ),
           ...(options.yes === true ? formatPlans(results) : []),
           ...formatEarlier(earlier()),
         ],
@@ -90,7 +103,9 @@ function formatRefusals({ refusals }: RestartPreview): string {
 }
 
 /** Equal lines of many instances are counted. */
-function formatPlans(plans: readonly Pick<RestartPreview, 'elementIds' | 'differences'>[]): readonly string[] {
+function formatPlans(
+  plans: readonly Pick<RestartPreview, 'elementIds' | 'differences'>[],
+): readonly string[] {
   const section = (title: string, lines: readonly string[]) => {
     const counts = new Map<string, number>();
     for (const line of lines) counts.set(line, (counts.get(line) ?? 0) + 1);
@@ -98,8 +113,14 @@ function formatPlans(plans: readonly Pick<RestartPreview, 'elementIds' | 'differ
     return items.length === 0 ? [] : [title, ...items];
   };
   return [
-    ...section('Goes on at:', plans.flatMap(({ elementIds }) => elementIds)),
-    ...section('What differs:', plans.flatMap(({ differences }) => differences.map(({ message }) => message))),
+    ...section(
+      'Continues at:',
+      plans.flatMap(({ elementIds }) => elementIds),
+    ),
+    ...section(
+      'What differs:',
+      plans.flatMap(({ differences }) => differences.map(({ message }) => message)),
+    ),
   ];
 }
 

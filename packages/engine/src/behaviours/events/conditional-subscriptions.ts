@@ -25,7 +25,7 @@ export function openConditionalSubscriptions(
     return processing.state.conditionalSubscriptions.table.getOrThrow(key);
   });
   if (context.restored?.hasEvaluatedConditions !== true)
-  evaluateConditions(processing, context.value.processInstanceKey, opened);
+    evaluateConditions(processing, context.value.processInstanceKey, opened);
 }
 
 /** The record value with which an element instance waits for one of its conditional events. */

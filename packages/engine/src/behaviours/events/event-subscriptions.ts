@@ -40,7 +40,9 @@ export function subscribeToEvents(context: ElementContext): Failure | undefined 
 
 function restoredMessage({ restored }: ElementContext, event: CatchEvent): AwaitedMessage | undefined {
   const kept = restored?.subscriptions.find(({ elementId }) => elementId === event.id);
-  return kept && { kind: 'message', event, messageName: kept.messageName, correlationKey: kept.correlationKey };
+  return (
+    kept && { kind: 'message', event, messageName: kept.messageName, correlationKey: kept.correlationKey }
+  );
 }
 
 export function openSubscriptions(context: ElementContext, awaited: readonly Awaited[]): void {

@@ -129,14 +129,14 @@ function create(processing: Processing, definition: ProcessDefinition, value: Cr
     { tags, businessId, startedBy: isRestart(restart) ? restart.startedBy : senderOf(processing).username },
   );
   mergeLocal(processing, processInstanceKey, processValue, value.variables);
-    const root = {
-      processing,
-      process,
-      element: process,
-      key: processInstanceKey,
-      value: processValue,
-      elements: ELEMENTS,
-    };
+  const root = {
+    processing,
+    process,
+    element: process,
+    key: processInstanceKey,
+    value: processValue,
+    elements: ELEMENTS,
+  };
   let { startInstructions } = value;
   if (startInstructions.length > 0) startInstructions = activateStartInstructions(root, startInstructions);
   else if (!isRestart(restart))

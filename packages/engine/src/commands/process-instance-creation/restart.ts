@@ -86,7 +86,12 @@ function childOf(scope: ElementContext, elementId: string): ElementContext {
     element?.flowScope === scope.element && element.elementType !== 'SEQUENCE_FLOW',
     `Expected '${scope.element.id}' to contain the element '${elementId}'`,
   );
-  return { ...scope, element, key: scope.processing.newKey(), value: valueFor(scope.value, element, scope.key) };
+  return {
+    ...scope,
+    element,
+    key: scope.processing.newKey(),
+    value: valueFor(scope.value, element, scope.key),
+  };
 }
 
 /**
@@ -100,7 +105,11 @@ function secretPlacesOf(context: Restored): readonly SecretPlace[] | undefined {
   if (!getsJob || mappings?.compiled.freeNames.includes(CAMUNDA_VARIABLE) !== true) return undefined;
   const reference = secretReferenceOf('');
   if (!variables.includes(reference)) return undefined;
-  const inputs = evaluateInputMappings(context, mappings, evaluationContextOf(context.processing, context.key));
+  const inputs = evaluateInputMappings(
+    context,
+    mappings,
+    evaluationContextOf(context.processing, context.key),
+  );
   const isOtherText = ({ path, text }: SecretPlace): boolean => {
     const copy = stringAt(variables, path);
     return copy !== text && copy?.includes(reference) === true;

@@ -58,7 +58,8 @@ function awaitedFlows(
   return positions.flatMap((node) => {
     const flows = reachable.get(node) ?? [];
     // A token behind the join that returns through a loop reaches every flow, and belongs to the next pass.
-    const isNextPass = flows.length === join.incoming.length && reachableFlows(node, process.elements).has(join);
+    const isNextPass =
+      flows.length === join.incoming.length && reachableFlows(node, process.elements).has(join);
     return isNextPass ? [] : flows;
   });
 }

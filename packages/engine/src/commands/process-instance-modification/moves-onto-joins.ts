@@ -125,7 +125,12 @@ function takeFlow({ root, gateway, scopeKey }: Join, flow: SequenceFlow): void {
   takeFlowInto(root, gateway, scopeKey, flow);
 }
 
-export function takeFlowInto(root: ElementContext, gateway: FlowNode, scopeKey: Key, flow: SequenceFlow): void {
+export function takeFlowInto(
+  root: ElementContext,
+  gateway: FlowNode,
+  scopeKey: Key,
+  flow: SequenceFlow,
+): void {
   root.processing.newEvent('PROCESS_INSTANCE', 'SEQUENCE_FLOW_TAKEN', {
     ...valueFor(root.value, gateway, scopeKey),
     elementId: flow.id,

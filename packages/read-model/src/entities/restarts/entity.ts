@@ -11,7 +11,8 @@ export const RESTARTS: Entity<RestartTables, RestartEvents> = {
     instanceRestarts: PART_OF_INSTANCE,
     terminatingElements: {
       ...PART_OF_INSTANCE,
-      trimmed: 'instance = ?1 AND key IN (SELECT key FROM elementInstances WHERE instance = ?1 AND endedMs < ?2)',
+      trimmed:
+        'instance = ?1 AND key IN (SELECT key FROM elementInstances WHERE instance = ?1 AND endedMs < ?2)',
       expired: 'NOT EXISTS (SELECT 1 FROM processInstances i WHERE i.key = instance)',
       retentionMs: 0,
     },

@@ -48,7 +48,9 @@ export function writtenValuesOf(
 /** The values of the instance from which this one was restarted, as far as the copies repeat them. */
 function valuesOfSource(database: Pick<Database, 'prepare'>, instance: number): readonly WrittenValue[] {
   const row = database
-    .prepare<Pick<InstanceRestartRow, 'writtenValues'>>('SELECT writtenValues FROM instanceRestarts WHERE instance = ?')
+    .prepare<Pick<InstanceRestartRow, 'writtenValues'>>(
+      'SELECT writtenValues FROM instanceRestarts WHERE instance = ?',
+    )
     .get(instance);
   return JSON.parse(row?.writtenValues ?? '[]') as WrittenValue[];
 }

@@ -135,7 +135,8 @@ export function canceledElementsOf(
 ): readonly CanceledElement[] {
   const rows = database.prepare<ElementRow>(ELEMENTS).all(instance, since, position);
   const keys = rows.map(({ key }) => key);
-  const read = <Row>(sql: string, ...rest: readonly number[]) => byOwner<Row>(database, sql, instance, keys, rest);
+  const read = <Row>(sql: string, ...rest: readonly number[]) =>
+    byOwner<Row>(database, sql, instance, keys, rest);
   const variables = variablesAt(database, instance, keys, position);
   const tokens = read<{ elementId: string; count: number }>(TOKENS);
   const jobs = read<Record<'kind' | 'listenerEventType' | 'completed' | 'open' | 'activated', number>>(JOBS);
@@ -150,7 +151,9 @@ export function canceledElementsOf(
     const [incident, task] = [incidents.get(key)?.at(-1), tasks.get(key)?.at(-1)];
     const wasTerminating =
       row.wasTerminating === 1 || (hasTerminatingTask && UNLISTED_CONTENT.includes(type));
-    const waiting = (tokens.get(key) ?? []).flatMap(({ elementId, count }) => Array<string>(count).fill(elementId));
+    const waiting = (tokens.get(key) ?? []).flatMap(({ elementId, count }) =>
+      Array<string>(count).fill(elementId),
+    );
     return {
       ...row,
       type,
@@ -164,10 +167,15 @@ export function canceledElementsOf(
         open,
         activated,
       })),
-      incident: incident ? { errorType: ERROR_TYPES[incident.errorType] ?? 'UNKNOWN', isOfJob: incident.job !== null } : null,
+      incident: incident
+        ? { errorType: ERROR_TYPES[incident.errorType] ?? 'UNKNOWN', isOfJob: incident.job !== null }
+        : null,
       userTask: task ? { isCompleted: task.isCompleted === 1, assignee: task.assignee } : null,
       called: calledState === null ? null : calledState === COMPLETED ? 'COMPLETED' : 'TERMINATED',
-      subscriptions: (subscriptions.get(key) ?? []).map((each) => ({ ...each, hasReceived: each.hasReceived === 1 })),
+      subscriptions: (subscriptions.get(key) ?? []).map((each) => ({
+        ...each,
+        hasReceived: each.hasReceived === 1,
+      })),
       completions: completions.get(key) ?? [],
     };
   });
@@ -180,7 +188,9 @@ export function variablesAt(
   scopeKeys: readonly number[],
   position: number,
 ): ReadonlyMap<number, SourceVariables> {
-  const rows = byOwner<{ name: string; value: string | null }>(database, VARIABLES, instance, scopeKeys, [position]);
+  const rows = byOwner<{ name: string; value: string | null }>(database, VARIABLES, instance, scopeKeys, [
+    position,
+  ]);
   return new Map([...rows].map(([key, own]) => [key, own.map(({ name, value }) => [name, value] as const)]));
 }
 
@@ -203,7 +213,9 @@ function byOwner<Row>(
   rest: readonly number[],
 ): ReadonlyMap<number, readonly Row[]> {
   const rows = new Map<number, Row[]>();
-  for (const row of database.prepare<Row & { owner: number }>(sql).all(instance, JSON.stringify(keys), ...rest))
+  for (const row of database
+    .prepare<Row & { owner: number }>(sql)
+    .all(instance, JSON.stringify(keys), ...rest))
     append(rows, row.owner, row);
   return rows;
 }

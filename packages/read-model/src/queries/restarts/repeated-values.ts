@@ -54,7 +54,9 @@ export function repeatedValuesOf(
     }
   }
   const lists = [...leavesByName].map(([name, leaves]) => ({ name, value: `[${leaves.join()}]` }));
-  return JSON.stringify([...wholes, ...lists].map((each): WrittenValue => ({ ...each, origin: 'restart', isInitial: 0 })));
+  return JSON.stringify(
+    [...wholes, ...lists].map((each): WrittenValue => ({ ...each, origin: 'restart', isInitial: 0 })),
+  );
 }
 
 /** Each wanted string or number inside the objects and lists that lead to it. The many versions of a variable share most of these. */

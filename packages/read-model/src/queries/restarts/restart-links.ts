@@ -31,6 +31,8 @@ export const RESTART_LINKS = internalQuery<RestartLinksQuery, FoundRestarts>((da
       processInstanceKey: keyTextOf(instance),
       from: RESTART_POINTS[point] ?? 'BEGINNING',
     }));
-  const gaps = database.prepare<{ ms: number | null }>('SELECT max(completeSinceMs) AS ms FROM partitions').get();
+  const gaps = database
+    .prepare<{ ms: number | null }>('SELECT max(completeSinceMs) AS ms FROM partitions')
+    .get();
   return [{ links, completeSinceMs: gaps?.ms ?? 0 }];
 });

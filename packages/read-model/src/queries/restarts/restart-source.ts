@@ -19,7 +19,13 @@ import { ACTIVE, type UnknownOutcome } from '../../storage/states.js';
 import { internalQuery } from '../erasure/internal-query.js';
 import { askOwnerOfInstance, type QueryDefinition } from '../query-definition.js';
 import { keyOf, keyTextOf } from '../result-rows.js';
-import { canceledElementsOf, cancellationOf, runsOf, UNLISTED_CONTENT, variablesAt } from './canceled-elements.js';
+import {
+  canceledElementsOf,
+  cancellationOf,
+  runsOf,
+  UNLISTED_CONTENT,
+  variablesAt,
+} from './canceled-elements.js';
 import { repeatedValuesOf } from './repeated-values.js';
 
 export interface RestartSourceQuery {
@@ -95,7 +101,11 @@ function readSource(database: Database, row: SourceRow, from: RestartPoint): Res
   const [businessId, tags] = [row.businessId ?? '', JSON.parse(row.tags ?? '[]') as readonly string[]];
   const eventVariables = from === 'BEGINNING' ? (firstElement?.variables ?? []) : [];
   // A loop that runs again gets none of its variables.
-  const certain = [firstVariables, eventVariables, ...elements.flatMap((each) => (UNLISTED_CONTENT.includes(each.type) ? [] : [each.variables]))];
+  const certain = [
+    firstVariables,
+    eventVariables,
+    ...elements.flatMap((each) => (UNLISTED_CONTENT.includes(each.type) ? [] : [each.variables])),
+  ];
   return {
     from,
     startedBy: row.startedBy ?? '',
@@ -104,9 +114,13 @@ function readSource(database: Database, row: SourceRow, from: RestartPoint): Res
     gap: gapOf(database, row) ?? gapOfCancellation(from, cancellation !== undefined, elements.length),
     isMigrated: done.includes('MIGRATE') || runs.some(({ isOfVersion }) => !isOfVersion),
     wasSuspended: done.lastIndexOf('SUSPEND') > done.lastIndexOf('RESUME'),
-    hasRuntimeInstructions: changes.some(({ description }) => description?.includes(RUNTIME_INSTRUCTIONS_LABEL)),
+    hasRuntimeInstructions: changes.some(({ description }) =>
+      description?.includes(RUNTIME_INSTRUCTIONS_LABEL),
+    ),
     continuation:
-      row.point === RESTART_POINTS.indexOf('CANCELLATION') ? { hasFirstVariables: row.hasFirstVariables === 1 } : null,
+      row.point === RESTART_POINTS.indexOf('CANCELLATION')
+        ? { hasFirstVariables: row.hasFirstVariables === 1 }
+        : null,
     firstVariables,
     firstElement,
     messageLock: lock === undefined ? null : { holderKey: keyTextOf(lock.holder) },
@@ -123,7 +137,9 @@ function readSource(database: Database, row: SourceRow, from: RestartPoint): Res
         ...tags,
         ...elements.flatMap(({ variables }) => variables.flatMap(([, value]) => value ?? [])),
         ...elements.flatMap(({ userTask }) => userTask?.assignee ?? []),
-        ...elements.flatMap(({ subscriptions }) => subscriptions.flatMap((each) => [each.messageName, each.correlationKey])),
+        ...elements.flatMap(({ subscriptions }) =>
+          subscriptions.flatMap((each) => [each.messageName, each.correlationKey]),
+        ),
       ],
     ),
   };
@@ -135,9 +151,15 @@ function firstElementOf(database: Database, instance: number): RestartSource['fi
     .get(instance);
   if (row === undefined) return null;
   const type = BPMN_ELEMENT_TYPES[row.type] ?? 'UNSPECIFIED';
-  const end = database.prepare<{ position: number }>(END_OF_EVENT_VARIABLES).get(instance, row.key, row.startedMs);
+  const end = database
+    .prepare<{ position: number }>(END_OF_EVENT_VARIABLES)
+    .get(instance, row.key, row.startedMs);
   const position = type === 'START_EVENT' ? (end?.position ?? 0) : 0;
-  return { elementId: row.elementId, type, variables: variablesAt(database, instance, [row.key], position).get(row.key) ?? [] };
+  return {
+    elementId: row.elementId,
+    type,
+    variables: variablesAt(database, instance, [row.key], position).get(row.key) ?? [],
+  };
 }
 
 function gapOf(database: Database, row: SourceRow): string | undefined {
@@ -146,7 +168,9 @@ function gapOf(database: Database, row: SourceRow): string | undefined {
   const isInGap = readGaps(database, partitionOfKey(row.key as Key)).some(
     (gap) => gap.fromPosition <= (row.until ?? Infinity) && gap.untilPosition >= row.since,
   );
-  return isInGap || row.isOutcomeUnknown === 1 ? 'The history has a gap in the time in which it ran.' : undefined;
+  return isInGap || row.isOutcomeUnknown === 1
+    ? 'The history has a gap in the time in which it ran.'
+    : undefined;
 }
 
 function gapOfCancellation(from: RestartPoint, isKnown: boolean, elementCount: number): string | null {

@@ -14,7 +14,8 @@ export const RESTART_OPERATIONS = [
   operation({
     method: 'POST',
     path: '/grevy/process-instances/{processInstanceKey}/restart-dry-run',
-    summary: 'Where a restart of an ended instance would go on, what would differ, and why it would be refused',
+    summary:
+      'Where a restart of an ended instance would continue, what would differ, and why it would be refused',
     writes: false,
     permission,
     body: optionalJsonBody(restartRequest),
@@ -27,14 +28,16 @@ export const RESTART_OPERATIONS = [
   operation({
     method: 'POST',
     path: '/grevy/process-instances/{processInstanceKey}/restart',
-    summary: 'Start an ended instance again, where it was canceled or from the beginning; a repetition starts nothing',
+    summary:
+      'Start an ended instance again, where it was canceled or from the beginning; a repetition starts nothing',
     writes: true,
     permission,
     body: optionalJsonBody(restartRequest),
     response: ok(restartResult),
     handle: async ({ path: { processInstanceKey: key }, body }, call) => {
       const { refusals, restartedAs, ...result } = await restart(key, body, false, call);
-      if (refusals.length === 0 && restartedAs !== null) return { ...result, processInstanceKey: restartedAs };
+      if (refusals.length === 0 && restartedAs !== null)
+        return { ...result, processInstanceKey: restartedAs };
       const reasons = refusals.map(({ message }) => message).join(' ');
       throw conflict(`Process instance ${key} cannot be restarted. ${reasons}`);
     },

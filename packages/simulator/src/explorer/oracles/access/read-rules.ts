@@ -149,7 +149,15 @@ export const READ_RULES: Rules = {
       '/statistics/element-instances',
       '/statistics/wait-states',
     ),
-    ...below(`GET /grevy${INSTANCE}`, '/waiting-reasons', '/steps', '/events', '/history', '/moment', '/restart'),
+    ...below(
+      `GET /grevy${INSTANCE}`,
+      '/waiting-reasons',
+      '/steps',
+      '/events',
+      '/history',
+      '/moment',
+      '/restart',
+    ),
     `POST ${INSTANCE}/incidents/search`,
   ),
   // The caller also needs the tenant.
