@@ -32,7 +32,6 @@ describe.skipIf(CHROMIUM === undefined)('the page of a canceled instance', { tim
     await page.getByRole('button', { name: 'Restart…' }).click();
     await page.getByText("The timer 'late' begins again.").waitFor();
     expect(await confirm.isDisabled()).toBe(true);
-    if (process.env.SHOT) await page.screenshot({ path: process.env.SHOT });
     await page.getByLabel('Run pack again as a whole').check();
     await confirm.click();
 

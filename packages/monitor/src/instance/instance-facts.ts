@@ -69,7 +69,7 @@ export async function instanceFacts(key: string, signal: AbortSignal): Promise<F
     get<Items<WaitState>>(`/grevy/process-instances/${of}/waiting-reasons`, signal),
     momentAt(key, undefined, signal),
     get<InstanceSteps>(`/grevy/process-instances/${of}/steps`, signal),
-    // The links are read from all partitions, and the page is of use while another one is down.
+    // The links of an ended instance are read from all partitions, and the page is of use while another one is down.
     get<RestartLinks>(`/grevy/process-instances/${of}/restart`, signal).catch(() => undefined),
     found.then(({ processInstanceKey }) =>
       post<SearchPage<ListedInstance>>(

@@ -67,7 +67,11 @@ export async function restart(
   const refused = (...refusals: readonly RestartRefusal[]) => ({ ...nothing, refusals });
   const unfit = stateRefusal(instance, from);
   if (unfit !== undefined) return refused(unfit);
-  const found = await readModel.ask('restart-links', { processInstanceKey: sourceKey }, FULL_ACCESS);
+  const found = await readModel.ask(
+    'restart-links',
+    { processInstanceKey: sourceKey, hasEnded: true },
+    FULL_ACCESS,
+  );
   const earlier = found.flatMap(({ links }) => links).find((link) => link.sourceKey === sourceKey);
   if (earlier !== undefined) {
     const restartedAs = earlier.processInstanceKey;
@@ -112,11 +116,11 @@ export async function restart(
 }
 
 export async function linksOf(key: string, call: Call): Promise<RestartLinks> {
-  const { processInstanceKey } = await entity('process-instances', key, call);
+  const { processInstanceKey, endDate } = await entity('process-instances', key, call);
   const readModel = await call.readModel();
   // An older broker does not know the query, and has no restarts.
   const found = areAllUpgraded(call)
-    ? await readModel.ask('restart-links', { processInstanceKey }, FULL_ACCESS)
+    ? await readModel.ask('restart-links', { processInstanceKey, hasEnded: endDate !== null }, FULL_ACCESS)
     : [];
   const links = found.flatMap((each) => each.links);
   return {

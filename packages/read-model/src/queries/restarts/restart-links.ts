@@ -3,10 +3,13 @@ import type { RestartPoint } from '@grevy/api';
 import { RESTART_POINTS } from '@grevy/protocol';
 import type { InstanceRestartRow } from '../../entities/restarts/row.js';
 import { internalQuery } from '../erasure/internal-query.js';
+import { askOwnerOfInstance, type QueryDefinition } from '../query-definition.js';
 import { keyOf, keyTextOf } from '../result-rows.js';
 
 export interface RestartLinksQuery {
   readonly processInstanceKey: string;
+  /** Only an ended instance can have a successor, which may be on any partition. */
+  readonly hasEnded: boolean;
 }
 
 /** The result of one shard. */
@@ -20,7 +23,7 @@ export interface FoundRestarts {
   readonly completeSinceMs: number;
 }
 
-export const RESTART_LINKS = internalQuery<RestartLinksQuery, FoundRestarts>((database, query) => {
+const ON_ALL_SHARDS = internalQuery<RestartLinksQuery, FoundRestarts>((database, query) => {
   const links = database
     .prepare<Pick<InstanceRestartRow, 'instance' | 'source' | 'point'>>(
       'SELECT instance, source, point FROM instanceRestarts WHERE instance = ?1 OR source = ?1',
@@ -36,3 +39,8 @@ export const RESTART_LINKS = internalQuery<RestartLinksQuery, FoundRestarts>((da
     .get();
   return [{ links, completeSinceMs: gaps?.ms ?? 0 }];
 });
+
+export const RESTART_LINKS: QueryDefinition<RestartLinksQuery, readonly FoundRestarts[]> = {
+  ...ON_ALL_SHARDS,
+  merge: (query, shards) => (query.hasEnded ? ON_ALL_SHARDS.merge : askOwnerOfInstance)(query, shards),
+};
