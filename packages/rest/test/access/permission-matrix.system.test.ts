@@ -48,8 +48,8 @@ function permittedFor({ permission, path }: Pick<Operation, 'permission' | 'path
     const grants = permission.perResource.map((each) => [each, IDS[each.split('.')[0]] ?? ['*']]);
     // Sent messages belong to no process, so the overview shows them only with a permission of their own.
     if (path === '/grevy/messages/search') grants.push(['MESSAGE.READ', ['*']]);
-    // The events of a connector tell about instances.
-    if (path === '/grevy/connectors')
+    // The events of a connector tell about instances, and a restart reads its source.
+    if (path === '/grevy/connectors' || path?.includes('/restart'))
       grants.push(['PROCESS_DEFINITION.READ_PROCESS_INSTANCE', IDS.PROCESS_DEFINITION]);
     return caller('permitted', Object.fromEntries(grants));
   }
@@ -63,8 +63,7 @@ function permittedFor({ permission, path }: Pick<Operation, 'permission' | 'path
     }),
   };
   const forLists = path?.startsWith('/grevy/documents') && { 'AUDIT_LOG.READ': ['*'] };
-  const forSource = path?.includes('/restart') && { 'PROCESS_DEFINITION.READ_PROCESS_INSTANCE': ['*'] };
-  return caller('permitted', { [first]: ['*'], ...forItems, ...forLists, ...forSource });
+  return caller('permitted', { [first]: ['*'], ...forItems, ...forLists });
 }
 
 let server: Awaited<ReturnType<typeof startAuthorizedApi>>;
