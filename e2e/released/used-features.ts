@@ -238,6 +238,12 @@ export async function useFeatures(
       .toBe({ ...NEW_FIELD_STATUSES, released: 404, upgraded: 200 }[stage]);
   }
 
+  // The previous release has no such route, and a restart needs level 11.
+  await call('POST', `/process-instances/${moved.processInstanceKey}/cancellation`);
+  const restart = async () =>
+    (await send(server, 'POST', `/grevy/process-instances/${moved.processInstanceKey}/restart`)).status;
+  await expect.poll(restart, EVENTUALLY).toBe({ ...NEW_FIELD_STATUSES, released: 404, upgraded: 200 }[stage]);
+
   for (const change of ['suspension', 'resumption', 'suspension']) {
     await call('POST', `/process-instances/${waiting.processInstanceKey}/${change}`, {});
   }
@@ -257,5 +263,5 @@ export async function useFeatures(
   await call('POST', '/grevy/ready-roles', clerk);
   await call('DELETE', `/users/${user}`);
   await call('DELETE', `/global-task-listeners/${name}`);
-  return INSTANCES - 1;
+  return INSTANCES;
 }

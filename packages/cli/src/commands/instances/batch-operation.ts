@@ -57,8 +57,8 @@ export interface Change<Row> {
   readonly dryRun?: Send<Row>;
   /** Finds the rows whose change was accepted but has not helped. They count as failed. */
   readonly verify?: (changed: readonly Row[]) => Promise<readonly Failed[]>;
-  /** Prints the result of a dry run, where that is more than the list of rows. */
-  readonly preview?: (rows: readonly Row[]) => Promise<void>;
+  /** Prints the result of a dry run, where that is more than the list of rows. The notes name the rows that are left out. */
+  readonly preview?: (rows: readonly Row[], notes: readonly string[]) => Promise<void>;
   /** Lines that a person should read before confirming. */
   readonly warnings?: (rows: readonly Row[]) => Promise<readonly string[]>;
   /** Runs after the confirmation, before the first row is changed. */
@@ -88,11 +88,12 @@ export async function runBatchOperation<Row extends object>(
   const matching = await selected(rest, change);
   const found = (await change.concerned?.(matching)) ?? matching;
   const { rows, leftOut } = change.narrow?.(found) ?? { rows: found, leftOut: [] };
-  if (options.dryRun === true && change.preview !== undefined) return change.preview(rows);
+  const notes = reasons(leftOut, noun, 'would be left out');
+  if (options.dryRun === true && change.preview !== undefined) return change.preview(rows, notes);
   if (options.dryRun === true) return printDryRun({ rows, leftOut }, change, options);
   if (rows.length > 0 && options.yes !== true && !change.isCertain) {
     const question = [
-      ...reasons(leftOut, noun, 'would be left out'),
+      ...notes,
       ...((await change.warnings?.(rows)) ?? []),
       `${verb} ${formatObject(rows.length, change)}`,
     ].join('\n');
@@ -168,7 +169,8 @@ async function selected<Row extends object>(
   }
 }
 
-async function sendAll<Row extends object>(
+/** Sends a request for each row, a few at a time, and shows the progress. */
+export async function sendAll<Row extends object>(
   rows: readonly Row[],
   send: Send<Row>,
   keyField: keyof Row,

@@ -24,7 +24,8 @@ export function openConditionalSubscriptions(
     const key = processing.newEvent('CONDITIONAL_SUBSCRIPTION', 'CREATED', value);
     return processing.state.conditionalSubscriptions.table.getOrThrow(key);
   });
-  evaluateConditions(processing, context.value.processInstanceKey, opened);
+  if (context.restored?.hasEvaluatedConditions !== true)
+    evaluateConditions(processing, context.value.processInstanceKey, opened);
 }
 
 /** The record value with which an element instance waits for one of its conditional events. */
