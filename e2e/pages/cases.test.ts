@@ -164,6 +164,45 @@ describe.skipIf(CHROMIUM === undefined)('cases in the monitor', { timeout: 120_0
     expect((await started).postDataJSON().filter.processInstanceKey.$in).toHaveLength(1);
   });
 
+  it('lists each case once, and selects only the listed instances', async () => {
+    const models = modelToXml(`process trip
+      begin: startEvent
+      call: callActivity calls=booking
+      g1: begin -> call
+    process booking
+      first: startEvent
+      book: serviceTask type=book
+      g2: first -> book`);
+    await deployed(server, models, 'trip.bpmn', headers);
+    for (const variables of [{ name: 'Schroeder' }, { name: 'Ute Schröder' }])
+      await post('/process-instances', { processDefinitionId: 'trip', variables });
+    const page = await signIn('root', '/processes?q=Schroeder');
+    const processes = () =>
+      expect.poll(() => page.locator('[data-row] .c-process').allInnerTexts(), { timeout: 20_000 });
+    await processes().toEqual(['trip', 'trip']);
+    expect(await page.locator('[data-row] mark').allInnerTexts()).toEqual(['Schroeder', 'Schröder']);
+
+    await page.getByRole('checkbox', { name: 'Select all' }).check();
+    await button(page, 'Cancel…').click();
+    await page.route(/\/cancellation$/, (route) => route.abort());
+    const started = page.waitForRequest(/\/v2\/process-instances\/cancellation$/);
+    await page.getByRole('dialog').locator('footer .danger').click();
+    expect((await started).postDataJSON().filter.processInstanceKey.$in).toHaveLength(1);
+
+    await page.reload();
+    await button(page, 'List its called instances too').click();
+    await processes().toHaveLength(4);
+  });
+
+  it.each(['?process=Claim', '?q=process%3AClaim'])(
+    'offers the process in other capitals for %s',
+    async (query) => {
+      const page = await signIn('rita', `/processes${query}`);
+      await page.locator('p', { hasText: 'Did you mean' }).getByRole('link', { name: 'claim' }).click();
+      await page.locator('[data-row] .c-case', { hasText: ANA }).waitFor();
+    },
+  );
+
   it('shows variables whole, copies them, and links documents', async () => {
     const page = await signIn('olga', `/processes/${key}`);
     const copied = async (name) => {

@@ -65,6 +65,9 @@ export const MAX_REASSIGNED_TASKS = 1_000;
 /** Characters of `taskContextDisplayName` that name a case. */
 export const MAX_CASE_NAME_LENGTH = 300;
 
+/** The IDs of the same length that are compared with a process ID that has found nothing. Beyond them, a hint may be missing. */
+export const MAX_COMPARED_PROCESS_IDS = 1_000;
+
 /** Characters of a value such as `orderId`. A longer value does not name a case. */
 export const MAX_IDENTIFIER_LENGTH = 60;
 

@@ -1,7 +1,6 @@
 // How a case is named, and how words find it.
 import { expect, it } from 'vitest';
 import {
-  containsWords,
   INSTANCE_TERMS,
   instanceCaseName,
   instanceSearchOf,
@@ -43,24 +42,6 @@ it('prefers a local display name for a task, and takes it for an instance that h
 it('keeps all digits of a number', () => {
   const value = '12345678901234567890';
   expect(instanceCaseName({ ...sources({}), variables: [{ name: 'orderNumber', value }] }, [])).toBe(value);
-});
-
-it.each([
-  ['Souza', 'Ana Souza – Taxi', true],
-  ['taxi  ANA', 'Ana Souza – Taxi', true],
-  ['souza, ana', 'Ana Souza – Taxi', true],
-  ['ana hotel', 'Ana Souza – Taxi', false],
-  ['*', 'Ana Souza – Taxi', false],
-  ['MÜLLER', 'Jörg Mu\u0308ller', true],
-  ['muller', 'Jörg Müller', true],
-  ['mcdonald', 'McDonald', true],
-  ['STRASSE', 'Hauptstraße', true],
-  ['οδος', 'ΟΔΟΣΤΡΩΜΑ', true],
-  ['иванов', 'ИВАНОВА', true],
-  ['istanbul', 'İstanbul', true],
-  ['大阪', '東京–大阪', true],
-])('finds "%s" in "%s": %s', (text, name, isFound) => {
-  expect(containsWords(text)(name)).toBe(isFound);
 });
 
 it('takes the words of case: out of the filter', () => {

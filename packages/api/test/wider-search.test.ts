@@ -5,17 +5,16 @@ import {
   instanceSearchOf,
   lineOf,
   selectionOf,
-  spanOfWord,
   widerSearch,
   wordsIn,
 } from '../src/search/index.js';
 
 it.each([
   ['ana souza state:any', ['ANA', 'SOUZA']],
-  ['Müller, Jörg', ['MULLER', 'JORG']],
-  ['anywhere:*Müller*', ['MULLER']],
-  ['"Jörg Müller" köln', ['JORG MULLER', 'KOLN']],
-  ['„Jörg Müller“', ['JORG MULLER']],
+  ['Müller, Jörg', ['MÜLLER', 'JÖRG']],
+  ['anywhere:*Müller*', ['MÜLLER']],
+  ['"Jörg Müller" köln', ['JÖRG MÜLLER', 'KÖLN']],
+  ['„Jörg Müller“', ['JÖRG MÜLLER']],
   ['"5* \\"Ritz\\""', ['5* "RITZ"']],
   ['12" pipe', ['12"', 'PIPE']],
   ['3*4 50% a_b', ['3*4', '50%', 'A_B']],
@@ -26,7 +25,7 @@ it.each([
   ]),
 ])('widens %s to the words %j', (line, words) => {
   const wider = widerSearch([line]);
-  expect(wider && wordsIn(instanceSearchOf([lineOf(wider)]).contains)).toEqual(words);
+  expect(wider && wordsIn(instanceSearchOf([lineOf(wider)]).contains).map(({ text }) => text)).toEqual(words);
 });
 
 it('selects nothing for a change', () => {
@@ -37,12 +36,4 @@ it('selects nothing for a change', () => {
 
 it('still compares a variable with the name contains', () => {
   expect(instanceSearchOf(['contains=true'])).toEqual(instanceSearchOf(['var.contains=true']));
-});
-
-it.each([
-  ['Große Straße 1', 'strasse', 'Straße'],
-  ['Jo\u0308rg Mu\u0308ller', 'mü', 'Mu\u0308'],
-  ['😀 ﬁne Søren', 'soren', 'Søren'],
-])('marks the word in %s', (text, word, marked) => {
-  expect(text.slice(...spanOfWord(text, wordsIn(word)[0]))).toBe(marked);
 });

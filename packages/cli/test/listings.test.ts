@@ -102,6 +102,22 @@ describe('grevy instances', () => {
   });
 });
 
+it.each([
+  'instances process:Order',
+  'instances process:Order,other case:ana',
+  'instances Order',
+  'incidents process:Order',
+  'tasks --process Order',
+  'cancel process:Order',
+])('names the process in other capitals for: grevy %s', async (line) => {
+  const kinds = ['process-instances', 'grevy/process-instances', 'incidents', 'user-tasks'];
+  const { output } = await grevy(line, {
+    ...Object.fromEntries(kinds.map((kind) => [`POST /${kind}/search`, pageOf([])])),
+    'POST /process-definitions/search': pageOf([{ processDefinitionId: 'order' }]),
+  });
+  expect(output).toContain('! No process has the ID "Order". Did you mean "order"?');
+});
+
 describe('grevy incidents', () => {
   it.each([
     ['', [`2|1|order|pay|${PRINTED_DATE}|JOB_NO_RETRIES: Boom`]],

@@ -18,7 +18,7 @@ import { change, searchAll, useIdentityData } from '../src/admin/identity-data.j
 import { useHistoryRows } from '../src/instance/history-rows.js';
 import { play, stepOf } from '../src/instance/play.js';
 import { documentOf, textToCopy } from '../src/instance/whole-values.js';
-import { widerLineOf } from '../src/instances/find-instances.js';
+import { isSearchForCases, widerLineOf } from '../src/instances/find-instances.js';
 import { useStableRows } from '../src/instances/stable-rows.js';
 import { useWaitStates } from '../src/instances/wait-states.js';
 import { saveFile } from '../src/parts/save-file.js';
@@ -333,6 +333,13 @@ describe('the search line', () => {
     ['contains:berg', undefined, 'contains:berg'],
   ])('searches parts of values for "%s" after the exact rows and total %j: %s', (line, exact, wider) => {
     expect(widerLineOf(line, exact && { rows: Array(exact[0]), total: exact[1] })).toBe(wider);
+  });
+
+  it('lists each case once, unless the line or the page asks for particular instances', () => {
+    const forCases = ['berg', 'case:berg state:active', 'contains:berg started:2026-12-01'];
+    const others = ['state:active', 'berg process:*', 'berg state:incident', 'berg at:check'];
+    expect([...forCases, ...others].filter((line) => isSearchForCases(line, {}))).toEqual(forCases);
+    expect(isSearchForCases('berg', { processDefinitionId: 'order' })).toBe(false);
   });
 });
 

@@ -18,14 +18,17 @@ beforeAll(() => {
   database.exec(`
     INSERT INTO processes VALUES (1, 'order', 'a'), (2, 'order', 'b');
     INSERT INTO definitions (key, process, version, resourceName, isDeleted) VALUES (1, 1, 1, '', 0), (2, 2, 1, '', 0);
-    INSERT INTO names VALUES (1, 'total');
+    INSERT INTO names VALUES (1, 'total'), (2, 'due');
     INSERT INTO instanceCounts VALUES (1, 1, 1000000);
     WITH RECURSIVE numbers (n) AS (SELECT 0 UNION ALL SELECT n + 1 FROM numbers WHERE n + 1 < ${INSTANCES})
     INSERT INTO processInstances (key, definition, process, startedMs, since, state, incidents, tags, businessId)
       SELECT ${makeKey(1, 2)} + 2 * n, 1 + (n % 4 = 0), 1 + (n % 4 = 0), n + 1, 1, 1, 0,
         iif(n % 2 = 0, '["web"]', '["webshop"]'), iif(n < 30, 'B-' || (n % 7), NULL) FROM numbers;
     INSERT INTO variables (key, instance, name, value, isTruncated, changedMs, since)
-      SELECT key + 1, key, 1, startedMs - 101, 0, 0, 1 FROM processInstances`);
+      SELECT key + 1, key, 1, startedMs - 101, 0, 0, 1 FROM processInstances;
+    INSERT INTO variables (key, instance, name, value, isTruncated, changedMs, since)
+      SELECT key + ${2 * INSTANCES + 1}, key, 2, json_quote(replace(date('2026-01-01', ((startedMs - 1) / 72) || ' days'), '-',
+        substr('-./', 1 + startedMs % 3, 1))), 0, 0, 1 FROM processInstances`);
 });
 afterAll(() => database.close());
 
@@ -44,6 +47,28 @@ it('finds the few numbers beyond a bound without reading the others', () => {
     totalItems: 10,
     hasMoreTotalItems: false,
   });
+});
+
+it.each([
+  ['$gt', '2026-11-28', 24 + 72],
+  ['$gte', '2026/11/30', 24],
+  ['$lt', '2026-01-02', 72],
+  ['$lte', '2026.01.02', 144],
+])(
+  'finds the dates %s %s, with any separator, without reading the rest of the year',
+  (operator, value, count) => {
+    const due = { kind: 'value', path: 'due', comparison: { operator, value } };
+    expect(readingAtMost(3_000, () => newest(due)).totalItems).toBe(count);
+  },
+);
+
+it.each([
+  ['$gt', '2025-12-31'],
+  ['$gte', '2026-01'],
+  ['$lt', '2027-01-01'],
+])('finds the dates %s %s across the turn of a year', (operator, value) => {
+  const due = { kind: 'value', path: 'due', comparison: { operator, value } };
+  expect(newest({ kind: 'all', filters: [due, total('$lt', '-90.5')] }).totalItems).toBe(10);
 });
 
 it('caps the total only when more than 10,000 instances match', () => {

@@ -28,6 +28,8 @@ export interface CaseSources {
   readonly businessId: string | null;
   /** The variables of the process instance itself. */
   readonly variables: readonly CaseVariable[];
+  /** For a called instance, the name of its root. Only a display name of its own comes before that. */
+  readonly rootName?: string;
   /** False if the values are not masked. Otherwise a string with a hidden part names nothing. */
   readonly isMasked?: boolean;
 }
@@ -42,7 +44,7 @@ export function instanceCaseName(
   localVariables: readonly CaseVariable[],
 ): string | null {
   return caseNameOf(
-    displayNameIn(sources.variables, sources) ?? displayNameIn(localVariables, sources),
+    displayNameIn(sources.variables, sources) ?? sources.rootName ?? displayNameIn(localVariables, sources),
     sources,
   );
 }
@@ -50,7 +52,7 @@ export function instanceCaseName(
 /** The name of a user task's case. A local display name of the task comes before that of the instance. */
 export function taskCaseName(sources: CaseSources, taskVariables: readonly CaseVariable[]): string | null {
   return caseNameOf(
-    displayNameIn(taskVariables, sources) ?? displayNameIn(sources.variables, sources),
+    displayNameIn(taskVariables, sources) ?? displayNameIn(sources.variables, sources) ?? sources.rootName,
     sources,
   );
 }

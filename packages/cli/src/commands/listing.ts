@@ -6,6 +6,7 @@ import { DEFAULT_LISTED_ROWS, MAX_LISTED_ROWS } from '../limits.js';
 import { UsageFailure } from '../terminal/failure.js';
 import { lineWidth, printResult, type OutputOptions } from '../terminal/output.js';
 import { tableText, type Column } from '../terminal/table.js';
+import { noteProcessSpelling } from './process-hint.js';
 
 export interface ListingOptions extends OutputOptions {
   readonly limit?: string;
@@ -31,6 +32,7 @@ export async function printListing<Row>(
   const page = { limit: limitOf(options.limit) };
   const found = await rest.send<SearchPage<Row>>('POST', path, { filter, sort, page });
   printRows(found, plural, columns, options, format);
+  if (found.items.length === 0 && options.json !== true) await noteProcessSpelling(rest, filter);
 }
 
 export function printRows<Row>(

@@ -7,6 +7,7 @@ import {
   idOf,
   searchPathOf,
 } from '@grevy/api/identity';
+import { containsWords } from '@grevy/api/search';
 import { searchAll, useIdentityData, useSecurity } from './identity-data.js';
 import { capitalized, isExternal } from './words.js';
 
@@ -55,9 +56,8 @@ export function IdentityChoice<Type extends IdentityType>({
   const path = security === undefined || isExternal(type, security) ? undefined : searchPathOf(type);
   const items = useIdentityData(path, (signal) => searchAll<IdentityItem>(path ?? '', signal)).value;
   const typed = id.trim();
-  const suggested = (items ?? []).filter((item) =>
-    Object.values(item).join(' ').toLowerCase().includes(typed.toLowerCase()),
-  );
+  const hasWords = containsWords(typed);
+  const suggested = (items ?? []).filter((item) => hasWords(Object.values(item).join(' ')));
   // The server accepts a user who does not exist yet as a member, so a typing mistake would go unnoticed.
   const isUnknown = typed !== '' && items?.some((item) => idOf(type, item) === typed) === false;
   return (

@@ -1,4 +1,5 @@
 /** The IDs of deployed processes and decisions, and the fields that offer them. An ID that is not deployed yet can still be typed. */
+import { containsWords } from '@grevy/api/search';
 import { useState } from 'preact/hooks';
 import { searchAll, useIdentityData } from './identity-data.js';
 
@@ -31,7 +32,8 @@ export function useKnownIds(resourceType: string): ReadonlyMap<string, string> |
 }
 
 function matching(known: Iterable<readonly [string, string]>, typed: string) {
-  return [...known].filter((texts) => texts.join(' ').toLowerCase().includes(typed.toLowerCase()));
+  const hasWords = containsWords(typed);
+  return [...known].filter((texts) => hasWords(...texts));
 }
 
 interface IdFieldProps {

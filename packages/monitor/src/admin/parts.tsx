@@ -1,5 +1,6 @@
 /** What the screens of the admin page are made of. */
 import { type Identity, IDENTITY_KINDS } from '@grevy/api/identity';
+import { containsWords } from '@grevy/api/search';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { numberText } from '../format/numbers.js';
@@ -105,8 +106,8 @@ interface TableProps<Row> {
 export function Table<Row>({ rows, columns, textOf, action, whenEmpty, hasFilter = true }: TableProps<Row>) {
   const [filter, setFilter] = useState('');
   if (rows.length === 0) return <p class="nothing">{whenEmpty}</p>;
-  const words = filter.toLowerCase().split(/\s+/);
-  const found = rows.filter((row) => words.every((word) => textOf(row).toLowerCase().includes(word)));
+  const hasWords = containsWords(filter);
+  const found = rows.filter((row) => hasWords(textOf(row)));
   return (
     <>
       {hasFilter && (rows.length >= FILTER_FROM_ROWS || filter !== '') && (

@@ -1,5 +1,6 @@
 /** What needs somebody, in words; and all processes. */
 import type { FinishedInstances, ProcessDefinition, ProcessStatistics, SearchPage } from '@grevy/api';
+import { containsWords } from '@grevy/api/search';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { DEFAULT_TENANT, toInstances, toProcess } from '../address.js';
 import { FirstStart } from '../first-start/first-start.js';
@@ -202,11 +203,10 @@ function Processes({ list, definitions }: ProcessesProps) {
   const [chosen, setRunningOnly] = useState<boolean>();
   // Where nothing runs, nothing would be shown.
   const isRunningOnly = chosen ?? list?.some((process) => runningOf(process) > 0) === true;
-  const wanted = text.trim().toLowerCase();
+  const hasWords = containsWords(text);
   const shown = list?.filter(
     (process) =>
-      (!isRunningOnly || runningOf(process) > 0) &&
-      `${nameOf(process)} ${process.processDefinitionId}`.toLowerCase().includes(wanted),
+      (!isRunningOnly || runningOf(process) > 0) && hasWords(nameOf(process), process.processDefinitionId),
   );
   return (
     <section class="procs">
@@ -255,7 +255,9 @@ function Processes({ list, definitions }: ProcessesProps) {
       )}
       {shown?.length === 0 && (
         <p class="nothing">
-          {wanted === '' ? 'No processes with active instances.' : `No process matches ‘${text.trim()}’.`}
+          {text.trim() === ''
+            ? 'No processes with active instances.'
+            : `No process matches ‘${text.trim()}’.`}
         </p>
       )}
     </section>

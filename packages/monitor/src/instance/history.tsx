@@ -1,5 +1,6 @@
 /** What happened, as events or as one bar for each element, and the slider that shows the instance as it was. */
 import type { HistoryEntry } from '@grevy/api';
+import { containsWords } from '@grevy/api/search';
 import type { ComponentChildren } from 'preact';
 import { useMemo, useRef, useState } from 'preact/hooks';
 import { setQuery } from '../address.js';
@@ -93,17 +94,14 @@ function Durations({
   const [text, setText] = useState('');
   const list = useRef<HTMLDivElement>(null);
   const { offsets, spans } = timeline;
-  const wanted = text.trim().toLowerCase();
+  const wanted = text.trim();
   // Not with every row that comes into sight: there may be 20,000.
-  const found = useMemo(
-    () =>
-      rows.filter(({ entry }) =>
-        wanted === ''
-          ? !isPassedOver(entry)
-          : `${entry.elementName} ${entry.elementId}`.toLowerCase().includes(wanted),
-      ),
-    [rows, wanted],
-  );
+  const found = useMemo(() => {
+    const hasWords = containsWords(wanted);
+    return rows.filter(({ entry }) =>
+      wanted === '' ? !isPassedOver(entry) : hasWords(`${entry.elementName} ${entry.elementId}`),
+    );
+  }, [rows, wanted]);
   const rowHeight = isNarrow() ? TOUCH_ROW_HEIGHT : ROW_HEIGHT;
   const { first, end } = useVisibleRows(list, found.length, rowHeight);
   return (

@@ -1,4 +1,5 @@
 /** The variables of an instance by scope, outermost first. The full view takes the whole page, and shows every value whole. */
+import { containsWords } from '@grevy/api/search';
 import { useState } from 'preact/hooks';
 import { setQuery } from '../address.js';
 import { Loading } from '../parts/loading.js';
@@ -34,9 +35,9 @@ export function Variables({
   editing,
 }: VariablesProps) {
   const [text, setText] = useState('');
-  const wanted = text.trim().toLowerCase();
+  const hasWords = containsWords(text);
   const all = [...(variables ?? [])].sort((a, b) => a.name.localeCompare(b.name));
-  const shown = all.filter(({ name, value }) => `${name} ${value}`.toLowerCase().includes(wanted));
+  const shown = all.filter(({ name, value }) => hasWords(name, value));
   const { isFullView, position } = context;
   const closeOnEscape = (event: KeyboardEvent) => {
     if (!isFullView || event.key !== 'Escape') return;

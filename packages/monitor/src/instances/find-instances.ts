@@ -9,6 +9,7 @@ import type {
 } from '@grevy/api';
 import {
   both,
+  CASE,
   CONTAINS,
   type Filter,
   FIND,
@@ -16,6 +17,7 @@ import {
   type InstanceOrder,
   instanceSearchOf,
   lineOf,
+  type Term,
   termsOf,
   widerSearch,
 } from '@grevy/api/search';
@@ -45,6 +47,8 @@ export interface InstanceList {
   readonly caseSearch: CaseSearch | null;
   /** Null unless words were searched in values. */
   readonly valueSearch: ValueSearch | null;
+  /** The matches that are not listed, because another instance of their case is. */
+  readonly omittedInstances: number;
 }
 
 export async function findInstances(
@@ -55,9 +59,26 @@ export async function findInstances(
   const request = { ...words, filter: both(filter, within), sort: [order], page: { limit }, reasonsOf };
   const { items, page, ...found } = await post<
     SearchPage<ListedInstance> & Omit<InstanceList, 'rows' | 'total' | 'isTotalExact'>
-  >('/grevy/process-instances/search', { ...request, variableNames: columns }, signal);
+  >(
+    '/grevy/process-instances/search',
+    { ...request, variableNames: columns, ...(isSearchForCases(line, within) && { isOnePerCase: true }) },
+    signal,
+  );
   const counted = { total: page.totalItems, isTotalExact: !page.hasMoreTotalItems };
   return { ...found, ...counted, rows: items };
+}
+
+/** Whoever types words looks for a case. A term such as `process:`, `at:` or `state:incident` asks for particular instances. */
+export function isSearchForCases(line: string, within: Filter): boolean {
+  const terms = termsOf(line, INSTANCE_TERMS);
+  const isWords = ({ name }: Term) => [FIND, CONTAINS, CASE, 'anywhere'].includes(name);
+  const isOfCase = ({ name, value }: Term) =>
+    ['state', 'started', 'ended', 'tenant'].includes(name) && !/incident/i.test(value);
+  return (
+    Object.keys(within).length === 0 &&
+    terms.some(isWords) &&
+    terms.every((term) => isWords(term) || isOfCase(term))
+  );
 }
 
 /** A line with `contains:` has no exact matches. Its filter lacks the words, and so must not select anything. */

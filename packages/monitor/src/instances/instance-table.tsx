@@ -236,7 +236,7 @@ export function InstanceTable({
           {validationError ?? rejection}
         </p>
       )}
-      <SearchNote found={found} />
+      <SearchNote found={found} line={line} />
       <div class="rows" tabIndex={-1} ref={list}>
         <table
           class={valueCount > 0 ? 'list with-values' : 'list'}

@@ -1,7 +1,8 @@
 /** What an empty list says, and what to try next. */
-import { expiryHint, lineOf, type Term, withoutVariableNames } from '@grevy/api/search';
-import { setQuery } from '../address.js';
+import { expiryHint, FIND, lineOf, type Term, withoutVariableNames } from '@grevy/api/search';
+import { setQuery, toInstances } from '../address.js';
 import { EVERYTHING } from './filter.js';
+import { ProcessHint } from './process-hint.js';
 
 /** @param text as it stands in the address; undefined for what runs */
 export function NoInstances({ text, terms }: { text: string | undefined; terms: readonly Term[] }) {
@@ -16,6 +17,17 @@ export function NoInstances({ text, terms }: { text: string | undefined; terms: 
           Remove the filter
         </button>
       </p>
+      {terms
+        .filter(({ name }) => name === 'process' || name === FIND)
+        .map((term) => (
+          <ProcessHint
+            key={term.value}
+            typed={term.value}
+            addressOf={(value) =>
+              toInstances(lineOf(terms.map((each) => (each === term ? { name: 'process', value } : each))))
+            }
+          />
+        ))}
       {expiry !== undefined && <p>{expiry}</p>}
       {wider !== undefined && (
         <p>

@@ -1,14 +1,24 @@
 /** Says how the words of a search were matched and how far the search has looked, because the rows do not show that. */
+import { setQuery } from '../address.js';
 import { counted, numberText } from '../format/numbers.js';
 import type { FoundInstances } from './use-found-instances.js';
 
 const NARROW_IT = 'add a word, or filter by state, process or start date';
 
-export function SearchNote({ found }: { found: FoundInstances }) {
+export function SearchNote({ found, line }: { found: FoundInstances; line: string }) {
   const note = noteOf(found);
-  return note === undefined ? null : (
+  return note === undefined && !found.hasOmitted ? null : (
     <p class="search-note" role="status">
       {note}
+      {found.hasOmitted && (
+        <>
+          {' '}
+          Each case is listed once.{' '}
+          <button type="button" class="link" onClick={() => setQuery({ q: `${line} process:*` })}>
+            List its called instances too
+          </button>
+        </>
+      )}
     </p>
   );
 }

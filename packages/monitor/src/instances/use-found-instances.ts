@@ -1,6 +1,6 @@
 /** The instances that a filter line finds: the exact matches, followed by those that only contain its words. */
 import type { ListedInstance } from '@grevy/api';
-import { instanceSearchOf, wordsIn } from '@grevy/api/search';
+import { instanceSearchOf, type SearchWord, wordsIn } from '@grevy/api/search';
 import { useRef } from 'preact/hooks';
 import { type Concerns, useQuery } from '../server/use-query.js';
 import {
@@ -8,6 +8,7 @@ import {
   type InstanceList,
   type InstanceQuery,
   isOnlyWider,
+  isSearchForCases,
   widerLineOf,
 } from './find-instances.js';
 
@@ -17,11 +18,13 @@ export interface FoundInstances {
   readonly wider: InstanceList | undefined;
   readonly isWiderPending: boolean;
   /** The words of the wider search. */
-  readonly words: readonly string[];
+  readonly words: readonly SearchWord[];
   /** Undefined until a list is known. */
   readonly rows: readonly ListedInstance[] | undefined;
   /** The keys of the wider matches that are no exact ones, on all pages. */
   readonly widerKeys: readonly string[];
+  /** Whether more instances of the listed cases match. */
+  readonly hasOmitted: boolean;
   readonly rejection: string | undefined;
 }
 
@@ -39,9 +42,13 @@ export function useFoundInstances(query: InstanceQuery | undefined, concerns: Co
       ? concerns(change)
       : change.processInstanceKeys.some((key) => widerKeys.includes(key)),
   );
+  const repeated = repeatedKeys(exact.list?.rows ?? [], wider.list?.rows ?? [], query);
   const widerKeys: readonly string[] =
-    wider.list?.caseSearch?.processInstanceKeys.filter((key) => !exactKeys.has(key)) ?? [];
-  const widerRows = wider.list?.rows.filter(({ processInstanceKey }) => !exactKeys.has(processInstanceKey));
+    wider.list?.caseSearch?.processInstanceKeys.filter((key) => !repeated.has(key)) ?? [];
+  const widerRows = wider.list?.rows.filter(({ processInstanceKey }) => !repeated.has(processInstanceKey));
+  const omitted = (wider.list?.caseSearch?.processInstanceKeys ?? []).filter(
+    (key) => repeated.has(key) && !exactKeys.has(key),
+  );
   return {
     exact: exact.list,
     wider: wider.list,
@@ -49,8 +56,23 @@ export function useFoundInstances(query: InstanceQuery | undefined, concerns: Co
     words: widerLine === undefined ? [] : wordsIn(instanceSearchOf([widerLine]).contains ?? ''),
     rows: widerRows === undefined ? exact.list?.rows : [...(exact.list?.rows ?? []), ...widerRows],
     widerKeys,
+    hasOmitted:
+      omitted.length + (exact.list?.omittedInstances ?? 0) + (wider.list?.omittedInstances ?? 0) > 0,
     rejection: exact.rejection ?? wider.rejection,
   };
+}
+
+/** The keys of the wider matches that an exact match stands for: its own, and in a search for cases the others of its case. */
+function repeatedKeys(
+  exact: readonly ListedInstance[],
+  wider: readonly ListedInstance[],
+  query: InstanceQuery | undefined,
+): ReadonlySet<string> {
+  const keyOf = ({ processInstanceKey }: ListedInstance) => processInstanceKey;
+  if (query === undefined || !isSearchForCases(query.line, query.within)) return new Set(exact.map(keyOf));
+  const rootOf = (row: ListedInstance) => row.rootProcessInstanceKey ?? row.processInstanceKey;
+  const roots = new Set(exact.map(rootOf));
+  return new Set([...roots, ...[...exact, ...wider].filter((row) => roots.has(rootOf(row))).map(keyOf)]);
 }
 
 /** The rows stay while more rows or other columns of the same search are on their way. */

@@ -2,7 +2,7 @@
 import type { ValueMatch } from '@grevy/api';
 import { variableNamesIn } from '@grevy/api/history-exports';
 import { MAX_VARIABLE_COLUMNS } from '@grevy/api/limits';
-import { spanOfWord } from '@grevy/api/search';
+import type { SearchWord } from '@grevy/api/search';
 import { useState } from 'preact/hooks';
 import { setQuery, useAddress } from '../address.js';
 import { Dialog } from '../parts/dialog.js';
@@ -46,7 +46,7 @@ export function ColumnsDialog() {
 export interface ValueColumns {
   readonly hasMatches: boolean;
   readonly names: readonly string[];
-  readonly words: readonly string[];
+  readonly words: readonly SearchWord[];
   readonly matchesOf: (processInstanceKey: string) => readonly ValueMatch[];
   readonly textOf: (processInstanceKey: string, name: string) => string | undefined;
 }
@@ -109,10 +109,10 @@ export function ValueCells({ columns, instanceKey }: { columns: ValueColumns; in
   );
 }
 
-function Marked({ text, words }: { text: string; words: readonly string[] }) {
+function Marked({ text, words }: { text: string; words: readonly SearchWord[] }) {
   const [word, ...others] = words;
   if (word === undefined) return <>{text}</>;
-  const span = spanOfWord(text, word);
+  const span = word.spanIn(text);
   if (span === undefined) return <Marked text={text} words={others} />;
   return (
     <>

@@ -3,6 +3,7 @@ import type { Items, JobActivity, JobPolicy, JobType, ListedProblem } from '@gre
 import { CONNECTOR_NAMES } from '@grevy/api/connector-types';
 import { problemsOfJobType } from '@grevy/api/job-problems';
 import { formatUnchecked } from '@grevy/api/problem-words';
+import { containsWords } from '@grevy/api/search';
 import { useEffect, useState } from 'preact/hooks';
 import { counted } from '../format/numbers.js';
 import { formatRejection } from '../format/rejections.js';
@@ -117,10 +118,11 @@ function Table({ open, activity, problems, policies, filter, onChange }: TablePr
     return CONNECTOR_NAMES.has(type) && !isUsed && !policies.some(({ jobType }) => jobType === type);
   };
   const rankOf = (type: string) => (problemsByType.get(type)?.length ? 0 : isUnusedConnector(type) ? 2 : 1);
+  const hasWords = containsWords(filter);
   const types = [
     ...new Set([...policies.map(({ jobType }) => jobType), ...statuses.keys(), ...activities.keys()]),
   ]
-    .filter((type) => type.toLowerCase().includes(filter.toLowerCase()))
+    .filter((type) => hasWords(type))
     .sort((one, other) => rankOf(one) - rankOf(other));
   if (types.length === 0)
     return (

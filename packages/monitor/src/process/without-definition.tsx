@@ -1,5 +1,7 @@
 /** The page of a process of which no definition is found: it does not exist, or this person may read only its instances. */
+import { toProcess } from '../address.js';
 import { InstanceTable } from '../instances/instance-table.js';
+import { ProcessHint } from '../instances/process-hint.js';
 import { useJobTypes } from '../server/use-job-types.js';
 import { useProblems } from '../server/use-problems.js';
 import { anyChange } from '../server/use-query.js';
@@ -22,7 +24,13 @@ export function WithoutDefinition({ processDefinitionId, tenantId, text }: Witho
   if (mayReadDefinition) {
     return (
       <main class="process">
-        <p class="nothing">There is no process ‘{processDefinitionId}’.</p>
+        <div class="nothing">
+          <p>There is no process ‘{processDefinitionId}’.</p>
+          <ProcessHint
+            typed={processDefinitionId}
+            addressOf={(id) => toProcess(id, text, undefined, tenantId ?? undefined)}
+          />
+        </div>
       </main>
     );
   }

@@ -7,7 +7,7 @@ import type {
   ProcessStatistics,
   SearchPage,
 } from '@grevy/api';
-import { INSTANCE_STATE_NAMES, INSTANCE_TERMS, lineOf, keyInText } from '@grevy/api/search';
+import { containsWords, INSTANCE_STATE_NAMES, INSTANCE_TERMS, lineOf, keyInText } from '@grevy/api/search';
 import { DEFAULT_TENANT, toInstance, toInstances, toProcess } from '../address.js';
 import { ELEMENT_TERMS, valueOfTerm, withoutTerms } from '../instances/filter.js';
 import { savedViews } from '../instances/saved-views.js';
@@ -120,8 +120,9 @@ function valueItems(text: string): readonly Suggestion[] {
 }
 
 function viewItems(text: string): readonly Suggestion[] {
+  const hasWords = containsWords(text);
   return savedViews()
-    .filter(({ name }) => contains(name, text.trim()))
+    .filter(({ name }) => hasWords(name))
     .slice(0, SHOWN)
     .map(({ name, address }) => ({ text: name, note: '', take: { to: address } }));
 }
@@ -175,10 +176,9 @@ function processItems(
   word: string,
   take: (processDefinitionId: string, tenantId: string) => Suggestion['take'],
 ): readonly Suggestion[] {
+  const hasWord = containsWords(word);
   return processes
-    .filter((process) =>
-      contains(`${process.latestProcessDefinitionName ?? ''} ${process.processDefinitionId}`, word),
-    )
+    .filter((process) => hasWord(process.latestProcessDefinitionName ?? '', process.processDefinitionId))
     .slice(0, SHOWN)
     .map((process) => {
       const { activeInstancesWithIncidentCount: incidents, activeInstancesWithoutIncidentCount: others } =
@@ -196,8 +196,9 @@ function processItems(
 }
 
 function errorItems({ groups }: SearchIndex, text: string): readonly Suggestion[] {
+  const hasWords = containsWords(text);
   return groups
-    .filter(({ errorMessage }) => contains(errorMessage, text))
+    .filter(({ errorMessage }) => hasWords(errorMessage))
     .slice(0, SHOWN)
     .map((group) => ({
       text: titleOf(group),
@@ -221,8 +222,9 @@ async function elementItems(
   const [definition] = items;
   if (definition === undefined) return [];
   const { elements } = await modelOf(definition.processDefinitionKey);
+  const hasWord = containsWords(word);
   return [...elements.values()]
-    .filter(({ id, name }) => contains(`${name} ${id}`, word))
+    .filter(({ id, name }) => hasWord(`${name} ${id}`))
     .slice(0, SHOWN)
     .map(({ id, name }) => ({
       text: `${term}:${id}`,
@@ -238,16 +240,13 @@ function troubledItems(
   term: string,
 ): readonly Suggestion[] {
   const elements = new Map(groups.map((group) => [group.elementId, group]));
+  const hasWord = containsWords(word);
   return [...elements.values()]
-    .filter(({ elementId, elementName }) => contains(`${elementName} ${elementId}`, word))
+    .filter(({ elementId, elementName }) => hasWord(`${elementName} ${elementId}`))
     .slice(0, SHOWN)
     .map(({ elementId, elementName, processDefinitionId, processDefinitionName }) => ({
       text: `${term}:${elementId}`,
       note: `${elementName} in ${processDefinitionName ?? processDefinitionId}`,
       take: { fill: `${before}${term}:${elementId} ` },
     }));
-}
-
-function contains(text: string, word: string): boolean {
-  return text.toLowerCase().includes(word.toLowerCase());
 }

@@ -1,5 +1,6 @@
 /** The processes that a person may start, beside the start form of one. */
 import type { ProcessDefinition, StartableProcess } from '@grevy/api';
+import { containsWords } from '@grevy/api/search';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { DEFAULT_TENANT, redirect } from '../address.js';
 import { Loading, LoadingOf } from '../parts/loading.js';
@@ -31,8 +32,9 @@ export function StartPage({ person, processId, tenantId }: StartPageProps) {
   );
   const [search, setSearch] = useState('');
   const all = value?.items ?? [];
+  const hasWords = containsWords(search);
   const found = all
-    .filter((each) => processNameOf(each).toLowerCase().includes(search.trim().toLowerCase()))
+    .filter((each) => hasWords(processNameOf(each)))
     .sort((one, other) => processNameOf(one).localeCompare(processNameOf(other)));
   const hasTenants = new Set(all.map((each) => each.tenantId)).size > 1;
   const addressed = addressedAmong(all, processId, tenantId);

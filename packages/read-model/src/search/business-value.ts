@@ -168,16 +168,20 @@ function ordered(operator: string, bound: string, isMet: Condition): readonly Co
   ];
 }
 
-/** The strings that may be times at, before or after these dates, for each separator that a date may have. */
+/**
+ * The strings that may be times at, before or after these dates, for each separator that a date may have. The index has the dates
+ * of one year in the order of these separators, so the earlier years adjoin the first range, and the later years the last one.
+ */
 function dateRanges(dates: readonly WrittenTime[], operator: string): readonly Condition[] {
   const days = dates.flatMap(daysAround).sort();
-  // Whole years also have the months, and the IDs that only begin like a date.
-  const year = (day = '') => day.slice(0, 4);
-  if (operator.startsWith('>')) return [between(`"${year(days[0])}`, `"${AFTER_NUMBERS}`)];
-  if (operator.startsWith('<')) return [between('"0', `"${year(days.at(-1))}\u{10ffff}`)];
   return ['-', '.', '/'].map((separator) => {
-    const [first, last] = [days[0], days.at(-1)].map((day = '') => day.replaceAll('-', separator));
-    return between(`"${first ?? ''}`, `"${last ?? ''}\u{10ffff}`);
+    const [first = '', last = ''] = [days[0], days.at(-1)].map((day = '') => day.replaceAll('-', separator));
+    const ofYear = (day: string) => `"${day.slice(0, 4)}${separator}`;
+    if (operator.startsWith('>'))
+      return between(`"${first}`, separator === '/' ? `"${AFTER_NUMBERS}` : `${ofYear(first)}\u{10ffff}`);
+    if (operator.startsWith('<'))
+      return between(separator === '-' ? '"0' : ofYear(last), `"${last}\u{10ffff}`);
+    return between(`"${first}`, `"${last}\u{10ffff}`);
   });
 }
 

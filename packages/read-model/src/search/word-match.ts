@@ -1,6 +1,6 @@
 /** Finds a word in the strings and numbers of a JSON text. The names of its fields and its escapes never match. */
 import type { ValueMatch } from '@grevy/api';
-import { comparableText, spanOfWord } from '@grevy/api/search';
+import { SearchWord } from '@grevy/api/search';
 import { MATCH_CONTEXT_LENGTH, MAX_MATCH_PATH_LENGTH } from '../limits.js';
 import { scalarsWithPaths } from '../masking/json-tokens.js';
 import { HIDDEN_TEXT, MaskedNames } from '../masking/masked-names.js';
@@ -18,44 +18,48 @@ interface SearchedJson {
 /** Makes the function behind `hasWord` known to the queries of a connection. */
 export function addWordMatching(database: Database): void {
   let masked: MaskedNames | undefined;
-  database.function('hasWord', (value, word, pattern) => {
+  let word: SearchWord | undefined;
+  database.function('hasWord', (value, text, pattern) => {
     const json = String(value);
-    if (!json.includes('\\') && !comparableText(json).includes(String(word))) return 0;
+    if (word === undefined || word.text !== text) word = new SearchWord(String(text));
+    if (!json.includes('\\') && !word.isIn(json)) return 0;
     if (pattern !== null && masked?.pattern.source !== pattern)
       masked = MaskedNames.ofPattern(String(pattern));
     const shown = (pattern === null ? undefined : masked?.hideFieldsIn(json)) ?? json;
-    return Number(partWith(shown, String(word), pattern !== null) !== undefined);
+    return Number(partWith(shown, word, pattern !== null) !== undefined);
   });
 }
 
 /**
  * Whether the text has the word outside of its masked fields. SQLite rules out most texts itself, because `LIKE` ignores letter
- * case in ASCII. Only texts with other characters have to be compared in JavaScript.
- * @param word a result of `wordsIn`
+ * case in ASCII. Texts with other characters are all compared in JavaScript.
  */
 export function hasWord(
   { value, isCut, whole }: SearchedJson,
-  word: string,
+  word: SearchWord,
   masked: MaskedNames | undefined,
 ): Condition {
   // A JSON text has the other characters as escapes, or they are no ASCII.
-  const unescaped = word
-    .split(/[^ -~]|["\\]/)
-    .reduce((one, other) => (other.length > one.length ? other : one));
+  const unescaped = word.parts.flatMap((part) => part.split(/[^ -~]|["\\]/)).filter((part) => part !== '');
   // `%` and `_` in the word stay wildcards here, which only lets more texts through.
-  const pattern = unescaped === '' ? '%\\%' : `%${unescaped}%`;
+  const pattern = unescaped.length === 0 ? '%\\%' : `%${unescaped.join('%')}%`;
   return {
     sql: `CASE WHEN ${value} LIKE ? OR length(${value}) <> octet_length(${value}) OR ${isCut} THEN hasWord(${whole}, ?, ?) END`,
-    parameters: [pattern, word, masked?.pattern.source ?? null],
+    parameters: [pattern, word.text, masked?.pattern.source ?? null],
   };
 }
 
 /** The first string or number with the word, shortened to the text around that word. */
-export function matchIn(name: string, json: string, word: string, isMasked = false): ValueMatch | undefined {
+export function matchIn(
+  name: string,
+  json: string,
+  word: SearchWord,
+  isMasked = false,
+): ValueMatch | undefined {
   const found = partWith(json, word, isMasked);
   if (found === undefined) return undefined;
   const { path, part } = found;
-  const [from, until] = (part.length > MATCH_CONTEXT_LENGTH ? spanOfWord(part, word) : undefined) ?? [0, 0];
+  const [from, until] = (part.length > MATCH_CONTEXT_LENGTH ? word.spanIn(part) : undefined) ?? [0, 0];
   const [begin, end] = [Math.max(0, from - MATCH_CONTEXT_LENGTH / 2), until + MATCH_CONTEXT_LENGTH];
   // A cut must not leave half of a surrogate pair.
   const text = part.slice(begin, end).replace(/^\p{Cs}|\p{Cs}$/gu, '');
@@ -68,13 +72,11 @@ export function matchIn(name: string, json: string, word: string, isMasked = fal
 /** The placeholder of a masked value matches nothing, or a search for its letters would reveal that the value has them too. */
 function partWith(
   json: string,
-  word: string,
+  word: SearchWord,
   isMasked: boolean,
 ): { path: readonly string[]; part: string } | undefined {
   for (const { path, text } of scalarsWithPaths(json)) {
-    const part = (isMasked ? text.split(HIDDEN_TEXT) : [text]).find((each) =>
-      comparableText(each).includes(word),
-    );
+    const part = (isMasked ? text.split(HIDDEN_TEXT) : [text]).find((each) => word.isIn(each));
     if (part !== undefined) return { path: path(), part };
   }
   return undefined;

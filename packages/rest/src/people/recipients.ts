@@ -1,6 +1,6 @@
 /** Finds the users and groups to whom a task can be handed over. */
 import type { Recipient, UserTask } from '@grevy/api';
-import { folded } from '@grevy/api/search';
+import { containsWords, wordsIn } from '@grevy/api/search';
 import type { PeopleDirectory, PersonType } from '@grevy/gateway';
 import { clerkMayAssign } from '@grevy/identity';
 import type { Access } from '@grevy/protocol';
@@ -52,18 +52,17 @@ export function candidatesAmong(
   });
 }
 
-/** Those whose name or ID has every word, whatever its case and accents. An exact ID is first, then names that begin with the text. */
+/** Those whose name or ID has every word, whatever its case and accents. An exact ID is first, then names that begin with the first word. */
 export function matching(people: readonly Named[], search: string): readonly Named[] {
-  const text = folded(search.trim());
-  const words = text.split(/\s+/);
+  const hasWords = containsWords(search);
+  const [first] = wordsIn(search);
   return people
+    .filter(({ name, id }) => hasWords(name ?? '', id))
     .map((person) => {
       const label = person.name ?? person.id;
-      const searched = folded(`${label} ${person.id}`);
-      const rank = person.id === search.trim() ? 0 : searched.startsWith(text) ? 1 : 2;
-      return { person, label, searched, rank };
+      const rank = person.id === search.trim() ? 0 : first?.spanIn(label)?.[0] === 0 ? 1 : 2;
+      return { person, label, rank };
     })
-    .filter(({ searched }) => words.every((word) => searched.includes(word)))
     .sort((one, other) => one.rank - other.rank || one.label.localeCompare(other.label, 'en'))
     .map(({ person }) => person);
 }

@@ -1,9 +1,18 @@
 /** A page of process instances with the names of their cases, optionally only those with certain words in that name or in a value. */
-import type { CaseSearch, Filter, ListedInstance, SearchPage, SearchRequest, ValueSearch } from '@grevy/api';
+import type {
+  CaseSearch,
+  Filter,
+  ListedInstance,
+  ProcessInstance,
+  SearchPage,
+  SearchRequest,
+  ValueSearch,
+} from '@grevy/api';
 import type { Cases, CasesQuery } from '@grevy/read-model';
 import type { Call } from '../call.js';
 import { MAX_FOUND_CASES } from '../limits.js';
 import { found } from '../search.js';
+import { onePerCase } from './one-per-case.js';
 
 const NEWEST_FIRST = [{ field: 'startDate', order: 'DESC' }] as const;
 
@@ -16,17 +25,26 @@ interface Words {
 interface ListWithCases extends SearchPage<ListedInstance> {
   readonly caseSearch: CaseSearch | null;
   readonly valueSearch: ValueSearch | null;
+  readonly omittedInstances: number;
 }
 
 export async function listWithCases(
   request: SearchRequest,
-  words: Words,
+  { isOnePerCase, ...words }: Words & { readonly isOnePerCase: boolean },
   call: Call,
 ): Promise<ListWithCases> {
   const matching = await findByWords(request.filter, words, call);
-  const processInstanceKeys = matching?.items.map(({ key }) => key) ?? [];
-  const filter = matching === undefined ? request.filter : hasKeyAmong(processInstanceKeys);
-  const { items, page } = await found('process-instances', { ...request, filter }, call);
+  const matchingKeys = matching?.items.map(({ key }) => key);
+  const filter = matchingKeys === undefined ? request.filter : hasKeyAmong(matchingKeys);
+  const whole = await found('process-instances', { ...request, filter }, call);
+  const matches = isOnePerCase ? await allMatches(whole, { ...request, filter }, call) : [];
+  const chosenKeys = onePerCase(matches, request.filter);
+  const omittedInstances = matches.length - chosenKeys.length;
+  const processInstanceKeys = omittedInstances === 0 ? matchingKeys : chosenKeys;
+  const { items, page } =
+    omittedInstances === 0
+      ? whole
+      : await found('process-instances', { ...request, filter: hasKeyAmong(chosenKeys) }, call);
   const listedKeys = items.map(({ processInstanceKey }) => processInstanceKey);
   const isByValue = words.contains.trim() !== '';
   const named =
@@ -37,9 +55,26 @@ export async function listWithCases(
   return {
     items: items.map((item) => ({ ...item, caseName: names.get(item.processInstanceKey) ?? null })),
     page,
-    caseSearch: matching === undefined ? null : { processInstanceKeys, isComplete: matching.isComplete },
+    // The filter would also select the omitted instances, so a change of the listed ones needs their keys.
+    caseSearch:
+      processInstanceKeys === undefined
+        ? null
+        : { processInstanceKeys, isComplete: matching?.isComplete ?? true },
     valueSearch: matching !== undefined && isByValue ? valueSearchOf(matching, new Set(listedKeys)) : null,
+    omittedInstances,
   };
+}
+
+/** The matches on all pages, or none if they are too many to be listed by their keys. */
+async function allMatches(
+  { items, page }: SearchPage<ProcessInstance>,
+  request: SearchRequest,
+  call: Call,
+): Promise<readonly ProcessInstance[]> {
+  if (page.hasMoreTotalItems || page.totalItems > MAX_FOUND_CASES) return [];
+  if (items.length === page.totalItems) return items;
+  const firstPage = { kind: 'offset', from: 0, limit: MAX_FOUND_CASES } as const;
+  return (await found('process-instances', { ...request, page: firstPage }, call)).items;
 }
 
 function valueSearchOf(

@@ -126,7 +126,7 @@ function matcherOf(text: string): (request: OwnRequest) => boolean {
   const hasWords = containsWords(text);
   const digits = text.replace(/\s/g, '');
   return ({ processName, processDefinitionId, caseName, outcome, processInstanceKey }) =>
-    hasWords([processName || processDefinitionId, caseName, outcome].join(' ')) ||
+    hasWords(processName || processDefinitionId, caseName ?? '', outcome ?? '') ||
     processInstanceKey.endsWith(digits);
 }
 

@@ -74,7 +74,8 @@ export class ServerTaskSource implements TaskSource {
     const actor = event.kind === 'overdue' ? undefined : event.actor;
     return {
       task,
-      caseName: await caseNameOf(task, readModel, access),
+      // Those who get the message may be allowed to read nothing but the task.
+      caseName: await caseNameOf(task, readModel, access, { ignoresRoots: true }),
       addresseeNames: addresseeNamesOf(task, directory, settings.multiTenancyEnabled),
       recipients:
         needsRecipients && directory !== undefined

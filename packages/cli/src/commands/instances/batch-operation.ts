@@ -21,6 +21,7 @@ import { CommandFailure, UsageFailure } from '../../terminal/failure.js';
 import { lineWidth, printResult, type OutputOptions } from '../../terminal/output.js';
 import { ProgressLine } from '../../terminal/progress-line.js';
 import { tableText, type Column } from '../../terminal/table.js';
+import { noteProcessSpelling } from '../process-hint.js';
 
 export interface BatchOptions extends OutputOptions {
   readonly dryRun?: boolean;
@@ -81,6 +82,7 @@ export async function runBatchOperation<Row extends object>(
   const { verb, done, noun, columns } = change;
   const isForPeople = options.json !== true;
   const matching = await selected(rest, change);
+  if (matching.length === 0 && isForPeople) await noteProcessSpelling(rest, change.filter);
   const found = (await change.concerned?.(matching)) ?? matching;
   const { rows, leftOut } = change.narrow?.(found) ?? { rows: found, leftOut: [] };
   const notes = reasons(leftOut, noun, 'would be left out');

@@ -10,6 +10,7 @@ import type {
 import { variableNamesIn } from '@grevy/api/history-exports';
 import {
   expiryHint,
+  FIND,
   INSTANCE_TERMS,
   instanceOrderOf,
   type InstanceSearch,
@@ -27,6 +28,7 @@ import { formatLines } from '../../terminal/format-text.js';
 import { lineWidth } from '../../terminal/output.js';
 import { type Column, tableText } from '../../terminal/table.js';
 import { formatTotal, limitOf, type ListingOptions, printRows } from '../listing.js';
+import { noteProcessSpelling } from '../process-hint.js';
 import { TENANT_COLUMN } from '../tenant-column.js';
 
 export const INSTANCE_COLUMNS: readonly Column<ProcessInstance>[] = [
@@ -84,10 +86,13 @@ export async function instances(
     found = await rest.send('POST', '/process-instances/search', { ...search, ...order });
     printRows(found, PLURAL, INSTANCE_COLUMNS, options);
   }
-  if (found.items.length > 0 || isByWords || options.json === true) return;
+  if (found.items.length > 0 || options.json === true) return;
 
   // Suggestions go to stderr, so that a script never takes a similar case for the value that it has asked for.
   const terms = words.flatMap((word) => termsOf(word, INSTANCE_TERMS));
+  const values = terms.filter(({ name }) => name === FIND).map(({ value }) => value);
+  await noteProcessSpelling(rest, search.filter, values);
+  if (isByWords) return;
   const [wider, expiry] = [widerSearch(words), expiryHint(terms)];
   if (expiry !== undefined) note(expiry);
   if (wider === undefined) {

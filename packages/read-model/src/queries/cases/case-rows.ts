@@ -1,12 +1,5 @@
 /** Reads what the name of a case can come from, for many process instances or user tasks at a time. */
-import {
-  type CaseSources,
-  type CaseVariable,
-  DISPLAY_NAME,
-  IDENTIFIER_ENDINGS,
-  instanceCaseName,
-  taskCaseName,
-} from '@grevy/api/search';
+import { type CaseSources, type CaseVariable, DISPLAY_NAME, IDENTIFIER_ENDINGS } from '@grevy/api/search';
 import { isNotDropped } from '../../entities/variables/row.js';
 import type { MaskedNames } from '../../masking/masked-names.js';
 import { columnAtEnd } from '../../search/ended-task-variables.js';
@@ -20,6 +13,8 @@ export type CaseKind = 'process-instances' | 'user-tasks';
 interface SubjectRow {
   readonly key: number;
   readonly instance: number;
+  /** Null unless the instance was called. */
+  readonly root: number | null;
   /** The element instance of a user task. Like the two names, it is null for a process instance. */
   readonly scope: number | null;
   readonly taskName: string | null;
@@ -53,7 +48,12 @@ interface NamingVariables {
   readonly local: Map<number, CaseVariable>;
 }
 
-const OF_INSTANCE = { instance: 'i.key', processDefinitionId: 'p.processId', businessId: 'i.businessId' };
+const OF_INSTANCE = {
+  instance: 'i.key',
+  root: 'nullif(i.root, i.key)',
+  processDefinitionId: 'p.processId',
+  businessId: 'i.businessId',
+};
 
 const SUBJECTS: Readonly<Record<CaseKind, { readonly columns: Columns<SubjectRow>; readonly from: string }>> =
   {
@@ -156,20 +156,4 @@ export class CaseRows {
       else known?.local.set(scope, variable);
     }
   }
-}
-
-/** The row has stored values, and none that is masked or repeats a masked one. */
-export function caseNameOf(
-  kind: CaseKind,
-  row: CaseSources & Pick<CaseRow, 'localVariables'>,
-): string | null {
-  return (kind === 'user-tasks' ? taskCaseName : instanceCaseName)(
-    { ...row, isMasked: false },
-    row.localVariables,
-  );
-}
-
-/** The names from the model by which a user task is found too. */
-export function labelsOf({ taskName, processName }: SubjectRow): string {
-  return `${taskName ?? ''} ${processName ?? ''}`;
 }

@@ -3,19 +3,21 @@
  * index finds a part of a name, so the query reads the rows in the order of its sort, and stops at a limit.
  */
 import type { ValueMatch } from '@grevy/api';
-import { containsWords, namingText } from '@grevy/api/search';
-import type { Access } from '@grevy/protocol';
+import { containsWords } from '@grevy/api/search';
+import { type Access, isPermitted } from '@grevy/protocol';
 import { ENTITIES } from '../../entities/entities.js';
 import { CASES_PER_READ, MAX_SEARCHED_CASES } from '../../limits.js';
 import { MaskedNames } from '../../masking/masked-names.js';
 import { maskedFilter } from '../../masking/masked-searches.js';
 import { InstanceMasks } from '../../masking/instance-masks.js';
 import type { Filter, SortField } from '../../query.js';
+import { READ_INSTANCES } from '../../search/permissions.js';
 import { firstKeys } from '../../search/search.js';
 import type { Database } from '../../storage/sqlite.js';
 import type { QueryDefinition } from '../query-definition.js';
 import { keyTextOf } from '../result-rows.js';
-import { type CaseKind, type CaseRow, CaseRows, caseNameOf, labelsOf } from './case-rows.js';
+import { caseNamesOf, everyTextOf } from './case-names.js';
+import { type CaseKind, type CaseRow, CaseRows } from './case-rows.js';
 import { casesByValue } from './cases-by-value.js';
 
 export interface CasesQuery {
@@ -26,6 +28,8 @@ export interface CasesQuery {
   readonly text: string;
   /** Searches the words in all values of process instances, in the order of `casesByValue`, and does not name the cases. */
   readonly isInValues?: boolean;
+  /** For names that go to other people than the caller, who may not be allowed to see the root of a called instance. */
+  readonly ignoresRoots?: boolean;
   readonly limit: number;
   /** Neither these variables nor copies of their values name a case. */
   readonly maskedVariables?: readonly string[];
@@ -76,7 +80,16 @@ export const CASES: QueryDefinition<CasesQuery, Cases> = {
 /** @param maxSearched rows that are read at the most */
 export function cases(
   database: Database,
-  { kind, filter, sort, text, limit, isInValues = false, maskedVariables = [] }: CasesQuery,
+  {
+    kind,
+    filter,
+    sort,
+    text,
+    limit,
+    isInValues = false,
+    ignoresRoots = false,
+    maskedVariables = [],
+  }: CasesQuery,
   access: Access,
   maxSearched = MAX_SEARCHED_CASES,
 ): Cases {
@@ -85,16 +98,20 @@ export function cases(
   if (isInValues) return casesByValue(database, { filter, text, limit, maxSearched, masks }, access);
   const keys = firstKeys(database, ENTITIES[kind], { filter, sort }, maxSearched + 1, access);
   const rows = new CaseRows(database, kind, masked);
+  const rootsOf = rootReader(database, kind, masked, access);
   const matches = containsWords(text);
   const items: NamedCase[] = [];
   for (let from = 0; from < Math.min(keys.length, maxSearched); from += CASES_PER_READ) {
+    const batch = rows.of(keys.slice(from, Math.min(from + CASES_PER_READ, maxSearched)));
+    const roots = rootsOf(ignoresRoots ? [] : batch);
     // Most rows are ruled out here, before the masked values of their instances have to be read.
-    const candidates = rows
-      .of(keys.slice(from, Math.min(from + CASES_PER_READ, maxSearched)))
-      .filter((row) => matches(everyTextOf(row)));
+    const candidates = batch.filter((row) => {
+      const root = roots.get(row.root);
+      return root === undefined ? matches(everyTextOf(row)) : matches(everyTextOf(row), everyTextOf(root));
+    });
     for (const row of masks?.readingAhead(candidates, ({ instance }) => instance) ?? candidates) {
-      const caseName = caseNameOf(kind, masks === undefined ? row : withoutCopies(row, masks));
-      if (!matches(`${labelsOf(row)} ${caseName ?? ''}`)) continue;
+      const { caseName, searchedTexts } = caseNamesOf(kind, row, roots.get(row.root), masks);
+      if (!matches(...searchedTexts)) continue;
       if (items.length === limit) return { items, isComplete: false };
       items.push({ key: keyTextOf(row.key), caseName });
     }
@@ -102,22 +119,26 @@ export function cases(
   return { items, isComplete: keys.length <= maxSearched };
 }
 
-/** A JSON text without escapes contains its value, and need not be parsed. */
-function everyTextOf(row: CaseRow): string {
-  let text = `${labelsOf(row)} ${row.businessId ?? ''}`;
-  for (const { value } of row.variables.concat(row.localVariables))
-    text += ` ${value.includes('\\') ? (namingText(value, false) ?? '') : value}`;
-  return text;
-}
-
-/** Leaves out the variables that repeat the value of a masked one. */
-function withoutCopies(row: CaseRow, masks: InstanceMasks): CaseRow {
-  if (row.variables.length + row.localVariables.length === 0) return row;
-  const hidden = masks.valuesOf(row.instance);
-  const isShown = ({ value }: { readonly value: string }) => !hidden.areIn(value);
-  return {
-    ...row,
-    variables: row.variables.filter(isShown),
-    localVariables: row.localVariables.filter(isShown),
+/**
+ * Reads the roots of called instances. A model may pass only one item so that its clerks do not learn the rest, and so a root needs
+ * its own permission: to read its instances, or for a task also to read all tasks of that process.
+ */
+function rootReader(
+  database: Database,
+  kind: CaseKind,
+  masked: MaskedNames | undefined,
+  { permissions }: Access,
+): (rows: readonly CaseRow[]) => ReadonlyMap<number | null, CaseRow> {
+  const isVisible = ({ processDefinitionId }: CaseRow) =>
+    isPermitted(permissions, READ_INSTANCES, processDefinitionId) ||
+    (kind === 'user-tasks' &&
+      isPermitted(permissions, 'PROCESS_DEFINITION.READ_USER_TASK', processDefinitionId));
+  let instances: CaseRows | undefined;
+  return (rows) => {
+    const keys = [...new Set(rows.flatMap(({ root }) => root ?? []))];
+    if (keys.length === 0) return new Map();
+    instances ??= new CaseRows(database, 'process-instances', masked);
+    const roots = instances.of(keys).filter(isVisible);
+    return new Map(roots.map((root) => [root.key, root]));
   };
 }

@@ -1,6 +1,6 @@
 /** Finds the words of `contains:` in the variables, business IDs and tags of many process instances at a time. */
 import type { ValueMatch } from '@grevy/api';
-import { comparableText, DISPLAY_NAME } from '@grevy/api/search';
+import { DISPLAY_NAME, type SearchWord } from '@grevy/api/search';
 import { isNotDropped } from '../../entities/variables/row.js';
 import type { InstanceMasks } from '../../masking/instance-masks.js';
 import { IS_CURRENT_VARIABLE } from '../../search/current-variables.js';
@@ -41,15 +41,14 @@ const IS_SEARCHED = `(${IS_CURRENT_VARIABLE} OR variables.name IN (SELECT id FRO
 const VARIABLE = `SELECT n.name, ${WHOLE_VALUE} AS json FROM variables CROSS JOIN names n ON n.id = variables.name WHERE key = ?`;
 
 export class ValueMatches {
-  readonly #words: readonly string[];
+  readonly #words: readonly SearchWord[];
   readonly #maskedIds: readonly number[];
   /** The share of the instances that had a word when it was last searched. The rarest word goes first, and leaves few for the others. */
-  readonly #shares = new Map<string, number>();
+  readonly #shares = new Map<SearchWord, number>();
 
-  /** @param words results of `wordsIn` */
   constructor(
     private readonly database: Database,
-    words: readonly string[],
+    words: readonly SearchWord[],
     private readonly masks: InstanceMasks | undefined,
   ) {
     this.#words = words;
@@ -59,10 +58,10 @@ export class ValueMatches {
 
   /** The instances that have every word outside of their masked variables and fields, in the order of the keys. */
   candidatesAmong(keys: readonly number[]): readonly Candidate[] {
-    const found = new Map<string, ReadonlyMap<number, readonly Source[]>>();
+    const found = new Map<SearchWord, ReadonlyMap<number, readonly Source[]>>();
     // SQLite finds neighbouring rows faster in ascending order.
     let remaining = keys.toSorted((one, other) => one - other);
-    const shareOf = (word: string) => this.#shares.get(word) ?? 0;
+    const shareOf = (word: SearchWord) => this.#shares.get(word) ?? 0;
     for (const word of this.#words.toSorted((one, other) => shareOf(one) - shareOf(other))) {
       const sources = this.#sourcesOf(word, JSON.stringify(remaining));
       this.#shares.set(word, sources.size / Math.max(1, remaining.length));
@@ -83,7 +82,7 @@ export class ValueMatches {
   of({ instance, sources }: Candidate): readonly ValueMatch[] | undefined {
     const matches: ValueMatch[] = [];
     for (const [index, word] of this.#words.entries()) {
-      if (matches.some(({ text }) => comparableText(text).includes(word))) continue;
+      if (matches.some(({ text }) => word.isIn(text))) continue;
       const match = this.#firstShown(instance, word, sources[index] ?? []);
       if (match === undefined) return undefined;
       matches.push(match);
@@ -91,7 +90,7 @@ export class ValueMatches {
     return matches;
   }
 
-  #firstShown(instance: number, word: string, sources: readonly Source[]): ValueMatch | undefined {
+  #firstShown(instance: number, word: SearchWord, sources: readonly Source[]): ValueMatch | undefined {
     for (const source of sources) {
       if ('label' in source) return source.label;
       const row = this.database.prepare<{ name: string; json: string }>(VARIABLE).get(source.variable);
@@ -104,7 +103,7 @@ export class ValueMatches {
   }
 
   /** By instance: its labels, then its own variables, then the local ones. */
-  #sourcesOf(word: string, keys: string): ReadonlyMap<number, readonly Source[]> {
+  #sourcesOf(word: SearchWord, keys: string): ReadonlyMap<number, readonly Source[]> {
     const found = new Map<number, Source[]>();
     const add = (instance: number, source: Source) => {
       if (found.get(instance)?.push(source) === undefined) found.set(instance, [source]);
@@ -133,7 +132,7 @@ export class ValueMatches {
     return found;
   }
 
-  #labelsWith(word: string, keys: string): readonly LabelRow[] {
+  #labelsWith(word: SearchWord, keys: string): readonly LabelRow[] {
     const labels = 'json_array(businessId, json(tags))';
     const has = hasWord({ value: labels, whole: labels, isCut: 'false' }, word, undefined);
     return manyRows<LabelRow>(

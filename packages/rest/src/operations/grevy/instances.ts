@@ -92,6 +92,8 @@ export const INSTANCE_OPERATIONS = [
           caseName: optional(searchText, ''),
           /** Words that the values of the instance contain. */
           contains: optional(searchText, ''),
+          /** Lists one instance of each case: the root if it matches. */
+          isOnePerCase: optional(flag, false),
           /** Variables of the process instance itself, or fields of them such as `customer.city`. */
           variableNames: optional(listOf(variablePath, MAX_VARIABLE_COLUMNS), []),
           sort: sortOf(...Object.values(INSTANCE_SORT_FIELDS)),
@@ -107,12 +109,17 @@ export const INSTANCE_OPERATIONS = [
         reasons: listOf(firstWaitingReason),
         caseSearch: nullable(caseSearch),
         valueSearch: nullable(valueSearch),
+        /** The matches that `isOnePerCase` has left out. */
+        omittedInstances: integer,
         variables: listOf(listedVariable),
       }),
     ),
-    handle: async ({ body: { reasonsOf, caseName, contains, variableNames, ...request } }, call) => {
+    handle: async (
+      { body: { reasonsOf, caseName, contains, isOnePerCase, variableNames, ...request } },
+      call,
+    ) => {
       if (reasonsOf > MAX_QUERIED_INSTANCES) throw tooMany(reasonsOf);
-      const list = await listWithCases(request, { caseName, contains }, call);
+      const list = await listWithCases(request, { caseName, contains, isOnePerCase }, call);
       const listedKeys = list.items.map(({ processInstanceKey }) => processInstanceKey);
       const result = { ...list, variables: await listedVariables(listedKeys, variableNames, call) };
       const running = result.items.filter(isRunning);

@@ -24,7 +24,8 @@ export const listedInstances: Check = async (operation, inspection) => {
   await searchOf(LISTED_INSTANCES)(operation, inspection);
   const all = itemsOf(LISTED_INSTANCES, inspection.history);
   if (all.length === 0) return;
-  const namesOf = ({ caseName = null }: Item) => [caseName].filter((name) => name !== null).map(textIn);
+  const namesOf = (instance: Item) => searchedNamesOf(instance, inspection.history);
+  const textsOf = (instance: Item) => valuesOf(instance, ownNameOf(instance, inspection.history));
   const caseName = drawWords(all.flatMap(namesOf), inspection);
   const filter = inspection.random() < 0.5 ? drawFilter(operation, all, inspection.random) : {};
   const expected = matching(all, filter, LISTED_INSTANCES).filter((each) =>
@@ -51,7 +52,7 @@ export const listedInstances: Check = async (operation, inspection) => {
 };
 
 /** The strings and numbers that `contains:` searches. Numbers keep their spelling, so the variables are not parsed. */
-function textsOf({ variables, businessId = null, tags, caseName = null }: Item): readonly string[] {
+function valuesOf({ variables, businessId = null, tags }: Item, caseName: string | null): readonly string[] {
   const tokens = itemsIn(variables).flatMap(({ value }) => textIn(value).match(STRING_OR_NUMBER) ?? []);
   const values = tokens
     .filter((token) => !token.endsWith(':'))
@@ -60,7 +61,24 @@ function textsOf({ variables, businessId = null, tags, caseName = null }: Item):
 }
 
 /** @param subject a process instance or a user task */
-export function caseNameOf(subject: Item, history: History): string | null {
+function caseNameOf(subject: Item, history: History): string | null {
+  return ownNameOf(subject, history, rootNameOf(subject, history));
+}
+
+/** A called instance and its tasks are found by their own name and by that of their root. */
+export function searchedNamesOf(subject: Item, history: History): readonly string[] {
+  return [ownNameOf(subject, history), rootNameOf(subject, history)].filter((name) => name !== null);
+}
+
+function rootNameOf({ processInstanceKey }: Item, history: History): string | null {
+  const instanceOf = (key: unknown) =>
+    itemsOf(PROCESS_INSTANCES, history).find((each) => each['processInstanceKey'] === key);
+  const rootKey = instanceOf(processInstanceKey)?.['rootProcessInstanceKey'];
+  const root = rootKey === processInstanceKey ? undefined : instanceOf(rootKey);
+  return root === undefined ? null : ownNameOf(root, history);
+}
+
+function ownNameOf(subject: Item, history: History, rootName: string | null = null): string | null {
   const { processInstanceKey, elementInstanceKey, processDefinitionId } = subject;
   // A task's own field lacks a business ID that was assigned after its creation.
   const { businessId = null } =
@@ -75,9 +93,11 @@ export function caseNameOf(subject: Item, history: History): string | null {
     textOf(some.find(({ name }) => name === 'taskContextDisplayName'))?.slice(0, 300);
   const displayName =
     elementInstanceKey === undefined
-      ? (displayNameIn(own) ?? displayNameIn(variables.filter((each) => !own.includes(each))))
+      ? (displayNameIn(own) ?? rootName ?? displayNameIn(variables.filter((each) => !own.includes(each))))
       : (displayNameIn(variables.filter(({ scopeKey }) => scopeKey === elementInstanceKey)) ??
-        displayNameIn(own));
+        displayNameIn(own) ??
+        rootName ??
+        undefined);
   if (displayName !== undefined || businessId !== null) return displayName ?? textIn(businessId);
 
   const stemOf = ({ name }: Item) => IDENTIFIER.exec(textIn(name))?.[1]?.toLowerCase();
@@ -115,10 +135,21 @@ export function drawWords(names: readonly string[], inspection: Inspection): str
 }
 
 export function hasWords(names: readonly string[], text: string): boolean {
-  const plain = (each: string) =>
-    each
-      .toUpperCase()
-      .normalize('NFKD')
-      .replace(/[\u0300-\u036f]/g, '');
-  return text.split(' ').every((word) => names.some((name) => plain(name).includes(plain(word))));
+  return text.split(' ').every((word) => {
+    // Each text has two spellings: with an umlaut as its plain letter, and with a small `e` after that letter.
+    const spellingsOf = (each: string) => {
+      const letters = each.toUpperCase().normalize('NFKD');
+      const compared = /\d/.test(word) ? letters.replace(/[\s\p{Pd}./()[\]]/gu, '') : letters;
+      return [compared, compared.replace(/(?<=[AOU])\u0308/g, 'e')].map((spelling) =>
+        spelling.replace(/[\u0300-\u036f]/g, ''),
+      );
+    };
+    // A drawn word has no special characters, and no match begins with the added `e`.
+    const pattern = new RegExp(
+      spellingsOf(word)
+        .join('|')
+        .replace(/(?<=[^|])e/gi, '[Ee]'),
+    );
+    return names.flatMap(spellingsOf).some((spelling) => pattern.test(spelling));
+  });
 }

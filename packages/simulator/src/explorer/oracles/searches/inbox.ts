@@ -1,5 +1,5 @@
 /** The views of a person's inbox with their filters, orders and pages, and their counts. */
-import { caseNameOf, drawWords, hasWords } from './cases.js';
+import { drawWords, hasWords, searchedNamesOf } from './cases.js';
 import { USER_TASKS } from './entities/user-tasks.js';
 import { itemsOf } from './entity.js';
 import { type Check, expectFields, expectItems, pick, read, violation } from './inspection.js';
@@ -24,7 +24,7 @@ export const inbox: Check = async (operation, inspection) => {
   const [view = 'all', inView = []] = pick(Object.entries(views), inspection) ?? [];
   const [filter, isWanted] = pick(filtersLike(pick(tasks, inspection) ?? {}, now), inspection) ?? NO_FILTER;
   const namesOf = (task: Item) =>
-    [task['name'], task['processName'], caseNameOf(task, inspection.history)].filter(
+    [task['name'], task['processName'], ...searchedNamesOf(task, inspection.history)].filter(
       (name) => typeof name === 'string',
     );
   const search = inspection.random() < 0.7 ? '' : drawWords(tasks.flatMap(namesOf), inspection);

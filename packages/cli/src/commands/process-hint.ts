@@ -1,0 +1,25 @@
+/** Tells whoever has found nothing that the ID of the process is written in other capitals. */
+import { type Filter, otherSpellingsOf } from '@grevy/api/search';
+import type { RestClient } from '../rest/rest-client.js';
+import { formatLines } from '../terminal/format-text.js';
+
+/** @param words values on their own, which may be meant as the ID of a process too */
+export async function noteProcessSpelling(
+  rest: RestClient,
+  { processDefinitionId }: Filter,
+  words: readonly string[] = [],
+): Promise<void> {
+  for (const typed of [...idsIn(processDefinitionId), ...words]) {
+    const ids = await otherSpellingsOf(typed, (request) =>
+      rest.send('POST', '/process-definitions/search', request),
+    );
+    if (ids.length === 0) continue;
+    const meant = ids.map((id) => `"${id}"`).join(' or ');
+    process.stderr.write(`${formatLines(`No process has the ID "${typed}". Did you mean ${meant}?`)}\n`);
+  }
+}
+
+function idsIn(condition: unknown): readonly string[] {
+  const hasList = typeof condition === 'object' && condition !== null && '$in' in condition;
+  return [hasList ? condition.$in : condition].flat().filter((id) => typeof id === 'string');
+}

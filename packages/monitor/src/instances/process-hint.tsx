@@ -1,0 +1,30 @@
+/** Offers the process whose ID differs from a typed one only in its capitals. */
+import { otherSpellingsOf } from '@grevy/api/search';
+import { post } from '../server/request.js';
+import { never, useQuery } from '../server/use-query.js';
+
+interface ProcessHintProps {
+  readonly typed: string;
+  readonly addressOf: (processDefinitionId: string) => string;
+}
+
+export function ProcessHint({ typed, addressOf }: ProcessHintProps) {
+  const ids = useQuery(
+    typed,
+    (signal) => otherSpellingsOf(typed, (request) => post('/process-definitions/search', request, signal)),
+    never,
+  ).value;
+  if (ids === undefined || ids.length === 0) return null;
+  return (
+    <p>
+      The ID of a process must match in upper and lower case. Did you mean{' '}
+      {ids.map((id, index) => (
+        <span key={id}>
+          {index > 0 && ' or '}
+          <a href={addressOf(id)}>{id}</a>
+        </span>
+      ))}
+      ?
+    </p>
+  );
+}

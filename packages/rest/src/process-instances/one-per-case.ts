@@ -1,0 +1,21 @@
+/** Chooses one instance of each case among the matches of a search, because called instances repeat the values of their callers. */
+import type { Filter, ProcessInstance } from '@grevy/api';
+import { like } from '@grevy/api/compared-values';
+
+/** The keys of the roots. If a root is no match, the first of its called instances stands for the case. */
+export function onePerCase(matches: readonly ProcessInstance[], filter: Filter): readonly string[] {
+  const chosen = new Map<string, string>();
+  for (const { processInstanceKey: key, rootProcessInstanceKey, processDefinitionId } of matches) {
+    const caseKey = namesProcess(filter, processDefinitionId) ? key : (rootProcessInstanceKey ?? key);
+    if (caseKey === key || !chosen.has(caseKey)) chosen.set(caseKey, key);
+  }
+  return [...chosen.values()];
+}
+
+/** A value on its own that is the ID of a process asks for all instances of that process. */
+function namesProcess(filter: Filter, processId: string): boolean {
+  if ('filters' in filter) return filter.filters.some((part) => namesProcess(part, processId));
+  if (filter.kind !== 'value' || filter.path !== undefined) return false;
+  const { operator, value } = filter.comparison;
+  return operator === '$like' ? like(value)(processId) : [value].flat().includes(processId);
+}
