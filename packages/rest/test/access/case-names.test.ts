@@ -38,8 +38,8 @@ beforeAll(async () => {
     { taskContextDisplayName: 'Jörg Müller', items: ['sofa', 'lamp'], town: 'Ulm', phone: '01 23 45 67 89' },
     { taskContextDisplayName: 'Eva Mueller', items: ['desk'], town: 'Ulm' },
     {
-      taskContextDisplayName: 'Of Rumpelstilz',
-      secret: 'Rumpelstilz',
+      taskContextDisplayName: 'Of top-secret',
+      secret: 'top-secret',
       orderId: 'A-3',
       items: ['bed'],
       town: 'Hof',
@@ -57,8 +57,8 @@ it('names a called instance and its task after the root, and finds them by both 
 });
 
 it('finds nothing by a masked value of the root', async () => {
-  expect(await tasks(ADMIN, 'rumpel')).toEqual([]);
-  expect((await list({ caseName: 'rumpel' })).items).toEqual([]);
+  expect(await tasks(ADMIN, 'top-s')).toEqual([]);
+  expect((await list({ caseName: 'top-s' })).items).toEqual([]);
 });
 
 it.each([
