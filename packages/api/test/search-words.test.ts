@@ -77,13 +77,8 @@ it.each([
   expect(text.slice(...wordsIn(word)[0].spanIn(text))).toBe(marked);
 });
 
-it('names the IDs in other capitals, unless a process has the typed one or the search is rejected', async () => {
-  const search = async () => ({
-    items: ['invoice', 'INVOICE', 'invoice', 'payment'].map((processDefinitionId) => ({
-      processDefinitionId,
-    })),
-  });
-  expect(await otherSpellingsOf('Invoice', search)).toEqual(['invoice', 'INVOICE']);
-  expect(await otherSpellingsOf('invoice', search)).toEqual([]);
-  expect(await otherSpellingsOf('Invoice', () => Promise.reject(new Error('403')))).toEqual([]);
+it('names the IDs in other capitals, unless a process has the typed one', () => {
+  const processes = ['invoice', 'INVOICE', 'invoice', 'payment'].map((id) => ({ processDefinitionId: id }));
+  expect(otherSpellingsOf('Invoice', processes)).toEqual(['invoice', 'INVOICE']);
+  expect(otherSpellingsOf('invoice', processes)).toEqual([]);
 });

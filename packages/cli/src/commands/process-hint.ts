@@ -1,5 +1,6 @@
 /** Tells whoever has found nothing that the ID of the process is written in other capitals. */
-import { type Filter, otherSpellingsOf } from '@grevy/api/search';
+import type { ProcessDefinition, SearchPage } from '@grevy/api';
+import { type Filter, otherSpellingsOf, spellingsRequestOf } from '@grevy/api/search';
 import type { RestClient } from '../rest/rest-client.js';
 import { formatLines } from '../terminal/format-text.js';
 
@@ -10,9 +11,13 @@ export async function noteProcessSpelling(
   words: readonly string[] = [],
 ): Promise<void> {
   for (const typed of [...idsIn(processDefinitionId), ...words]) {
-    const ids = await otherSpellingsOf(typed, (request) =>
-      rest.send('POST', '/process-definitions/search', request),
-    );
+    const request = spellingsRequestOf(typed);
+    if (request === undefined) continue;
+    // The hint is optional, and the caller may lack the permission for this search.
+    const found = await rest
+      .send<SearchPage<ProcessDefinition>>('POST', '/process-definitions/search', request)
+      .catch(() => undefined);
+    const ids = otherSpellingsOf(typed, found?.items ?? []);
     if (ids.length === 0) continue;
     const meant = ids.map((id) => `"${id}"`).join(' or ');
     process.stderr.write(`${formatLines(`No process has the ID "${typed}". Did you mean ${meant}?`)}\n`);

@@ -1,5 +1,6 @@
 /** Offers the process whose ID differs from a typed one only in its capitals. */
-import { otherSpellingsOf } from '@grevy/api/search';
+import type { ProcessDefinition, SearchPage } from '@grevy/api';
+import { otherSpellingsOf, spellingsRequestOf } from '@grevy/api/search';
 import { post } from '../server/request.js';
 import { never, useQuery } from '../server/use-query.js';
 
@@ -9,12 +10,14 @@ interface ProcessHintProps {
 }
 
 export function ProcessHint({ typed, addressOf }: ProcessHintProps) {
-  const ids = useQuery(
-    typed,
-    (signal) => otherSpellingsOf(typed, (request) => post('/process-definitions/search', request, signal)),
+  const request = spellingsRequestOf(typed);
+  const found = useQuery(
+    request && typed,
+    (signal) => post<SearchPage<ProcessDefinition>>('/process-definitions/search', request, signal),
     never,
   ).value;
-  if (ids === undefined || ids.length === 0) return null;
+  const ids = otherSpellingsOf(typed, found?.items ?? []);
+  if (ids.length === 0) return null;
   return (
     <p>
       The ID of a process must match in upper and lower case. Did you mean{' '}

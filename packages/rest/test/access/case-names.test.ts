@@ -1,5 +1,6 @@
 // Called instances have the name of their root for those who may see it, and a search can list each case once.
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { spellingsRequestOf } from '@grevy/api/search';
 import { deployed, send } from '@grevy/test-support/rest/rest-calls';
 import { ADMIN, caller, startAuthorizedApi } from './authorized-api.js';
 
@@ -88,6 +89,14 @@ it.each([
 ])('finds the values with %s', async (contains, texts) => {
   const { valueSearch } = await list({ contains });
   expect(valueSearch.matches.map(({ text }) => text).sort()).toEqual(texts);
+});
+
+it('offers only visible processes for an ID in other capitals', async () => {
+  const reader = caller('reader', { 'PROCESS_DEFINITION.READ_PROCESS_DEFINITION': ['picking'] });
+  const candidates = async (typed) =>
+    (await post(reader, '/process-definitions/search', spellingsRequestOf(typed))).items;
+  expect(await candidates('Picking')).toMatchObject([{ processDefinitionId: 'picking' }]);
+  expect(await candidates('Order')).toEqual([]);
 });
 
 const value = (text) => ({ filter: { values: [{ value: text }] } });
