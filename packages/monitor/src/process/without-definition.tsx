@@ -21,15 +21,18 @@ export function WithoutDefinition({ processDefinitionId, tenantId, text }: Witho
   const mayReadDefinition = useMissingPermission(...NEEDS.readDefinition(processDefinitionId)) === undefined;
   const jobTypes = useJobTypes(anyChange);
   const problems = useProblems().value?.items;
+  const hint = (
+    <ProcessHint
+      typed={processDefinitionId}
+      addressOf={(id) => toProcess(id, text, undefined, tenantId ?? undefined)}
+    />
+  );
   if (mayReadDefinition) {
     return (
       <main class="process">
         <div class="nothing">
           <p>There is no process ‘{processDefinitionId}’.</p>
-          <ProcessHint
-            typed={processDefinitionId}
-            addressOf={(id) => toProcess(id, text, undefined, tenantId ?? undefined)}
-          />
+          {hint}
         </div>
       </main>
     );
@@ -39,7 +42,10 @@ export function WithoutDefinition({ processDefinitionId, tenantId, text }: Witho
       <div class="title-bar">
         <h1>{processDefinitionId}</h1>
       </div>
-      <p class="nothing no-diagram">{texts.diagram.forbidden}</p>
+      <div class="nothing no-diagram">
+        <p>{texts.diagram.forbidden}</p>
+        {hint}
+      </div>
       <InstanceTable
         text={text}
         within={{ processDefinitionId, ...(tenantId !== null && { tenantId }) }}
