@@ -1,5 +1,7 @@
 /** The page of a process of which no definition is found: it does not exist, or this person may read only its instances. */
+import { toProcess } from '../address.js';
 import { InstanceTable } from '../instances/instance-table.js';
+import { ProcessHint } from '../instances/process-hint.js';
 import { useJobTypes } from '../server/use-job-types.js';
 import { useProblems } from '../server/use-problems.js';
 import { anyChange } from '../server/use-query.js';
@@ -19,10 +21,19 @@ export function WithoutDefinition({ processDefinitionId, tenantId, text }: Witho
   const mayReadDefinition = useMissingPermission(...NEEDS.readDefinition(processDefinitionId)) === undefined;
   const jobTypes = useJobTypes(anyChange);
   const problems = useProblems().value?.items;
+  const hint = (
+    <ProcessHint
+      typed={processDefinitionId}
+      addressOf={(id) => toProcess(id, text, undefined, tenantId ?? undefined)}
+    />
+  );
   if (mayReadDefinition) {
     return (
       <main class="process">
-        <p class="nothing">There is no process ‘{processDefinitionId}’.</p>
+        <div class="nothing">
+          <p>There is no process ‘{processDefinitionId}’.</p>
+          {hint}
+        </div>
       </main>
     );
   }
@@ -31,7 +42,10 @@ export function WithoutDefinition({ processDefinitionId, tenantId, text }: Witho
       <div class="title-bar">
         <h1>{processDefinitionId}</h1>
       </div>
-      <p class="nothing no-diagram">{texts.diagram.forbidden}</p>
+      <div class="nothing no-diagram">
+        <p>{texts.diagram.forbidden}</p>
+        {hint}
+      </div>
       <InstanceTable
         text={text}
         within={{ processDefinitionId, ...(tenantId !== null && { tenantId }) }}
