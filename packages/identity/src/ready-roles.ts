@@ -8,7 +8,15 @@ import {
   USER_TASK_PROPERTIES,
 } from '@grevy/protocol/permissions';
 
-export const READY_ROLE_IDS = ['requester', 'clerk', 'operator', 'starter', 'worker', 'deployer'] as const;
+export const READY_ROLE_IDS = [
+  'requester',
+  'clerk',
+  'support',
+  'operator',
+  'starter',
+  'worker',
+  'deployer',
+] as const;
 export type ReadyRoleId = (typeof READY_ROLE_IDS)[number];
 
 /** What a ready role is given for: everything, or one process, decision or message name. */
@@ -58,6 +66,14 @@ const DOCUMENTS = row(
   ['CREATE', 'READ'],
   'Upload documents, and download those whose reference they have seen.',
 );
+const MONITOR = row('always', 'COMPONENT', ['ACCESS'], 'Open the monitor.', 'operate');
+const PUBLISHED_MESSAGES = row('all', 'MESSAGE', ['READ'], 'See the messages that were published.');
+const REQUIREMENTS = row(
+  'all',
+  'DECISION_REQUIREMENTS_DEFINITION',
+  ['READ'],
+  'Read decision requirements diagrams.',
+);
 const PUBLISHING = row('message', 'MESSAGE', ['CREATE'], 'Publish messages.');
 
 export const READY_ROLES: Readonly<Record<ReadyRoleId, ReadyRole>> = {
@@ -98,11 +114,41 @@ export const READY_ROLES: Readonly<Record<ReadyRoleId, ReadyRole>> = {
       ),
     ],
   },
+  // No permission stands for its repairs: the gateway allows them by the role itself (`repair-permission.ts` of the protocol).
+  support: {
+    name: 'Support',
+    summary: 'Reads cases in the monitor, corrects their variables, retries failed steps and sends messages.',
+    rows: [
+      MONITOR,
+      row(
+        'process',
+        'PROCESS_DEFINITION',
+        ['READ_PROCESS_DEFINITION', 'READ_PROCESS_INSTANCE', 'READ_USER_TASK'],
+        'Read the instances and user tasks of the process. The role also lets them repair these instances.',
+      ),
+      row(
+        'always',
+        'BATCH',
+        ['READ', 'CREATE_BATCH_OPERATION_RESOLVE_INCIDENT'],
+        'Retry many instances at once, and follow all batch operations.',
+      ),
+      row('always', 'DOCUMENT', ['READ'], 'Download the documents whose reference they have seen.'),
+      row(
+        'decision',
+        'DECISION_DEFINITION',
+        ['READ_DECISION_DEFINITION', 'READ_DECISION_INSTANCE'],
+        'See the decision and its evaluations.',
+      ),
+      PUBLISHING,
+      PUBLISHED_MESSAGES,
+      REQUIREMENTS,
+    ],
+  },
   operator: {
     name: 'Operator',
     summary: 'Watches, repairs and migrates instances in the monitor, and manages all of their tasks.',
     rows: [
-      row('always', 'COMPONENT', ['ACCESS'], 'Open the monitor.', 'operate'),
+      MONITOR,
       TASK_LIST,
       row(
         'process',
@@ -147,9 +193,9 @@ export const READY_ROLES: Readonly<Record<ReadyRoleId, ReadyRole>> = {
         'See the decision and its evaluations, and try it.',
       ),
       PUBLISHING,
-      row('all', 'MESSAGE', ['READ'], 'See the messages that were published.'),
+      PUBLISHED_MESSAGES,
       row('all', 'BATCH', ['UPDATE'], 'Suspend, resume and cancel batch operations.'),
-      row('all', 'DECISION_REQUIREMENTS_DEFINITION', ['READ'], 'Read decision requirements diagrams.'),
+      REQUIREMENTS,
       row('all', 'RESOURCE', ['READ'], 'Read deployed forms and other resources.'),
     ],
   },

@@ -5,6 +5,7 @@
 import type { Access } from './access.js';
 import { memoize } from './memoize.js';
 import type { Sender } from './record.js';
+import { isRepair, repairingAccess } from './repair-permission.js';
 import {
   type GrantedPermissions,
   isPermitted,
@@ -77,7 +78,8 @@ const lastSendersOf = memoize<
 >(() => new Map());
 
 /** The sender of a command. It has permissions only if the partition has something to compare. */
-export function senderOfCommand(access: Access, valueType: ValueType, intent: string): Sender | undefined {
+export function senderOfCommand(caller: Access, valueType: ValueType, intent: string): Sender | undefined {
+  const access = isRepair(valueType, intent) ? repairingAccess(caller) : caller;
   const { permissions } = access;
   if (permissions.kind === 'all') return access.sender;
   const compared =
@@ -103,7 +105,7 @@ function restrictedSender(
     [...needed, ...lesser]
       .filter((permission) => isPermittedAnywhere(held, permission))
       .map((permission) => [permission, scopeOfPermission(held, permission)] as const);
-  const { taskList, ...granted } = permissions;
+  const { taskList, repairedProcessIds: _repairedProcessIds, ...granted } = permissions;
   const scopes = scopesIn(granted);
   const groups = scopes.some(([, { properties }]) => properties.includes('candidateGroups'))
     ? permissions.groups

@@ -19,6 +19,7 @@ export * from './identity-records.js';
 export * from './permissions.js';
 export * from './required-permissions.js';
 export * from './compared-permissions.js';
+export * from './repair-permission.js';
 export * from './repeatable-upload.js';
 export * from './unstored-documents.js';
 export { BusClient, type BusNews } from './bus/bus-client.js';

@@ -111,6 +111,8 @@ export type Permissions =
       readonly groups: readonly string[];
       /** Absent unless the caller has some of its grants only as a requester or a clerk. */
       readonly taskList?: TaskListLimit;
+      /** The processes, or `*`, for which the caller has the ready role `support`. No command carries them. */
+      readonly repairedProcessIds?: readonly string[];
     };
 
 export const ALL_PERMISSIONS: Permissions = { kind: 'all' };

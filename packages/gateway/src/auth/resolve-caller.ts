@@ -1,6 +1,13 @@
 /** From who a caller is to what it has: groups, roles, tenants and permissions (spec 32 §3). */
 import type { Authorization, Container, IdentityData, MappingRule, Membership } from '@grevy/identity';
-import type { ContainerType, Grants, OwnerType, Permissions, Sender } from '@grevy/protocol';
+import {
+  type ContainerType,
+  type Grants,
+  isInScope,
+  type OwnerType,
+  type Permissions,
+  type Sender,
+} from '@grevy/protocol';
 import { taskListAuthorizations } from './task-list-grants.js';
 import { trustedValuesInClaim } from './unverified-email.js';
 
@@ -33,6 +40,8 @@ export function resolveCaller(data: IdentityData, principal: Principal): Resolve
     principal,
   );
   const limited = taskListAuthorizations(authorizations, roleAssignments);
+  const grants = grantsOf(authorizations);
+  const repairedProcessIds = repairedProcessIdsOf(roleAssignments, grants);
   const tenantIds = new Set(containerIdsOf(memberships, 'TENANT'));
   return {
     groupIds,
@@ -40,13 +49,24 @@ export function resolveCaller(data: IdentityData, principal: Principal): Resolve
     tenants: data.tenants.filter(({ id }) => tenantIds.has(id)),
     permissions: {
       kind: 'granted',
-      grants: grantsOf(authorizations),
+      grants,
       username: sender.kind === 'user' ? sender.name : undefined,
       // The names of groups can be edited, so they must never count here (ADR 137).
       groups: distinct(groupIds),
       ...(limited.length > 0 && { taskList: { grants: grantsOf(limited) } }),
+      ...(repairedProcessIds.length > 0 && { repairedProcessIds }),
     },
   };
+}
+
+/** An administrator who deletes the authorization that the role `support` has made for a process also ends its repairs. */
+function repairedProcessIdsOf(assignments: Holdings['roleAssignments'], grants: Grants): readonly string[] {
+  const readable = grants.PROCESS_DEFINITION?.READ_PROCESS_INSTANCE;
+  if (readable === undefined) return [];
+  const ids = assignments
+    .filter(({ role, scope }) => role === 'support' && (scope.kind === 'all' || scope.kind === 'process'))
+    .map(({ scope }) => scope.id);
+  return distinct(ids.filter((id) => isInScope(readable, id)));
 }
 
 /** A caller is itself, its mapping rules, their groups, and the roles of all these. It has what any of them has. */

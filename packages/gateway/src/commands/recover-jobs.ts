@@ -2,6 +2,8 @@
 import {
   FIRST_JOB_RECOVERY_PARTITION_ID,
   isPermittedAnywhere,
+  isRepair,
+  repairingAccess,
   NO_KEY,
   perResource,
   VALUE_TYPES,
@@ -75,8 +77,9 @@ async function onAllPartitions(
     if (request[name]?.trim() === '') throw invalidArgument(`Expected ${name} not to be blank`);
   }
   const { jobType = '', processDefinitionId: bpmnProcessId = '', tenantId = '', worker = '' } = request;
-  if (bpmnProcessId !== '') authorize(caller.access, PERMISSION, bpmnProcessId);
-  else if (!isPermittedAnywhere(caller.access.permissions, PERMISSION)) authorize(caller.access, PERMISSION);
+  const access = isRepair('JOB_RECOVERY', intent) ? repairingAccess(caller.access) : caller.access;
+  if (bpmnProcessId !== '') authorize(access, PERMISSION, bpmnProcessId);
+  else if (!isPermittedAnywhere(access.permissions, PERMISSION)) authorize(access, PERMISSION);
   if (tenantId !== '') tenants.ofRequest('RecoverJobs', tenantId, caller.access);
   const value = VALUE_TYPES.JOB_RECOVERY.value.create({ jobType, bpmnProcessId, tenantId, worker });
   const countOn = async (partitionId: number): Promise<number> =>

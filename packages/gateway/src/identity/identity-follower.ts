@@ -197,8 +197,9 @@ export class IdentityFollower implements IdentityDirectory {
       });
       return [];
     }
-    const grantsStarter = entities.some((entity) => assignmentOfEntity(entity)?.role === 'starter');
-    let outcome = await this.#setUp('APPLY', { entries, restoreToken, grantsStarter });
+    const roles = new Set(entities.map((entity) => assignmentOfEntity(entity)?.role));
+    const newerRoles = { grantsStarter: roles.has('starter'), grantsSupport: roles.has('support') };
+    let outcome = await this.#setUp('APPLY', { entries, restoreToken, ...newerRoles });
     const isUpgrading = isDuringUpgrade(outcome);
     if (isUpgrading) {
       // An older broker would also create the entries that were deleted. The next poll tries again.

@@ -6,7 +6,11 @@ import { NO_KEY } from '../key.js';
 import type { Infer, VariantOf } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
-import { STORED_ONLY_SINCE_1_2, STORED_ONLY_SINCE_HARDENING } from '../schema/since.js';
+import {
+  STORED_ONLY_SINCE_1_2,
+  STORED_ONLY_SINCE_1_6,
+  STORED_ONLY_SINCE_HARDENING,
+} from '../schema/since.js';
 import {
   authorization,
   CONTAINER_TYPES,
@@ -90,6 +94,8 @@ export const identitySetup = object((field) => ({
   rememberedIds: field.identifiers(STORED_ONLY_SINCE_HARDENING),
   /** APPLY: keeps the command from a leader of 1.1, which would store the ready role `starter` without its permissions. */
   grantsStarter: field.boolean(false, STORED_ONLY_SINCE_1_2),
+  /** APPLY: the same for a leader of 1.5 and the ready role `support`. */
+  grantsSupport: field.boolean(false, STORED_ONLY_SINCE_1_6),
 }));
 export type IdentitySetupValue = Infer<typeof identitySetup>;
 

@@ -4,6 +4,7 @@ import {
   type BatchOperationType,
   type Permission,
   permittedIds,
+  repairingAccess,
   withAllPermissions,
   withScopes,
 } from '@grevy/protocol';
@@ -57,7 +58,7 @@ export function selectingAccess(
   type: BatchOperationType,
   filter: Filter,
 ): Access {
-  const { permissions } = access;
+  const { permissions } = type === 'RESOLVE_INCIDENT' ? repairingAccess(access) : access;
   if (permissions.kind === 'all') return access;
   const toFilter = permissionToFilter(type, filter);
   const changeable = permittedIds(permissions, ITEM_PERMISSIONS[type]);

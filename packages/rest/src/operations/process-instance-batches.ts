@@ -11,7 +11,7 @@ import {
 import { authorize, givenKey } from '@grevy/gateway';
 import { type BatchOperationPlan, permissionToCreate } from '@grevy/gateway/commands/create-batch-operation';
 import { deleteProcessInstanceHistory } from '@grevy/gateway/commands/delete-history';
-import { keyFromText } from '@grevy/protocol';
+import { keyFromText, repairingAccess } from '@grevy/protocol';
 import type { Filter } from '@grevy/read-model';
 import { startBatchOperation } from '../batch-operation-requests.js';
 import { NO_CONTENT, ok } from '../response.js';
@@ -119,7 +119,11 @@ export const PROCESS_INSTANCE_BATCH_OPERATIONS = [
     response,
     handle: async ({ path: { processInstanceKey } }, call) => {
       const instance = await entity('process-instances', processInstanceKey, call.withAllPermissions());
-      authorize(call.access, 'PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE', instance.processDefinitionId);
+      authorize(
+        repairingAccess(call.access),
+        'PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE',
+        instance.processDefinitionId,
+      );
       return startBatchOperation(
         call,
         { batchOperationType: 'RESOLVE_INCIDENT' },

@@ -9,7 +9,7 @@ import { startConfiguredApi } from '@grevy/test-support/server/configured-api';
 
 const company = await Company.start();
 const INITIAL = 'CAMUNDA_SECURITY_INITIALIZATION';
-const USERS = ['root', 'requester', 'clerk', 'operator', 'starter', 'worker', 'deployer'];
+const USERS = ['root', 'requester', 'clerk', 'support', 'operator', 'starter', 'worker', 'deployer'];
 const modelOf = (id: string) =>
   modelToXml(`process ${id}
     start: startEvent formId=total
@@ -128,6 +128,102 @@ describe('for one process', () => {
     for (const assignee of ['deployer', 'clerk']) await user.ok('POST', `${task}/assignment`, { assignee });
     await user.ok('POST', `${task}/completion`, {});
     expect(await user.status('POST', '/process-instances', { processDefinitionId: 'claim' })).toBe(403);
+  });
+
+  describe('support', () => {
+    const user = as('support');
+    const jobOf = async (processInstanceKey) =>
+      (await root.found('jobs', 'jobKey', { processInstanceKey }))[0];
+
+    async function failed(processId = 'claim', total = 40) {
+      const instance = await start(processId, total);
+      const { processInstanceKey } = instance;
+      const jobKey = await jobOf(processInstanceKey);
+      await root.ok('POST', `/jobs/${jobKey}/failure`, { retries: 0 });
+      const [incidentKey] = await root.found('incidents', 'incidentKey', { processInstanceKey });
+      onTestFinished(() => root.ok('POST', `${instance.path}/cancellation`, {}));
+      return { ...instance, jobKey, incidentKey };
+    }
+
+    /** In the order in which they succeed. */
+    const repairsOf = ({ processInstanceKey, jobKey, incidentKey }) => [
+      ['PUT', `/element-instances/${processInstanceKey}/variables`, { variables: { note: 'called' } }],
+      ['POST', `/grevy/incidents/${incidentKey}/correction`, { variables: { note: 'corrected' } }],
+      ['PATCH', `/jobs/${jobKey}`, { changeset: { retries: 2 } }],
+      ['POST', `/incidents/${incidentKey}/resolution`, {}],
+      ['POST', '/grevy/jobs/retry-now', { jobKey }],
+      ['POST', `/process-instances/${processInstanceKey}/incident-resolution`, {}],
+    ];
+
+    it('reads, corrects, retries and correlates', async () => {
+      const instance = await failed('claim', 41);
+      for (const kind of ['process-instances', 'user-tasks', 'jobs', 'incidents'])
+        expect(await user.found(kind, 'processDefinitionId')).toEqual(['claim']);
+      for (const [method, path, body] of repairsOf(instance)) await user.ok(method, path, body);
+      await user.ok('POST', '/grevy/jobs/retry-now', { jobType: 'pay' });
+      await user
+        .grpc()
+        .setVariables({ elementInstanceKey: instance.processInstanceKey, variables: { a: 1 } });
+      await user.ok('POST', '/messages/correlation', { name: 'claim-paid', correlationKey: '41' });
+      expect((await user.ok('GET', '/grevy/health')).user.repairedProcessIds).toEqual(['claim']);
+    });
+
+    it('retries many instances, but repairs none of another process', async () => {
+      const [, foreign] = [await failed(), await failed('salary')];
+      for (const [method, path, body] of repairsOf(foreign))
+        expect(await user.status(method, path, body), path).toBe(403);
+      await user.ok('POST', '/process-instances/incident-resolution', { filter: { hasIncident: true } });
+      await expect
+        .poll(() => root.found('incidents', 'processDefinitionId', { state: 'ACTIVE' }))
+        .toEqual(['salary']);
+    });
+
+    it('gets nothing else that the permission to update instances allows, and neither moves, cancels nor erases', async () => {
+      const { path, task, processInstanceKey, processDefinitionKey } = await start('claim', 42);
+      onTestFinished(() => root.ok('POST', `${path}/cancellation`, {}));
+      const jobKey = await jobOf(processInstanceKey);
+      const filter = { processInstanceKey };
+      const plan = { targetProcessDefinitionKey: processDefinitionKey, mappingInstructions: [] };
+      for (const [deniedPath, body] of [
+        [
+          `${path}/migration`,
+          { ...plan, mappingInstructions: [{ sourceElementId: 'pay', targetElementId: 'pay' }] },
+        ],
+        [`/grevy${path}/migration`, plan],
+        ['/grevy/process-instances/migration', { ...plan, filter }],
+        [`${path}/modification`, { activateInstructions: [{ elementId: 'pay' }] }],
+        [`${path}/cancellation`, {}],
+        [`${path}/suspension`, {}],
+        [`${path}/deletion`, {}],
+        [`${path}/business-id-assignment`, { businessId: 'A-1' }],
+        [`/grevy${path}/timers/firing`, { elementId: 'wait' }],
+        ['/process-instances/cancellation', { filter }],
+        ['/process-instances/deletion', { filter }],
+        ['/grevy/process-instances/erasure', { filter }],
+        ['/process-instances', { processDefinitionId: 'claim' }],
+        [`/jobs/${jobKey}/completion`, {}],
+        [`/jobs/${jobKey}/failure`, { retries: 0 }],
+        [`/jobs/${jobKey}/error`, { errorCode: 'LOST' }],
+        ['/grevy/jobs/release', { worker: 'payer' }],
+        [`${task}/completion`, {}],
+      ])
+        expect(await user.status('POST', deniedPath, body), deniedPath).toBe(403);
+      await expect(user.grpc().completeJob({ jobKey, variables: {} })).rejects.toMatchObject(DENIED);
+      const activation = { type: 'pay', timeout: 1000, maxJobsToActivate: 1, requestTimeout: -1 };
+      expect((await user.ok('POST', '/jobs/activation', activation)).jobs).toEqual([]);
+    });
+
+    it('repairs no more once the authorization for its process is deleted', async () => {
+      const [[method, path, body]] = repairsOf(await failed());
+      const filter = { ownerId: 'support', resourceType: 'PROCESS_DEFINITION' };
+      const [key] = await root.found('authorizations', 'authorizationKey', filter);
+      await root.ok('DELETE', `/authorizations/${key}`);
+      expect(await user.status(method, path, body)).toBe(403);
+      const role = { role: 'support', ownerType: 'USER', ownerId: 'support' };
+      await root.ok('POST', '/grevy/ready-roles', role);
+      await user.ok(method, path, body);
+      await user.ok('POST', '/messages/publication', { name: 'salary-paid', correlationKey: 'none' });
+    });
   });
 
   it('an operator repairs, migrates and cancels its instances, and sees named decisions only', async () => {

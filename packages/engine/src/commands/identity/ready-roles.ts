@@ -43,8 +43,15 @@ export interface RolePlan {
 
 type Request = ReadyRoleValue & { readonly role: ReadyRoleId };
 
-export const grantReadyRole = changeReadyRole('GRANTED', (identities, request) => {
+export const grantReadyRole = changeReadyRole('GRANTED', ({ identities, featureLevel }, request) => {
   const { ownerType, ownerId, role, scopes, isExternal } = request;
+  // An older broker could neither allow the repairs of this role nor revoke it.
+  if (role === 'support' && !featureLevel.has('GREVY_1_6')) {
+    return new Rejection(
+      'INVALID_STATE',
+      "Expected to grant the ready role 'support', but not every broker is upgraded to 1.6",
+    );
+  }
   if (!isExternal && !identityExists(identities, ownerType, ownerId)) {
     const obstacle = `the ${formatIdentity(ownerType, ownerId)} does not exist`;
     return new Rejection('NOT_FOUND', `Expected to grant the ready role '${role}', but ${obstacle}`);
@@ -59,13 +66,13 @@ export const revokeReadyRole = changeReadyRole('REVOKED', planToRevoke);
 
 function changeReadyRole(
   intent: 'GRANTED' | 'REVOKED',
-  planOf: (identities: Identities, request: Request) => RolePlan | Rejection,
+  planOf: (state: EngineState, request: Request) => RolePlan | Rejection,
 ): CommandHandler<'READY_ROLE'> {
   return guarded<'READY_ROLE', RolePlan>({
     find: ({ state }, { value }) => {
       const { role } = value;
       return isReadyRoleId(role)
-        ? planOf(state.identities, { ...value, role })
+        ? planOf(state, { ...value, role })
         : new Rejection('INVALID_ARGUMENT', `Expected a ready role, but there is none named '${role}'`);
     },
     needs: ({ changes }) =>
@@ -138,7 +145,7 @@ export function planToGrant(identities: Identities, wanted: readonly RoleAssignm
   return { event: 'ASSIGNED', assignments, changes, scopes: changed.map(({ scope }) => scope) };
 }
 
-function planToRevoke(identities: Identities, request: Request): RolePlan | Rejection {
+function planToRevoke({ identities }: EngineState, request: Request): RolePlan | Rejection {
   const { ownerType, ownerId, role, scopes } = request;
   const all = identities
     .ownedBy(qualifiedId(ownerType, ownerId))

@@ -28,6 +28,9 @@ import { checkSummary } from './summaries.js';
 import { isAbsent, isOfTaskList } from './task-list.js';
 import { checkWorkload, WORKLOAD } from './workload.js';
 
+/** The operations that the ready role `support` allows without a permission. */
+const REPAIRS =
+  /^(SetVariables|ResolveIncident|UpdateJob(Retries|Priority)|PATCH \/jobs\/.*|PUT \/element-instances\/.*\/variables)$|\/(resolution|correction|retry-now|correlation|incident-resolution(\/count)?)$/;
 const PROBES_PER_INSPECTION = 25;
 
 export function accessOracle(product: Product, random: () => number): Oracle {
@@ -55,11 +58,12 @@ class AccessOracle implements Oracle {
     this.#applyUpTo(
       first === undefined ? undefined : this.#product.records.indexOf(first, this.#appliedCount),
     );
-    const rights = this.#directory.rightsOf(caller);
+    const isRepair = REPAIRS.test(request.operation);
+    const rights = this.#directory.rightsOf(caller, 'all', isRepair);
     const rule = READ_RULES[request.operation] ?? CHANGE_RULES[request.operation];
     if (rule === undefined) throw new Violation(`access: ${request.operation} has a rule`, 'It has none.');
     const context = { rights, entities: this.#entities, fields: fieldsOf(request) };
-    const unlimited = this.#directory.rightsOf(caller, 'beyond the task list');
+    const unlimited = this.#directory.rightsOf(caller, 'beyond the task list', isRepair);
     const countsAllRights =
       request.operation in READ_RULES ||
       isOfTaskList(request, { ...context, product: this.#product, directory: this.#directory });

@@ -48,7 +48,7 @@ export class Directory {
   }
 
   /** A user has the tenants and authorizations of itself, of its groups, and of the roles of both. */
-  rightsOf(username: string, extent: 'all' | 'beyond the task list' = 'all'): Rights {
+  rightsOf(username: string, extent: 'all' | 'beyond the task list' = 'all', isRepair = false): Rights {
     const owners = new Set<Owner>([`USER:${username}`]);
     // The iteration of a set includes the items that are added meanwhile.
     for (const owner of owners) {
@@ -62,14 +62,35 @@ export class Directory {
     const stored = [...this.#authorizations.values()]
       .filter((each) => owners.has(ownerOf(each)))
       .map((each) => (extent === 'all' ? each : this.#beyondTaskList(each)));
+    const grants = [...defaultRoleIds.flatMap(grantsOfDefaultRole), ...stored.map(grantOf)];
     return new Rights({
       username,
       groupIds: idsOf('GROUP'),
       tenantIds: this.#hasTenants
         ? [...idsOf('TENANT'), ...(defaultRoleIds.length > 0 ? ['<default>'] : [])]
         : undefined,
-      grants: [...defaultRoleIds.flatMap(grantsOfDefaultRole), ...stored.map(grantOf)],
+      grants: isRepair ? [...grants, ...this.#repairGrants(owners, grants)] : grants,
     });
+  }
+
+  /** In a repair, the role `support` counts as the permission to update the instances that its owner may read. */
+  #repairGrants(owners: ReadonlySet<Owner>, grants: readonly Grant[]): readonly Grant[] {
+    const isReadable = (id: string): boolean =>
+      grants.some(
+        ({ allows, resourceId }) =>
+          allows('PROCESS_DEFINITION', 'READ_PROCESS_INSTANCE') && ['*', id].includes(resourceId),
+      );
+    const allows: Grant['allows'] = (type, permission) =>
+      type === 'PROCESS_DEFINITION' && permission === 'UPDATE_PROCESS_INSTANCE';
+    return [...owners]
+      .map((owner) => `${owner} support `)
+      .flatMap((prefix) =>
+        [...this.#readyRoles]
+          .filter((each) => each.startsWith(prefix))
+          .map((each) => each.slice(prefix.length)),
+      )
+      .filter(isReadable)
+      .map((resourceId) => ({ allows, resourceId, property: '' }));
   }
 
   /** Without the permissions to change something that the owner has as a requester or a clerk. */
