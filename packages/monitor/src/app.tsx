@@ -25,6 +25,7 @@ import { PerformancePage } from './performance/performance-page.js';
 import { Process } from './process/process.js';
 import { deniedText } from './sign-in/denial.js';
 import { NEEDS } from './sign-in/needs.js';
+import { HasPlay, OfferedActions } from './sign-in/offer.js';
 import { CurrentUser, type Needs } from './sign-in/permissions.js';
 import { NoAccess, SignIn } from './sign-in/sign-in.js';
 import { useSignedOut } from './sign-in/signed-in.js';
@@ -51,21 +52,25 @@ export function App() {
   return (
     <CanWrite.Provider value={health.canWrite}>
       <CurrentUser.Provider value={user}>
-        <TopBar screen={screenOf(screen)} health={health} />
-        <Banner health={health} />
-        <div class="work">
-          {denied === undefined ? (
-            <Screen screen={screen} id={key} query={query} />
-          ) : (
-            <main class="gate">
-              <h1>You cannot view this page</h1>
-              <p class="denied">{denied}</p>
-            </main>
-          )}
-          {dialog !== null && <Fragment key={number}>{dialog}</Fragment>}
-        </div>
-        {pending !== undefined && <PendingBar key={pending.number} action={pending} />}
-        {notice !== undefined && <NoticeBar key={notice.text} notice={notice} />}
+        <OfferedActions.Provider value={health.response?.isReadOnly === false ? 'permitted' : 'none'}>
+          <HasPlay.Provider value={health.response?.hasPlay === true}>
+            <TopBar screen={screenOf(screen)} health={health} />
+            <Banner health={health} />
+            <div class="work">
+              {denied === undefined ? (
+                <Screen screen={screen} id={key} query={query} />
+              ) : (
+                <main class="gate">
+                  <h1>You cannot view this page</h1>
+                  <p class="denied">{denied}</p>
+                </main>
+              )}
+              {dialog !== null && <Fragment key={number}>{dialog}</Fragment>}
+            </div>
+            {pending !== undefined && <PendingBar key={pending.number} action={pending} />}
+            {notice !== undefined && <NoticeBar key={notice.text} notice={notice} />}
+          </HasPlay.Provider>
+        </OfferedActions.Provider>
       </CurrentUser.Provider>
     </CanWrite.Provider>
   );

@@ -40,6 +40,20 @@ it('names the target of a migration if its permission is missing', () => {
   );
 });
 
+it('lets the ready role support repair its own processes, and nothing more', () => {
+  const user = { permissions: [], repairedProcessIds: ['order'] };
+  const allNeeds = [
+    NEEDS.repairInstance('order'),
+    NEEDS.repairInstance('refund'),
+    NEEDS.updateInstance('order'),
+  ];
+  expect(allNeeds.map((needs) => deniedText(user, needs) === undefined)).toEqual([true, false, false]);
+});
+
+it('offers repairs by the permission alone if a gateway of 1.5 does not name the repaired processes', () => {
+  expect(deniedText(userWith([on('UPDATE')]), NEEDS.repairInstance('order'))).toBeUndefined();
+});
+
 it.each(['deploy', 'batchDelete', 'openAdmin'])(
   '%s needs the role admin where tokens have roles',
   (action) => {

@@ -90,15 +90,21 @@ const ACTIONS: Record<Exclude<keyof typeof NEEDS, Combined>, [Needs, () => Promi
     NEEDS.startInstance('order'),
     () => asOlga('POST', '/process-instances', { processDefinitionKey: keys.order }),
   ],
-  updateInstance: [
-    NEEDS.updateInstance('order'),
+  repairInstance: [
+    NEEDS.repairInstance('order'),
     async () => {
       const key = await startWithIncident();
       const { incidentKey, jobKey } = await firstOf('incidents', key);
       await asOlga('PUT', `/element-instances/${key}/variables`, { variables: { total: 1 } });
       await asOlga('PATCH', `/jobs/${jobKey}`, { changeset: { retries: 1 } });
       await asOlga('POST', `/incidents/${incidentKey}/resolution`, {});
-      await asOlga('POST', `/jobs/${jobKey}/completion`, {});
+    },
+  ],
+  updateInstance: [
+    NEEDS.updateInstance('order'),
+    async () => {
+      const key = await start();
+      await asOlga('POST', `/jobs/${(await waitingOf(key, 'JOB')).jobKey}/completion`, {});
       await asOlga('POST', `/grevy/timers/${(await waitingOf(key, 'TIMER')).timerKey}/firing`, {});
       await asOlga('POST', '/signals/broadcast', { signalName: 'counted' });
     },
@@ -230,6 +236,12 @@ async function grantOnly(grants: readonly Need[]): Promise<void> {
   for (const body of bodies.values()) await asRoot('POST', '/authorizations', body);
 }
 
+const isAccepted = (perform: () => Promise<unknown>) =>
+  perform().then(
+    () => true,
+    (error) => (error instanceof Denied ? false : Promise.reject(error)),
+  );
+
 describe('what an action needs', { timeout: 60_000 }, () => {
   beforeAll(async () => {
     api = await startConfiguredApi(
@@ -260,13 +272,17 @@ describe('what an action needs', { timeout: 60_000 }, () => {
     for (const grants of grantsToTry(needs)) {
       await grantOnly(grants);
       const { user } = await asOlga('GET', '/grevy/health');
-
-      const isAccepted = await perform().then(
-        () => true,
-        (error) => (error instanceof Denied ? false : Promise.reject(error)),
+      expect(missingPermissionOf(user, needs) === undefined, grants.join('; ')).toBe(
+        await isAccepted(perform),
       );
-
-      expect(missingPermissionOf(user, needs) === undefined, grants.join('; ')).toBe(isAccepted);
     }
+  });
+
+  it('is what the server accepts from the ready role support', async () => {
+    await grantOnly([]);
+    await asRoot('POST', '/grevy/ready-roles', { role: 'support', ownerType: 'USER', ownerId: 'olga' });
+    const { user } = await asOlga('GET', '/grevy/health');
+    for (const [name, [needs, perform]] of Object.entries(ACTIONS))
+      expect(missingPermissionOf(user, needs) === undefined, name).toBe(await isAccepted(perform));
   });
 });

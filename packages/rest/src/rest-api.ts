@@ -67,6 +67,7 @@ function servicesOf(options: RestApiOptions): RestServices {
     logger,
     isReadOnly,
     hasPages: options.pagesDirectory !== undefined,
+    hasPlay: options.hasPlay === true,
     listsStartEventsOnce: options.listsStartEventsOnce === true,
     get apiVersion() {
       return reportedVersion(options.apiVersion ?? VERSION_8_10, gateway.bus.topology());

@@ -102,6 +102,8 @@ export interface RestServices {
   readonly isReadOnly: boolean;
   /** Whether the monitor, the task list and the admin page are served. */
   readonly hasPages: boolean;
+  /** Whether the monitor offers Play. */
+  readonly hasPlay: boolean;
   /** Whether every search of message subscriptions has a start event once, and not once for each partition. */
   readonly listsStartEventsOnce: boolean;
   /** The level of the API that `GET /topology` reports; clients offer functions by it. */

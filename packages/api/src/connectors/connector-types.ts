@@ -27,12 +27,16 @@ export const CONNECTOR_NAMES: ReadonlyMap<string, string> = new Map([
 /** `io.camunda:http-json:1` and `io.camunda.agenticai:aiagent:1`, but not the engine's own `io.camunda.zeebe:…`. */
 const CONNECTOR_TYPE = /^io\.camunda(?!\.zeebe:)(\.[\w.-]+)?:/;
 
+export function isConnectorType(jobType: string): boolean {
+  return CONNECTOR_TYPE.test(jobType);
+}
+
 export const HOW_TO_START_CONNECTORS = 'Run "grevy connectors", or start the server with --connectors.';
 
 /** Two sentences on how jobs of this type get done; undefined if it is not the type of a connector. */
 export function connectorAdvice(jobType: string): string | undefined {
   const name = CONNECTOR_NAMES.get(jobType);
   if (name !== undefined) return `It needs the ${name} connector. ${HOW_TO_START_CONNECTORS}`;
-  if (!CONNECTOR_TYPE.test(jobType)) return undefined;
+  if (!isConnectorType(jobType)) return undefined;
   return 'It needs a connector that Grevy does not have. Write one for "grevy connectors --module", or run a worker for this job type.';
 }

@@ -41,6 +41,8 @@ export const serverHealth = object({
   missingHistory: optional(listOf(missingHistory)),
   disk: nullable(object({ freeBytes: int64, neededBytes: int64 })),
   isReadOnly: flag,
+  /** Whether the monitor offers Play. A gateway of 1.5 does not say. */
+  hasPlay: optional(flag),
   /** Null where nobody needs to sign in. `groups` has ids and names, since a task may name a group by either. */
   user: nullable(
     object({
@@ -56,6 +58,8 @@ export const serverHealth = object({
       canChangePassword: flag,
       /** Null where permissions are not checked. */
       permissions: nullable(listOf(grantedPermission)),
+      /** The processes, or `*`, whose instances they may repair through the ready role `support`. Absent without it. */
+      repairedProcessIds: optional(listOf(text)),
     }),
   ),
   /** The pages demand so many characters of a new password. */

@@ -15,7 +15,7 @@ export interface DemoPorts {
 /** @throws CommandFailure when a port that the user has named is taken */
 export async function startDemoServer({ port = 0, restPort }: DemoPorts): Promise<Server> {
   const { server: settings, log } = loadConfiguration({
-    environment: { ZEEBE_LOG_LEVEL: 'warn' },
+    environment: { ZEEBE_LOG_LEVEL: 'warn', GREVY_MONITOR_PLAY: 'true' },
     flags: {
       '--ephemeral': 'true',
       '--controlled-clock': 'true',

@@ -80,6 +80,7 @@ export function loadDevSettings(options: DevOptions): DevSettings {
   const connectors = userWith('connectors') ?? userWith('admin');
   return {
     ...configuration,
+    server: withPlayByDefault(configuration),
     notices: [...envFiles.notices, ...configuration.notices],
     envFiles,
     options,
@@ -99,6 +100,12 @@ export function loadDevSettings(options: DevOptions): DevSettings {
 /** The files whose change restarts the server. */
 export function settingsFiles({ config }: DevOptions): readonly string[] {
   return ENV_FILES.concat(configurationFile(config, new EnvFiles().addedTo(shellEnvironment())) ?? []);
+}
+
+/** A default in the environment would override the project's file. */
+function withPlayByDefault({ server, effective }: LoadedConfiguration): LoadedConfiguration['server'] {
+  const isGiven = effective.some(({ path, origin }) => path === 'grevy.monitor.play' && origin !== 'default');
+  return isGiven ? server : { ...server, rest: server.rest && { ...server.rest, hasPlay: true } };
 }
 
 function generatedPasswords(): NodeJS.ProcessEnv {

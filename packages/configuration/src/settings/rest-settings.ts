@@ -92,6 +92,13 @@ export const REST_SETTINGS = {
     documentation:
       'Whether the REST port serves the monitor at `/operate`, the task list at `/tasklist` and the admin page at `/admin`. They need the read model.',
   }),
+  'grevy.monitor.play': toggle({
+    topic: 'rest',
+    field: 'rest.hasPlay',
+    default: false,
+    documentation:
+      'Whether the monitor offers Play, which completes jobs, fires timers and publishes messages without asking. It is on under `grevy dev` and in the demo.',
+  }),
   'grevy.monitor.signIn.clientId': optionalText({
     topic: 'identityMode',
     documentation: 'OpenID Connect client ID with which people sign in to the web pages.',

@@ -1,6 +1,7 @@
 /** A deployed decision as it is modelled, whether it was evaluated or not. */
 import type { DecisionDefinition, SearchPage } from '@grevy/api';
 import { formatRejection } from '../format/rejections.js';
+import { DownloadModel } from '../parts/download-model.js';
 import { Loading } from '../parts/loading.js';
 import { getText, post } from '../server/request.js';
 import { never, useQuery } from '../server/use-query.js';
@@ -30,9 +31,12 @@ export function DecisionLogic({ decisionId, version, tenantId }: DecisionLogicPr
   if (definition === undefined || xml === undefined) return <Loading />;
   return (
     <div class="decision-logic" tabIndex={0}>
-      <h2>
-        {definition.name} <span class="soft">version {definition.version}</span>
-      </h2>
+      <header>
+        <h2>
+          {definition.name} <span class="soft">version {definition.version}</span>
+        </h2>
+        <DownloadModel xml={xml} id={decisionId} version={definition.version} extension="dmn" />
+      </header>
       <Logic xml={xml} decisionId={decisionId} />
     </div>
   );

@@ -146,7 +146,7 @@ export function Fix({
         <ActionFoot
           effect={effectOf(place === undefined ? undefined : tries, changed, added, fields?.length ?? 0)}
           action={place !== undefined ? 'Retry' : 'Save'}
-          needs={NEEDS.updateInstance(processId)}
+          needs={NEEDS.repairInstance(processId)}
           isReady={!isWrong && chosen(undefined).length === 0 && (place !== undefined || written.length > 0)}
           send={async () => (isWrong ? undefined : submit())}
         />

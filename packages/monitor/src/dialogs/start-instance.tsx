@@ -1,7 +1,7 @@
-/** Starts an instance: with its start form, or with the variables that the last one was started with. */
+/** Starts an instance: with its start form or with variables, which a server without sign-in takes from the last instance. */
 import type { InstanceAt, InstanceSteps, ProcessDefinition, ProcessInstance, SearchPage } from '@grevy/api';
 import { mayHaveHiddenPart } from '@grevy/protocol/masked-placeholder';
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useContext, useEffect, useRef, useState } from 'preact/hooks';
 import { go, toInstance } from '../address.js';
 import { SameAs } from '../parts/copy.js';
 import { Dialog } from '../parts/dialog.js';
@@ -26,6 +26,7 @@ import { ActionFoot } from './action-foot.js';
 import { DialogForm, LeaveForm } from './dialog-form.js';
 import { JsonInput } from './json-input.js';
 import { VariablesField } from './variables-field.js';
+import { CurrentUser } from '../sign-in/permissions.js';
 import { useNamedTenant } from '../sign-in/tenants.js';
 
 interface Field {
@@ -102,7 +103,10 @@ function StartWithVariables({ definition, example = '{}', start }: StartWithVari
   const namedTenant = useNamedTenant(tenantId);
   const [fields, setFields] = useState<readonly Field[]>([]);
   const [text, setText] = useState(example);
+  const hasSignIn = useContext(CurrentUser) !== null;
   useEffect(() => {
+    // Where people sign in, the last instance is probably another customer's.
+    if (hasSignIn) return;
     // Without a former instance, or if it cannot be read, there is an empty text.
     lastVariables(processDefinitionKey).then(
       (found) => (found.length > MAX_FIELDS ? setText(objectText(found)) : setFields(found)),

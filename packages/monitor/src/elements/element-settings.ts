@@ -1,4 +1,5 @@
 /** What the model says an element does: its job type, conditions, mappings and so on, as they stand in the BPMN. */
+import { isConnectorType } from '@grevy/api/connector-types';
 import { type Model, nameIn } from '../diagram/model.js';
 
 export interface Setting {
@@ -98,6 +99,12 @@ export function settingsOf(model: Model, elementId: string): readonly Setting[] 
 /** The FEEL expressions of the element, with the conditions of its outgoing flows. */
 export function expressionsOf(model: Model, elementId: string): readonly string[] {
   return settingsOf(model, elementId).flatMap(({ value }) => /(?:^|← )=([^]*)/.exec(value)?.[1] ?? []);
+}
+
+export function isConnectorTask(model: Model, elementId: string): boolean {
+  return settingsOf(model, elementId).some(
+    ({ label, value }) => label === 'Job type' && isConnectorType(value),
+  );
 }
 
 function settingsIn(node: Element): readonly Setting[] {

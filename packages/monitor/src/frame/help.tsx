@@ -1,7 +1,9 @@
 /** The keys of the monitor. */
+import { useContext } from 'preact/hooks';
 import { type KeyGroups, KeysDialog } from '../parts/keys-dialog.js';
+import { HasPlay } from '../sign-in/offer.js';
 
-const KEYS: KeyGroups = [
+const keysOf = (hasPlay: boolean): KeyGroups => [
   [
     'Anywhere',
     [
@@ -28,11 +30,15 @@ const KEYS: KeyGroups = [
       ['e', 'Next incident'],
       ['r', 'Fix and retry'],
       ['← →', 'Previous or next step in the history'],
-      ['n', 'Next step in Play mode'],
+      ...(hasPlay ? [['n', 'Next step in Play mode'] as const] : []),
     ],
   ],
 ];
 
 export function helpDialog() {
-  return <KeysDialog groups={KEYS} />;
+  return <Help />;
+}
+
+function Help() {
+  return <KeysDialog groups={keysOf(useContext(HasPlay))} />;
 }

@@ -21,6 +21,7 @@ import { usePolledQuery } from '../server/use-polled-query.js';
 import { anyChange } from '../server/use-query.js';
 import { useDeniedText } from '../sign-in/denial.js';
 import { NEEDS } from '../sign-in/needs.js';
+import { useOffer } from '../sign-in/offer.js';
 import { toList } from '../tasklist/list-address.js';
 
 /** Each count of instances is a search, so only the largest problems get one. */
@@ -151,17 +152,21 @@ function IncidentAction({ problem }: KindProps) {
     processInstanceKey,
   } = problem;
   const canWrite = useContext(CanWrite);
-  const mayFix = useDeniedText(NEEDS.updateInstance(processDefinitionId)) === undefined && canWrite;
+  const isOffered = useOffer();
+  const mayFix = isOffered(NEEDS.repairInstance(processDefinitionId)) && canWrite;
   // A retry helps if a worker has failed; other incidents come back until data is changed.
   const helpsToRetry = isOutOfRetries(errorType) || errorType === 'UNKNOWN';
-  if (helpsToRetry && count > 1 && causeId !== undefined && processDefinitionKeys !== undefined) {
+  const needs = NEEDS.batchRetry(processDefinitionId);
+  if (
+    helpsToRetry &&
+    count > 1 &&
+    isOffered(needs) &&
+    causeId !== undefined &&
+    processDefinitionKeys !== undefined
+  ) {
     const dialog = <BatchRetry problem={problem} causeId={causeId} definitionKeys={processDefinitionKeys} />;
     return (
-      <WriteButton
-        needs={NEEDS.batchRetry(processDefinitionId)}
-        data-retry
-        onClick={() => openDialog(dialog)}
-      >
+      <WriteButton needs={needs} data-retry onClick={() => openDialog(dialog)}>
         Retry {numberText(count)}…
       </WriteButton>
     );

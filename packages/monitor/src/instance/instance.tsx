@@ -7,6 +7,7 @@ import { canStart, MoveTokens } from '../dialogs/move-tokens.js';
 import { Diagram } from '../diagram/diagram.js';
 import { isScope, type Model, modelOf, nameIn } from '../diagram/model.js';
 import { ElementDetails } from '../elements/element-details.js';
+import { isConnectorTask } from '../elements/element-settings.js';
 import { expressionsOf } from '../elements/element-settings.js';
 import { Key } from '../parts/key.js';
 import { openDialog } from '../parts/stage.js';
@@ -15,7 +16,7 @@ import { anyChange, never, ofInstance, useQuery } from '../server/use-query.js';
 import { useJobTypes } from '../server/use-job-types.js';
 import { useProblems } from '../server/use-problems.js';
 import { NEEDS } from '../sign-in/needs.js';
-import { useDeniedText } from '../sign-in/denial.js';
+import { HasPlay, useOffer } from '../sign-in/offer.js';
 import { AgentConversations } from './agent-conversations.js';
 import { Events } from './events.js';
 import { History, showMoment } from './history.js';
@@ -136,7 +137,10 @@ function Loaded({ instanceKey, query, facts, model, isModelForbidden }: LoadedPr
       />,
     );
   };
+  const isOffered = useOffer();
+  const mayFix = isOffered(NEEDS.repairInstance(processId));
   useEffect(() => {
+    if (!mayFix) return;
     if (query.get('do') !== 'fix' || facts === undefined || (model === undefined && !isModelForbidden))
       return;
     const bad = facts.places.find(
@@ -145,14 +149,16 @@ function Loaded({ instanceKey, query, facts, model, isModelForbidden }: LoadedPr
     );
     setQuery({ do: '' });
     if (bad !== undefined) fix(bad);
-  }, [facts === undefined, model === undefined, isModelForbidden]);
+  }, [facts === undefined, model === undefined, isModelForbidden, mayFix]);
   useInstanceKeys(timeline, at, facts?.places ?? []);
   const canWrite = useContext(CanWrite);
-  const mayMove = useDeniedText([...NEEDS.moveTokens(processId), { role: 'operator' }]) === undefined;
+  const mayMove = isOffered(NEEDS.moveTokens(processId));
+  const mayPlay = useContext(HasPlay) && isOffered(NEEDS.updateInstance(processId));
   const isFullView = query.get('view') === 'variables';
-  const isPlaying = canWrite && query.get('play') === 'on' && facts?.instance.state === 'ACTIVE';
+  const isPlaying = mayPlay && canWrite && query.get('play') === 'on' && facts?.instance.state === 'ACTIVE';
 
   const itemNumbers = useMemo(() => itemNumbersOf(facts?.now, rows), [facts?.now, rows]);
+  const connectorScopeKeys = useMemo(() => connectorScopeKeysOf(moment, model), [moment, model]);
   // A change in a called instance does not name its callers.
   const hasCalls = rows.some(({ entry }) => entry.state === 'ACTIVE' && entry.type === 'CALL_ACTIVITY');
   const concerns = ofInstance(instanceKey, facts?.instance.processDefinitionKey);
@@ -239,6 +245,7 @@ function Loaded({ instanceKey, query, facts, model, isModelForbidden }: LoadedPr
           processInstanceKey={instanceKey}
           variables={moment?.variables}
           scopes={scopes}
+          connectorScopeKeys={connectorScopeKeys}
           context={{
             startDate: facts?.instance.startDate ?? '',
             position,
@@ -250,7 +257,7 @@ function Loaded({ instanceKey, query, facts, model, isModelForbidden }: LoadedPr
             isPast || facts?.instance.endDate !== null
               ? undefined
               : {
-                  needs: NEEDS.updateInstance(processId),
+                  needs: NEEDS.repairInstance(processId),
                   onAdd: () => fix(undefined, true),
                   onEdit: () => fix(),
                 }
@@ -310,6 +317,14 @@ function scopesOf(
         nameIn(model, elementId),
       ]),
   ]);
+}
+
+function connectorScopeKeysOf(moment: InstanceAt | undefined, model: Model | undefined): ReadonlySet<string> {
+  if (moment === undefined || model === undefined) return new Set();
+  const elementIds = new Set(moment.elements.map(({ elementId }) => elementId));
+  const connectorIds = new Set([...elementIds].filter((id) => isConnectorTask(model, id)));
+  const tasks = moment.elements.filter(({ elementId }) => connectorIds.has(elementId));
+  return new Set(tasks.map(({ elementInstanceKey }) => elementInstanceKey));
 }
 
 /** Only variables that the place with the incident can see. */

@@ -18,23 +18,29 @@ import { toCause } from '../format/causes.js';
 import { numberText } from '../format/numbers.js';
 import type { ActionName, ReasonMessages } from '../format/reasons.js';
 import { NEEDS } from '../sign-in/needs.js';
+import { useOffer } from '../sign-in/offer.js';
 import type { Needs } from '../sign-in/permissions.js';
 import { play, resultOfCompletion, stepOf } from './play.js';
 import { WriteButton } from '../parts/write-button.js';
 
-const LABELS: Readonly<Record<ActionName, string>> = {
-  fix: 'Fix and retry…',
-  complete: 'Complete job…',
-  fail: 'Fail job…',
-  throw: 'Throw error…',
-  prioritize: 'Change priority…',
-  'complete-task': 'Complete task…',
-  publish: 'Publish message…',
-  broadcast: 'Broadcast signal…',
-  activate: 'Activate element…',
-  fire: 'Fire now…',
-  reschedule: 'Reschedule…',
-  'set-variables': 'Set variables…',
+interface Action {
+  readonly label: string;
+  readonly needs: (processId: string | undefined, reason: WaitState['reason']) => Needs;
+}
+
+const ACTIONS: Readonly<Record<ActionName, Action>> = {
+  fix: { label: 'Fix and retry…', needs: NEEDS.repairInstance },
+  complete: { label: 'Complete job…', needs: needsToEnd },
+  fail: { label: 'Fail job…', needs: NEEDS.updateInstance },
+  throw: { label: 'Throw error…', needs: NEEDS.updateInstance },
+  prioritize: { label: 'Change priority…', needs: NEEDS.updateInstance },
+  'complete-task': { label: 'Complete task…', needs: needsToEnd },
+  publish: { label: 'Publish message…', needs: needsToEnd },
+  broadcast: { label: 'Broadcast signal…', needs: NEEDS.updateInstance },
+  activate: { label: 'Activate element…', needs: NEEDS.updateInstance },
+  fire: { label: 'Fire now…', needs: NEEDS.updateInstance },
+  reschedule: { label: 'Reschedule…', needs: NEEDS.updateInstance },
+  'set-variables': { label: 'Set variables…', needs: NEEDS.repairInstance },
 };
 
 interface ReasonProps {
@@ -66,7 +72,7 @@ export function Reason({
 }: ReasonProps) {
   const step = isPlaying ? stepOf(place, tenantId) : undefined;
   const { reason, elementId, sinceDate } = place;
-  const needs = needsOf(reason, processId);
+  const isOffered = useOffer();
   const group = groups.find((each) => isInGroup(place, each));
   return (
     <li class={`wait w-${words.state}`}>
@@ -102,19 +108,24 @@ export function Reason({
         )}
         <div class="act">
           {step !== undefined && (
-            <WriteButton class="primary" data-step needs={needs} onClick={() => void play(step)}>
+            <WriteButton
+              class="primary"
+              data-step
+              needs={needsToEnd(processId, reason)}
+              onClick={() => void play(step)}
+            >
               {step.text}
             </WriteButton>
           )}
           {words.actions.map((action) => (
             <WriteButton
               key={action}
-              needs={action === 'fail' || action === 'throw' ? NEEDS.updateInstance(processId) : needs}
+              needs={ACTIONS[action].needs(processId, reason)}
               class={action === 'fix' ? 'primary' : ''}
               {...(action === 'fix' && { 'data-retry': '' })}
               onClick={() => (action === 'fix' ? onFix(place) : openAction(action, place, tenantId, model))}
             >
-              {LABELS[action]}
+              {ACTIONS[action].label}
             </WriteButton>
           ))}
           {reason.kind === 'JOB_BACKOFF' && (
@@ -125,18 +136,20 @@ export function Reason({
               View policy
             </a>
           )}
-          {reason.kind === 'CALLED_PROCESS' && reason.incident !== undefined && (
-            <a
-              class="button"
-              data-retry
-              href={toInstance(reason.incident.processInstanceKey, {
-                element: reason.incident.elementId,
-                do: 'fix',
-              })}
-            >
-              {LABELS.fix}
-            </a>
-          )}
+          {reason.kind === 'CALLED_PROCESS' &&
+            reason.incident !== undefined &&
+            isOffered(NEEDS.repairInstance(undefined)) && (
+              <a
+                class="button"
+                data-retry
+                href={toInstance(reason.incident.processInstanceKey, {
+                  element: reason.incident.elementId,
+                  do: 'fix',
+                })}
+              >
+                {ACTIONS.fix.label}
+              </a>
+            )}
           {reason.kind === 'MESSAGE' && (
             <a class="link" href={toMessages({ name: reason.messageName })}>
               Published messages
@@ -162,7 +175,7 @@ export function Reason({
 }
 
 /** The permissions for ending this wait by hand. */
-function needsOf(reason: WaitState['reason'], processId: string | undefined): Needs {
+function needsToEnd(processId: string | undefined, reason: WaitState['reason']): Needs {
   if (reason.kind === 'MESSAGE') return NEEDS.publishMessage(reason.messageName);
   return reason.kind === 'USER_TASK'
     ? NEEDS.completeTask(processId, reason)

@@ -1,6 +1,7 @@
 /** The variables of an instance by scope, outermost first. The full view takes the whole page, and shows every value whole. */
 import { useState } from 'preact/hooks';
 import { setQuery } from '../address.js';
+import { Icon } from '../parts/icon.js';
 import { Loading } from '../parts/loading.js';
 import { WriteButton } from '../parts/write-button.js';
 import type { Needs } from '../sign-in/permissions.js';
@@ -11,12 +12,20 @@ import { documentOf, type ShownVariable } from './whole-values.js';
 /** From this many variables on, they can be filtered. */
 const MANY = 8;
 
+/** The variables of a connector's task that have its last error, its URL or its credentials. */
+const FOLDED_NAMES: ReadonlySet<string> = new Set([
+  ...['error', 'url', 'graphql', 'connection', 'provider'],
+  ...['authentication', 'headers', 'token', 'apiKey'],
+]);
+
 interface VariablesProps {
   readonly processInstanceKey: string;
   /** Undefined while they load. */
   readonly variables: readonly ShownVariable[] | undefined;
   /** Names of scopes by their key, outermost first. */
   readonly scopes: ReadonlyMap<string, string>;
+  /** Those of the scopes that are tasks of connectors. */
+  readonly connectorScopeKeys: ReadonlySet<string>;
   readonly context: VariableContext;
   /** Keys of variables that have had other values before. */
   readonly changed: ReadonlySet<string>;
@@ -29,6 +38,7 @@ export function Variables({
   processInstanceKey,
   variables,
   scopes,
+  connectorScopeKeys,
   context,
   changed,
   editing,
@@ -43,6 +53,16 @@ export function Variables({
     event.preventDefault();
     setQuery({ view: '' });
   };
+  const isFolded = ({ scopeKey, name }: ShownVariable) =>
+    connectorScopeKeys.has(scopeKey) && FOLDED_NAMES.has(name);
+  const rowOf = (variable: ShownVariable) => (
+    <VariableRow
+      key={variable.variableKey}
+      variable={variable}
+      isChanged={changed.has(variable.variableKey)}
+      context={context}
+    />
+  );
   return (
     <section class="vars" aria-label="Variables" onKeyDown={closeOnEscape}>
       <div class="head">
@@ -79,6 +99,7 @@ export function Variables({
       <div class="var-list">
         {[...scopes].map(([scopeKey, name]) => {
           const isInScope = (variable: ShownVariable) => variable.scopeKey === scopeKey;
+          const folded = shown.filter(isInScope).filter(isFolded);
           const title = scopeKey === processInstanceKey ? 'Process instance' : `Local to ${name}`;
           return (
             shown.some(isInScope) && (
@@ -91,14 +112,16 @@ export function Variables({
                     text={() => documentOf(all.filter(isInScope), position)}
                   />
                 </div>
-                {shown.filter(isInScope).map((variable) => (
-                  <VariableRow
-                    key={variable.variableKey}
-                    variable={variable}
-                    isChanged={changed.has(variable.variableKey)}
-                    context={context}
-                  />
-                ))}
+                {shown.filter((variable) => isInScope(variable) && !isFolded(variable)).map(rowOf)}
+                {folded.length > 0 && (
+                  <details class="same" open={wanted !== ''}>
+                    <summary>
+                      <Icon name="right" size={10} />
+                      Connector details: {folded.map(({ name }) => name).join(', ')}
+                    </summary>
+                    {folded.map(rowOf)}
+                  </details>
+                )}
               </div>
             )
           );

@@ -11,9 +11,8 @@ import { between, roughDurationText, timeText } from '../format/times.js';
 import { State } from '../parts/icon.js';
 import { openDialog } from '../parts/stage.js';
 import { WriteButton } from '../parts/write-button.js';
-import { useDeniedText } from '../sign-in/denial.js';
 import { NEEDS } from '../sign-in/needs.js';
-import type { Needs } from '../sign-in/permissions.js';
+import { useOffer } from '../sign-in/offer.js';
 import { ActivityPlot } from './activity-plot.js';
 import { CommonestError } from './commonest-error.js';
 import { ChangePolicy, EditPolicy } from './policy-dialogs.js';
@@ -21,10 +20,6 @@ import { needsToChange } from './policy-requests.js';
 import { RetryNowButton } from './retry-now-button.js';
 import { Workers } from './workers.js';
 import { useProposedTenant } from '../sign-in/tenants.js';
-
-export function useMayChange(needs: Needs): boolean {
-  return useDeniedText([...needs, { role: 'operator' }]) === undefined;
-}
 
 interface JobTypeRowProps {
   readonly type: string;
@@ -41,9 +36,10 @@ export function JobTypeRow({ type, status, activity, problems, policies, onChang
   const { waiting = 0, activated = 0, failed = 0, oldestWaitingDate = null, backlog = [] } = status ?? {};
   const backingOff = backlog.find(({ reason }) => reason === 'BACKOFF')?.count ?? 0;
   const own = policies.filter(({ jobType }) => jobType === type);
+  const isOffered = useOffer();
   // The operator of one process can only add a policy for that process.
-  const mayChangeAll = useMayChange(NEEDS.suspendInstance('*'));
-  const mayChangeProcess = useMayChange(NEEDS.suspendInstance(status?.processDefinitionId));
+  const mayChangeAll = isOffered(NEEDS.suspendInstance('*'));
+  const mayChangeProcess = isOffered(NEEDS.suspendInstance(status?.processDefinitionId));
   const proposedTenant = useProposedTenant();
   const proposed: PolicyScope = {
     tenantId: status?.tenantId ?? own[0]?.tenantId ?? proposedTenant,
@@ -52,7 +48,6 @@ export function JobTypeRow({ type, status, activity, problems, policies, onChang
     elementId: null,
   };
   const scopes = own.some((each) => hasSameScope(each, proposed)) ? own : [proposed, ...own];
-  const mayUpdate = useMayChange(NEEDS.updateInstance(undefined));
   const listed = problems.filter((each): each is ListedProblem => 'search' in each);
   const isFailing = failed > 0 || listed.some(({ errorType }) => errorType !== undefined);
   const sign = isFailing ? 'incident' : 'idle';
@@ -77,7 +72,7 @@ export function JobTypeRow({ type, status, activity, problems, policies, onChang
           {formatBacklog({ backlog })}
           {backingOff > 0 && activity?.nextRetryDate && `, next retry ${timeText(activity.nextRetryDate)}`}
         </p>
-        {backingOff > 0 && mayUpdate && <RetryNowButton jobType={type} onDone={onChange} />}
+        {backingOff > 0 && <RetryNowButton jobType={type} onDone={onChange} />}
       </td>
       <td class="c-activity" data-label="Last 30 minutes">
         {activity === undefined ? '–' : <ActivityPlot activity={activity} />}
@@ -116,7 +111,7 @@ export function JobTypeRow({ type, status, activity, problems, policies, onChang
         {activity === undefined ? (
           formatWorkers(status ?? {}, Date.now()) || '–'
         ) : (
-          <Workers activity={activity} mayRelease={mayUpdate} onChange={onChange} />
+          <Workers activity={activity} onChange={onChange} />
         )}
       </td>
       <td class="c-policy" data-label="Policy">
@@ -142,7 +137,7 @@ function Policy({ scope, policies, isAlone }: PolicyProps) {
   const policy = 'paused' in scope ? scope : undefined;
   const isNew = policy === undefined;
   const isPaused = policy?.paused === true;
-  const mayChange = useMayChange(needsToChange(scope));
+  const needs = needsToChange(scope);
   const place = [
     scope.tenantId !== DEFAULT_TENANT && `Tenant ${scope.tenantId}`,
     scope.processDefinitionId ?? (!isAlone && 'All processes'),
@@ -155,24 +150,20 @@ function Policy({ scope, policies, isAlone }: PolicyProps) {
         {place.length > 0 && <span class="soft">{place.join(' › ')}: </span>}
         {isNew ? 'none' : formatPolicy(policy)}
       </p>
-      {mayChange && (
-        <>
-          <WriteButton
-            needs={[]}
-            onClick={() => openDialog(<EditPolicy scope={scope} policies={policies} isNew={isNew} />)}
-          >
-            Edit…
-          </WriteButton>
-          <WriteButton
-            needs={[]}
-            onClick={() =>
-              openDialog(<ChangePolicy change={isPaused ? 'resume' : 'pause'} scope={scope} isNew={isNew} />)
-            }
-          >
-            {isPaused ? 'Resume…' : 'Pause…'}
-          </WriteButton>
-        </>
-      )}
+      <WriteButton
+        needs={needs}
+        onClick={() => openDialog(<EditPolicy scope={scope} policies={policies} isNew={isNew} />)}
+      >
+        Edit…
+      </WriteButton>
+      <WriteButton
+        needs={needs}
+        onClick={() =>
+          openDialog(<ChangePolicy change={isPaused ? 'resume' : 'pause'} scope={scope} isNew={isNew} />)
+        }
+      >
+        {isPaused ? 'Resume…' : 'Pause…'}
+      </WriteButton>
     </div>
   );
 }

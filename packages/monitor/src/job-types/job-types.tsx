@@ -14,7 +14,7 @@ import { usePolledQuery } from '../server/use-polled-query.js';
 import { useProblems } from '../server/use-problems.js';
 import { never } from '../server/use-query.js';
 import { NEEDS } from '../sign-in/needs.js';
-import { JobTypeRow, useMayChange } from './job-type-row.js';
+import { JobTypeRow } from './job-type-row.js';
 import { EditPolicy } from './policy-dialogs.js';
 import { useJobPolicies } from './policy-requests.js';
 import { useProposedTenant } from '../sign-in/tenants.js';
@@ -44,7 +44,6 @@ export function JobTypes({ query }: { query: URLSearchParams }) {
     if (open.value !== undefined) open.reload();
   }, [JSON.stringify(policies)]);
   const newScope = { ...NEW_SCOPE, tenantId: useProposedTenant() };
-  const mayAdd = useMayChange(NEEDS.suspendInstance(undefined));
   const warnings = new Set([
     ...[rejection, activity.rejection, problems.rejection].flatMap((each) =>
       each === undefined ? [] : formatRejection(each),
@@ -63,9 +62,9 @@ export function JobTypes({ query }: { query: URLSearchParams }) {
             value={filter}
             onInput={({ currentTarget }) => setFilter(currentTarget.value)}
           />
-          {mayAdd && policies !== undefined && (
+          {policies !== undefined && (
             <WriteButton
-              needs={[]}
+              needs={NEEDS.suspendInstance(undefined)}
               onClick={() => openDialog(<EditPolicy scope={newScope} policies={policies} isNew />)}
             >
               New policy…

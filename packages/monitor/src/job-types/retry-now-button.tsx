@@ -40,7 +40,7 @@ export function RetryNowButton({ onDone, ...jobs }: RetryNowProps) {
   };
   return (
     <WriteButton
-      needs={NEEDS.updateInstance(jobs.processDefinitionId)}
+      needs={NEEDS.repairInstance(jobs.processDefinitionId)}
       aria-busy={isSending}
       onClick={({ detail }) => detail < 2 && void retry()}
     >

@@ -10,6 +10,7 @@ import { openDialog } from '../parts/stage.js';
 import { WriteButton } from '../parts/write-button.js';
 import { jsonOf } from '../server/json-text.js';
 import { post } from '../server/request.js';
+import { NEEDS } from '../sign-in/needs.js';
 
 type Worker = JobActivity['workers'][number];
 
@@ -18,12 +19,11 @@ const RELEASE_PATH = '/grevy/jobs/release';
 
 interface WorkersProps {
   readonly activity: JobActivity;
-  readonly mayRelease: boolean;
   readonly onChange: () => void;
 }
 
 /** The workers that may be dead come first. */
-export function Workers({ activity: { type, workers }, mayRelease, onChange }: WorkersProps) {
+export function Workers({ activity: { type, workers }, onChange }: WorkersProps) {
   const [limit, setLimit] = useState(FIRST_WORKERS);
   const sorted = [...workers].sort((one, other) => Number(isSilent(other)) - Number(isSilent(one)));
   if (workers.length === 0) return <>None</>;
@@ -32,10 +32,10 @@ export function Workers({ activity: { type, workers }, mayRelease, onChange }: W
       {sorted.slice(0, limit).map((worker) => (
         <p key={worker.name}>
           {worker.name || 'unnamed'} <span class="soft">{formatState(worker)}</span>{' '}
-          {mayRelease && worker.activeJobs > 0 && (
+          {worker.activeJobs > 0 && (
             <WriteButton
               class="link"
-              needs={[]}
+              needs={NEEDS.updateInstance(undefined)}
               onClick={() => openDialog(<Release jobType={type} worker={worker} onDone={onChange} />)}
             >
               Release…

@@ -1,11 +1,12 @@
 /**
- * A button that changes something on the server. It is disabled while nothing can be sent, on a read-only server, and for a
- * person without its permissions, and then says why when it is pressed.
+ * A button that changes something on the server. The monitor shows it only to a person who has its permissions. Where it is shown
+ * but cannot be used, as while nothing can be sent, it is disabled, and says why when it is pressed.
  */
 import { type ComponentProps, createContext } from 'preact';
 import { useContext } from 'preact/hooks';
-import { useDeniedText } from '../sign-in/denial.js';
-import type { Needs } from '../sign-in/permissions.js';
+import { deniedChangeText } from '../sign-in/denial.js';
+import { useOffer } from '../sign-in/offer.js';
+import { CurrentUser, type Needs } from '../sign-in/permissions.js';
 import { texts } from '../texts/texts.js';
 import { tell } from './stage.js';
 
@@ -18,7 +19,10 @@ type WriteButtonProps = ComponentProps<'button'> & {
 
 export function WriteButton({ disabled, needs, ...rest }: WriteButtonProps) {
   const canWrite = useContext(CanWrite);
-  const text = useDeniedText([...needs, { role: 'operator' }]) ?? (canWrite ? undefined : texts.cannotWrite);
+  const user = useContext(CurrentUser);
+  const isOffered = useOffer();
+  if (!isOffered(needs)) return null;
+  const text = deniedChangeText(user, needs) ?? (canWrite ? undefined : texts.cannotWrite);
   if (text === undefined) return <button type="button" {...rest} disabled={disabled} />;
   // With `disabled`, the button could be neither focused nor tapped, and only a mouse would find the reason.
   return <button {...rest} type="button" aria-disabled="true" title={text} onClick={() => tell({ text })} />;

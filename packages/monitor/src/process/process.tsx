@@ -16,6 +16,7 @@ import {
 import { InstanceTable } from '../instances/instance-table.js';
 import { SUSPENDED_FILTER, useSuspendedCount } from '../instances/suspended-count.js';
 import { Migrate } from '../migration/migrate.js';
+import { DownloadModel } from '../parts/download-model.js';
 import { State } from '../parts/icon.js';
 import { Permitted } from '../parts/permitted.js';
 import { openDialog } from '../parts/stage.js';
@@ -176,6 +177,14 @@ export function Process({ processDefinitionId, query }: ProcessProps) {
             >
               Performance
             </a>
+          )}
+          {definition !== undefined && model !== undefined && (
+            <DownloadModel
+              xml={model.xml}
+              id={processDefinitionId}
+              version={definition.version}
+              extension="bpmn"
+            />
           )}
           {(counts?.running ?? 0) > 0 && (versions?.length ?? 0) > 1 && (
             <WriteButton

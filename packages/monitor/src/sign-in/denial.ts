@@ -13,6 +13,11 @@ export function deniedText(user: SignedInUser | null, needs: Needs): string | un
   return role === undefined ? undefined : texts.missingRole(role);
 }
 
+/** Where the roles of tokens decide, no viewer changes anything. */
+export function deniedChangeText(user: SignedInUser | null, needs: Needs): string | undefined {
+  return deniedText(user, [...needs, { role: 'operator' }]);
+}
+
 export function useDeniedText(needs: Needs): string | undefined {
   return deniedText(useContext(CurrentUser), needs);
 }

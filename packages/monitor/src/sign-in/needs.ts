@@ -18,6 +18,10 @@ const updateInstance = onProcess('UPDATE_PROCESS_INSTANCE');
 const cancelInstance = onProcess('CANCEL_PROCESS_INSTANCE');
 const suspendInstance = onProcess('SUSPEND_PROCESS_INSTANCE');
 
+const repairInstance: OfProcess = (id) => [
+  { anyOf: [['PROCESS_DEFINITION', 'UPDATE_PROCESS_INSTANCE', id]], isRepair: true },
+];
+
 /** The dialogs for moving and migrating take their elements from the definition. */
 const moveTokens: OfProcess = (id) => [...onProcess('MODIFY_PROCESS_INSTANCE')(id), ...readDefinition(id)];
 
@@ -69,7 +73,9 @@ export const NEEDS = {
   deploy: () => [['RESOURCE', 'CREATE', '*'], { role: 'admin' }],
   /** Also for firing the timer of a start event. */
   startInstance,
-  /** Setting variables, retrying incidents, every change of a job or a timer, ad-hoc activation, and broadcasting a signal. */
+  /** Setting variables, and retrying incidents and jobs. */
+  repairInstance,
+  /** Playing, every other change of a job or a timer, ad-hoc activation, a business ID, and broadcasting a signal. */
   updateInstance,
   cancelInstance,
   /** Also for resuming, and for changing job policies and schedules. */
@@ -81,7 +87,7 @@ export const NEEDS = {
   publishMessage: (name: string | undefined) => [['MESSAGE', 'CREATE', name]],
 
   batchRetry: (id: string | undefined) => [
-    ...updateInstance(id),
+    ...repairInstance(id),
     ...createBatch('CREATE_BATCH_OPERATION_RESOLVE_INCIDENT'),
   ],
   batchCancel: (id: string | undefined) => [

@@ -23,6 +23,8 @@ export interface Alternatives {
   readonly anyOf: readonly [Need, ...Need[]];
   /** A permission on `USER_TASK` also counts if it is granted for a property in which this task names the person. */
   readonly task?: TaskPeople;
+  /** The ready role `support` for the process of the first permission is enough too. */
+  readonly isRepair?: true;
 }
 
 /** Each role of a token may do what those before it may. */
@@ -43,7 +45,7 @@ export function may(user: SignedInUser | null, [type, permission, id]: Need, tas
   );
   if (granted === undefined) return false;
   return (
-    granted.resourceIds.some((each) => id === undefined || each === '*' || each === id) ||
+    covers(granted.resourceIds, id) ||
     (task !== undefined && granted.properties.some((property) => namesUser(task, property, user)))
   );
 }
@@ -60,7 +62,16 @@ export function missingPermissionOf(user: SignedInUser | null, needs: Needs): Ne
     .flatMap((need): readonly Alternatives[] =>
       'role' in need ? [] : ['anyOf' in need ? need : { anyOf: [need] }],
     )
+    .filter(({ anyOf: [[, , processId]], isRepair }) => isRepair !== true || !repairs(user, processId))
     .find(({ anyOf, task }) => !anyOf.some((need) => may(user, need, task)))?.anyOf[0];
+}
+
+function repairs(user: SignedInUser | null, processId: string | undefined): boolean {
+  return covers(user?.repairedProcessIds ?? [], processId);
+}
+
+function covers(resourceIds: readonly string[], id: string | undefined): boolean {
+  return resourceIds.some((each) => id === undefined || each === '*' || each === id);
 }
 
 export function missingRoleOf(user: SignedInUser | null, needs: Needs): LeastRole['role'] | undefined {

@@ -80,6 +80,8 @@ export interface RestServerSettings
   readonly isReadOnly: boolean;
   /** Where the files of the monitor are, which is served under `/operate`; undefined for none. */
   readonly pagesDirectory?: string | undefined;
+  /** Whether the monitor offers Play, which completes steps without asking; false by default. */
+  readonly hasPlay?: boolean;
   /** Other hosts whose images and pages forms may show. */
   readonly formOrigins?: readonly string[];
   /** Whether the operations on tenants are served; true by default. */

@@ -41,7 +41,7 @@ export const LIVE_OPERATIONS = [
     permission: 'none',
     response: ok(serverHealth),
     handle: async (_request, { services, signIn, access }) => {
-      const { server, readModel, runtime, isReadOnly } = services;
+      const { server, readModel, runtime, isReadOnly, hasPlay } = services;
       const progress = (await readModel?.progress()) ?? [];
       const partitions = (await server.partitions()).map(({ isPaused: _isPaused, ...partition }) => {
         const shown = progress.find(({ partitionId }) => partitionId === partition.partitionId);
@@ -65,6 +65,8 @@ export const LIVE_OPERATIONS = [
         mayUpdate: updatePermissionsOf(access.permissions),
         canChangePassword: services.gateway.passwordSignIn !== undefined && !isReadOnly,
         permissions: grantedPermissionsOf(access.permissions),
+        repairedProcessIds:
+          access.permissions.kind === 'all' ? undefined : access.permissions.repairedProcessIds,
       };
       const partitionsCount = services.gateway.bus.topology()?.partitionsCount ?? partitions.length;
       const missing = missingHistoryOf(progress);
@@ -76,6 +78,7 @@ export const LIVE_OPERATIONS = [
         missingHistory,
         disk: server.disk() ?? null,
         isReadOnly,
+        hasPlay,
         user: user ?? null,
       };
     },

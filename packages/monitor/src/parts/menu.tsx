@@ -1,0 +1,43 @@
+/** A button that opens a list of other buttons. */
+import type { ComponentChildren } from 'preact';
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { Icon } from './icon.js';
+
+export function Menu({ label, children }: { label: string; children: ComponentChildren }) {
+  const [isOpen, setOpen] = useState(false);
+  const whole = useRef<HTMLDivElement>(null);
+  const opener = useRef<HTMLButtonElement>(null);
+  useEffect(() => {
+    if (!isOpen) return undefined;
+    const listening = new AbortController();
+    const closeIfOutside = ({ target }: Event) => {
+      if (!(target instanceof Node) || whole.current?.contains(target) !== true) setOpen(false);
+    };
+    // Closing on `pointerdown` would move the page of a phone before the tap has ended.
+    for (const type of ['click', 'keyup']) addEventListener(type, closeIfOutside, listening);
+    return () => listening.abort();
+  }, [isOpen]);
+  // A dialog gives the focus back to the element that had it, and the buttons of the list are gone by then.
+  const close = () => {
+    opener.current?.focus();
+    setOpen(false);
+  };
+  const closeOnEscape = (event: KeyboardEvent) => {
+    if (!isOpen || event.key !== 'Escape') return;
+    event.preventDefault();
+    close();
+  };
+  return (
+    <div class="menu" ref={whole} onKeyDown={closeOnEscape}>
+      <button type="button" ref={opener} aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+        {label}
+        <Icon name="right" size={9} />
+      </button>
+      {isOpen && (
+        <div role="group" aria-label={label} onClick={close}>
+          {children}
+        </div>
+      )}
+    </div>
+  );
+}
