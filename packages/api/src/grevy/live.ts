@@ -43,6 +43,8 @@ export const serverHealth = object({
   isReadOnly: flag,
   /** Whether the monitor offers Play. A gateway of 1.5 does not say. */
   hasPlay: optional(flag),
+  /** Whether variables are masked. If not, `(hidden)` is ordinary text. */
+  hasMasks: flag,
   /** Null where nobody needs to sign in. `groups` has ids and names, since a task may name a group by either. */
   user: nullable(
     object({

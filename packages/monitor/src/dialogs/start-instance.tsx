@@ -1,6 +1,5 @@
 /** Starts an instance: with its start form or with variables, which a server without sign-in takes from the last instance. */
 import type { InstanceAt, InstanceSteps, ProcessDefinition, ProcessInstance, SearchPage } from '@grevy/api';
-import { mayHaveHiddenPart } from '@grevy/protocol/masked-placeholder';
 import { useContext, useEffect, useRef, useState } from 'preact/hooks';
 import { go, toInstance } from '../address.js';
 import { SameAs } from '../parts/copy.js';
@@ -15,6 +14,7 @@ import {
   validationErrorOfNewValue,
   validationErrorOfVariables,
 } from '../format/json.js';
+import { hasHiddenPart } from '../server/masks.js';
 import { formatRejection } from '../format/rejections.js';
 import { startFormOf } from '../forms/form-content.js';
 import { collectFrom } from '../forms/form-view.js';
@@ -210,7 +210,7 @@ async function lastVariables(processDefinitionKey: string): Promise<readonly Fie
   return variables
     .filter(({ scopeKey, value }) => scopeKey === key && validationErrorOf(value) === undefined)
     .map(({ name, value }) => {
-      const old = mayHaveHiddenPart(value) ? '' : prettyJson(value);
+      const old = hasHiddenPart(value) ? '' : prettyJson(value);
       return { name, old, value: old };
     });
 }

@@ -79,6 +79,7 @@ export const LIVE_OPERATIONS = [
         disk: server.disk() ?? null,
         isReadOnly,
         hasPlay,
+        hasMasks: access.maskedVariables.length > 0,
         user: user ?? null,
       };
     },
