@@ -205,14 +205,13 @@ describe.skipIf(CHROMIUM === undefined)('cases in the monitor', { timeout: 120_0
     expect(await page.locator(':focus').inputValue()).toBe('{\n  "id": 1,\n  "total": 5\n}');
   });
 
-  it('tells a reader on a phone which permissions are missing', async () => {
+  it('offers a reader on a phone no change', async () => {
     const page = await signIn('rita', `/processes/${key}`, NARROW);
     await page.locator('.document', { hasText: /taxi\.pdf.*READ on DOCUMENT/ }).waitFor();
     await unfold(page, 'Actions');
-    for (const name of ['Fix and retry…', 'Edit…', 'Add…', 'Play', 'Move tokens…', 'Migrate…', 'Cancel…'])
-      expect(await button(page, name).getAttribute('title'), name).toMatch(/_PROCESS_INSTANCE/);
+    for (const name of ['Fix and retry…', 'Edit…', 'Add…', 'Move tokens…', 'Migrate…', 'Cancel…'])
+      expect(await button(page, name).count(), name).toBe(0);
     await page.keyboard.press('r');
-    await page.getByText('UPDATE_PROCESS_INSTANCE').waitFor();
     expect(await page.getByRole('dialog').count()).toBe(0);
     expect(await widerThanScreen(page)).toEqual([]);
   });

@@ -66,6 +66,7 @@ describe.skipIf(CHROMIUM === undefined)('the dialogs of the monitor', { timeout:
       const page = await browser.open(paths[name], viewport, theme);
       if (name === 'job') await unfold(page, 'Actions');
       for (const button of buttons) {
+        if (button === 'Make a test…') await page.getByRole('button', { name: 'Develop' }).click();
         await page.getByRole('button', { name: button, exact: true }).first().click();
         // The page behind the dialogs stays the same, so it is checked once.
         await looksRight(page, button === buttons[0] ? 'html' : '.sheet');

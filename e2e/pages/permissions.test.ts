@@ -81,7 +81,7 @@ describe.skipIf(CHROMIUM === undefined)('the monitor with few permissions', { ti
     await server.stop();
   });
 
-  it('names the missing permission on a phone, before anything is confirmed', async () => {
+  it('hides an action on a phone, and names the permission that a page needs', async () => {
     const grants = [['PROCESS_DEFINITION', 'claim', ...READ, 'UPDATE_PROCESS_INSTANCE']];
     const page = await signInWith('Ana', grants, '/processes?process=claim', NARROW);
     await unfold(page, 'Menu');
@@ -95,10 +95,8 @@ describe.skipIf(CHROMIUM === undefined)('the monitor with few permissions', { ti
     ]);
     expect(await markedOf(page)).toBe('Instances');
 
-    expect(await button(page, 'Migrate…').isDisabled()).toBe(true);
-    await button(page, 'Migrate…').tap({ force: true });
-    await page.getByText('CREATE_BATCH_OPERATION_MIGRATE_PROCESS_INSTANCE on BATCH').waitFor();
-    expect(await page.getByRole('dialog').count()).toBe(0);
+    await page.locator('.title-bar').getByText('2 active').waitFor();
+    expect(await button(page, 'Migrate…').count()).toBe(0);
     expect(await seriousFindings(page)).toEqual([]);
     expect(await widerThanScreen(page)).toEqual([]);
 

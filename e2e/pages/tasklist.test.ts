@@ -17,6 +17,7 @@ const EXPECTED = /status of (409|50[34])|net::ERR_|(intranet|pictures)\.example/
 const FORM_ORIGIN = 'https://pictures.example';
 const SETTINGS = {
   ZEEBE_BROKER_CLUSTER_PARTITIONSCOUNT: '3',
+  GREVY_MONITOR_PLAY: 'true',
   GREVY_REST_MASKEDVARIABLES: 'pin,card',
   GREVY_TASKLIST_FORMORIGINS: FORM_ORIGIN,
 };

@@ -140,6 +140,12 @@ it.each([
   ]);
 });
 
+it('offers Play unless the settings turn it off', () => {
+  expect(loadDevSettings({}).server.rest.hasPlay).toBe(true);
+  vi.stubEnv('GREVY_MONITOR_PLAY', 'false');
+  expect(loadDevSettings({}).server.rest.hasPlay).toBe(false);
+});
+
 it.each([
   ['http', undefined, undefined],
   ['https', {}, 'production'],

@@ -16,8 +16,9 @@ import { anyChange, never, ofInstance, useQuery } from '../server/use-query.js';
 import { useJobTypes } from '../server/use-job-types.js';
 import { useProblems } from '../server/use-problems.js';
 import { NEEDS } from '../sign-in/needs.js';
-import { HasPlay, useOffer } from '../sign-in/offer.js';
+import { useOffer } from '../sign-in/offer.js';
 import { AgentConversations } from './agent-conversations.js';
+import { useMayPlay } from './develop-menu.js';
 import { Events } from './events.js';
 import { History, showMoment } from './history.js';
 import { type HistoryRow, useHistoryRows } from './history-rows.js';
@@ -153,9 +154,9 @@ function Loaded({ instanceKey, query, facts, model, isModelForbidden }: LoadedPr
   useInstanceKeys(timeline, at, facts?.places ?? []);
   const canWrite = useContext(CanWrite);
   const mayMove = isOffered(NEEDS.moveTokens(processId));
-  const mayPlay = useContext(HasPlay) && isOffered(NEEDS.updateInstance(processId));
+  const mayPlay = useMayPlay(facts?.instance);
   const isFullView = query.get('view') === 'variables';
-  const isPlaying = mayPlay && canWrite && query.get('play') === 'on' && facts?.instance.state === 'ACTIVE';
+  const isPlaying = mayPlay && canWrite && query.get('play') === 'on';
 
   const itemNumbers = useMemo(() => itemNumbersOf(facts?.now, rows), [facts?.now, rows]);
   const connectorScopeKeys = useMemo(() => connectorScopeKeysOf(moment, model), [moment, model]);

@@ -5,7 +5,6 @@ import { go, setQuery, toInstance, toInstances, toProcess } from '../address.js'
 import { AssignBusinessId } from '../dialogs/assign-business-id.js';
 import { CancelInstance } from '../dialogs/cancel.js';
 import { EraseCases } from '../dialogs/erase.js';
-import { MakeTest } from '../dialogs/make-test.js';
 import { MoveTokens } from '../dialogs/move-tokens.js';
 import type { Model } from '../diagram/model.js';
 import { Migrate } from '../migration/migrate.js';
@@ -19,6 +18,7 @@ import { NEEDS } from '../sign-in/needs.js';
 import { CopyButton } from '../parts/copy-button.js';
 import { STATE_WORDS } from '../format/states.js';
 import { between, durationText, timeText } from '../format/times.js';
+import { DevelopMenu } from './develop-menu.js';
 import type { InstanceFacts } from './instance-facts.js';
 import type { Timeline } from './timeline.js';
 
@@ -85,37 +85,19 @@ export function TitleBar({ instanceKey, facts, model, timeline, at, isPast, isPl
         ) : (
           <>
             {instance !== undefined && (
-              <button
-                type="button"
-                title="Create a test from the history of this instance"
-                onClick={() => openDialog(<MakeTest processInstanceKey={instanceKey} />)}
-              >
-                Make a test…
-              </button>
+              <DevelopMenu instance={instance} model={model} isPlaying={isPlaying} />
             )}
             {instance?.state === 'ACTIVE' && (
-              <>
-                <WriteButton
-                  needs={isPlaying ? [] : NEEDS.updateInstance(processId)}
-                  aria-pressed={isPlaying}
-                  title="Step through the instance by hand, without workers"
-                  onClick={() => setQuery({ play: isPlaying ? '' : 'on' })}
-                >
-                  {isPlaying ? 'Stop playing' : 'Play'}
-                </WriteButton>
-                <WriteButton
-                  needs={NEEDS.moveTokens(processId)}
-                  disabled={model === undefined || running.length === 0}
-                  onClick={() =>
-                    model &&
-                    openDialog(
-                      <MoveTokens processInstanceKey={instanceKey} running={running} model={model} />,
-                    )
-                  }
-                >
-                  Move tokens…
-                </WriteButton>
-              </>
+              <WriteButton
+                needs={NEEDS.moveTokens(processId)}
+                disabled={model === undefined || running.length === 0}
+                onClick={() =>
+                  model &&
+                  openDialog(<MoveTokens processInstanceKey={instanceKey} running={running} model={model} />)
+                }
+              >
+                Move tokens…
+              </WriteButton>
             )}
             {instance !== undefined && instance.endDate !== null && (
               <WriteButton

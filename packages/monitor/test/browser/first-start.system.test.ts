@@ -8,7 +8,7 @@ let browser: MonitorBrowser;
 
 describe.skipIf(CHROMIUM === undefined)('an empty server', () => {
   beforeEach(async () => {
-    server = await startServer(['--ephemeral']);
+    server = await startServer(['--ephemeral'], { GREVY_MONITOR_PLAY: 'true' });
     browser = await MonitorBrowser.start(server.restAddress);
   });
   afterEach(async () => {

@@ -48,6 +48,7 @@ describe.skipIf(CHROMIUM === undefined)('an instance in the monitor', () => {
     const page = await browser.open(`/processes/${key}`);
 
     // When
+    await page.getByRole('button', { name: 'Develop' }).click();
     await page.getByRole('button', { name: 'Make a test…' }).click();
     const [download] = await Promise.all([
       page.waitForEvent('download'),
@@ -77,6 +78,7 @@ describe.skipIf(CHROMIUM === undefined)('an instance in the monitor', () => {
       terminateInstructions: [{ elementInstanceKey: items[0]?.elementInstanceKey }],
     });
     const page = await browser.open(`/processes/${key}`);
+    await page.getByRole('button', { name: 'Develop' }).click();
     await page.getByRole('button', { name: 'Make a test…' }).click();
     await page.getByText('Somebody has moved its tokens or migrated it.').waitFor();
     expect(await page.getByRole('button', { name: 'Download' }).isDisabled()).toBe(true);

@@ -33,6 +33,7 @@ describe.skipIf(CHROMIUM === undefined)('the monitor with multi-tenancy', { time
     server = await startServer(
       ['--ephemeral'],
       company.environment({
+        GREVY_MONITOR_PLAY: 'true',
         ZEEBE_BROKER_CLUSTER_PARTITIONSCOUNT: '3',
         CAMUNDA_SECURITY_MULTITENANCY_CHECKSENABLED: 'true',
         [`${INITIAL}_USERS_0_USERNAME`]: 'root',

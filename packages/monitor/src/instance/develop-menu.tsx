@@ -1,0 +1,72 @@
+/** The actions on an instance that are for developers. */
+import type { ProcessInstance } from '@grevy/api';
+import { useContext } from 'preact/hooks';
+import { setQuery } from '../address.js';
+import type { Model } from '../diagram/model.js';
+import { MakeTest } from '../dialogs/make-test.js';
+import { DownloadModel } from '../parts/download-model.js';
+import { Menu } from '../parts/menu.js';
+import { openDialog } from '../parts/stage.js';
+import { WriteButton } from '../parts/write-button.js';
+import { NEEDS } from '../sign-in/needs.js';
+import { HasPlay, useOffer } from '../sign-in/offer.js';
+
+/** Where this is false, neither a button nor a link nor a key plays the instance. */
+export function useMayPlay(instance: ProcessInstance | undefined): boolean {
+  const isOffered = useOffer();
+  const hasPlay = useContext(HasPlay);
+  return (
+    hasPlay && instance?.state === 'ACTIVE' && isOffered(NEEDS.updateInstance(instance.processDefinitionId))
+  );
+}
+
+interface DevelopMenuProps {
+  readonly instance: ProcessInstance;
+  /** Undefined for a person who may not read it, and so cannot make a test either. */
+  readonly model: Model | undefined;
+  readonly isPlaying: boolean;
+}
+
+export function DevelopMenu({ instance, model, isPlaying }: DevelopMenuProps) {
+  const { processInstanceKey, processDefinitionId, processDefinitionVersion } = instance;
+  const offersPlay = useMayPlay(instance) && !isPlaying;
+  return (
+    <>
+      {isPlaying && (
+        <button type="button" onClick={() => setQuery({ play: '' })}>
+          Stop playing
+        </button>
+      )}
+      {(offersPlay || model !== undefined) && (
+        <Menu label="Develop">
+          {offersPlay && (
+            <WriteButton
+              needs={NEEDS.updateInstance(processDefinitionId)}
+              title="Step through the instance by hand, without workers"
+              onClick={() => setQuery({ play: 'on' })}
+            >
+              Play
+            </WriteButton>
+          )}
+          {model !== undefined && (
+            <>
+              <button
+                type="button"
+                title="Create a test from the history of this instance"
+                onClick={() => openDialog(<MakeTest processInstanceKey={processInstanceKey} />)}
+              >
+                Make a test…
+              </button>
+              <DownloadModel
+                xml={model.xml}
+                id={processDefinitionId}
+                version={processDefinitionVersion}
+                extension="bpmn"
+              />
+            </>
+          )}
+        </Menu>
+      )}
+    </>
+  );
+}
