@@ -37,9 +37,9 @@ it.each([
 });
 
 it.each([
-  ['process', 'PROCESS_DEFINITION', ['requester', 'clerk', 'operator', 'starter', 'worker']],
-  ['decision', 'DECISION_DEFINITION', ['operator']],
-  ['message', 'MESSAGE', ['operator', 'worker']],
+  ['process', 'PROCESS_DEFINITION', ['requester', 'clerk', 'support', 'operator', 'starter', 'worker']],
+  ['decision', 'DECISION_DEFINITION', ['support', 'operator']],
+  ['message', 'MESSAGE', ['support', 'operator', 'worker']],
 ] as const)('a role for one %s reaches no other process, decision, message or file', (kind, type, roles) => {
   const reached = roles
     .flatMap((role) => grantsOfReadyRole(role, { kind, id: 'one' }))
@@ -54,7 +54,8 @@ it.each([
   [/^(AUTHORIZATION|USER|GROUP|ROLE|TENANT|MAPPING_RULE|SECRET)\.|SYSTEM.UPDATE|RESOURCE.DELETE/, []],
   [/^USER_TASK.* \*$/, []],
   [/RESOURCE.CREATE/, ['deployer']],
-  [/(READ|MODIFY|CANCEL|DELETE)_PROCESS_INSTANCE|_USER_TASK/, ['operator']],
+  [/READ_PROCESS_INSTANCE|READ_USER_TASK/, ['support', 'operator']],
+  [/(MODIFY|CANCEL|DELETE|SUSPEND|MIGRATE)_PROCESS_INSTANCE|(CLAIM|COMPLETE|UPDATE)_USER_TASK/, ['operator']],
   [/UPDATE_PROCESS_INSTANCE \*/, ['operator', 'worker']],
   [/candidate/, ['clerk']],
 ])('permissions that match %s belong to %j', (pattern, roles) => {

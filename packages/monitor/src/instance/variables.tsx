@@ -14,8 +14,8 @@ const MANY = 8;
 
 /** The variables of a connector's task that have its last error, its URL or its credentials. */
 const FOLDED_NAMES: ReadonlySet<string> = new Set([
-  ...['error', 'url', 'graphql', 'connection', 'provider'],
-  ...['authentication', 'headers', 'token', 'apiKey'],
+  ...['error', 'url', 'apiUrl', 'graphql', 'connection', 'provider'],
+  ...['authentication', 'headers', 'token', 'apiKey', 'clientTls'],
 ]);
 
 interface VariablesProps {

@@ -29,8 +29,17 @@ import { isAbsent, isOfTaskList } from './task-list.js';
 import { checkWorkload, WORKLOAD } from './workload.js';
 
 /** The operations that the ready role `support` allows without a permission. */
-const REPAIRS =
-  /^(SetVariables|ResolveIncident|UpdateJob(Retries|Priority)|PATCH \/jobs\/.*|PUT \/element-instances\/.*\/variables)$|\/(resolution|correction|retry-now|correlation|incident-resolution(\/count)?)$/;
+const REPAIRS: readonly string[] = [
+  ...['SetVariables', 'ResolveIncident', 'UpdateJobRetries', 'UpdateJobPriority', 'PATCH /jobs/{jobKey}'],
+  'PUT /element-instances/{elementInstanceKey}/variables',
+  'POST /incidents/{incidentKey}/resolution',
+  'POST /grevy/incidents/{incidentKey}/correction',
+  'POST /grevy/jobs/retry-now',
+  'POST /messages/correlation',
+  'POST /process-instances/incident-resolution',
+  'POST /process-instances/{processInstanceKey}/incident-resolution',
+  'POST /grevy/process-instances/incident-resolution/count',
+];
 const PROBES_PER_INSPECTION = 25;
 
 export function accessOracle(product: Product, random: () => number): Oracle {
@@ -58,7 +67,7 @@ class AccessOracle implements Oracle {
     this.#applyUpTo(
       first === undefined ? undefined : this.#product.records.indexOf(first, this.#appliedCount),
     );
-    const isRepair = REPAIRS.test(request.operation);
+    const isRepair = REPAIRS.includes(request.operation);
     const rights = this.#directory.rightsOf(caller, 'all', isRepair);
     const rule = READ_RULES[request.operation] ?? CHANGE_RULES[request.operation];
     if (rule === undefined) throw new Violation(`access: ${request.operation} has a rule`, 'It has none.');
