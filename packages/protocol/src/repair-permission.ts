@@ -13,7 +13,7 @@ const REPAIR_COMMANDS: { readonly [V in ValueType]?: readonly CommandIntentOf<V>
   JOB: ['UPDATE_RETRIES', 'UPDATE'],
   JOB_RECOVERY: ['RETRY'],
   MESSAGE_CORRELATION: ['CORRELATE'],
-  VARIABLE_DOCUMENT: ['UPDATE', 'CORRECT'],
+  VARIABLE_DOCUMENT: ['UPDATE', 'CORRECT', 'QUERY'],
 };
 
 export function isRepair(valueType: ValueType, intent: string): boolean {

@@ -9,7 +9,8 @@ import { startEmbeddedApi } from '@grevy/test-support/server/embedded-api';
 import { deployed, send } from '@grevy/test-support/rest/rest-calls';
 
 const IBAN = 'DE02120300000000202051';
-const WRITING_TOOLS = ['resolveIncident', 'createProcessInstance', 'assignUserTask'];
+/** A preview needs the access of the change that it shows. */
+const WRITING_TOOLS = ['resolveIncident', 'createProcessInstance', 'assignUserTask', 'previewCorrection'];
 const ORDER = `
 process order
   start: startEvent
@@ -106,7 +107,7 @@ describe('the tools', () => {
       'getClusterStatus getTopology searchIncidents getIncident resolveIncident searchProcessDefinitions ' +
         'getProcessDefinition getProcessDefinitionXml searchProcessInstances getProcessInstance createProcessInstance ' +
         'searchUserTasks getUserTask assignUserTask searchUserTaskVariables searchVariables getVariable ' +
-        'getWaitingReasons waitForNextStep searchMessages checkModels',
+        'getWaitingReasons previewCorrection waitForNextStep searchMessages checkModels',
     );
     expect(tools.filter((tool) => !tool.annotations.readOnlyHint).map(({ name }) => name)).toEqual(
       WRITING_TOOLS,
@@ -126,7 +127,7 @@ describe('the tools', () => {
   it('work with the protocol revision of 2026 too', async () => {
     const modern = await connect(server, ADMIN, { versionNegotiation: { mode: { pin: '2026-07-28' } } });
     expect(modern.client.getNegotiatedProtocolVersion()).toBe('2026-07-28');
-    expect((await modern.client.listTools()).tools).toHaveLength(21);
+    expect((await modern.client.listTools()).tools).toHaveLength(22);
     expect(await modern.json('getClusterStatus')).toEqual({ status: 'HEALTHY' });
     expect(await modern.error('getIncident', { incidentKey: '1' })).toContain('NOT_FOUND');
   });
@@ -260,6 +261,27 @@ describe('an order with an incident, a user task and a message', () => {
       await admin.text('resolveIncident', { incidentKey: next, variables: { kind: 'a' }, scopeId: 'limit' }),
     ).toBe('Done.');
   });
+
+  it('previews edits by path with masks, and applies them with every digit', async () => {
+    const { incidentKey, processInstanceKey } = await orderWithIncident('A-9');
+    const edits = [
+      { path: 'iban', value: 'DE89370400440532013000', expected: '(hidden)' },
+      { path: 'total', value: 2 ** 60 },
+    ];
+    const preview = await admin.text('previewCorrection', { incidentKey, edits });
+    expect(preview).not.toMatch(/DE\d\d/);
+    expect(JSON.parse(preview).steps[0].inputs).toContainEqual({
+      path: 'iban',
+      before: '"(hidden)"',
+      after: '"(hidden)"',
+      isChanged: true,
+    });
+    const { changes } = await admin.json('resolveIncident', { incidentKey, edits });
+    expect(changes).toEqual(JSON.parse(preview).changes);
+    expect((await first('searchVariables', { processInstanceKey, name: 'total' })).value).toBe(
+      String(2 ** 60),
+    );
+  });
 });
 
 describe('checkModels', () => {
@@ -302,6 +324,7 @@ describe('arguments and results', () => {
     ['getIncident', {}, 'No incidentKey provided'],
     ['getIncident', { incidentKey: '1', key: '1' }, '[key] is unknown; known are: incidentKey'],
     ['resolveIncident', { incidentKey: 2 ** 53 + 2 }, 'Pass it as a string'],
+    ['resolveIncident', { incidentKey: '1', edits: [{ scopeKey: 2 ** 53 + 2 }] }, 'Pass it as a string'],
     ['searchIncidents', { filter: { status: 'ACTIVE' } }, '[filter.status] is unknown; known are:'],
     ['searchIncidents', { page: 2 }, '[page] cannot be parsed'],
     ['createProcessInstance', {}, 'At least one of [processDefinitionKey, processDefinitionId]'],

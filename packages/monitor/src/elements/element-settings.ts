@@ -96,11 +96,6 @@ export function settingsOf(model: Model, elementId: string): readonly Setting[] 
   return [...partsOf(element).flatMap(settingsIn), ...conditions].filter(({ value }) => value !== '');
 }
 
-/** The FEEL expressions of the element, with the conditions of its outgoing flows. */
-export function expressionsOf(model: Model, elementId: string): readonly string[] {
-  return settingsOf(model, elementId).flatMap(({ value }) => /(?:^|← )=([^]*)/.exec(value)?.[1] ?? []);
-}
-
 export function isConnectorTask(model: Model, elementId: string): boolean {
   return settingsOf(model, elementId).some(
     ({ label, value }) => label === 'Job type' && isConnectorType(value),

@@ -66,6 +66,6 @@ function isSeenBy(task: string): string {
   ) SELECT key FROM around`;
   const isOpen = `${task}.endedMs IS NULL`;
   const hasOwn = `EXISTS (${OWN_VARIABLE} AND (${isOpen} OR ${existedAtEnd(`${task}.key`, 'own')}))`;
-  return `CASE WHEN found.scope IS NULL THEN 1 WHEN found.scope IN (${scopes}) THEN ${isNotDropped('found')} AND NOT ${hasOwn} ELSE 0 END
-    AND found.valueSince = iif(${isOpen}, found.since, ${columnAtEnd(`${task}.key`, 'found', 'since')})`;
+  return `CASE WHEN found.scope IS NULL THEN 1 WHEN found.scope IN (${scopes}) THEN NOT ${hasOwn} ELSE 0 END
+    AND ${isNotDropped('found')} AND found.valueSince = iif(${isOpen}, found.since, ${columnAtEnd(`${task}.key`, 'found', 'since')})`;
 }
