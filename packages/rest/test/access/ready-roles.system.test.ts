@@ -149,6 +149,11 @@ describe('for one process', () => {
     const repairsOf = ({ processInstanceKey, jobKey, incidentKey }) => [
       ['PUT', `/element-instances/${processInstanceKey}/variables`, { variables: { note: 'called' } }],
       ['POST', `/grevy/incidents/${incidentKey}/correction`, { variables: { note: 'corrected' } }],
+      ...['/dry-run', ''].map((ending) => [
+        'POST',
+        `/grevy/element-instances/${processInstanceKey}/variable-edits${ending}`,
+        { edits: [{ path: 'note', value: 'edited' }] },
+      ]),
       ['PATCH', `/jobs/${jobKey}`, { changeset: { retries: 2 } }],
       ['POST', `/incidents/${incidentKey}/resolution`, {}],
       ['POST', '/grevy/jobs/retry-now', { jobKey }],
