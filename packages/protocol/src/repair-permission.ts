@@ -10,7 +10,7 @@ import type { CommandIntentOf, ValueType } from './value-types.js';
 /** Every other command is refused, also one that is added later. */
 const REPAIR_COMMANDS: { readonly [V in ValueType]?: readonly CommandIntentOf<V>[] } = {
   INCIDENT: ['RESOLVE'],
-  JOB: ['UPDATE_RETRIES', 'UPDATE'],
+  JOB: ['UPDATE_RETRIES'],
   JOB_RECOVERY: ['RETRY'],
   MESSAGE_CORRELATION: ['CORRELATE'],
   VARIABLE_DOCUMENT: ['UPDATE', 'CORRECT', 'QUERY'],

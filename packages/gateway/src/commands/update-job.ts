@@ -1,5 +1,6 @@
 /** Changes the retries, the timeout and the priority of a job, all or nothing (spec 30 §11, spec 36 §3). */
-import { type BatchOperationCreationValue, perResource, VALUE_TYPES } from '@grevy/protocol';
+import { type BatchOperationCreationValue, perResource, repairingAccess, VALUE_TYPES } from '@grevy/protocol';
+import type { Caller } from '../caller.js';
 import type { Leased, Referenced, UnaryCommand } from '../command.js';
 import { saturatedDurationMs } from '../durations.js';
 import { invalidArgument, UpgradeNotFinishedError } from '../errors.js';
@@ -54,7 +55,8 @@ export const updateJob: UnaryCommand<UpdateJob> = {
           }),
         },
         jobKey,
-        caller,
+        // A shorter timeout could have the job done twice, so only new retries are a repair.
+        changes.changedAttributes.every((name) => name === 'retries') ? repairing(caller) : caller,
       );
     } catch (error) {
       // Older brokers have a command for each attribute. Two of them would not be "all or nothing".
@@ -67,3 +69,13 @@ export const updateJob: UnaryCommand<UpdateJob> = {
     }
   },
 };
+
+function repairing(caller: Caller): Caller {
+  return {
+    access: repairingAccess(caller.access),
+    get gone() {
+      return caller.gone;
+    },
+    answered: (...at) => caller.answered?.(...at),
+  };
+}

@@ -179,12 +179,14 @@ export function Process({ processDefinitionId, query }: ProcessProps) {
             </a>
           )}
           {definition !== undefined && model !== undefined && (
-            <DownloadModel
-              xml={model.xml}
-              id={processDefinitionId}
-              version={definition.version}
-              extension="bpmn"
-            />
+            <span class="wide-only">
+              <DownloadModel
+                xml={model.xml}
+                id={processDefinitionId}
+                version={definition.version}
+                extension="bpmn"
+              />
+            </span>
           )}
           {(counts?.running ?? 0) > 0 && (versions?.length ?? 0) > 1 && (
             <WriteButton

@@ -27,7 +27,7 @@ const MAY: Readonly<Record<SignedInUser['role'], string>> = {
 };
 
 export function Account({ user }: { user: SignedInUser }) {
-  const { name, displayName, role, groups, permissions } = user;
+  const { name, displayName, role, groups, permissions, repairedProcessIds } = user;
   const names = useNames();
   // The next person at this browser may not be allowed to open this page.
   const afterSignOut = permissions === null ? OWN_ROOT : WELCOME;
@@ -47,6 +47,9 @@ export function Account({ user }: { user: SignedInUser }) {
       <div class="account">
         {groups.length > 0 && <p>Groups: {groups.map(names.group).join(', ')}</p>}
         {permissions === null ? <p>{MAY[role]}</p> : <Rights granted={permissions} />}
+        {repairedProcessIds !== undefined && (
+          <p>As support, you may also correct variables and retry failed steps.</p>
+        )}
       </div>
     </Dialog>
   );

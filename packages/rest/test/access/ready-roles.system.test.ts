@@ -213,6 +213,9 @@ describe('for one process', () => {
         [`${task}/completion`, {}],
       ])
         expect(await user.status('POST', deniedPath, body), deniedPath).toBe(403);
+      expect(await user.status('PATCH', `/jobs/${jobKey}`, { changeset: { retries: 1, timeout: 1 } })).toBe(
+        403,
+      );
       await expect(user.grpc().completeJob({ jobKey, variables: {} })).rejects.toMatchObject(DENIED);
       const activation = { type: 'pay', timeout: 1000, maxJobsToActivate: 1, requestTimeout: -1 };
       expect((await user.ok('POST', '/jobs/activation', activation)).jobs).toEqual([]);

@@ -30,7 +30,7 @@ import { checkWorkload, WORKLOAD } from './workload.js';
 
 /** The operations that the ready role `support` allows without a permission. */
 const REPAIRS: readonly string[] = [
-  ...['SetVariables', 'ResolveIncident', 'UpdateJobRetries', 'UpdateJobPriority', 'PATCH /jobs/{jobKey}'],
+  ...['SetVariables', 'ResolveIncident', 'UpdateJobRetries'],
   'PUT /element-instances/{elementInstanceKey}/variables',
   'POST /incidents/{incidentKey}/resolution',
   'POST /grevy/incidents/{incidentKey}/correction',
@@ -70,7 +70,7 @@ class AccessOracle implements Oracle {
     this.#applyUpTo(
       first === undefined ? undefined : this.#product.records.indexOf(first, this.#appliedCount),
     );
-    const isRepair = REPAIRS.includes(request.operation);
+    const isRepair = REPAIRS.includes(request.operation) || updatesOnlyRetries(request);
     const rights = this.#directory.rightsOf(caller, 'all', isRepair);
     const rule = READ_RULES[request.operation] ?? CHANGE_RULES[request.operation];
     if (rule === undefined) throw new Violation(`access: ${request.operation} has a rule`, 'It has none.');
@@ -150,6 +150,11 @@ class AccessOracle implements Oracle {
       this.#entities.apply(record);
     }
   }
+}
+
+function updatesOnlyRetries(request: Request): boolean {
+  const { timeout, priority } = objectOf(fieldsOf(request)['changeset']);
+  return request.operation === 'PATCH /jobs/{jobKey}' && (timeout ?? priority ?? null) === null;
 }
 
 function checkResultOfInstance({ request, response }: Exchange, unlimited: Rights): void {
