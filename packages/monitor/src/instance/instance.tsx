@@ -6,6 +6,7 @@ import { canStart, MoveTokens } from '../dialogs/move-tokens.js';
 import { Diagram } from '../diagram/diagram.js';
 import { isScope, type Model, modelOf, nameIn } from '../diagram/model.js';
 import { ElementDetails } from '../elements/element-details.js';
+import { isConnectorTask } from '../elements/element-settings.js';
 import { EditVariables } from '../repair/edit-variables.js';
 import { Fix } from '../repair/fix.js';
 import { Key } from '../parts/key.js';
@@ -15,8 +16,9 @@ import { anyChange, never, ofInstance, useQuery } from '../server/use-query.js';
 import { useJobTypes } from '../server/use-job-types.js';
 import { useProblems } from '../server/use-problems.js';
 import { NEEDS } from '../sign-in/needs.js';
-import { useDeniedText } from '../sign-in/denial.js';
+import { useOffer } from '../sign-in/offer.js';
 import { AgentConversations } from './agent-conversations.js';
+import { useMayPlay } from './develop-menu.js';
 import { Events } from './events.js';
 import { History, showMoment } from './history.js';
 import { type HistoryRow, useHistoryRows } from './history-rows.js';
@@ -132,7 +134,10 @@ function Loaded({ instanceKey, query, facts, model, isModelForbidden }: LoadedPr
     const around = scopesAround(instanceKey, place, facts, scopes);
     openDialog(<Fix {...target} scopes={around} place={{ ...place, reason }} others={others} />);
   };
+  const isOffered = useOffer();
+  const mayFix = isOffered(NEEDS.repairInstance(processId));
   useEffect(() => {
+    if (!mayFix) return;
     if (query.get('do') !== 'fix' || facts === undefined || (model === undefined && !isModelForbidden))
       return;
     const bad = facts.places.find(
@@ -141,14 +146,16 @@ function Loaded({ instanceKey, query, facts, model, isModelForbidden }: LoadedPr
     );
     setQuery({ do: '' });
     if (bad !== undefined) fix(bad);
-  }, [facts === undefined, model === undefined, isModelForbidden]);
+  }, [facts === undefined, model === undefined, isModelForbidden, mayFix]);
   useInstanceKeys(timeline, at, facts?.places ?? []);
   const canWrite = useContext(CanWrite);
-  const mayMove = useDeniedText([...NEEDS.moveTokens(processId), { role: 'operator' }]) === undefined;
+  const mayMove = isOffered(NEEDS.moveTokens(processId));
+  const mayPlay = useMayPlay(facts?.instance);
   const isFullView = query.get('view') === 'variables';
-  const isPlaying = canWrite && query.get('play') === 'on' && facts?.instance.state === 'ACTIVE';
+  const isPlaying = mayPlay && canWrite && query.get('play') === 'on';
 
   const itemNumbers = useMemo(() => itemNumbersOf(facts?.now, rows), [facts?.now, rows]);
+  const connectorScopeKeys = useMemo(() => connectorScopeKeysOf(moment, model), [moment, model]);
   // A change in a called instance does not name its callers.
   const hasCalls = rows.some(({ entry }) => entry.state === 'ACTIVE' && entry.type === 'CALL_ACTIVITY');
   const concerns = ofInstance(instanceKey, facts?.instance.processDefinitionKey);
@@ -235,6 +242,7 @@ function Loaded({ instanceKey, query, facts, model, isModelForbidden }: LoadedPr
           processInstanceKey={instanceKey}
           variables={moment?.variables}
           scopes={scopes}
+          connectorScopeKeys={connectorScopeKeys}
           context={{
             startDate: facts?.instance.startDate ?? '',
             position,
@@ -246,7 +254,7 @@ function Loaded({ instanceKey, query, facts, model, isModelForbidden }: LoadedPr
             isPast || facts?.instance.endDate !== null
               ? undefined
               : {
-                  needs: NEEDS.updateInstance(processId),
+                  needs: NEEDS.repairInstance(processId),
                   onAdd: () => edit(true),
                   onEdit: () => edit(false),
                 }
@@ -306,6 +314,14 @@ function scopesOf(
         nameIn(model, elementId),
       ]),
   ]);
+}
+
+function connectorScopeKeysOf(moment: InstanceAt | undefined, model: Model | undefined): ReadonlySet<string> {
+  if (moment === undefined || model === undefined) return new Set();
+  const elementIds = new Set(moment.elements.map(({ elementId }) => elementId));
+  const connectorIds = new Set([...elementIds].filter((id) => isConnectorTask(model, id)));
+  const tasks = moment.elements.filter(({ elementId }) => connectorIds.has(elementId));
+  return new Set(tasks.map(({ elementInstanceKey }) => elementInstanceKey));
 }
 
 /** Only variables that the place with the incident can see. */

@@ -100,7 +100,7 @@ export function EditVariables({
         <ActionFoot
           effect={`${formatEdits(entries.edits, added.edits) || 'No changes yet'}.`}
           action="Save"
-          needs={NEEDS.updateInstance(processId)}
+          needs={NEEDS.repairInstance(processId)}
           isReady={isComplete && !(preview.isCurrent && reasonOf(preview.outcome) !== undefined)}
           send={submit}
         />

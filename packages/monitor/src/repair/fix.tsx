@@ -116,7 +116,7 @@ export function Fix({ processInstanceKey, processId, scopes, place, others, name
         <ActionFoot
           effect={changes === '' ? `Retries ${how}.` : `${changes}, then retries ${how}.`}
           action="Retry"
-          needs={NEEDS.updateInstance(processId)}
+          needs={NEEDS.repairInstance(processId)}
           isReady={isValid && !loaded.isLoading && !(preview.isCurrent && rejection !== undefined)}
           send={submit}
         />

@@ -28,6 +28,21 @@ import { checkSummary } from './summaries.js';
 import { isAbsent, isOfTaskList } from './task-list.js';
 import { checkWorkload, WORKLOAD } from './workload.js';
 
+/** The operations that the ready role `support` allows without a permission. */
+const REPAIRS: readonly string[] = [
+  ...['SetVariables', 'ResolveIncident', 'UpdateJobRetries'],
+  'PUT /element-instances/{elementInstanceKey}/variables',
+  'POST /incidents/{incidentKey}/resolution',
+  'POST /grevy/incidents/{incidentKey}/correction',
+  'POST /grevy/incidents/{incidentKey}/correction/dry-run',
+  'POST /grevy/element-instances/{elementInstanceKey}/variable-edits',
+  'POST /grevy/element-instances/{elementInstanceKey}/variable-edits/dry-run',
+  'POST /grevy/jobs/retry-now',
+  'POST /messages/correlation',
+  'POST /process-instances/incident-resolution',
+  'POST /process-instances/{processInstanceKey}/incident-resolution',
+  'POST /grevy/process-instances/incident-resolution/count',
+];
 const PROBES_PER_INSPECTION = 25;
 
 export function accessOracle(product: Product, random: () => number): Oracle {
@@ -55,11 +70,12 @@ class AccessOracle implements Oracle {
     this.#applyUpTo(
       first === undefined ? undefined : this.#product.records.indexOf(first, this.#appliedCount),
     );
-    const rights = this.#directory.rightsOf(caller);
+    const isRepair = REPAIRS.includes(request.operation) || updatesOnlyRetries(request);
+    const rights = this.#directory.rightsOf(caller, 'all', isRepair);
     const rule = READ_RULES[request.operation] ?? CHANGE_RULES[request.operation];
     if (rule === undefined) throw new Violation(`access: ${request.operation} has a rule`, 'It has none.');
     const context = { rights, entities: this.#entities, fields: fieldsOf(request) };
-    const unlimited = this.#directory.rightsOf(caller, 'beyond the task list');
+    const unlimited = this.#directory.rightsOf(caller, 'beyond the task list', isRepair);
     const countsAllRights =
       request.operation in READ_RULES ||
       isOfTaskList(request, { ...context, product: this.#product, directory: this.#directory });
@@ -134,6 +150,11 @@ class AccessOracle implements Oracle {
       this.#entities.apply(record);
     }
   }
+}
+
+function updatesOnlyRetries(request: Request): boolean {
+  const { timeout, priority } = objectOf(fieldsOf(request)['changeset']);
+  return request.operation === 'PATCH /jobs/{jobKey}' && (timeout ?? priority ?? null) === null;
 }
 
 function checkResultOfInstance({ request, response }: Exchange, unlimited: Rights): void {
