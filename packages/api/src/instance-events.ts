@@ -32,6 +32,7 @@ export const OMISSION_WORDS: Readonly<Record<EventOmission, string>> = {
   REMOVED: 'Older events or called instances have been removed from the history.',
   NOT_PERMITTED: 'Events of processes that you may not read are left out.',
   TOO_MANY_CALLS: 'There are too many called instances to list the events of all. Open one to see its own.',
+  PARTITION_UNAVAILABLE: 'A partition does not respond, so senders and missed messages may be left out.',
 };
 
 /** A sentence in three parts, so that a page can make a link of its subject. */
@@ -55,22 +56,24 @@ export function sentenceOf(event: InstanceEvent, names = IDS): EventSentence {
       ? ['', subject, ` was ${verb}${rest}${batch}`]
       : [`${who} ${verb} `, subject, rest + batch];
   const worker = actor?.kind === 'WORKER' ? ` by the worker ${actor.name ?? ''}` : '';
+  const sender = who === undefined ? '' : `, sent by ${who.replace(/^The client/, 'the client')}`;
+  const error = event.errorCode === null ? 'an error' : `the error ${event.errorCode}`;
   switch (event.kind) {
     case 'INSTANCE_STARTED':
       return done(
         'started',
         process,
-        `${version === null ? '' : ` v${version}`}${isNamed ? ` at ${name}` : ''}`,
+        `${version === null ? '' : ` v${version}`}${isNamed ? ` at ${name}` : ''}${event.signalName === null ? '' : ` with the signal ${event.signalName}`}`,
       );
     case 'INSTANCE_COMPLETED':
       return ['', process, isNamed ? ` ended at ${name}` : ' ended'];
     case 'INSTANCE_CANCELED':
-      return done('canceled', process);
+      return element === null ? done('canceled', process) : ['', process, ` ended with ${error}`];
     case 'INSTANCE_OUTCOME_UNKNOWN':
     case 'ELEMENT_OUTCOME_UNKNOWN':
       return ['', name, ' ended in a gap of the history'];
     case 'ELEMENT_COMPLETED':
-      if (event.signalName !== null) return [`The signal ${event.signalName} arrived at `, name, ''];
+      if (event.signalName !== null) return [`The signal ${event.signalName} arrived at `, name, sender];
       if (element?.type.endsWith('_EVENT') === true) return ['Reached ', name, ''];
       if (element?.type.endsWith('_GATEWAY') === true) return ['Passed ', name, ''];
       // The assignee of a task is not always the person who has completed it.
@@ -79,9 +82,15 @@ export function sentenceOf(event: InstanceEvent, names = IDS): EventSentence {
     case 'ELEMENT_CANCELED':
       return ['', name, ' was canceled'];
     case 'ERROR_THROWN':
-      return ['', name, ` ended with the error ${event.errorCode ?? ''}`.trimEnd()];
+      return ['', name, ` ended with ${error}`];
+    case 'ESCALATION_THROWN':
+      return ['', name, ' threw an escalation'];
     case 'MESSAGE_RECEIVED':
-      return [`The message ${event.messageName ?? ''} arrived at `, name, ''];
+      return [`The message ${event.messageName ?? ''} arrived at `, name, sender];
+    case 'MESSAGE_MISSED':
+      return [`The message ${event.messageName ?? ''} missed `, name, sender];
+    case 'JOB_TIMED_OUT':
+      return ['The job of ', name, ` timed out${worker.replace(' by ', ' at ')}, and may run again`];
     case 'JOB_FAILED':
       return [`Attempt ${failures ?? 1} failed at `, name, ''];
     case 'INCIDENT_CREATED':
@@ -107,8 +116,12 @@ export function sentenceOf(event: InstanceEvent, names = IDS): EventSentence {
       return [`${who ?? 'Somebody'} tried to change or complete `, name, ''];
     case 'VARIABLES_SET':
       return [`${who ?? 'Somebody'} changed variables of `, process, ''];
-    case 'MODIFIED':
-      return [`${who ?? 'Somebody'} moved tokens in `, process, batch];
+    case 'VARIABLES_WRITTEN':
+      return [`Variables were set ${element === null ? 'in' : 'at'} `, name, ''];
+    case 'MODIFIED': {
+      const targets = (event.targets ?? []).map((target) => target.name).join(', ');
+      return [`${who ?? 'Somebody'} moved tokens in `, process, `${targets && ` to ${targets}`}${batch}`];
+    }
     case 'MIGRATED':
       return [
         `${who ?? 'Somebody'} migrated the instance${version === null ? ', which now runs ' : ' to '}`,

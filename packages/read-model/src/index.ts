@@ -86,6 +86,7 @@ export type * from './queries/element-durations.js';
 export type * from './queries/element-statistics.js';
 export type * from './queries/finished-instances.js';
 export type * from './queries/first-waiting-reasons.js';
+export type * from './queries/instance-outcomes.js';
 export type { NextStepResult } from './queries/next-step.js';
 export type { FoundRequest, RequestPlace, RequestsQuery } from './queries/requests.js';
 export type { CaseVariables, FoundStep } from './queries/request-details.js';

@@ -423,6 +423,20 @@ export const MAX_CALLS_WITH_EVENTS = 1_000;
 /** The innermost loop items and call activities that an event names. */
 export const MAX_SCOPES_OF_EVENT = 5;
 
+/** The activated elements that the event of a modification names. */
+export const MAX_TARGETS_OF_EVENT = 100;
+
+/** The events list the newest missed messages, among the newest messages with the name and key of each of the newest subscriptions. */
+export const MAX_MISSED_MESSAGES = 100;
+export const MAX_MESSAGES_OF_ADDRESS = 100;
+export const MAX_SUBSCRIPTIONS_WITH_EVENTS = 200;
+
+/** The end event that is an instance's outcome is among the last elements of its scope. The limit bounds the cost of a list. */
+export const MAX_ELEMENTS_AFTER_OUTCOME = 1_000;
+
+/** The call activities of an instance that say what their called instances wait for, and the depth to which they follow calls. */
+export const MAX_EXPLAINED_CALLS = 20;
+
 /** The variables that one event lists, and the characters of the values of one page. The others are only counted. */
 export const MAX_VARIABLES_OF_EVENT = 50;
 export const MAX_EVENT_VALUES_LENGTH = 500_000;

@@ -59,6 +59,7 @@ export interface CallOrigin extends AccessLifetime {
   /** The URL at which the caller reaches this server, without a trailing slash. */
   readonly serverUrl: () => string;
   readonly isFromThisMachine: () => boolean;
+  readonly isFromPage: boolean;
   /** The cookies that keep this token in the caller's browser; an empty token deletes them. */
   readonly tokenCookies: (token: string) => string[];
   readonly peer: Peer;
@@ -109,6 +110,11 @@ export class Call implements Caller {
 
   get isFromThisMachine(): boolean {
     return this.origin.isFromThisMachine();
+  }
+
+  /** Whether a person has made the request in one of the web pages. */
+  get isFromPage(): boolean {
+    return this.origin.isFromPage;
   }
 
   tokenCookies(token: string): string[] {

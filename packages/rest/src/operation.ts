@@ -17,6 +17,7 @@ import { isPerResource, jsonString, type RequiredPermission } from '@grevy/proto
 import {
   auditDocuments,
   auditIfRefused,
+  auditSentEvent,
   changesDocuments,
   isRefusedChange,
 } from './audit/audited-operations.js';
@@ -165,6 +166,8 @@ export function operation<P extends string, B = undefined, Q extends Fields = Re
         const result = await handle(parts, call);
         if (changesDocuments(route))
           await auditDocuments(route, { ...parts, path: pathOf(request.pathValues) }, result, call, audit);
+        if (call.isFromPage)
+          await auditSentEvent(route, { ...parts, path: pathOf(request.pathValues) }, call, audit);
         return result;
       } catch (error) {
         if (!isRefusedChange(route, error)) throw error;

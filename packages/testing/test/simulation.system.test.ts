@@ -90,6 +90,31 @@ process p
   f3: paid -> end
 `,
   ],
+  'a message that may come during a task, although a timer leads on': [
+    'message-too-early confirmed',
+    `
+process p
+  start: startEvent
+  check: userTask native=true
+  confirmed: receiveTask message=confirmed correlationKey="=orderId"
+  late: boundaryEvent attachedTo=confirmed timeDuration="P1D"
+  f1: start -> check
+  f2: check -> confirmed
+`,
+  ],
+  'a message that may come between two waits': [
+    'message-too-early confirmed',
+    `
+process p
+  start: startEvent
+  confirmed: receiveTask message=confirmed correlationKey="=orderId"
+  late: boundaryEvent attachedTo=confirmed timeDuration="P1D"
+  chase: userTask native=true
+  f1: start -> confirmed
+  f2: late -> chase
+  f3: chase -> confirmed
+`,
+  ],
   'a loop without a way out': [
     'endless again try',
     `

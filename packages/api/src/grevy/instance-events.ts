@@ -2,7 +2,7 @@
 import { listOf, object } from '../schema/composites.js';
 import type { Result } from '../schema/result.js';
 import { choice, date, flag, integer, key, text } from '../schema/scalars.js';
-import { nullable } from '../schema/schema.js';
+import { nullable, optional } from '../schema/schema.js';
 import { actor } from './actor.js';
 
 const eventVariable = object({
@@ -52,6 +52,10 @@ const instanceEvent = object({
     'RESUMED',
     'CANCELING',
     'CHANGED',
+    'ESCALATION_THROWN',
+    'MESSAGE_MISSED',
+    'JOB_TIMED_OUT',
+    'VARIABLES_WRITTEN',
   ),
   /** Null if the history does not have it. */
   date: nullable(date),
@@ -65,7 +69,9 @@ const instanceEvent = object({
   element: nullable(object({ id: text, name: text, type: text, item: nullable(integer) })),
   /** The outermost first. */
   scopes: listOf(eventScope),
-  /** Null if the process has acted by itself, or if the history does not say who has. */
+  /** Only for `MODIFIED`: the elements that were activated, if the history has them. */
+  targets: optional(listOf(object({ id: text, name: text }))),
+  /** For a message or a signal, its sender. Null if the process has acted by itself, or if the history does not say who has. */
   actor: nullable(actor),
   isBatchOperation: flag,
   /** A user, or for `TASK_ASSIGNED_TO_GROUP` a group. */
@@ -73,11 +79,11 @@ const instanceEvent = object({
   messageName: nullable(text),
   signalName: nullable(text),
   errorCode: nullable(text),
-  /** The first line of an error message, or the description in the audit log. */
+  /** The first line of an error message, the description in the audit log, or why a message was missed. */
   text: nullable(text),
   /** How often the job had failed by then. */
   failures: nullable(integer),
-  /** The variables that the actor or the message has changed. */
+  /** The variables that have changed with the event. Only `allSteps` lists inputs, and the copies of a called instance. */
   variables: listOf(eventVariable),
   omittedVariables: integer,
 });
@@ -90,7 +96,9 @@ export const instanceEvents = object({
   /** Pass it as `before` to get the earlier events. Null if there are none. */
   earlierCursor: nullable(text),
   /** Why no page has some of the events. */
-  omissions: listOf(choice('BEFORE_HISTORY', 'GAP', 'REMOVED', 'NOT_PERMITTED', 'TOO_MANY_CALLS')),
+  omissions: listOf(
+    choice('BEFORE_HISTORY', 'GAP', 'REMOVED', 'NOT_PERMITTED', 'TOO_MANY_CALLS', 'PARTITION_UNAVAILABLE'),
+  ),
 });
 
 export type InstanceEvents = Result<typeof instanceEvents>;

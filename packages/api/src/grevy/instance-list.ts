@@ -3,14 +3,20 @@ import { processInstanceResource } from '../resources/process-instances.js';
 import { listOf, object } from '../schema/composites.js';
 import { type Result, typedAs } from '../schema/result.js';
 import { flag, integer, key, text } from '../schema/scalars.js';
-import { nullable, type Read } from '../schema/schema.js';
+import { nullable, optional, type Read } from '../schema/schema.js';
 
 export type ListedInstance = Read<typeof processInstanceResource.searchResult> & {
   readonly caseName: string | null;
+  /** The name of the end event at which a completed instance has ended, if that event has one. */
+  readonly outcome?: string;
 };
 
 export const listedInstance = typedAs<ListedInstance>(
-  object({ ...processInstanceResource.searchResultFields, caseName: nullable(text) }),
+  object({
+    ...processInstanceResource.searchResultFields,
+    caseName: nullable(text),
+    outcome: optional(text),
+  }),
 );
 
 /** What a search by words has found, on all pages. */

@@ -3,7 +3,7 @@ import type { NearMiss, SentMessage, Subscription } from '../messages/near-misse
 import { listOf, object } from '../schema/composites.js';
 import { typedAs } from '../schema/result.js';
 import { date, document, flag, key, text } from '../schema/scalars.js';
-import { nullable } from '../schema/schema.js';
+import { nullable, optional } from '../schema/schema.js';
 
 /** A message is `BUFFERED` or `EXPIRED` only if it has reached no instance. */
 export const MESSAGE_STATES = ['CORRELATED', 'BUFFERED', 'EXPIRED', 'REJECTED'] as const;
@@ -27,6 +27,8 @@ export interface MessageOverview {
   readonly subscriptions: readonly (Subscription & WithNearMisses)[];
   readonly hasMoreMessages: boolean;
   readonly hasMoreSubscriptions: boolean;
+  /** Present if the caller may not read messages, so that the list of them is empty and no near miss is found. */
+  readonly missingPermission?: string;
 }
 
 const shared = { messageName: text, tenantId: text, nearMisses: listOf(document) };
@@ -63,5 +65,6 @@ export const messageOverview = typedAs<MessageOverview>(
     ),
     hasMoreMessages: flag,
     hasMoreSubscriptions: flag,
+    missingPermission: optional(text),
   }),
 );

@@ -49,6 +49,20 @@ export interface CalledIncident {
   readonly errorMessage: string;
 }
 
+/** The most important wait state of a called instance, or of the innermost one that it waits for and that the caller may read. */
+export interface CalledWait {
+  readonly processInstanceKey: string;
+  readonly place: {
+    readonly elementInstanceKey: string | null;
+    readonly elementId: string;
+    readonly elementName: string;
+    readonly elementType: string;
+    readonly sinceDate: string | null;
+    readonly reason: WaitingReason;
+    readonly missingPermission: string | undefined;
+  };
+}
+
 interface OpenJob {
   /** Absent for 0. */
   readonly priority?: number;
@@ -120,6 +134,8 @@ export type WaitingReason =
       readonly kind: 'CALLED_PROCESS';
       readonly calledProcessInstanceKey: string;
       readonly incident?: CalledIncident;
+      /** Absent with an incident, and after the first 20 call activities of an instance. */
+      readonly waitsFor?: CalledWait;
     }
   /** An ad-hoc sub-process in which nothing runs, and which has no job. */
   | { readonly kind: 'AD_HOC_ACTIVATION' }

@@ -63,7 +63,7 @@ export function formatReason(
       return `the next retry at ${formatDate(reason.retryDate)}, ${reason.retries} left${policy === undefined ? '' : `, under the ${policy}`}; failed with: ${summaryOf(reason.errorMessage)}`;
     }
     case 'USER_TASK':
-      return `${people(reason)} to complete the user task ${reason.jobKey}${problem}`;
+      return `${people(reason)} to complete the user task ${reason.jobKey}${overdue(reason.dueDate)}${problem}`;
     case 'TIMER':
       return `the timer${of(reason.targetElementId, elementId)}, due ${formatDate(reason.dueDate)}`;
     case 'MESSAGE':
@@ -75,6 +75,12 @@ export function formatReason(
     case 'CALLED_PROCESS':
       if (missingPermission !== undefined)
         return `the called process instance ${reason.calledProcessInstanceKey}, which is blocked by an incident; reading it needs the permission ${missingPermission}`;
+      if (reason.waitsFor !== undefined) {
+        const { place: inner } = reason.waitsFor;
+        // The problems that are known here are those of the caller's process.
+        const awaited = formatReason(inner, { jobTypes, problems: [] }, process);
+        return `the called process instance ${reason.calledProcessInstanceKey}, which waits at ${inner.elementId} for ${awaited}`;
+      }
       return `the called process instance ${reason.calledProcessInstanceKey}${reason.incident === undefined ? '' : `, which is blocked at ${reason.incident.elementId}`}`;
     case 'AD_HOC_ACTIVATION':
       return 'a client to activate one of its elements';
@@ -95,6 +101,10 @@ export function formatReason(
       return `its instances: ${done} of ${total === 0 ? done + active : total} done${failed}`;
     }
   }
+}
+
+function overdue(dueDate: string | null): string {
+  return dueDate !== null && Date.parse(dueDate) < Date.now() ? `, overdue since ${formatDate(dueDate)}` : '';
 }
 
 function listenerOf({ listenerEventType: type }: { readonly listenerEventType: string }): string {

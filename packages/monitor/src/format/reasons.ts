@@ -121,13 +121,7 @@ export function messageOf(place: WaitState, around: MonitorContext): ReasonMessa
           actions: ['complete-task'],
         };
       }
-      return {
-        state: 'active',
-        title: `${elementName} is waiting for a user`,
-        short: `Waiting for ${reason.assignee === null ? candidatesText(reason, around.names) || 'a user' : around.names.user(reason.assignee)}`,
-        detail: assignmentText(reason, around.names),
-        actions: ['complete-task'],
-      };
+      return openTask(elementName, reason, around);
     case 'TIMER':
       return {
         state: 'active',
@@ -174,6 +168,7 @@ export function messageOf(place: WaitState, around: MonitorContext): ReasonMessa
           actions: [],
         };
       }
+      if (reason.waitsFor !== undefined) return calledWait(elementName, reason.waitsFor.place, around);
       return {
         state: 'active',
         title: `${elementName} is waiting for the called process`,
@@ -250,6 +245,36 @@ function incident(elementName: string, reason: Extract<WaitingReason, { kind: 'I
     detail: '',
     error: message,
     actions: ['fix'],
+  };
+}
+
+function openTask(elementName: string, task: UserTaskReason, { names, now }: MonitorContext): ReasonMessages {
+  const { assignee, dueDate } = task;
+  const who = assignee === null ? candidatesText(task, names) || 'a user' : names.user(assignee);
+  const isOverdue = dueDate !== null && Date.parse(dueDate) < now;
+  return {
+    state: 'active',
+    title: `${elementName} is ${isOverdue ? 'overdue and ' : ''}waiting for a user`,
+    short: `${isOverdue ? 'Overdue, waiting' : 'Waiting'} for ${who}`,
+    detail: assignmentText(task, names) + (isOverdue ? ` It was due ${timeText(dueDate)}.` : ''),
+    actions: ['complete-task'],
+  };
+}
+
+/** The page knows neither the model nor the problems of the called process. */
+function calledWait(elementName: string, inner: WaitState, around: MonitorContext): ReasonMessages {
+  const { short, title } = messageOf(inner, {
+    ...around,
+    process: undefined,
+    nameOf: (id) => (id === inner.elementId ? inner.elementName : id),
+    sourcesOf: (ids) => ids,
+  });
+  return {
+    state: 'active',
+    title: `${elementName} is waiting for the called process`,
+    short: `${inner.elementName}: ${short}`,
+    detail: inner.reason.kind === 'USER_TASK' ? `${inner.elementName}: ${short}.` : `${title}.`,
+    actions: [],
   };
 }
 

@@ -25,6 +25,8 @@ const SUMMARY_LENGTH = 200;
 const SIGNS: Partial<Record<InstanceEvent['kind'], StateName>> = {
   INCIDENT_CREATED: 'incident',
   JOB_FAILED: 'incident',
+  JOB_TIMED_OUT: 'incident',
+  MESSAGE_MISSED: 'incident',
   INSTANCE_COMPLETED: 'done',
   INSTANCE_CANCELED: 'cancelled',
   SUSPENDED: 'suspended',

@@ -21,6 +21,7 @@ import type { HistoryRows } from './history-rows.js';
 export interface InstanceFacts {
   readonly instance: ProcessInstance;
   readonly caseName: string | null;
+  readonly outcome?: string | undefined;
   /** From the root down to the one that has called this instance. */
   readonly callers: readonly CallingInstance[];
   readonly places: readonly WaitState[];
@@ -81,6 +82,7 @@ export async function instanceFacts(key: string, signal: AbortSignal): Promise<F
   return {
     instance,
     caseName: listed.items[0]?.caseName ?? null,
+    outcome: listed.items[0]?.outcome,
     callers: callers.filter(({ processInstanceKey }) => processInstanceKey !== key),
     places: places.items,
     now,

@@ -179,7 +179,7 @@ export function TitleBar({ instanceKey, facts, model, timeline, at, isPast, isPl
 }
 
 /** The state of the instance, its process, and the instances that have called it. */
-function Facts({ facts: { instance, callers, steps } }: { facts: InstanceFacts }) {
+function Facts({ facts: { instance, callers, steps, outcome } }: { facts: InstanceFacts }) {
   const { state, hasIncident, startDate, endDate, processDefinitionId, tenantId } = instance;
   const { processDefinitionVersion: version, processDefinitionVersionTag: versionTag } = instance;
   const sign =
@@ -191,7 +191,7 @@ function Facts({ facts: { instance, callers, steps } }: { facts: InstanceFacts }
     <>
       <span class={colour}>
         <State name={sign} size={11} label="" />
-        <b>{word}</b>
+        <b>{outcome === undefined ? word : `${word}: ${outcome}`}</b>
       </span>
       {sign !== 'unknown' && <span>{endDate === null ? `Started ${duration} ago` : `Took ${duration}`}</span>}
       {steps.startedBy !== undefined && (

@@ -59,7 +59,8 @@ export function InstanceRow({
   const outcome = outcomeOf(instance);
   const took =
     outcome === 'unknown' ? '' : ` after ${durationText(between(instance.startDate, instance.endDate))}`;
-  const why = outcome === undefined ? (words?.short ?? '') : OUTCOME_WORDS[outcome] + took;
+  const why =
+    outcome === undefined ? (words?.short ?? '') : (instance.outcome ?? OUTCOME_WORDS[outcome]) + took;
   const sign =
     outcome ??
     (instance.state === 'SUSPENDED'

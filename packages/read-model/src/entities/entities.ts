@@ -24,6 +24,7 @@ import { GLOBAL_TASK_LISTENERS } from './global-task-listeners/entity.js';
 import { IMPORTED_HISTORY } from './imported-history/entity.js';
 import { IMPORTS } from './imports/entity.js';
 import { INCIDENTS } from './incidents/entity.js';
+import { INSTANCE_NOTES } from './instance-notes/entity.js';
 import { JOB_POLICIES } from './job-policies/entity.js';
 import { JOBS } from './jobs/entity.js';
 import { MESSAGE_SUBSCRIPTIONS } from './message-subscriptions/entity.js';
@@ -62,6 +63,7 @@ const OTHER_ENTITIES = [
   DEADLOCKS,
   EVENT_SUBSCRIPTIONS,
   MESSAGES,
+  INSTANCE_NOTES,
   DOCUMENT_REFERENCES,
   JOB_POLICIES,
   COMMANDS,

@@ -1,5 +1,5 @@
 /** The incident for which a call activity waits, however deep in the call hierarchy it is, if the caller may see it. */
-import type { WaitingReason, WaitState } from '@grevy/api';
+import type { WaitingReason } from '@grevy/api';
 import { type Access, ERROR_TYPES } from '@grevy/protocol';
 import type { IncidentRow } from '../entities/incidents/row.js';
 import type { ElementRow } from '../entities/process-definitions/row.js';
@@ -39,11 +39,4 @@ export function calledIncident(
       errorMessage: row.message,
     },
   };
-}
-
-/** The called instance whose error a wait state shows. Its masked values have to be hidden too. */
-export function failedInstanceOf(waitState: WaitState | null): string | undefined {
-  return waitState?.reason.kind === 'CALLED_PROCESS'
-    ? waitState.reason.incident?.processInstanceKey
-    : undefined;
 }

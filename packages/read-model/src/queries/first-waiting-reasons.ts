@@ -2,7 +2,7 @@
 import type { FirstWaitingReason } from '@grevy/api';
 import type { Access } from '@grevy/protocol';
 import type { Database } from '../storage/sqlite.js';
-import { failedInstanceOf } from './called-incident.js';
+import { shownInstanceOf, withCalledWaits } from './called-wait-states.js';
 import { maskEachEntry, type QueryDefinition } from './query-definition.js';
 import { waitingReasons } from './waiting-reasons.js';
 import { READ_INSTANCES } from '../search/permissions.js';
@@ -21,7 +21,7 @@ export const FIRST_WAITING_REASONS: QueryDefinition<FirstWaitingReasonsQuery, re
       return processInstanceKeys.flatMap((key) => known.get(key) ?? []);
     },
     mask: async (reasons, query, masking) =>
-      masking.ofEach(await maskEachEntry(reasons, query, masking), ({ place }) => failedInstanceOf(place)),
+      masking.ofEach(await maskEachEntry(reasons, query, masking), ({ place }) => shownInstanceOf(place)),
   };
 
 /** In the order of the query. */
@@ -30,8 +30,11 @@ export function firstWaitingReasons(
   { processInstanceKeys }: FirstWaitingReasonsQuery,
   access: Access,
 ): readonly FirstWaitingReason[] {
+  const waitStatesOf = (processInstanceKey: string) =>
+    waitingReasons(database, { processInstanceKey }, access);
   return processInstanceKeys.map((processInstanceKey) => {
-    const [place = null, ...more] = waitingReasons(database, { processInstanceKey }, access);
-    return { processInstanceKey, place, moreReasons: more.length };
+    const waitStates = waitStatesOf(processInstanceKey);
+    const [place = null] = withCalledWaits(waitStates.slice(0, 1), waitStatesOf);
+    return { processInstanceKey, place, moreReasons: Math.max(waitStates.length - 1, 0) };
   });
 }

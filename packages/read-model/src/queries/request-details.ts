@@ -1,13 +1,13 @@
 /** Reads the current steps of a request, its outcome, and the variables that may name its case. */
 import type { RequestStep } from '@grevy/api';
 import { type CaseVariable, DISPLAY_NAME } from '@grevy/api/search';
-import { BPMN_ELEMENT_TYPES } from '@grevy/protocol';
+import { outcomeName } from '../entities/process-instances/outcome.js';
 import type { ProcessInstanceRow } from '../entities/process-instances/row.js';
 import type { UserTaskRow } from '../entities/user-tasks/row.js';
 import { isNotDropped } from '../entities/variables/row.js';
 import { MAX_ELEMENTS_OF_REQUEST, MAX_STEPS_OF_REQUEST } from '../limits.js';
 import type { Database, Statement } from '../storage/sqlite.js';
-import { ACTIVE, COMPLETED } from '../storage/states.js';
+import { ACTIVE } from '../storage/states.js';
 import { keyTextOf } from './result-rows.js';
 
 export interface FoundStep extends RequestStep {
@@ -36,17 +36,6 @@ const ACTIVE_ELEMENTS = `
   WHERE e.state = ${ACTIVE} ORDER BY e.key LIMIT ${MAX_ELEMENTS_OF_REQUEST}`;
 
 /**
- * The last end event of the process itself. That of an event sub-process counts from the start of the sub-process, so it wins if
- * the sub-process has interrupted the main flow, and loses if the main flow has gone on to its own end.
- */
-const OUTCOME = `
-  SELECT nullif(trim(m.name), '') AS name FROM elementInstances e INDEXED BY elementInstancesByScope
-  CROSS JOIN elements m ON m.id = e.element LEFT JOIN elementInstances around ON around.key = e.scope
-  WHERE e.instance = ? AND e.type = ${BPMN_ELEMENT_TYPES.indexOf('END_EVENT')} AND e.state = ${COMPLETED}
-    AND (e.scope IS NULL OR around.scope IS NULL AND around.type = ${BPMN_ELEMENT_TYPES.indexOf('EVENT_SUB_PROCESS')})
-  ORDER BY coalesce(e.scope, e.key) DESC, e.key DESC LIMIT 1`;
-
-/**
  * A variable that merely looks like an identifier counts only with the value that the instance was started with. Such values are
  * written before the instance is activated. A later one, such as an `apiKey` of a worker, is none of the requester's business.
  */
@@ -69,7 +58,7 @@ export class RequestDetails {
 
   constructor(database: Database) {
     this.#activeElements = database.prepare(ACTIVE_ELEMENTS);
-    this.#outcome = database.prepare(OUTCOME);
+    this.#outcome = database.prepare(`SELECT ${outcomeName('?1')} AS name`);
     this.#caseVariables = database.prepare(CASE_VARIABLES);
   }
 

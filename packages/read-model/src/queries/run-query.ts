@@ -35,7 +35,10 @@ import { INCIDENT_GROUPS } from './incident-groups.js';
 import { INCIDENT_STATISTICS } from './incident-statistics.js';
 import { INCIDENT_TREND } from './incident-trend.js';
 import { INSTANCE_AT } from './instance-at.js';
+import { EVENT_SENDERS } from './instance-events/event-senders.js';
 import { INSTANCE_EVENTS } from './instance-events/instance-events.js';
+import { MISSED_MESSAGES } from './instance-events/missed-messages.js';
+import { INSTANCE_OUTCOMES } from './instance-outcomes.js';
 import { INSTANCE_FINGERPRINTS } from './instance-fingerprints.js';
 import { INSTANCE_HISTORY } from './instance-history.js';
 import { INSTANCE_RECORDS } from './instance-records.js';
@@ -99,6 +102,9 @@ export const QUERY_DEFINITIONS: { readonly [Name in keyof Queries]: DefinitionOf
   'incident-trend': INCIDENT_TREND,
   'instance-at': INSTANCE_AT,
   'instance-fingerprints': INSTANCE_FINGERPRINTS,
+  'event-senders': EVENT_SENDERS,
+  'missed-messages': MISSED_MESSAGES,
+  'instance-outcomes': INSTANCE_OUTCOMES,
   'instance-events': INSTANCE_EVENTS,
   'instance-history': INSTANCE_HISTORY,
   'instance-records': INSTANCE_RECORDS,

@@ -23,7 +23,8 @@ import { waitingTokens } from '../entities/sequence-flows/waiting-tokens.js';
 import { USER_TASK_STATES } from '../entities/user-tasks/row.js';
 import { READ_INSTANCES } from '../search/permissions.js';
 import type { Database } from '../storage/sqlite.js';
-import { calledIncident, failedInstanceOf } from './called-incident.js';
+import { calledIncident } from './called-incident.js';
+import { shownInstanceOf, withCalledWaits } from './called-wait-states.js';
 import { policiesOfJob } from './job-policies.js';
 import { askOwnerOfInstance, type QueryDefinition } from './query-definition.js';
 import { dateOf, isVisible, keyOf, keyTextOf } from './result-rows.js';
@@ -35,10 +36,13 @@ export interface WaitingReasonsQuery {
 
 export const WAITING_REASONS: QueryDefinition<WaitingReasonsQuery, readonly WaitState[]> = {
   permission: READ_INSTANCES,
-  run: waitingReasons,
+  run: (database, query, access) =>
+    withCalledWaits(waitingReasons(database, query, access), (processInstanceKey) =>
+      waitingReasons(database, { processInstanceKey }, access),
+    ),
   merge: askOwnerOfInstance,
   mask: (waitStates, { processInstanceKey }, masking) =>
-    masking.ofInstances(waitStates, [processInstanceKey, ...waitStates.map(failedInstanceOf)]),
+    masking.ofInstances(waitStates, [processInstanceKey, ...waitStates.map(shownInstanceOf)]),
 };
 
 /** A suspension comes first, and then incidents, including those of called instances, and deadlocks. Boundary events and event sub-processes come last. */
@@ -57,7 +61,8 @@ export function waitingReasons(
 function rankOf(waitState: WaitState): number {
   const { elementId, elementType, reason } = waitState;
   if (reason.kind === 'BANNED' || reason.kind === 'SUSPENDED' || reason.kind === 'INCIDENT') return 0;
-  if (failedInstanceOf(waitState) !== undefined || waitState.missingPermission !== undefined) return 1;
+  if (reason.kind === 'CALLED_PROCESS' && reason.incident !== undefined) return 1;
+  if (waitState.missingPermission !== undefined) return 1;
   if (reason.kind === 'JOIN' && reason.deadlock !== undefined) return 1;
   const isOwnEvent = !('targetElementId' in reason) || reason.targetElementId === elementId;
   return isOwnEvent || elementType === 'EVENT_BASED_GATEWAY' ? 2 : 3;

@@ -17,6 +17,9 @@ export const ADDED_COLUMNS: readonly AddedColumn[] = [
   { table: 'clusterVariables', name: 'refersToSecrets', definition: 'INTEGER NOT NULL DEFAULT 0' },
   { table: 'partitions', name: 'deadlocksPosition', definition: 'INTEGER NOT NULL DEFAULT 0' },
   { table: 'variables', name: 'valueBlock', definition: 'INTEGER NOT NULL DEFAULT 0' },
+  { table: 'variables', name: 'writer', definition: 'INTEGER' },
+  { table: 'formerValues', name: 'writer', definition: 'INTEGER' },
+  { table: 'messages', name: 'sender', definition: 'TEXT' },
 ];
 
 export function addColumns(database: Database, columns: readonly AddedColumn[]): void {

@@ -37,6 +37,15 @@ CREATE TABLE IF NOT EXISTS rateWindows (limitKey INTEGER PRIMARY KEY, activation
 CREATE TABLE IF NOT EXISTS jobTimeouts (job INTEGER PRIMARY KEY, count INTEGER NOT NULL, firstMs INTEGER NOT NULL);
 CREATE INDEX IF NOT EXISTS jobTimeoutsByTime ON jobTimeouts (firstMs);
 
+-- The timeouts, signals and modifications of each instance, and who has sent a signal. Those that an older release has projected
+-- are missing. Retention removes the notes whose instances an older release has removed.
+CREATE TABLE IF NOT EXISTS instanceNotes (
+  instance INTEGER, since INTEGER, kind INTEGER NOT NULL, notedMs INTEGER NOT NULL, definition INTEGER NOT NULL,
+  elementInstance INTEGER, subject INTEGER, name TEXT NOT NULL, elementIds TEXT NOT NULL, PRIMARY KEY (instance, since)
+) WITHOUT ROWID;
+CREATE TABLE IF NOT EXISTS signalSenders (signal INTEGER PRIMARY KEY, sentMs INTEGER NOT NULL, sender TEXT NOT NULL);
+CREATE INDEX IF NOT EXISTS signalSendersByTime ON signalSenders (sentMs);
+
 -- The list of problems counts jobs without reading or sorting their rows. SQLite maintains the indexes under every release.
 CREATE INDEX IF NOT EXISTS runnableJobs ON jobs (phase, type, element, createdMs, instance) WHERE ${IS_RUNNABLE_JOB};
 CREATE INDEX IF NOT EXISTS retriedJobs ON jobs (type, element, createdMs, phase, instance) WHERE ${IS_RETRIED_JOB};

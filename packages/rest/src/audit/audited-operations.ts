@@ -1,4 +1,4 @@
-/** Reports to the audit log what an operation has refused, and what it has done to documents, which no command records (ADR 127). */
+/** Reports to the audit log what an operation has refused, and what it has done to documents and sent from a page, which no command records (ADR 127). */
 import { type Actor, type AuditReporter, isRefusal } from '@grevy/gateway';
 import { Problem } from '../problem.js';
 import { MultiStatusResponse, type RestResponse } from '../response.js';
@@ -26,6 +26,17 @@ export async function auditIfRefused(
 
 export function changesDocuments({ isChange, path }: AuditedRoute): boolean {
   return isChange && path.startsWith('/documents');
+}
+
+/** Programs send far more messages and signals than an audit log can take, so only those from the web pages get an entry. */
+export async function auditSentEvent(
+  route: AuditedRoute,
+  request: NamedInRequest,
+  actor: Actor,
+  audit: AuditReporter,
+): Promise<void> {
+  if (route.isChange && /^\/(messages|signals)\//.test(route.path))
+    await audit.changed(changeOfRoute(route, request), actor);
 }
 
 /** Each document gets an entry with its id, but without its name, its hash or the address of a link. */

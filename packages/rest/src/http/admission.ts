@@ -57,9 +57,9 @@ export class Admission {
     const problem = problemOf(error);
     if (problem.status !== 401 || this.gateway.passwordSignIn === undefined) return problem;
     // With `Basic`, a browser would put its own dialog in front of the page's form.
-    const isFromPage =
+    const isFromBrowser =
       PAGE_HEADER in headers || 'cookie' in headers || headers.accept === 'text/event-stream';
-    const challenge = isFromPage ? 'Form realm="Grevy"' : 'Basic realm="Grevy", charset="UTF-8"';
+    const challenge = isFromBrowser ? 'Form realm="Grevy"' : 'Basic realm="Grevy", charset="UTF-8"';
     return new Problem(401, problem.title, problem.message, { 'www-authenticate': challenge });
   }
 
@@ -103,4 +103,11 @@ export class Admission {
   #canAnybodySignIn(): Promise<boolean> | boolean {
     return this.gateway.passwordSignIn?.hasUsers() ?? this.browserSignIn !== undefined;
   }
+}
+
+/** Programs sign in as users too, but with a header. Only a browser signs in with a cookie. */
+export function isFromPage(headers: IncomingHttpHeaders, signIn: SignIn | undefined): boolean {
+  return (
+    PAGE_HEADER in headers || (signIn !== undefined && 'cookie' in headers && !('authorization' in headers))
+  );
 }

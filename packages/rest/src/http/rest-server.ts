@@ -47,7 +47,7 @@ import { badRequest, forbidden, notFound, Problem, readOnlyServer, unavailable }
 import type { RestServices } from '../rest-services.js';
 import { BrowserSignIn, type SessionSettings } from '../sign-in/browser-sign-in.js';
 import type { BrowserRequest } from '../sign-in/sign-in-method.js';
-import { Admission } from './admission.js';
+import { Admission, isFromPage } from './admission.js';
 import { sendFile } from './downloads.js';
 import { EventStreams } from './event-streams.js';
 import { GracefulShutdown } from './graceful-shutdown.js';
@@ -276,6 +276,7 @@ export class RestServer {
         serverUrl: () => address.baseUrl,
         tokenCookies: (token) => tokenCookies(token, request.headers, address),
         isFromThisMachine: () => isFromThisMachine(request, this.settings, this.#proxies),
+        isFromPage: isFromPage(request.headers, signIn),
         peer,
         sessionCookiesAfter: async (change) =>
           (await this.#browserSignIn?.cookiesAfter(change, browserRequest)) ?? [],

@@ -126,13 +126,13 @@ const LINES = [
   'assess #2 | assess ended',
   'assess #1 | oli completed appraise | value=5',
   'assess #1 | assess ended',
-  'The message receipts arrived at receipts | pages=2',
+  'The message receipts arrived at receipts, sent by admin | pages=2',
   'An incident stopped pay after 3 failed attempts | No country for (hidden)',
   'oli changed variables of claim | customer.iban="(hidden)" was "(hidden)" | customer.country="DE" was "XX" | note="called"',
   'oli resolved the incident at pay',
   'admin completed pay | paidTo="(hidden)"',
   'oli migrated the instance to claim v2',
-  'oli moved tokens in claim',
+  'oli moved tokens in claim to pay',
   'letter was canceled',
   'sam suspended claim',
   'sam resumed claim',
@@ -151,9 +151,9 @@ it('unfolds script tasks and single failures on request', async () => {
   const { body } = await events(ADMIN, 'allSteps=true');
   expect(body.items.map(lineOf)).toEqual(
     expect.arrayContaining([
-      'total was completed',
-      'assess #2 was completed',
-      'Attempt 2 failed at pay | No country for (hidden)',
+      'total was completed | total=1',
+      'assess #2 was completed | item=2 | loopCounter=2',
+      'Attempt 2 failed at pay | No country for (hidden) | error=1 | attempt=2',
     ]),
   );
   expect(JSON.stringify(body)).not.toContain(IBAN);

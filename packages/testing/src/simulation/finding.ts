@@ -6,7 +6,7 @@ export type FindingKind =
   | 'refused'
   /** Tokens wait for each other for ever. */
   | 'stuck'
-  /** A message has come before anybody waited for it, and then everybody does. */
+  /** A message has come while nobody waited for it, and the instance waits for it afterwards. */
   | 'message-too-early'
   /** The simulation found no values that make the condition of a conditional event true. */
   | 'unmet-condition'

@@ -11,13 +11,13 @@ export function judgePath(path: SimulatedPath, model: SimulatedModel): readonly 
   const twice = doneTwice(path, model);
   switch (path.end) {
     case 'over':
-      return [...twice, ...(path.steps.length === 0 ? unmetConditions(path) : [])];
+      return [...twice, ...lostMessages(path), ...(path.steps.length === 0 ? unmetConditions(path) : [])];
     case 'incident':
       return [...twice, ...incidents(path, model)];
     case 'endless':
-      return endless(path, model);
+      return [...endless(path, model), ...lostMessages(path)];
     case 'at-rest':
-      return [...twice, ...waitingForEver(path), ...unmetConditions(path)];
+      return [...twice, ...waitingForEver(path), ...lostMessages(path), ...unmetConditions(path)];
   }
 }
 
@@ -71,7 +71,7 @@ function mentions(text: string, name: string): boolean {
   return text.split(/[^\p{L}\p{N}_]+/u).includes(name);
 }
 
-function waitingForEver({ state, process, early }: SimulatedPath): readonly FoundOnPath[] {
+function waitingForEver({ state }: SimulatedPath): readonly FoundOnPath[] {
   const instances = [...state.elementInstances.entries()].map(([, instance]) => instance);
   const joins = instances.flatMap(({ takenSequenceFlows, value }) =>
     takenSequenceFlows.map(({ gatewayId }) => ({ gatewayId, processId: value.bpmnProcessId })),
@@ -87,19 +87,43 @@ function waitingForEver({ state, process, early }: SimulatedPath): readonly Foun
     const message = `The instance never ends: ${quoted(elementIds)} waits for a flow that nobody takes any more.`;
     return [{ kind: 'stuck', processId: join.processId, elementIds, message }];
   }
-  const missed = [...state.processMessageSubscriptions.table.entries()]
-    .map(([, { value }]) => value)
-    .filter(({ messageName, correlationKey }) =>
-      early.some((sent) => sent.name === messageName && sent.correlationKey === correlationKey),
-    );
-  return missed.map(({ elementId, messageName }) => ({
-    kind: 'message-too-early',
-    processId: process.id,
-    elementIds: [elementId],
-    message:
-      `The message '${messageName}' may come before '${elementId}' waits for it. Then it is lost, and the instance waits forever. ` +
-      `Let the sender give it a time to live, or let the process wait with a time limit.`,
-  }));
+  return [];
+}
+
+/** Elements at which an instance stays for hours or days, so that a message is bound to come meanwhile. */
+const isLongWait = ({ bpmnElementType, bpmnEventType }: ValueOf<'PROCESS_INSTANCE'>) =>
+  bpmnElementType === 'USER_TASK' || bpmnEventType === 'TIMER';
+
+/** A time limit is enough where the message can only overtake a worker, and the process waits for it once. */
+function lostMessages({ state, process, early, records, end }: SimulatedPath): readonly FoundOnPath[] {
+  return early.flatMap(({ name, correlationKey, recordCount, during }) => {
+    const isOwn = (value: ValueOf<'PROCESS_MESSAGE_SUBSCRIPTION'>) =>
+      value.messageName === name && value.correlationKey === correlationKey;
+    const subscriptionsIn = (some: readonly AnyRecord[], intent: string) =>
+      some.flatMap((record) =>
+        record.valueType === 'PROCESS_MESSAGE_SUBSCRIPTION' && record.intent === intent && isOwn(record.value)
+          ? record.value
+          : [],
+      );
+    const later = records.slice(recordCount);
+    const open = [...state.processMessageSubscriptions.table.entries()]
+      .map(([, { value }]) => value)
+      .find(isOwn);
+    const isStuck = end === 'at-rest' && open !== undefined;
+    const { elementId } = (isStuck ? open : subscriptionsIn(later, 'CREATING')[0]) ?? {};
+    if (elementId === undefined) return [];
+    const hasWaitedBefore = subscriptionsIn(records.slice(0, recordCount), 'CREATING').length > 0;
+    const isLikely = hasWaitedBefore || during.some(isLongWait);
+    const key = later.find(({ intent }) => intent === 'PUBLISHED')?.key;
+    const wasReceived = subscriptionsIn(later, 'CORRELATED').some(({ messageKey }) => messageKey === key);
+    if (!isStuck && (!isLikely || wasReceived)) return [];
+    const window = quoted([...new Set(during.map((each) => each.elementId))]);
+    const message =
+      `The message '${name}' may come before '${elementId}' waits for it, while the instance is at ${window}. ` +
+      `Then it is lost, and the instance ${isStuck ? 'waits forever' : 'goes on as if it had never come'}. ` +
+      `Let the sender give it a time to live, or let the process wait for it there too.`;
+    return [{ kind: 'message-too-early', processId: process.id, elementIds: [elementId], message }];
+  });
 }
 
 function endless(

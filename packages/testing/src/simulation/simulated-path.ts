@@ -42,6 +42,13 @@ export interface SentMessage {
   readonly correlationKey: string;
 }
 
+export interface EarlyMessage extends SentMessage {
+  /** The number of records before the message. */
+  readonly recordCount: number;
+  /** The elements at which the instance was waiting for something else. */
+  readonly during: readonly ValueOf<'PROCESS_INSTANCE'>[];
+}
+
 /** Why a path has ended. */
 export type PathEnd =
   /** No instance is left, or all that is left waits for what never comes on this path. */
@@ -55,7 +62,7 @@ export type PathEnd =
 export class SimulatedPath {
   readonly steps: SimulatedStep[] = [];
   /** Messages that nobody waited for when they came. */
-  readonly early: SentMessage[] = [];
+  readonly early: EarlyMessage[] = [];
   /** Conditional events for whose conditions no values were found. */
   readonly unmetConditions: { readonly processId: string; readonly elementId: string }[] = [];
   readonly sent: SentVariables;
@@ -338,13 +345,30 @@ export class SimulatedPath {
       const isOpen = [...this.state.processMessageSubscriptions.table.entries()].some(
         ([, { value }]) => value.messageName === name,
       );
-      if (isOpen) this.#arrivals.set(name, 'in-time');
-      else if (correlationKey !== undefined && this.#random() < 0.5) {
+      if (isOpen) {
+        // If a timer leads away and back, the message may still come between two waits.
+        const mayWaitAgain =
+          this.model.repeatedElements(this.process).has(element.id) && this.#nextDueMs() !== undefined;
+        if (!mayWaitAgain) this.#arrivals.set(name, 'in-time');
+      } else if (correlationKey !== undefined && this.#random() < 0.5) {
         this.#arrivals.set(name, 'never');
-        this.early.push({ name, correlationKey });
+        this.early.push({
+          name,
+          correlationKey,
+          recordCount: this.records.length,
+          during: this.#innermostElements(),
+        });
         this.#publish({ name, correlationKey }, this.messageTtlMs);
       }
     }
+  }
+
+  #innermostElements(): readonly ValueOf<'PROCESS_INSTANCE'>[] {
+    const active = [...this.state.elementInstances.entries()].map(([, instance]) => instance);
+    const outer = new Set(
+      active.flatMap(({ value }) => [value.flowScopeKey, value.parentElementInstanceKey]),
+    );
+    return active.filter(({ key }) => !outer.has(key)).map(({ value }) => value);
   }
 
   #correlationKey(element: FlowNode, instanceKey: Key): string | undefined {

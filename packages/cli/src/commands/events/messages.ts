@@ -35,7 +35,11 @@ export async function messages(
   ].filter((section) => section !== '');
   if (options.json === true || sections.length > 0) printResult(options, sections.join('\n\n'), overview);
   if (options.json === true) return;
-  if (overview.messages.length === 0 && options.instance === undefined)
+  if (overview.missingPermission !== undefined)
+    process.stderr.write(
+      `You may not read messages. That needs the permission ${overview.missingPermission}.\n`,
+    );
+  else if (overview.messages.length === 0 && options.instance === undefined)
     process.stderr.write('No messages.\n');
   if (overview.subscriptions.length === 0) process.stderr.write('No waiting instances.\n');
   if (overview.hasMoreMessages || overview.hasMoreSubscriptions) {

@@ -27,7 +27,7 @@ import { keyArgument } from '../../terminal/key-argument.js';
 import { lineWidth, printResult, type OutputOptions } from '../../terminal/output.js';
 import { ScreenView } from '../../terminal/screen-view.js';
 import { formatDate } from '../../terminal/format-date.js';
-import { formatLines } from '../../terminal/format-text.js';
+import { formatLines, formatText } from '../../terminal/format-text.js';
 import { tableText } from '../../terminal/table.js';
 import { entityOf } from '../entity.js';
 import { limitOf } from '../listing.js';
@@ -156,6 +156,7 @@ async function formatView(view: InstanceView, rest: RestClient): Promise<string>
       ...(businessId === null ? [] : [`Business id: ${businessId}`]),
       ...(tags.length === 0 ? [] : [`Tags: ${tags.join(', ')}`]),
       `State: ${formatState(instance)}`,
+      ...outcomeLines(key, events),
       ...(view.hold === undefined ? [] : [holdReason(view.hold === 'EXPORT')]),
       `Started: ${formatDate(instance.startDate)}`,
       ...(endDate === null ? [] : [`Ended: ${formatDate(endDate)}`]),
@@ -189,6 +190,13 @@ async function formatView(view: InstanceView, rest: RestClient): Promise<string>
     incidents.length === 0 ? '' : `When the cause is fixed: grevy ${remedy} ${key}`,
   ];
   return sections.filter((section) => section !== '').join('\n\n');
+}
+
+function outcomeLines(key: string, events: InstanceView['events']): readonly string[] {
+  const end = ('error' in events ? [] : events.items).find(
+    ({ kind, processInstanceKey }) => kind === 'INSTANCE_COMPLETED' && processInstanceKey === key,
+  )?.element;
+  return end === undefined || end === null || end.name === end.id ? [] : [`Outcome: ${formatText(end.name)}`];
 }
 
 async function latestEvents(key: string, wanted: WantedEvents, rest: RestClient): Promise<InstanceEvents> {

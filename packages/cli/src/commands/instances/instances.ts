@@ -82,7 +82,8 @@ export async function instances(
     found = cases;
   } else {
     found = await rest.send('POST', '/process-instances/search', { ...search, ...order });
-    printRows(found, PLURAL, INSTANCE_COLUMNS, options);
+    const outcomes = options.json === true ? [] : await outcomesOf(found.items, rest);
+    printRows(found, PLURAL, [...INSTANCE_COLUMNS, outcomeColumn(outcomes)], options);
   }
   if (found.items.length > 0 || isByWords || options.json === true) return;
 
@@ -108,8 +109,27 @@ export async function instances(
   noteReach(cases);
 }
 
+/** Only the search for cases has the outcomes. An older server may lack it, and the list is of use without them. */
+async function outcomesOf(
+  rows: readonly ProcessInstance[],
+  rest: RestClient,
+): Promise<readonly ListedInstance[]> {
+  const keys = rows.filter(({ state }) => state === 'COMPLETED').map((row) => row.processInstanceKey);
+  if (keys.length === 0) return [];
+  const request = { filter: { processInstanceKey: { $in: keys } }, page: { limit: keys.length } };
+  const found = await rest
+    .send<CasePage>('POST', '/grevy/process-instances/search', request)
+    .catch(() => undefined);
+  return found?.items ?? [];
+}
+
+function outcomeColumn(listed: readonly ListedInstance[]): Column<ProcessInstance> {
+  const outcomes = new Map(listed.map(({ processInstanceKey, outcome }) => [processInstanceKey, outcome]));
+  return { title: 'OUTCOME', cell: (row) => outcomes.get(row.processInstanceKey) ?? '', canBeCut: true };
+}
+
 function columnsOf(
-  { valueSearch, variables = [] }: CasePage,
+  { items, valueSearch, variables = [] }: CasePage,
   variableNames: readonly string[],
 ): readonly Column<ListedInstance>[] {
   const texts = new Map(
@@ -128,6 +148,7 @@ function columnsOf(
       canBeCut: true,
     })),
     ...INSTANCE_COLUMNS.filter(({ title }) => title !== 'BUSINESS ID'),
+    outcomeColumn(items),
   ];
 }
 

@@ -32,7 +32,7 @@ export interface AuditRule<V extends ValueType> {
 const INTERNAL = 'internal';
 /** The command of this value type is a complete entry. */
 const REPORTED = 'reported';
-/** Only refused commands of this value type are audited, and the gateway reports those. */
+/** The gateway reports the refused commands of this value type, and the messages and signals that people send from the pages. */
 const NOT_AUDITED = 'not audited';
 
 const CHANGES = { CREATE: 'CREATE', UPDATE: 'UPDATE', DELETE: 'DELETE' } as const;

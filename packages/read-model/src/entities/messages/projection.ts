@@ -4,26 +4,33 @@ import { type AnyRecord, makeKey } from '@grevy/protocol';
 import type { MessageReceiver } from '@grevy/api/near-misses';
 import type { Projector } from '../../projection/projector.js';
 import type { Tables } from '../../projection/tables.js';
+import { CommandSenders } from './senders.js';
 
 export type MessageEvents = 'MESSAGE_SUBSCRIPTION' | 'MESSAGE_START_EVENT_SUBSCRIPTION';
 
 export function projectMessages(tables: Tables): Projector<MessageEvents> {
+  const senders = new CommandSenders();
   return {
-    everyRecord: (record) => applyMessageAttempt(tables, record),
+    everyRecord: (record) => {
+      if (record.valueType !== 'MESSAGE' && record.valueType !== 'MESSAGE_CORRELATION') return;
+      if (record.recordType !== 'COMMAND') applyMessageAttempt(tables, record, senders.take(record));
+      // An inbound connector only passes on the event of somebody unknown.
+      else if (record.value.inbound.fingerprints.length === 0) senders.remember(record);
+    },
     MESSAGE_SUBSCRIPTION: (event) => applyMessageReceiver(tables, event),
     MESSAGE_START_EVENT_SUBSCRIPTION: (event) => applyMessageReceiver(tables, event),
   };
 }
 
-/** Takes every record, because rejected messages are listed too. An expiry needs no write, because the row has the expiry date. */
-export function applyMessageAttempt(tables: Tables, record: AnyRecord): void {
+/** Also takes rejections, because rejected messages are listed too. An expiry needs no write, because the row has the expiry date. */
+export function applyMessageAttempt(tables: Tables, record: AnyRecord, sender: string | null = null): void {
   const attempt = messageAttemptOf(record);
   if (attempt === undefined) return;
   // A rejected message has no key. The negated position of its record cannot collide with a real key.
   const position: number = makeKey(record.partitionId, record.position);
   const key = attempt.rejection === null ? record.key : -position;
   const { businessId, ...columns } = attempt;
-  tables.messages.put({ key, ...columns, receivers: null });
+  tables.messages.put({ key, ...columns, sender, receivers: null });
   keepBusinessId(tables, key, businessId);
 }
 

@@ -21,13 +21,24 @@ export interface MessageRow {
   readonly publishedMs: number;
   readonly expiryMs: number;
   readonly rejection: string | null;
+  /** As `senders.ts` writes it. Null unless a user or a client that has signed in has sent the message. */
+  readonly sender: string | null;
   /** A JSON list of `MessageReceiver`; null for none. */
   receivers: string | null;
 }
 
 export const MESSAGES_TABLE: TableDescription<MessageRow> = {
   name: 'messages',
-  fixed: ['messageName', 'correlationKey', 'messageId', 'tenantId', 'publishedMs', 'expiryMs', 'rejection'],
+  fixed: [
+    'messageName',
+    'correlationKey',
+    'messageId',
+    'tenantId',
+    'publishedMs',
+    'expiryMs',
+    'rejection',
+    'sender',
+  ],
   changing: ['receivers'],
   // The deletion of an instance changes the receivers in the file, so they must not be kept in memory.
   isFinished: ({ receivers }) => receivers !== null,

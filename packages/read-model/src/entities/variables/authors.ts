@@ -20,6 +20,8 @@ export interface Author {
   readonly actor: number | null;
   /** The job or the user task with which the value came. */
   readonly job: number | null;
+  /** The element instance that has written the value. */
+  readonly writer?: number | null;
 }
 
 export const UNKNOWN_AUTHOR: Author = { actor: null, job: null };

@@ -8,6 +8,7 @@ import { WHOLE_VALUE } from '../../search/variable-value.js';
 import { noteDocumentsOfInstance } from '../document-references/projection.js';
 import { type Author, Authors, UNKNOWN_AUTHOR } from './authors.js';
 import type { StoredList } from './stored-lists.js';
+import { Writers } from './writers.js';
 
 type VariableEvent = ProjectedEvent<'VARIABLE'>;
 
@@ -34,9 +35,16 @@ export function projectVariables(
   { position }: ProjectionStart,
 ): Projector<'VARIABLE' | 'PROCESS_INSTANCE_MIGRATION'> {
   const authors = new Authors(tables, position);
+  const writers = new Writers();
   return {
-    everyRecord: (record) => authors.apply(record),
-    VARIABLE: (event) => applyVariable(tables, event, authors.of(event)),
+    everyRecord: (record) => {
+      authors.apply(record);
+      writers.apply(record);
+    },
+    VARIABLE: (event) => {
+      const { actor, job } = authors.of(event);
+      applyVariable(tables, event, { actor, job, writer: writers.of(event, job) });
+    },
     PROCESS_INSTANCE_MIGRATION: (event) => {
       if (event.intent === 'INPUTS_DROPPED') dropInputs(tables, event);
     },
@@ -139,7 +147,7 @@ function deleteLargeValue({ statements }: Tables, key: Key): void {
 function writeRow(
   tables: Tables,
   { key, value, timestamp, position }: VariableEvent,
-  { actor, job }: Author,
+  { actor, job, writer = null }: Author,
   start: string,
   isTruncated: boolean,
 ): boolean {
@@ -151,6 +159,7 @@ function writeRow(
     since: position,
     actor,
     job,
+    writer,
   };
   const known = tables.variables.find(key);
   if (known === undefined) {
@@ -166,8 +175,8 @@ function writeRow(
   }
   const wasTruncated = known.isTruncated === 1;
   tables.statements.add(
-    `INSERT OR REPLACE INTO formerValues (variable, since, changedMs, value, isTruncated, actor, job)
-     VALUES (?, ?, ?, ?, ?, ?, ?)`,
+    `INSERT OR REPLACE INTO formerValues (variable, since, changedMs, value, isTruncated, actor, job, writer)
+     VALUES (?, ?, ?, ?, ?, ?, ?, ?)`,
     key,
     known.since,
     known.changedMs,
@@ -175,6 +184,7 @@ function writeRow(
     known.isTruncated,
     known.actor,
     known.job,
+    known.writer,
   );
   tables.variables.change(known, current);
   return wasTruncated;

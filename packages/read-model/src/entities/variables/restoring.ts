@@ -49,10 +49,10 @@ function completeVariables(database: Database): void {
   const nothingInBetween = `NOT EXISTS (
     SELECT 1 FROM main.formerValues WHERE variable = n.key AND since >= o.since)`;
   database.exec(`
-    UPDATE main.variables AS n SET since = o.since, changedMs = o.changedMs, actor = ${actor}, job = o.job
+    UPDATE main.variables AS n SET since = o.since, changedMs = o.changedMs, actor = ${actor}, job = o.job, writer = o.writer
       FROM older.variables o
       WHERE o.key = n.key AND o.since < n.since AND o.value = n.value AND n.actor IS NULL AND ${nothingInBetween};
-    INSERT OR IGNORE INTO main.formerValues (variable, since, changedMs, value, isTruncated, actor, job)
-      SELECT o.key, o.since, o.changedMs, o.value, o.isTruncated, ${actor}, o.job
+    INSERT OR IGNORE INTO main.formerValues (variable, since, changedMs, value, isTruncated, actor, job, writer)
+      SELECT o.key, o.since, o.changedMs, o.value, o.isTruncated, ${actor}, o.job, o.writer
       FROM older.variables o JOIN main.variables n USING (key) WHERE o.since < n.since`);
 }

@@ -27,12 +27,14 @@ export interface VariableRow {
   actor: number | null;
   /** The job or the user task with which the value came. */
   job: number | null;
+  /** The element instance that has written the value; see `writers.ts`. */
+  writer: number | null;
 }
 
 export const VARIABLES_TABLE: TableDescription<VariableRow> = {
   name: 'variables',
   fixed: ['instance', 'scope', 'name', 'valueBlock'],
-  changing: ['value', 'isTruncated', 'changedMs', 'since', 'actor', 'job'],
+  changing: ['value', 'isTruncated', 'changedMs', 'since', 'actor', 'job', 'writer'],
   // A truncated row leaves the memory, because thousands of them would take tens of megabytes.
   isFinished: ({ isTruncated }) => isTruncated === 1,
 };
@@ -56,6 +58,7 @@ export interface FormerValueRow {
   readonly isTruncated: number;
   readonly actor: number | null;
   readonly job: number | null;
+  readonly writer: number | null;
 }
 
 /** The whole value of a variable whose own row is truncated. */

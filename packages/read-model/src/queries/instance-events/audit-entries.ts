@@ -1,12 +1,12 @@
 /** Reads the people behind the events of a page from the audit log, as far as the caller may read its entries. */
 import { AUDITED_ENTITIES, AUDITED_OPERATIONS, type AuditedOperation } from '@grevy/protocol';
 import { AuditResult, type AuditRow } from '../../entities/audit-logs/row.js';
-import { KEYS_PER_PARTITION } from '../../storage/column-values.js';
+import { NoteKind } from '../../entities/instance-notes/row.js';
 import type { Database } from '../../storage/sqlite.js';
 import { ACTOR_COLUMNS, type ActorColumns, actorOf, JOIN_ACTOR } from '../actor.js';
 import type { CallTree, TreeInstance } from './call-tree.js';
 import type { EventFacts } from './event-facts.js';
-import { isAbout, isOperation, SUCCEEDED } from './event-rows.js';
+import { type EventRow, isAbout, isOperation, SUCCEEDED } from './event-rows.js';
 
 type Entry = AuditRow & ActorColumns;
 
@@ -17,14 +17,13 @@ const ENTRIES = `, wanted AS (SELECT value FROM json_each(?))
     OR entityKey IN wanted AND NOT ${isAbout('VARIABLE')} AND ${isOperation('CREATE', 'COMPLETE', 'RESOLVE', 'CANCEL')})
   ORDER BY key`;
 
-/** The entries of one command's variables have consecutive keys. */
-const END_OF_VARIABLES = `WITH RECURSIVE run (key) AS (VALUES (?1) UNION ALL
-  SELECT l.key FROM run CROSS JOIN auditLog l ON l.key = run.key + 1 WHERE instance = ?2 AND ${isAbout('VARIABLE')})
-  SELECT max(key) + 1 AS key FROM run`;
-
-/** A client's values up to the next entry that may bring some are those of a modification. */
-const END_OF_MODIFICATION = `SELECT min(key) AS key FROM auditLog
-  WHERE instance = ?2 AND key > ?1 AND (${isAbout('VARIABLE')} OR ${isOperation('MODIFY')}) AND ${SUCCEEDED}`;
+/** The first note after the command at the position `?2` is its own, unless a later modification lies between the two. */
+const TARGETS = `
+  SELECT m.elementId AS id, coalesce(nullif(trim(m.name), ''), m.elementId) AS name, m.id AS element FROM (
+    SELECT * FROM instanceNotes WHERE instance = ?1 AND since > ?2 AND kind = ${NoteKind.MODIFICATION} ORDER BY since LIMIT 1) n
+  CROSS JOIN json_each(n.elementIds) target CROSS JOIN elements m ON m.definition = n.definition AND m.elementId = target.value
+  WHERE NOT EXISTS (SELECT 1 FROM commands INDEXED BY commandsByInstance
+    WHERE instance = ?1 AND valueType = 'PROCESS_INSTANCE_MODIFICATION' AND position > ?2 AND position < n.since AND rejectionType IS NULL)`;
 
 const PROCESS = `SELECT coalesce(nullif(trim(name), ''), processId) AS name, version
   FROM definitions JOIN processes p ON p.id = process WHERE key = ?`;
@@ -35,9 +34,10 @@ export class AuditEntries {
   /** @param keys of entries, and of the entities whose actors are needed */
   constructor(
     private readonly database: Database,
-    { tables }: CallTree,
+    private readonly tree: CallTree,
     keys: readonly number[],
   ) {
+    const { tables } = tree;
     this.#entries = database
       .prepare<Entry>(`${tables.sql}${ENTRIES}`)
       .all(...tables.parameters, JSON.stringify(keys));
@@ -59,26 +59,22 @@ export class AuditEntries {
   }
 
   /** The event that an entry is. */
-  eventOf(key: number, instance: TreeInstance): EventFacts {
+  eventOf({ key, position }: EventRow, instance: TreeInstance): EventFacts {
     const entry = this.#entries.find((each) => each.key === key);
     if (entry === undefined) return { kind: 'CHANGED' };
-    return { ...authorOf(entry), elementInstance: entry.elementInstance, ...this.#changeOf(entry, instance) };
+    return {
+      ...authorOf(entry),
+      elementInstance: entry.elementInstance,
+      ...this.#changeOf(entry, instance, position),
+    };
   }
 
-  #changeOf(entry: Entry, instance: TreeInstance): EventFacts {
-    const { key, description: text } = entry;
-    const position = key % KEYS_PER_PARTITION;
-    const endAt = (sql: string) => {
-      const end = this.database.prepare<{ key: number | null }>(sql).get(key, instance.key)?.key ?? null;
-      return end === null ? Infinity : end % KEYS_PER_PARTITION;
-    };
+  #changeOf(entry: Entry, instance: TreeInstance, position: number): EventFacts {
+    const { description: text } = entry;
     const entity = AUDITED_ENTITIES[entry.entityType];
     if (entity === 'USER_TASK') return taskChangeOf(entry);
-    if (entity === 'VARIABLE') {
-      const writes = { by: 'hand', after: position - 1, before: endAt(END_OF_VARIABLES) } as const;
-      // The variables may be those of several scopes.
-      return { kind: 'VARIABLES_SET', elementInstance: null, writes };
-    }
+    // The variables may be those of several scopes.
+    if (entity === 'VARIABLE') return { kind: 'VARIABLES_SET', elementInstance: null };
     if (text === 'Job retry') return { kind: 'JOB_RETRIED' };
     if (entity === 'JOB') return { kind: 'JOB_UPDATED' };
     switch (operationOf(entry)) {
@@ -92,13 +88,18 @@ export class AuditEntries {
         return { kind: 'CANCELING' };
       case 'MODIFY':
         if (text !== null) return { kind: 'CHANGED', text };
-        return {
-          kind: 'MODIFIED',
-          writes: { by: 'sender', after: position, before: endAt(END_OF_MODIFICATION) },
-        };
+        return { kind: 'MODIFIED', targets: this.#targetsOf(instance, position) };
       default:
         return { kind: 'CHANGED', text };
     }
+  }
+
+  #targetsOf({ key }: TreeInstance, position: number): EventFacts['targets'] {
+    return this.database
+      .prepare<{ id: string; name: string; element: number }>(TARGETS)
+      .all(key, position)
+      .filter(({ element }) => !this.tree.hiddenElements.has(element))
+      .map(({ id, name }) => ({ id, name }));
   }
 
   /** The entry of a batch operation has the definition after its migration, and the entry of a request has the one before. */

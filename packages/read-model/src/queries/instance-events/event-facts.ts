@@ -1,12 +1,6 @@
 /** What the source of an event knows of it. Its place and its variables are then read for the whole page at once. */
 import type { Actor, InstanceEvent } from '@grevy/api';
 
-/** The values of an instance that belong to an event. `after` and `before` are positions. */
-export type Writes =
-  | { readonly by: 'job'; readonly job: number }
-  | { readonly by: 'hand' | 'sender' | 'signal'; readonly after: number; readonly before: number }
-  | { readonly by: 'message'; readonly name: string; readonly after: number; readonly before: number };
-
 export interface EventFacts {
   readonly kind: InstanceEvent['kind'];
   readonly elementInstance?: number | null | undefined;
@@ -20,5 +14,8 @@ export interface EventFacts {
   readonly errorCode?: string | null;
   readonly text?: string | null;
   readonly failures?: number | undefined;
-  readonly writes?: Writes | undefined;
+  readonly signalName?: string;
+  /** The key of the message or the signal, by which its sender is found. */
+  readonly sent?: number;
+  readonly targets?: InstanceEvent['targets'];
 }

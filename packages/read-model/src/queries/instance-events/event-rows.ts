@@ -8,6 +8,8 @@ import {
 } from '@grevy/protocol';
 import { AuditResult } from '../../entities/audit-logs/row.js';
 import { DENIED_BY_LISTENER } from '../../entities/audit-logs/value-erasure.js';
+import { NoteKind } from '../../entities/instance-notes/row.js';
+import { outcomeElement } from '../../entities/process-instances/outcome.js';
 import { QueryError } from '../../query.js';
 import { KEYS_PER_PARTITION } from '../../storage/column-values.js';
 import type { Database } from '../../storage/sqlite.js';
@@ -25,6 +27,9 @@ export const EVENT_SOURCES = [
   'element',
   'suspension',
   'end',
+  'timeout',
+  'variables',
+  'miss',
 ] as const;
 export type EventSource = (typeof EVENT_SOURCES)[number];
 
@@ -34,7 +39,7 @@ export interface EventRow {
   readonly position: number;
   /** An index in `EVENT_SOURCES`. */
   readonly source: number;
-  /** Of the row in the source's table. For a failure, the key of the job. */
+  /** Of the row in the source's table. For a failure and a timeout, the key of the job. */
   readonly key: number;
   readonly instance: number;
   readonly ms: number | null;
@@ -49,11 +54,7 @@ export const isOperation = (...names: AuditedOperation[]) =>
 export const isAbout = (...names: AuditedEntity[]) => `entityType IN ${among(AUDITED_ENTITIES, names)}`;
 
 export const SUCCEEDED = `result = ${AuditResult.SUCCESS}`;
-const IS_VARIABLE_ENTRY = `${isAbout('VARIABLE')} AND description IS NOT NULL`;
-
-/** The end event that says how the completed instance with this key has ended. */
-export const lastEndEvent = (instance: string) => `(
-  SELECT max(key) FROM elementInstances WHERE instance = ${instance} AND scope IS NULL AND ${isType('END_EVENT')})`;
+export const IS_VARIABLE_ENTRY = `${isAbout('VARIABLE')} AND description IS NOT NULL`;
 
 /** Other events tell of these elements: those inside them, those of their called instance, or their message. */
 const IS_FOLDED_ELEMENT = `
@@ -64,7 +65,9 @@ const IS_FOLDED_ELEMENT = `
     OR ${isType('START_EVENT')} AND scope IS NULL
     OR ${isType('START_EVENT', 'END_EVENT', 'INTERMEDIATE_THROW_EVENT')}
       AND (SELECT coalesce(trim(name), '') FROM elements WHERE id = e.element) = ''
-    OR e.key IN (SELECT coalesce(${lastEndEvent('i.key')}, 0) FROM processInstances i WHERE i.key IN tree AND i.state = ${COMPLETED})
+      AND (instance, (SELECT elementId FROM elements WHERE id = e.element)) NOT IN (
+        SELECT instance, elementIds ->> 0 FROM instanceNotes WHERE instance IN tree AND kind = ${NoteKind.SIGNAL})
+    OR e.key IN (SELECT coalesce(${outcomeElement('i.key')}, 0) FROM processInstances i WHERE i.key IN tree AND i.state = ${COMPLETED})
     OR (instance, (SELECT elementId FROM elements WHERE id = e.element)) IN (
       SELECT instance, elementId FROM correlations WHERE instance IN tree))`;
 
@@ -90,7 +93,7 @@ const ENDED_WITH_ELEMENT = `n.key NOT IN (SELECT entityKey FROM audit WHERE ${is
 const IS_READABLE = 'instance IN tree AND element NOT IN hiddenElements';
 
 /** Each selects the position, the key, the instance, the time, and whether the event is folded. */
-const SELECTIONS: Readonly<Record<EventSource, string>> = {
+const SELECTIONS: Readonly<Record<Exclude<EventSource, 'miss'>, string>> = {
   start: `since, key, key, startedMs, coalesce(parent IN tree, 0) FROM processInstances WHERE key IN tree`,
   audit: `${AUDIT_POSITION}, key, instance, timestampMs, description IS NULL AND ${isAbout('JOB', 'VARIABLE')}
     FROM audit l WHERE ${IS_AUDIT_EVENT}`,
@@ -112,22 +115,46 @@ const SELECTIONS: Readonly<Record<EventSource, string>> = {
     AND (SELECT since FROM processInstances WHERE key = s.instance) = 0
     AND NOT EXISTS (SELECT 1 FROM auditLog WHERE instance = s.instance AND ${isOperation('SUSPEND')} AND ${SUCCEEDED})`,
   end: `until, key, key, endedMs, 0 FROM processInstances WHERE key IN tree AND endedMs IS NOT NULL`,
+  timeout: `since, subject, instance, notedMs, 0 FROM instanceNotes
+    WHERE instance IN tree AND kind = ${NoteKind.JOB_TIMEOUT} AND definition NOT IN hiddenDefinitions`,
+  variables: `value ->> 'position', value ->> 'position', value ->> 'instance', value ->> 'ms', 1 FROM json_each(?)`,
 };
 
-const EVENTS = EVENT_SOURCES.map((name, source) => `SELECT ${source}, ${SELECTIONS[name]}`).join(
-  ' UNION ALL ',
-);
+const OWN_EVENTS = Object.entries(SELECTIONS)
+  .map(([name, selection]) => `SELECT ${EVENT_SOURCES.findIndex((each) => each === name)}, ${selection}`)
+  .join(' UNION ALL ');
+
+/** A missed message is on the log of another partition, so it follows the last event before its time. */
+const MISSES = `SELECT ${EVENT_SOURCES.indexOf('miss')}, (SELECT max(position) FROM own WHERE ms <= value ->> 'publishedMs'),
+  value ->> 'id', value ->> 'instance', value ->> 'publishedMs', 0 FROM json_each(?)`;
 
 /**
  * Positions give the true order, also if a clock was changed. An instance that began before the kept history has rows without a
  * position, so its events are ordered by time. An event without a time is a resolution, and gets the time of its incident.
  */
-const LATEST = `, events (source, position, key, instance, ms, isFolded) AS (${EVENTS})
+const latest = (
+  hasMisses: boolean,
+) => `, own (source, position, key, instance, ms, isFolded) AS (${OWN_EVENTS}),
+  events AS (SELECT * FROM own ${hasMisses ? `UNION ALL ${MISSES}` : ''})
   SELECT * FROM (
     SELECT iif(?, coalesce(ms, (SELECT createdMs FROM incidents WHERE key = events.key), 0), 0) AS orderMs,
       coalesce(position, 0) AS position, source, key, instance, ms FROM events WHERE ? OR NOT isFolded)
   WHERE (orderMs, position, source, key) < (?, ?, ?, ?)
   ORDER BY orderMs DESC, position DESC, source DESC, key DESC LIMIT ?`;
+
+/** The events that are no rows of the file. */
+interface GivenEvents {
+  readonly variables: readonly {
+    readonly instance: number;
+    readonly position: number;
+    readonly ms: number;
+  }[];
+  readonly misses: readonly {
+    readonly instance: number;
+    readonly id: number;
+    readonly publishedMs: number;
+  }[];
+}
 
 const AFTER_EVERYTHING = [Number.MAX_SAFE_INTEGER, 0, 0, 0];
 
@@ -136,12 +163,14 @@ export function latestEventRows(
   database: Database,
   { top, instances, tables }: CallTree,
   { before, limit, allSteps }: { before: string | undefined; limit: number; allSteps: boolean },
+  { variables, misses }: GivenEvents,
 ): readonly EventRow[] {
   const isByTime = instances.get(top)?.since === 0;
   const cursor = before === undefined ? AFTER_EVERYTHING : placeOfCursor(before);
+  const given = [variables, ...(misses.length > 0 ? [misses] : [])].map((list) => JSON.stringify(list));
   return database
-    .prepare<EventRow>(`${tables.sql}${LATEST}`)
-    .all(...tables.parameters, Number(isByTime), Number(allSteps), ...cursor, limit);
+    .prepare<EventRow>(`${tables.sql}${latest(misses.length > 0)}`)
+    .all(...tables.parameters, ...given, Number(isByTime), Number(allSteps), ...cursor, limit);
 }
 
 export function cursorOf({ orderMs, position, source, key }: EventRow): string {

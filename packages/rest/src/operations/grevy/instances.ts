@@ -47,6 +47,7 @@ import { listWithCases } from '../../process-instances/list-with-cases.js';
 import { listedVariables } from '../../process-instances/listed-variables.js';
 import { modificationOf } from '../../process-instances/modification.js';
 import { modifyInOwnRuns } from '../../process-instances/moves-in-own-runs.js';
+import { withOutcomes } from '../../process-instances/outcomes.js';
 import { badRequest, conflict, forbidden } from '../../problem.js';
 import { queryItems } from './query-items.js';
 import { READS_INSTANCES } from '../../permissions.js';
@@ -112,7 +113,7 @@ export const INSTANCE_OPERATIONS = [
     ),
     handle: async ({ body: { reasonsOf, caseName, contains, variableNames, ...request } }, call) => {
       if (reasonsOf > MAX_QUERIED_INSTANCES) throw tooMany(reasonsOf);
-      const list = await listWithCases(request, { caseName, contains }, call);
+      const list = await withOutcomes(await listWithCases(request, { caseName, contains }, call), call);
       const listedKeys = list.items.map(({ processInstanceKey }) => processInstanceKey);
       const result = { ...list, variables: await listedVariables(listedKeys, variableNames, call) };
       const running = result.items.filter(isRunning);
@@ -183,15 +184,16 @@ export const INSTANCE_OPERATIONS = [
     handle: async ({ path: { processInstanceKey }, query }, call) => {
       await entity('process-instances', processInstanceKey, call);
       const readModel = await call.readModel();
-      const found = await readModel.ask('instance-events', { processInstanceKey, ...query }, call.access);
+      const wanted = { processInstanceKey, ...query, nowMs: call.services.runtime.now() };
+      const found = await readModel.ask('instance-events', wanted, call.access);
       if (found === undefined) throw noSuch('process-instances', processInstanceKey);
-      const items = found.items.map((event) => ({
+      const items = found.items.map(({ sentKey: _sentKey, ...event }) => ({
         ...event,
         // A cut before the masking could leave the beginning of a masked value.
         text: event.text && summaryOf(event.text),
         variables: event.variables.flatMap(withChangedFields),
       }));
-      return { ...found, items };
+      return { items, earlierCursor: found.earlierCursor, omissions: found.omissions };
     },
   }),
   operation({

@@ -11,6 +11,7 @@ import {
   optional,
   text,
 } from '@grevy/api';
+import { isPermitted } from '@grevy/protocol';
 import { jsonBody } from '../../http/request-body.js';
 import { withExistingReceivers } from '../../messages/existing-receivers.js';
 import { operation } from '../../operation.js';
@@ -49,6 +50,9 @@ export const MESSAGE_OVERVIEW_OPERATION = operation({
       { ...body, nowMs: call.services.runtime.now() },
       call.access,
     );
-    return withExistingReceivers(overview, readModel, call.access);
+    const found = await withExistingReceivers(overview, readModel, call.access);
+    return isPermitted(call.access.permissions, 'MESSAGE.READ')
+      ? found
+      : { ...found, missingPermission: 'MESSAGE.READ' };
   },
 });

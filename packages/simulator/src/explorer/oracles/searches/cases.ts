@@ -5,6 +5,7 @@ import { type Entity, itemsOf } from './entity.js';
 import { matching } from './filter.js';
 import type { History } from './history.js';
 import { type Check, expectItems, type Inspection, pick, read, violation } from './inspection.js';
+import { outcomeOf } from './instance-events.js';
 import { type Item, itemIn, itemsIn, listIn, textIn } from './item.js';
 import { drawFilter, LARGEST_PAGE, searchOf } from './search-check.js';
 
@@ -16,7 +17,11 @@ const STRING_OR_NUMBER = /"(?:[^"\\]|\\.)*":?|-?\d[\d.eE+-]*/g;
 const LISTED_INSTANCES: Entity = {
   ...PROCESS_INSTANCES,
   itemsOf: (history) =>
-    itemsOf(PROCESS_INSTANCES, history).map((each) => ({ ...each, caseName: caseNameOf(each, history) })),
+    itemsOf(PROCESS_INSTANCES, history).map((each) => ({
+      ...each,
+      caseName: caseNameOf(each, history),
+      outcome: outcomeOf(history, textIn(each['processInstanceKey'])),
+    })),
 };
 
 /** The list of the monitor: an ordinary search with the names of the cases, then one for words in these names, and one for words in values. */

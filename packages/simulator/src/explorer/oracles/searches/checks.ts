@@ -20,6 +20,7 @@ import { exportedEvents, exportedInstances, exportedUserTasks } from './history-
 import { IDENTITY_CHECKS } from './identity-searches.js';
 import { inbox } from './inbox.js';
 import type { Check } from './inspection.js';
+import { instanceEvents } from './instance-events.js';
 import * as histories from './instance-history.js';
 import { nextStep } from './next-step.js';
 import * as people from './people.js';
@@ -101,6 +102,7 @@ export const CHECKS: Readonly<Record<string, Check>> = {
   'POST /user-tasks/{userTaskKey}/variables/search': visibleVariables,
   'POST /user-tasks/{userTaskKey}/effective-variables/search': effectiveVariables,
   'GET /grevy/process-instances/{processInstanceKey}/history': histories.wholeHistory,
+  'GET /grevy/process-instances/{processInstanceKey}/events': instanceEvents,
   'GET /grevy/scopes/{scopeKey}/history': histories.historyOfScope,
   'GET /grevy/variables/{variableKey}/changes': histories.variableChanges,
   'GET /grevy/process-definitions/{processDefinitionKey}/start-timers': startTimers,

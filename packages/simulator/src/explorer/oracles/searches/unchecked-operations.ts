@@ -50,7 +50,6 @@ export const UNCHECKED_OPERATIONS: Readonly<Record<string, readonly string[]>> =
     'GET /grevy/process-instances/{processInstanceKey}/waiting-reasons',
     'GET /grevy/waiting-reasons',
     'GET /grevy/process-instances/{processInstanceKey}/steps',
-    'GET /grevy/process-instances/{processInstanceKey}/events',
     'GET /grevy/process-instances/{processInstanceKey}/moment',
     'GET /grevy/process-instances/{processInstanceKey}/records',
     'POST /grevy/messages/search',

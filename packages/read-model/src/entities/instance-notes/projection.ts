@@ -1,0 +1,142 @@
+/** Notes each timeout of a job, each signal that has reached an instance, and the elements that a modification has activated. */
+import { type AnyRecord, partitionOfKey, type RecordOf } from '@grevy/protocol';
+import { MAX_TARGETS_OF_EVENT } from '../../limits.js';
+import type { Projector } from '../../projection/projector.js';
+import type { Tables } from '../../projection/tables.js';
+import { CommandSenders } from '../messages/senders.js';
+import { type InstanceNoteRow, NoteKind } from './row.js';
+
+export function projectInstanceNotes(tables: Tables): Projector<never> {
+  const signals = new Signals(tables);
+  return {
+    // A timeout has to be noted before its event changes the row of the job.
+    everyRecord: (record) => {
+      signals.apply(record);
+      if (record.recordType !== 'EVENT') return;
+      if (record.valueType === 'JOB' && record.intent === 'TIMED_OUT') noteTimeout(tables, record);
+      if (record.valueType === 'PROCESS_INSTANCE_MODIFICATION') noteModification(tables, record);
+    },
+  };
+}
+
+/**
+ * A PROCESS_EVENT record does not name its cause. A signal writes its triggers one after the other, with nothing but boundary
+ * events between them, so every trigger up to the next other element or message is one of the signal.
+ */
+class Signals {
+  readonly #senders = new CommandSenders();
+  /** The signals of other partitions and of further batches trigger elements before any event names them. By position. */
+  readonly #commands = new Map<number, RecordOf<'SIGNAL'>>();
+  #current: RecordOf<'SIGNAL'> | undefined;
+  #source = 0;
+
+  constructor(private readonly tables: Tables) {}
+
+  apply(record: AnyRecord): void {
+    const { valueType, sourceRecordPosition } = record;
+    if (sourceRecordPosition > 0 && sourceRecordPosition !== this.#source)
+      this.#beginBatch(sourceRecordPosition);
+    if (valueType === 'SIGNAL') return this.#applySignal(record);
+    if (this.#current === undefined || record.recordType !== 'EVENT') return;
+    if (valueType === 'PROCESS_EVENT' && record.intent === 'TRIGGERING')
+      this.#noteTrigger(record, this.#current);
+    const isOtherElement = valueType === 'PROCESS_INSTANCE' && record.value.bpmnEventType !== 'SIGNAL';
+    const isThrowing = valueType === 'PROCESS_INSTANCE' && record.intent === 'ELEMENT_COMPLETING';
+    if (isOtherElement || isThrowing || record.intent === 'CORRELATED' || isOtherTrigger(record))
+      this.#current = undefined;
+  }
+
+  #beginBatch(source: number): void {
+    this.#source = source;
+    this.#current = this.#commands.get(source);
+    for (const position of this.#commands.keys()) {
+      if (position > source) break;
+      this.#commands.delete(position);
+    }
+  }
+
+  #applySignal(record: RecordOf<'SIGNAL'>): void {
+    const { recordType, key, position, partitionId, timestamp } = record;
+    if (recordType === 'COMMAND') {
+      this.#senders.remember(record);
+      if (key > 0) this.#commands.set(position, record);
+      return;
+    }
+    const sender = this.#senders.take(record);
+    const isOrigin = recordType === 'EVENT' && partitionOfKey(key) === partitionId;
+    this.#current = isOrigin ? record : undefined;
+    if (isOrigin && sender !== null)
+      this.tables.statements.add(
+        'INSERT OR REPLACE INTO signalSenders (signal, sentMs, sender) VALUES (?, ?, ?)',
+        key,
+        timestamp,
+        sender,
+      );
+  }
+
+  #noteTrigger(trigger: RecordOf<'PROCESS_EVENT'>, signal: RecordOf<'SIGNAL'>): void {
+    const { processInstanceKey, processDefinitionKey, scopeKey, targetElementId } = trigger.value;
+    addNote(this.tables, trigger, {
+      kind: NoteKind.SIGNAL,
+      instance: processInstanceKey,
+      definition: processDefinitionKey,
+      elementInstance: scopeKey,
+      subject: signal.key,
+      name: signal.value.signalName,
+      elementIds: JSON.stringify([targetElementId]),
+    });
+  }
+}
+
+function isOtherTrigger({ valueType, intent }: AnyRecord): boolean {
+  return intent === 'TRIGGERED' && valueType !== 'PROCESS_EVENT';
+}
+
+function noteTimeout(tables: Tables, event: RecordOf<'JOB'>): void {
+  const { key, value } = event;
+  addNote(tables, event, {
+    kind: NoteKind.JOB_TIMEOUT,
+    instance: value.processInstanceKey,
+    definition: value.processDefinitionKey,
+    elementInstance: value.elementInstanceKey,
+    subject: key,
+    name: value.worker || (tables.jobs.find(key)?.worker ?? ''),
+    elementIds: '[]',
+  });
+}
+
+function noteModification(tables: Tables, event: RecordOf<'PROCESS_INSTANCE_MODIFICATION'>): void {
+  const { processInstanceKey, activateInstructions } = event.value;
+  const definition = tables.processInstances.find(processInstanceKey)?.definition;
+  const elementIds = [...new Set(activateInstructions.map(({ elementId }) => elementId))];
+  if (definition === undefined || elementIds.length === 0) return;
+  addNote(tables, event, {
+    kind: NoteKind.MODIFICATION,
+    instance: processInstanceKey,
+    definition,
+    elementInstance: null,
+    subject: null,
+    name: '',
+    elementIds: JSON.stringify(elementIds.slice(0, MAX_TARGETS_OF_EVENT)),
+  });
+}
+
+function addNote(
+  { statements }: Tables,
+  { position, timestamp }: AnyRecord,
+  note: Omit<InstanceNoteRow, 'since' | 'notedMs'>,
+): void {
+  statements.add(
+    `INSERT OR REPLACE INTO instanceNotes (instance, since, kind, notedMs, definition, elementInstance, subject, name, elementIds)
+     VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)`,
+    note.instance,
+    position,
+    note.kind,
+    timestamp,
+    note.definition,
+    note.elementInstance,
+    note.subject,
+    note.name,
+    note.elementIds,
+  );
+}

@@ -1,0 +1,28 @@
+/** The one rule for how a completed process instance has ended. Its events, the lists and "My requests" all apply it. */
+import { BPMN_ELEMENT_TYPES } from '@grevy/protocol';
+import { MAX_ELEMENTS_AFTER_OUTCOME } from '../../limits.js';
+import { COMPLETED } from '../../storage/states.js';
+
+const typeOf = (name: (typeof BPMN_ELEMENT_TYPES)[number]) => BPMN_ELEMENT_TYPES.indexOf(name);
+const IS_REACHED_END = `type = ${typeOf('END_EVENT')} AND state = ${COMPLETED}`;
+
+/** The index has the children of a scope in the order of their keys, so SQLite stops at the first one that matches. */
+const lastChildren = (instance: string, scope: string) => `
+  SELECT key, type, state FROM elementInstances INDEXED BY elementInstancesByScope
+  WHERE instance = ${instance} AND scope IS ${scope} ORDER BY key DESC LIMIT ${MAX_ELEMENTS_AFTER_OUTCOME}`;
+
+/**
+ * SQL for the key of the last end event of the process itself. That of an event sub-process counts from the start of the
+ * sub-process, so it wins if the sub-process has interrupted the main flow, and loses if the main flow has gone on to its own end.
+ */
+export const outcomeElement = (instance: string): string => `(
+  SELECT outcome FROM (
+    SELECT CASE WHEN ${IS_REACHED_END} THEN key WHEN type = ${typeOf('EVENT_SUB_PROCESS')} THEN (
+      SELECT key FROM (${lastChildren(instance, 'outermost.key')}) WHERE ${IS_REACHED_END} LIMIT 1) END AS outcome
+    FROM (${lastChildren(instance, 'NULL')}) outermost)
+  WHERE outcome IS NOT NULL LIMIT 1)`;
+
+/** SQL for the name of that end event, which is null if the event has none. */
+export const outcomeName = (instance: string): string => `(
+  SELECT nullif(trim(m.name), '') FROM elementInstances reached CROSS JOIN elements m ON m.id = reached.element
+  WHERE reached.key = ${outcomeElement(instance)})`;

@@ -1,0 +1,53 @@
+/** Finds the element instance that the engine was running when it wrote a variable, as with a mapping or a decision's result. */
+import type { AnyRecord, RecordOf } from '@grevy/protocol';
+
+type Completion = RecordOf<'JOB'> | RecordOf<'USER_TASK'>;
+
+export class Writers {
+  /** The last event that has named a running element instance. */
+  #last: RecordOf<'PROCESS_INSTANCE'> | RecordOf<'INCIDENT'> | Completion | undefined;
+  #elementInstance = 0;
+  #completed: Completion | undefined;
+
+  /** Takes every record, before `of` is called with that record. */
+  apply(record: AnyRecord): void {
+    if (record.recordType !== 'EVENT') return;
+    switch (record.valueType) {
+      case 'PROCESS_INSTANCE': {
+        const isRunning = RUNNING.has(record.intent) && record.value.bpmnElementType !== 'PROCESS';
+        this.#last = isRunning ? record : undefined;
+        this.#elementInstance = record.key;
+        break;
+      }
+      case 'JOB':
+      case 'USER_TASK':
+        if (record.intent !== 'COMPLETED') break;
+        this.#last = this.#completed = record;
+        this.#elementInstance = record.value.elementInstanceKey;
+        break;
+      case 'INCIDENT':
+        if (record.intent !== 'RESOLVED') break;
+        this.#last = record;
+        this.#elementInstance = record.value.elementInstanceKey;
+    }
+  }
+
+  /**
+   * Null outside an element, and for the ordinary result of a job, whose row already names the element instance.
+   * @param job the job or the user task with which the value came
+   */
+  of({ sourceRecordPosition, value }: RecordOf<'VARIABLE'>, job: number | null): number | null {
+    const last = this.#last;
+    if (last?.sourceRecordPosition !== sourceRecordPosition) return null;
+    if (last.value.processInstanceKey !== value.processInstanceKey) return null;
+    const completed = this.#completed;
+    const isResult = completed?.key === job && completed.value.elementInstanceKey === this.#elementInstance;
+    return isResult ? null : this.#elementInstance;
+  }
+}
+
+const RUNNING: ReadonlySet<string> = new Set([
+  'ELEMENT_ACTIVATING',
+  'ELEMENT_ACTIVATED',
+  'ELEMENT_COMPLETING',
+]);

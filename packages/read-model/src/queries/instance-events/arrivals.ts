@@ -1,0 +1,89 @@
+/** Finds the element instance that has taken each message and each signal of an instance. */
+import { NoteKind } from '../../entities/instance-notes/row.js';
+import { KEYS_PER_PARTITION } from '../../storage/column-values.js';
+import type { Database } from '../../storage/sqlite.js';
+import { isType } from './event-rows.js';
+
+export interface Arrival {
+  /** The key of the correlation. Null for a signal. */
+  readonly correlation: number | null;
+  readonly position: number;
+  readonly ms: number;
+  /** The element instance that has waited. It is the receiver only for a receive task and a plain catch event. */
+  readonly scope: number | null;
+  readonly elementId: string;
+  readonly name: string;
+  /** The key of the message or of the signal. */
+  readonly sent: number;
+}
+
+const ARRIVALS = `
+  SELECT key AS correlation, key % ${KEYS_PER_PARTITION} AS position, correlatedMs AS ms, elementInstance AS scope, elementId,
+    messageName AS name, message AS sent FROM correlations WHERE instance = ?1
+  UNION ALL SELECT NULL, since, notedMs, elementInstance, elementIds ->> 0, name, subject
+  FROM instanceNotes WHERE instance = ?1 AND kind = ${NoteKind.SIGNAL} ORDER BY position`;
+
+const RECEIVERS = `SELECT key, since, (SELECT elementId FROM elements WHERE id = element) AS elementId FROM elementInstances
+  WHERE instance = ? AND ${isType('START_EVENT', 'BOUNDARY_EVENT', 'INTERMEDIATE_CATCH_EVENT', 'RECEIVE_TASK')} ORDER BY since`;
+
+interface OfInstance {
+  readonly all: readonly Arrival[];
+  readonly byReceiver: ReadonlyMap<number, Arrival>;
+}
+
+export class Arrivals {
+  readonly #known = new Map<number, OfInstance>();
+
+  constructor(private readonly database: Database) {}
+
+  at(instance: number, elementInstance: number | null | undefined): Arrival | undefined {
+    return this.#of(instance).byReceiver.get(elementInstance ?? 0);
+  }
+
+  lastMessageBefore(instance: number, messageName: string, position: number): Arrival | undefined {
+    return this.#of(instance).all.findLast(
+      (each) => each.correlation !== null && each.name === messageName && each.position < position,
+    );
+  }
+
+  #of(instance: number): OfInstance {
+    const known = this.#known.get(instance);
+    if (known !== undefined) return known;
+    const all = this.database.prepare<Arrival>(ARRIVALS).all(instance);
+    const receivers = all.length === 0 ? [] : this.database.prepare<Receiver>(RECEIVERS).all(instance);
+    const found = { all, byReceiver: paired(all, receivers) };
+    this.#known.set(instance, found);
+    return found;
+  }
+}
+
+interface Receiver {
+  readonly key: number;
+  readonly since: number;
+  readonly elementId: string;
+}
+
+/** Boundary events, start events and the events behind a gateway begin after their arrivals, and take them in order. */
+function paired(arrivals: readonly Arrival[], receivers: readonly Receiver[]): ReadonlyMap<number, Arrival> {
+  const elementIds = new Map(receivers.map(({ key, elementId }) => [key, elementId]));
+  const pairs = new Map<number, Arrival>();
+  const waiting = new Map<string, Arrival[]>();
+  let next = 0;
+  const admitUpTo = (position: number) => {
+    for (let each = arrivals[next]; each !== undefined && each.position < position; each = arrivals[++next]) {
+      const { scope, elementId, ms } = each;
+      const queue = waiting.get(elementId);
+      if (scope !== null && elementIds.get(scope) === elementId) pairs.set(scope, each);
+      else if (queue?.[0]?.ms === ms) queue.push(each);
+      // An interruption has discarded the earlier arrivals that nothing has taken.
+      else waiting.set(elementId, [each]);
+    }
+  };
+  for (const { key, since, elementId } of receivers) {
+    admitUpTo(since);
+    const arrival = waiting.get(elementId)?.shift();
+    if (arrival !== undefined) pairs.set(key, arrival);
+  }
+  admitUpTo(Infinity);
+  return pairs;
+}

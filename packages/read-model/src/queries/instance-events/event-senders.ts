@@ -1,0 +1,35 @@
+/** Finds who has sent messages and signals. Each is known on the partition of its key, which is often not that of the receiver. */
+import type { Actor } from '@grevy/api';
+import { senderIn } from '../../entities/messages/senders.js';
+import { READ_INSTANCES } from '../../search/permissions.js';
+import type { Database } from '../../storage/sqlite.js';
+import { hasNoValues, type QueryDefinition } from '../query-definition.js';
+import { keyOf, keyTextOf } from '../result-rows.js';
+
+export interface EventSendersQuery {
+  /** Of messages and signals that have reached instances which the caller may read. */
+  readonly keys: readonly string[];
+}
+
+export interface EventSender {
+  readonly key: string;
+  readonly actor: Actor | null;
+}
+
+const SENDERS = `SELECT key, sender FROM messages WHERE key IN (SELECT value FROM json_each(?1))
+  UNION ALL SELECT signal, sender FROM signalSenders WHERE signal IN (SELECT value FROM json_each(?1))`;
+
+/** This query is a step of `instance-events`. */
+export const EVENT_SENDERS: QueryDefinition<EventSendersQuery, readonly EventSender[]> = {
+  permission: READ_INSTANCES,
+  run: eventSenders,
+  merge: async ({ keys }, shards) => (await shards.askOwners(keys, (own) => ({ keys: own }))).flat(),
+  mask: hasNoValues,
+};
+
+export function eventSenders(database: Database, { keys }: EventSendersQuery): readonly EventSender[] {
+  return database
+    .prepare<{ key: number; sender: string | null }>(SENDERS)
+    .all(JSON.stringify(keys.map(keyOf)))
+    .map(({ key, sender }) => ({ key: keyTextOf(key), actor: senderIn(sender) }));
+}

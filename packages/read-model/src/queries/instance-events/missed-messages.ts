@@ -1,0 +1,141 @@
+/**
+ * Finds the messages that had the very name, key and tenant for which a case has waited, but came at the wrong moment. The case's
+ * readers need no permission on messages for this, because they learn only the moment and the sender.
+ */
+import type { Actor } from '@grevy/api';
+import { describeNearMiss, nearMisses, type SentMessage, type Subscription } from '@grevy/api/near-misses';
+import type { Access } from '@grevy/protocol';
+import { receiversIn } from '../../entities/messages/projection.js';
+import type { MessageRow } from '../../entities/messages/row.js';
+import { senderIn } from '../../entities/messages/senders.js';
+import { MAX_MESSAGES_OF_ADDRESS, MAX_MISSED_MESSAGES, MAX_SUBSCRIPTIONS_WITH_EVENTS } from '../../limits.js';
+import { dateText } from '../../search/field.js';
+import { READ_INSTANCES } from '../../search/permissions.js';
+import { isAmong } from '../../search/sql-conditions.js';
+import { looseKey } from '../../storage/loose-key.js';
+import type { Database } from '../../storage/sqlite.js';
+import { holds, MessageRows } from '../messages/message-rows.js';
+import type { QueryDefinition } from '../query-definition.js';
+import { keyOf } from '../result-rows.js';
+import type { CallTree } from './call-tree.js';
+
+export interface MissedMessagesQuery {
+  /** Those that the caller may read, the oldest first. */
+  readonly subscriptions: readonly Subscription[];
+  readonly startedMs: number;
+  readonly endedMs: number | null;
+  readonly nowMs: number;
+}
+
+export interface MissedMessage {
+  /** Positive, also for a rejected message. */
+  readonly id: number;
+  readonly instance: number;
+  readonly elementInstance: number;
+  readonly elementId: string;
+  readonly messageName: string;
+  readonly publishedMs: number;
+  readonly sender: Actor | null;
+  readonly reason: string;
+}
+
+const OF_ADDRESS = `SELECT *, (SELECT businessId FROM messageBusinessIds WHERE message = key) AS businessId
+  FROM messages INDEXED BY messagesByLooseKey WHERE ${looseKey('correlationKey')} = ${looseKey('?1')}
+    AND correlationKey = ?1 AND messageName = ?2 AND tenantId = ?3 AND rejection IS NOT 'DUPLICATE_ID'`;
+
+/** Another case may use the key afterwards, so only the first message after the end counts. */
+const MESSAGES = `
+  SELECT * FROM (${OF_ADDRESS} AND publishedMs BETWEEN ?4 AND ?5 ORDER BY publishedMs DESC LIMIT ${MAX_MESSAGES_OF_ADDRESS})
+  UNION ALL SELECT * FROM (${OF_ADDRESS} AND publishedMs > ?5 ORDER BY publishedMs LIMIT 1)`;
+
+const WRONG_MOMENTS: ReadonlySet<string> = new Set(['EXPIRED_BEFORE', 'EXPIRED_SUSPENDED', 'SENT_AFTER']);
+
+/** This query is a step of `instance-events`, which masks its own result. A caller with masks who runs it directly gets nothing. */
+export const MISSED_MESSAGES: QueryDefinition<MissedMessagesQuery, readonly MissedMessage[]> = {
+  permission: READ_INSTANCES,
+  run: missedMessages,
+  merge: async (query, shards) => newestMisses((await shards.askAll(query)).flat()),
+  mask: () => Promise.resolve([]),
+};
+
+export function missedMessagesQuery(
+  database: Database,
+  { top, instances }: CallTree,
+  nowMs: number,
+  access: Access,
+): MissedMessagesQuery {
+  const subscriptions = new MessageRows(database, access, nowMs).subscriptions({
+    index: 'messageSubscriptionsByInstance',
+    where: [holds('instance IS NOT NULL'), isAmong('instance', [...instances.keys()])],
+    limit: MAX_SUBSCRIPTIONS_WITH_EVENTS,
+  });
+  const { startedMs = 0, endedMs = null } = instances.get(top) ?? {};
+  return { subscriptions: subscriptions.toReversed(), startedMs, endedMs, nowMs };
+}
+
+export function missedMessages(database: Database, query: MissedMessagesQuery): readonly MissedMessage[] {
+  const byAddress = new Map<string, Subscription[]>();
+  for (const each of query.subscriptions) {
+    const address = JSON.stringify([each.correlationKey, each.messageName, each.tenantId]);
+    byAddress.set(address, [...(byAddress.get(address) ?? []), each]);
+  }
+  const messages = database.prepare<MessageRow & { businessId: string | null }>(MESSAGES);
+  const period = [query.startedMs, query.endedMs ?? Number.MAX_SAFE_INTEGER];
+  return newestMisses(
+    [...byAddress].flatMap(([address, subscriptions]) =>
+      messages
+        .all(...(JSON.parse(address) as readonly string[]), ...period)
+        .flatMap((row) => missOf(row, subscriptions, query) ?? []),
+    ),
+  );
+}
+
+function missOf(
+  row: MessageRow & { readonly businessId: string | null },
+  subscriptions: readonly Subscription[],
+  { endedMs, nowMs }: MissedMessagesQuery,
+): MissedMessage | undefined {
+  const { key, messageName, correlationKey, tenantId, businessId, publishedMs } = row;
+  // The case may still receive a buffered message.
+  if (endedMs === null && row.expiryMs > nowMs) return undefined;
+  const message: SentMessage = {
+    messageName,
+    correlationKey,
+    tenantId,
+    ...(businessId !== null && { businessId }),
+    publishDate: dateText(publishedMs),
+    expiryDate: dateText(row.expiryMs),
+    rejection: null,
+    receivers: receiversIn(row.receivers),
+  };
+  const isTaken = message.receivers.some((receiver) =>
+    subscriptions.some(
+      (each) =>
+        each.processDefinitionId === receiver.processDefinitionId ||
+        each.processInstanceKey === receiver.processInstanceKey,
+    ),
+  );
+  if (isTaken) return undefined;
+  const misses = nearMisses([message], subscriptions).filter(({ reasons }) =>
+    reasons.every((reason) => WRONG_MOMENTS.has(reason)),
+  );
+  // The next wait is the one that has missed the message. Without one, a message that has arrived elsewhere was meant for that place.
+  const isLate = misses[0]?.reasons[0] === 'SENT_AFTER';
+  const miss = isLate ? misses.at(-1) : misses[0];
+  if (miss === undefined || (isLate && message.receivers.length > 0)) return undefined;
+  const { processInstanceKey, elementInstanceKey, elementId } = miss.subscription;
+  return {
+    id: key < 0 ? 1 - 2 * key : 2 * key,
+    instance: keyOf(processInstanceKey ?? ''),
+    elementInstance: keyOf(elementInstanceKey ?? ''),
+    elementId,
+    messageName,
+    publishedMs,
+    sender: senderIn(row.sender),
+    reason: describeNearMiss(miss),
+  };
+}
+
+export function newestMisses(misses: readonly MissedMessage[]): readonly MissedMessage[] {
+  return misses.toSorted((one, other) => other.publishedMs - one.publishedMs).slice(0, MAX_MISSED_MESSAGES);
+}

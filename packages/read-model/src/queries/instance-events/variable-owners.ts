@@ -1,0 +1,194 @@
+/**
+ * Gives each value that an instance's variables have had to exactly one event. The values that no other event accounts for, such
+ * as the inputs of a task that is still active, become events of their own.
+ */
+import { BPMN_ELEMENT_TYPES } from '@grevy/protocol';
+import type { ElementInstanceRow } from '../../entities/element-instances/row.js';
+import { JOB_STATES } from '../../entities/jobs/row.js';
+import { KEYS_PER_PARTITION } from '../../storage/column-values.js';
+import type { Database } from '../../storage/sqlite.js';
+import { ACTOR_COLUMNS, type ActorColumns, actorOf, JOIN_ACTOR } from '../actor.js';
+import type { Arrivals } from './arrivals.js';
+import type { CallTree, TreeInstance } from './call-tree.js';
+import { type EventSource, IS_VARIABLE_ENTRY, isOperation, SUCCEEDED } from './event-rows.js';
+
+interface WriteRow extends ActorColumns {
+  readonly key: number;
+  readonly scope: number | null;
+  readonly since: number;
+  readonly changedMs: number;
+  readonly job: number | null;
+  readonly writer: number | null;
+  readonly followsFailure: number;
+}
+
+export interface Write extends WriteRow {
+  /** Whether the process has set a local variable for the element's own use, as an input mapping does. */
+  readonly isInput: boolean;
+}
+
+/** The values of one moment and one element that have no other event. */
+export interface SeparateWrites {
+  readonly instance: number;
+  readonly position: number;
+  readonly ms: number;
+  readonly elementInstance: number | null;
+}
+
+interface Owner {
+  readonly source: EventSource;
+  /** The `key` of the event's row, or its position for a failure. */
+  readonly key: number;
+  readonly isInput?: boolean;
+}
+
+type Element = Pick<
+  ElementInstanceRow,
+  'key' | 'instance' | 'scope' | 'type' | 'since' | 'until' | 'endedMs'
+>;
+
+/** A value from before the kept history has no position, and so belongs to no event. */
+const WRITES = `WITH own AS MATERIALIZED (SELECT key, scope, since, changedMs, actor, job, writer FROM variables WHERE instance = ?1)
+  SELECT key, scope, since, changedMs, job, writer, ${ACTOR_COLUMNS},
+    EXISTS (SELECT 1 FROM jobFailures f WHERE f.job = w.job AND f.since = w.since - 1) AS followsFailure FROM (
+    SELECT * FROM own WHERE since > ?2 UNION ALL SELECT key, scope, f.since, f.changedMs, f.actor, f.job, f.writer
+    FROM own CROSS JOIN formerValues f ON variable = key AND f.since > ?2) w ${JOIN_ACTOR} ORDER BY since`;
+
+const WORK = `SELECT elementInstance, state = ${JOB_STATES.indexOf('ERROR_THROWN')} AS hasThrown FROM jobs WHERE key = ?1
+  UNION ALL SELECT elementInstance, 0 FROM userTasks WHERE key = ?1`;
+
+/** The entry of a variable has the position of its value, and the entry of a modification precedes its values. */
+const ENTRIES = `SELECT key, instance, ${IS_VARIABLE_ENTRY} AS isVariable FROM audit
+  WHERE ${SUCCEEDED} AND (${IS_VARIABLE_ENTRY} OR ${isOperation('MODIFY')} AND description IS NULL) ORDER BY key`;
+
+interface Entry {
+  readonly key: number;
+  readonly instance: number;
+  readonly isVariable: number;
+}
+
+const isOfType = (element: Element | undefined, ...types: (typeof BPMN_ELEMENT_TYPES)[number][]) =>
+  types.some((type) => BPMN_ELEMENT_TYPES[element?.type ?? -1] === type);
+
+export class VariableOwners {
+  readonly separate: SeparateWrites[] = [];
+  readonly #writes = new Map<string, Write[]>();
+  readonly #readInstances = new Set<number>();
+  #entries: readonly Entry[] | undefined;
+
+  constructor(
+    private readonly database: Database,
+    private readonly tree: CallTree,
+    private readonly arrivals: Arrivals,
+  ) {}
+
+  /** Reads an instance only once. @param after the position up to which its values are not needed */
+  read(instance: TreeInstance, after = 0): void {
+    if (this.#readInstances.has(instance.key)) return;
+    this.#readInstances.add(instance.key);
+    let failure = { position: 0, lastValue: 0 };
+    for (const write of this.database.prepare<WriteRow>(WRITES).all(instance.key, after)) {
+      const { since, followsFailure, job } = write;
+      // The values of a failed attempt directly follow its failure on the log.
+      if (followsFailure === 1) failure = { position: since - 1, lastValue: since };
+      else if (job !== null && since === failure.lastValue + 1) failure.lastValue = since;
+      const {
+        source,
+        key,
+        isInput = false,
+      }: Owner = failure.lastValue === since
+        ? { source: 'failure', key: failure.position }
+        : this.#ownerOf(write, instance);
+      const id = `${source} ${key}`;
+      const writes = this.#writes.get(id) ?? [];
+      writes.push({ ...write, isInput });
+      this.#writes.set(id, writes);
+    }
+  }
+
+  /** In the order of the log. */
+  writesOf(source: EventSource, key: number): readonly Write[] {
+    return this.#writes.get(`${source} ${key}`) ?? [];
+  }
+
+  #ownerOf(write: WriteRow, instance: TreeInstance): Owner {
+    const { since, job, scope } = write;
+    if (since < instance.since) return { source: 'start', key: instance.key };
+    const actor = actorOf(write);
+    const isByHand = job === null && (actor?.kind === 'USER' || actor?.kind === 'CLIENT');
+    const entry = isByHand ? this.#entryOf(since, instance.key) : undefined;
+    if (entry !== undefined) return { source: 'audit', key: entry };
+
+    const writer = this.#writerOf(write);
+    const work =
+      job === null
+        ? undefined
+        : this.database.prepare<{ elementInstance: number; hasThrown: number }>(WORK).get(job);
+    const task = this.#element(work?.elementInstance);
+    // The catch event writes the variables of a worker's error.
+    const isOfError = work?.hasThrown === 1 && isOfType(writer, 'BOUNDARY_EVENT', 'START_EVENT');
+    const element = task?.instance === instance.key && (writer === undefined || isOfError) ? task : writer;
+
+    const arrival =
+      element === undefined && actor?.kind === 'MESSAGE'
+        ? this.arrivals.lastMessageBefore(instance.key, actor.name ?? '', since)
+        : this.arrivals.at(instance.key, element?.key);
+    const hasArrived = arrival !== undefined && arrival.position < since;
+    if (hasArrived && arrival.correlation !== null) return { source: 'message', key: arrival.correlation };
+    if (isOfType(element, 'START_EVENT') && element?.scope === null)
+      return { source: 'start', key: instance.key };
+    if (element === undefined || element.endedMs === null) return this.#separately(write, instance, element);
+    const isResult = hasArrived || element !== writer || this.#isDecision(element);
+    return { source: 'element', key: element.key, isInput: scope === element.key && !isResult };
+  }
+
+  #separately({ since, changedMs }: WriteRow, { key }: TreeInstance, element: Element | undefined): Owner {
+    const elementInstance = element?.key ?? null;
+    const last = this.separate.at(-1);
+    const isSame =
+      last?.instance === key && last.ms === changedMs && last.elementInstance === elementInstance;
+    if (isSame) return { source: 'variables', key: last.position };
+    this.separate.push({ instance: key, position: since, ms: changedMs, elementInstance });
+    return { source: 'variables', key: since };
+  }
+
+  /** An older release overwrites a value and leaves its writer, which has then mostly ended. */
+  #writerOf({ writer, since }: WriteRow): Element | undefined {
+    const element = this.#element(writer);
+    return element !== undefined && since < (element.until ?? Infinity) ? element : undefined;
+  }
+
+  #isDecision(element: Element): boolean {
+    const sql = 'SELECT 1 FROM decisionInstances WHERE instance = ? AND elementInstance = ?';
+    return (
+      isOfType(element, 'BUSINESS_RULE_TASK') &&
+      this.database.prepare(sql).get(element.instance, element.key) !== undefined
+    );
+  }
+
+  #element(key: number | null | undefined): Element | undefined {
+    if (key === null || key === undefined) return undefined;
+    return this.database
+      .prepare<Element>(
+        'SELECT key, instance, scope, type, since, until, endedMs FROM elementInstances WHERE key = ?',
+      )
+      .get(key);
+  }
+
+  /** The entries of one command's variables have consecutive keys, and the first of them is the event. */
+  #entryOf(position: number, instance: number): number | undefined {
+    const { sql, parameters } = this.tree.tables;
+    const entries = (this.#entries ??= this.database.prepare<Entry>(`${sql} ${ENTRIES}`).all(...parameters));
+    let index = entries.findLastIndex(
+      (each) => each.instance === instance && each.key % KEYS_PER_PARTITION <= position,
+    );
+    const entry = entries[index];
+    if (entry === undefined || entry.isVariable === 0) return entry?.key;
+    if (entry.key % KEYS_PER_PARTITION !== position) return undefined;
+    let { key } = entry;
+    const precedes = (each: Entry | undefined) =>
+      each?.key === key - 1 && each.instance === instance && each.isVariable === 1;
+    while (precedes(entries[--index])) key -= 1;
+    return key;
+  }
+}

@@ -1,0 +1,24 @@
+/** Adds to a page of process instances how each completed one has ended. */
+import type { Items, ListedInstance } from '@grevy/api';
+import type { Call } from '../call.js';
+
+export async function withOutcomes<List extends Items<ListedInstance>>(
+  list: List,
+  call: Call,
+): Promise<List> {
+  const processInstanceKeys = list.items
+    .filter(({ state }) => state === 'COMPLETED')
+    .map(({ processInstanceKey }) => processInstanceKey);
+  if (processInstanceKeys.length === 0) return list;
+  const readModel = await call.readModel();
+  // A broker of the previous release lacks the query, and the list is of use without the outcomes.
+  const found = await readModel
+    .ask('instance-outcomes', { processInstanceKeys }, call.access)
+    .catch(() => []);
+  const outcomes = new Map(found.map(({ processInstanceKey, outcome }) => [processInstanceKey, outcome]));
+  const items = list.items.map((item) => {
+    const outcome = outcomes.get(item.processInstanceKey) ?? null;
+    return outcome === null ? item : { ...item, outcome };
+  });
+  return { ...list, items };
+}

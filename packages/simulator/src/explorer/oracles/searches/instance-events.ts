@@ -1,0 +1,323 @@
+/**
+ * The events of a case are true. Every event is supported by records, every change of a variable belongs to exactly one event, and
+ * the events, the list of instances and "My requests" agree on how the case has ended.
+ */
+import { type AnyRecord, keyToText, type RecordOf, type ValueType } from '@grevy/protocol';
+import { ADMINISTRATOR } from '../../product.js';
+import { definitionOf } from './entities/process-definitions.js';
+import { ancestorsOf, type Scope, scopesOf } from './entities/scopes.js';
+import type { History } from './history.js';
+import { type Check, type Inspection, pick, type Query, read, violation } from './inspection.js';
+import { dateOf, groupsOf, type Item, itemIn, itemsIn, listIn, textIn } from './item.js';
+
+/** Small, so that most cases have several pages. */
+const PAGE_SIZE = '25';
+const CASES_PER_INSPECTION = 3;
+/** From docs/reference/limits.md: longer values are truncated. */
+const WHOLE_VALUE_LENGTH = 1_000;
+
+export const instanceEvents: Check = async (operation, inspection) => {
+  const { history } = inspection;
+  const instances = scopesOf(history).filter(({ value }) => value.bpmnElementType === 'PROCESS');
+  for (const top of new Set(
+    Array.from({ length: CASES_PER_INSPECTION }, () => pick(instances, inspection)),
+  )) {
+    if (top === undefined) return;
+    const query = { operation, path: { processInstanceKey: keyToText(top.key) } };
+    const { events, isWhole } = await readEvents(query, inspection);
+    const unsupported = events.find((event) => !isSupported(event, history));
+    if (unsupported !== undefined)
+      throw violation(query, `has an event ${textIn(unsupported['kind'])} without records`, unsupported);
+    await checkOutcome(query, top, events, inspection);
+    if (!isWhole) continue;
+    for (const { key } of instances.filter((each) => ancestorsOf(history, each.key).includes(top))) {
+      const own = events.filter(({ processInstanceKey }) => processInstanceKey === keyToText(key));
+      checkVariables(query, own, recordsOf(history, 'VARIABLE', keyToText(key)));
+      checkCounts(query, own, keyToText(key), history);
+      checkMessages(query, events, keyToText(key), history);
+    }
+  }
+};
+
+async function readEvents(query: Query, inspection: Inspection) {
+  const events: Item[] = [];
+  for (let before = {}; ;) {
+    const page = itemIn(
+      await read({ ...query, query: { allSteps: 'true', limit: PAGE_SIZE, ...before } }, inspection),
+    );
+    events.unshift(...itemsIn(page['items']));
+    const cursor = page['earlierCursor'] ?? null;
+    if (cursor === null) return { events, isWhole: listIn(page['omissions']).length === 0 };
+    before = { before: textIn(cursor) };
+  }
+}
+
+function recordsOf<Type extends ValueType>(
+  history: History,
+  type: Type,
+  instance: string,
+): readonly RecordOf<Type>[] {
+  return history.eventsOf(type).filter((record) => {
+    const { value } = record as AnyRecord;
+    return 'processInstanceKey' in value && keyToText(value.processInstanceKey) === instance;
+  });
+}
+
+function isSupported(event: Item, history: History): boolean {
+  const { date, errorCode, messageName, signalName = null } = event;
+  const instance = textIn(event['processInstanceKey']);
+  const elementId = event['element'] === null ? undefined : itemIn(event['element'])['id'];
+  const at = <Type extends ValueType>(type: Type, ...intents: readonly string[]) =>
+    recordsOf(history, type, instance).filter(
+      ({ intent, timestamp }) => intents.includes(intent) && dateOf(timestamp) === date,
+    );
+  const scopes = scopesOf(history).filter(({ value }) => keyToText(value.processInstanceKey) === instance);
+  const ended = (state: string) =>
+    scopes.filter(
+      (each) =>
+        each.state === state && dateOf(each.end?.timestamp) === date && each.value.elementId === elementId,
+    );
+  const isOwn = ({ key }: { readonly key: Scope['key'] }) => keyToText(key) === instance;
+  const hasThrown = (eventType: string) => (scope: Scope) =>
+    scope.value.bpmnEventType === eventType &&
+    scope.events.some(({ intent }) => intent === 'ELEMENT_ACTIVATED');
+  const isThrowing = (scope: Scope) =>
+    /END_EVENT|THROW_EVENT/.test(scope.value.bpmnElementType) &&
+    (hasThrown('ERROR')(scope) || hasThrown('ESCALATION')(scope));
+  const hasSignal =
+    signalName === null ||
+    (scopes.some(({ value }) => value.elementId === elementId && value.bpmnEventType === 'SIGNAL') &&
+      history.eventsOf('SIGNAL').some(({ value }) => value.signalName === signalName));
+  switch (textIn(event['kind'])) {
+    case 'INSTANCE_STARTED':
+      return hasSignal && at('PROCESS_INSTANCE', 'ELEMENT_ACTIVATING').some(isOwn);
+    case 'INSTANCE_COMPLETED':
+      return at('PROCESS_INSTANCE', 'ELEMENT_COMPLETED').some(isOwn);
+    case 'INSTANCE_CANCELED':
+      return at('PROCESS_INSTANCE', 'ELEMENT_TERMINATED').some(isOwn);
+    case 'ELEMENT_COMPLETED':
+      return hasSignal && ended('COMPLETED').length > 0;
+    case 'ELEMENT_CANCELED':
+      return ended('TERMINATED').some((scope) => !isThrowing(scope) || isModelDeleted(scope, history));
+    case 'ESCALATION_THROWN':
+      return ended('TERMINATED').some(hasThrown('ESCALATION'));
+    case 'ERROR_THROWN':
+      return ended('TERMINATED').some(
+        (scope) =>
+          hasThrown('ERROR')(scope) ||
+          recordsOf(history, 'JOB', instance).some(
+            ({ intent, value }) =>
+              intent === 'ERROR_THROWN' &&
+              value.elementInstanceKey === scope.key &&
+              (value.errorCode || null) === errorCode,
+          ),
+      );
+    case 'MESSAGE_RECEIVED':
+      return [
+        ...at('PROCESS_MESSAGE_SUBSCRIPTION', 'CORRELATED'),
+        ...at('MESSAGE_START_EVENT_SUBSCRIPTION', 'CORRELATED'),
+      ].some(({ value }) => value.messageName === messageName);
+    case 'MESSAGE_MISSED':
+      return recordsOf(history, 'PROCESS_MESSAGE_SUBSCRIPTION', instance).some(
+        ({ value }) => value.messageName === messageName && wasSent(value, history),
+      );
+    case 'JOB_FAILED':
+      return at('JOB', 'FAILED').length > 0;
+    case 'JOB_TIMED_OUT':
+      return at('JOB', 'TIMED_OUT').length > 0;
+    case 'INCIDENT_CREATED':
+      return at('INCIDENT', 'CREATED').length > 0;
+    case 'INCIDENT_RESOLVED':
+      return at('INCIDENT', 'RESOLVED').length > 0;
+    case 'MODIFIED':
+      return recordsOf(history, 'PROCESS_INSTANCE_MODIFICATION', instance).some(({ value }) => {
+        const activated = new Set(value.activateInstructions.map((each) => each.elementId));
+        const targets = itemsIn(event['targets']).map(({ id }) => textIn(id));
+        return targets.length === activated.size && targets.every((id) => activated.has(id));
+      });
+    case 'MIGRATED':
+      return recordsOf(history, 'PROCESS_INSTANCE_MIGRATION', instance).length > 0;
+    case 'SUSPENDED':
+    case 'RESUMED':
+      return recordsOf(history, 'PROCESS_INSTANCE_SUSPENSION', instance).some(
+        ({ intent }) => intent === event['kind'],
+      );
+    case 'VARIABLES_SET':
+    case 'VARIABLES_WRITTEN':
+      // A client may set variables to the values that they have.
+      return listIn(event['variables']).length === 0 || recordsOf(history, 'VARIABLE', instance).length > 0;
+    default:
+      // The other events are entries of the audit log, each of which has a command of its time.
+      return history.records.some(
+        ({ recordType, timestamp }) => recordType === 'COMMAND' && dateOf(timestamp) === date,
+      );
+  }
+}
+
+function isModelDeleted({ value }: Scope, history: History): boolean {
+  return history.isDeleted(value.processDefinitionKey);
+}
+
+function wasSent(
+  { messageName, correlationKey, tenantId }: RecordOf<'PROCESS_MESSAGE_SUBSCRIPTION'>['value'],
+  history: History,
+): boolean {
+  return history.records.some(
+    ({ valueType, value }) =>
+      (valueType === 'MESSAGE' || valueType === 'MESSAGE_CORRELATION') &&
+      value.name === messageName &&
+      value.correlationKey === correlationKey &&
+      value.tenantId === tenantId,
+  );
+}
+
+/** An event lists a local copy and the value that it passes on as one, so only the variables of the instance itself count exactly. */
+function checkVariables(
+  query: Query,
+  events: readonly Item[],
+  records: readonly RecordOf<'VARIABLE'>[],
+): void {
+  if (events.some(({ omittedVariables }) => omittedVariables !== 0)) return;
+  const changes = records.filter(({ intent }) => /CREATED|UPDATED/.test(intent));
+  const names = new Set(changes.map(({ value }) => value.name));
+  // Lists and long values are not repeated as their records have them, and an overwritten object is listed by its fields.
+  const isInexact = ({ intent, value }: RecordOf<'VARIABLE'>) =>
+    intent.includes('_') || value.value.startsWith('{') || value.value.length > WHOLE_VALUE_LENGTH;
+  const inexact = new Set(changes.filter(isInexact).map(({ value }) => value.name));
+  const idOf = (name: string, value: string) => (inexact.has(name) ? name : `${name} = ${value}`);
+  const listed = events.flatMap((event) => {
+    const variables = itemsIn(event['variables']).map(({ name, value }) => ({
+      name: textIn(name),
+      value: textIn(value),
+    }));
+    const fields = variables.filter(({ name }) => !names.has(name));
+    const objects = new Set(
+      fields.map(({ name }) => [...names].find((each) => name.startsWith(`${each}.`)) ?? name),
+    );
+    return [
+      ...objects,
+      ...variables.filter(({ name }) => names.has(name)).map(({ name, value }) => idOf(name, value)),
+    ];
+  });
+  const expected = groupsOf(changes, ({ value }) => idOf(value.name, value.value));
+  const ids = new Set(expected.map(([{ value }]) => idOf(value.name, value.value)));
+  const invented = listed.find((id) => !ids.has(id));
+  if (invented !== undefined) throw violation(query, 'has a variable without a record', invented);
+  for (const group of expected) {
+    const id = idOf(group[0].value.name, group[0].value.value);
+    const count = listed.filter((each) => each === id).length;
+    const global = group.filter(({ value }) => value.scopeKey === value.processInstanceKey).length;
+    if (count > group.length) throw violation(query, 'has a change of a variable twice', { id, events });
+    if (count < Math.max(global, 1)) throw violation(query, 'lacks a change of a variable', { id, events });
+  }
+}
+
+function checkCounts(query: Query, events: readonly Item[], instance: string, history: History): void {
+  const timeouts = recordsOf(history, 'JOB', instance).filter(({ intent }) => intent === 'TIMED_OUT');
+  if (events.filter(({ kind }) => kind === 'JOB_TIMED_OUT').length !== timeouts.length)
+    throw violation(query, 'has a wrong number of timeouts', events);
+  // A modification or a start instruction can activate an event without a signal.
+  const triggered = recordsOf(history, 'PROCESS_EVENT', instance).filter(
+    ({ intent }) => intent === 'TRIGGERING',
+  );
+  const caught = recordsOf(history, 'PROCESS_INSTANCE', instance).filter(
+    ({ intent, value }) =>
+      intent === 'ELEMENT_COMPLETED' &&
+      value.bpmnEventType === 'SIGNAL' &&
+      triggered.some((each) => each.value.targetElementId === value.elementId) &&
+      !/THROW|END/.test(value.bpmnElementType),
+  );
+  const isChanged = events.some(({ kind }) => kind === 'MODIFIED' || kind === 'MIGRATED');
+  const named = events.filter(({ kind, signalName }) => kind === 'ELEMENT_COMPLETED' && signalName !== null);
+  if (!isChanged && named.length !== caught.length)
+    throw violation(query, 'has a wrong number of signals', events);
+}
+
+/** A message and its receiver are often on different partitions. */
+function checkMessages(query: Query, allEvents: readonly Item[], instance: string, history: History): void {
+  const published = history.eventsOf('MESSAGE').filter(({ intent }) => intent === 'PUBLISHED');
+  const events = allEvents.filter(({ processInstanceKey }) => processInstanceKey === instance);
+  // An erasure or the deletion of another receiver may have removed the message.
+  if (history.eventsOf('HISTORY_DELETION').length > 0) return;
+  const subscriptions = recordsOf(history, 'PROCESS_MESSAGE_SUBSCRIPTION', instance);
+  for (const { value } of subscriptions.filter(({ intent }) => intent === 'CORRELATED')) {
+    const message = published.find(({ key }) => key === value.messageKey);
+    const request = message && history.requestOf(message);
+    const isOwn =
+      request?.valueType === 'MESSAGE' &&
+      request.value.name === value.messageName &&
+      request.value.inbound.fingerprints.length === 0;
+    const sender = isOwn ? request.sender?.name : undefined;
+    const isNamed = ({ kind, actor = null }: Item) =>
+      kind === 'MESSAGE_RECEIVED' && actor !== null && itemIn(actor)['name'] === sender;
+    if (sender !== undefined && !events.some(isNamed))
+      throw violation(query, 'lacks the sender of a message', events);
+  }
+  const startedMs = recordsOf(history, 'PROCESS_INSTANCE', instance)[0]?.timestamp ?? Infinity;
+  const received = new Set(
+    [
+      ...history.eventsOf('MESSAGE_SUBSCRIPTION'),
+      ...history.eventsOf('MESSAGE_START_EVENT_SUBSCRIPTION'),
+    ].map(({ value }) => value.messageKey),
+  );
+  const isMissed = ({ key, value, timestamp }: RecordOf<'MESSAGE'>) =>
+    timestamp >= startedMs &&
+    !received.has(key) &&
+    value.businessId === '' &&
+    subscriptions.some(
+      (each) =>
+        each.intent === 'CREATING' &&
+        each.timestamp > value.deadline &&
+        each.timestamp > timestamp &&
+        each.value.messageName === value.name &&
+        each.value.correlationKey === value.correlationKey &&
+        each.value.tenantId === value.tenantId,
+    );
+  const missed = published.find(isMissed);
+  if (
+    missed !== undefined &&
+    !allEvents.some(({ kind, messageName }) => kind === 'MESSAGE_MISSED' && messageName === missed.value.name)
+  )
+    throw violation(query, 'lacks a missed message', allEvents);
+}
+
+/** The name of the end event that the manual calls the outcome (docs/guides/support.md). */
+export function outcomeOf(history: History, instanceKey: string): string | null {
+  const scopes = scopesOf(history).filter(({ value }) => keyToText(value.processInstanceKey) === instanceKey);
+  const instance = scopes.find(({ key }) => keyToText(key) === instanceKey);
+  if (instance?.state !== 'COMPLETED') return null;
+  const endsIn = (scope: Scope): readonly Scope[] =>
+    scopes
+      .filter(({ value }) => value.flowScopeKey === scope.key)
+      .sort((one, other) => one.key - other.key)
+      .flatMap((child) => {
+        const type = child.value.bpmnElementType;
+        if (type === 'EVENT_SUB_PROCESS' && scope === instance) return endsIn(child);
+        return type === 'END_EVENT' && child.state === 'COMPLETED' ? [child] : [];
+      });
+  const end = endsIn(instance).at(-1)?.value;
+  return (
+    (end && definitionOf(history, end.processDefinitionKey).elementNames.get(end.elementId)?.trim()) || null
+  );
+}
+
+async function checkOutcome(
+  query: Query,
+  top: Scope,
+  events: readonly Item[],
+  { history, product }: Inspection,
+): Promise<void> {
+  const processInstanceKey = keyToText(top.key);
+  const end = events.find(
+    (each) => each['kind'] === 'INSTANCE_COMPLETED' && each['processInstanceKey'] === processInstanceKey,
+  );
+  const expected = outcomeOf(history, processInstanceKey);
+  const element = (end?.['element'] ?? null) === null ? undefined : itemIn(end?.['element']);
+  const isRight = expected === null ? element?.['name'] === element?.['id'] : element?.['name'] === expected;
+  if (!isRight) throw violation(query, 'has a wrong outcome', { expected, end: end ?? null });
+  const operation = 'GET /grevy/requests/{processInstanceKey}';
+  const request = await product.call(ADMINISTRATOR, { api: 'rest', operation, path: { processInstanceKey } });
+  // Only its starter has the request.
+  if (request.isSuccess && itemIn(request.body)['outcome'] !== expected)
+    throw violation(query, 'disagrees with the request on the outcome', { expected, request: request.body });
+}
