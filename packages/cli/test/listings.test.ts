@@ -36,6 +36,15 @@ describe('grevy instances', () => {
   ];
   const SEARCHED = '! Searched parts of values in 7 instances.';
 
+  it('names the outcome of a completed instance', async () => {
+    const completed = { ...INSTANCE, state: 'COMPLETED' };
+    const { output } = await grevy('instances', {
+      [SEARCH]: pageOf([completed]),
+      [CASES]: pageOf([{ ...completed, outcome: 'Withdrawn' }]),
+    });
+    expect(output[1]).toBe(`1|order|2|completed|${PRINTED_DATE}|Withdrawn`);
+  });
+
   it('names the state of each instance, the newest first', async () => {
     const rows = [
       { state: 'TERMINATED' },
@@ -261,6 +270,12 @@ describe('messages', () => {
   ])('are said to be absent with "%s"', async (flags, body, stdout, stderr) => {
     const result = await grevy(`messages${flags}`, { [SEARCH]: { messages: [], subscriptions: [] } });
     expect([result.requests, result.stdout, result.stderr]).toEqual([[[SEARCH, body]], stdout, stderr]);
+  });
+
+  it('are not said to be absent to somebody who may not read them', async () => {
+    const overview = { messages: [], subscriptions: [], missingPermission: 'MESSAGE.READ' };
+    const { stderr } = await grevy('messages', { [SEARCH]: overview });
+    expect(stderr).toMatch(/^You may not read messages.*MESSAGE.READ.\nNo waiting/);
   });
 
   it('are cut to fit a narrow terminal', async () => {

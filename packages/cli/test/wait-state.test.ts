@@ -40,6 +40,12 @@ it.each([
   [job('busy'), 'a worker for jobs of type "busy"'],
   [job('hung'), expect.stringContaining('‘till’ holds jobs and completes none')],
   [{ ...TASK, assignee: 'eve' }, 'eve to complete the user task 3. Eve has left.'],
+  [{ ...TASK, assignee: 'ann', dueDate: DATE }, expect.stringContaining(`3, overdue since ${PRINTED_DATE}`)],
+  [{ ...TASK, assignee: 'ann', dueDate: '9999-01-01T00:00:00Z' }, expect.not.stringContaining('overdue')],
+  [
+    { ...CALL, waitsFor: { place: { elementId: 'ship', reason: job('new') } } },
+    'the called process instance 7, which waits at ship for a worker for jobs of type "new"',
+  ],
   [job('streamed'), 'a worker for jobs of type "streamed"; a job stream is open'],
   [job('denied'), expect.stringMatching(/no worker can activate them.*UPDATE_PROCESS_INSTANCE/)],
   [job('io.camunda:http-json:1'), expect.stringContaining('connectors')],

@@ -116,7 +116,14 @@ describe('the read model says', () => {
         ['paid', { kind: 'MESSAGE', targetElementId: 'paid', messageName: 'paid', correlationKey: 'a1' }],
         ['later', expect.objectContaining({ kind: 'TIMER', dueDate: '2024-05-01T12:10:00.000Z' })],
         ['gong', { kind: 'SIGNAL', targetElementId: 'gong', signalName: 'gong' }],
-        ['call', { kind: 'CALLED_PROCESS', calledProcessInstanceKey: child }],
+        [
+          'call',
+          {
+            kind: 'CALLED_PROCESS',
+            calledProcessInstanceKey: child,
+            waitsFor: expect.objectContaining({ processInstanceKey: child }),
+          },
+        ],
         ['many', { kind: 'MULTI_INSTANCE', done: 0, active: 3, withIncident: 0, total: 3 }],
         ['join', { kind: 'JOIN', arrivedFlowIds: ['f10'], missingFlowIds: ['f11'] }],
       ]),

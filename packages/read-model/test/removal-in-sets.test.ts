@@ -180,7 +180,7 @@ process called
       const shown = scenario.search('process-instances').items.map((row) => row.processInstanceKey);
       const keys = indexes.map((index) => shown.find((text) => keyFromText(text) === callers[index]));
       database
-        .prepare("INSERT INTO messages VALUES (?, 'paid', '', '', '', 0, 0, NULL, ?)")
+        .prepare("INSERT INTO messages VALUES (?, 'paid', '', '', '', 0, 0, NULL, ?, NULL)")
         .run(Number(message), JSON.stringify(keys.map((processInstanceKey) => ({ processInstanceKey }))));
       for (const index of indexes) {
         database

@@ -86,6 +86,7 @@ describe('unused rows', () => {
       changedMs: 1,
       since: 1,
       job: null,
+      writer: null,
     };
     for (let key = 0; key <= ROWS_PER_CLEANUP; key += 1)
       other.tables.variables.put({ ...row, key, actor: key === ROWS_PER_CLEANUP ? actor : null });

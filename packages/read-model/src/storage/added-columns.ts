@@ -19,7 +19,7 @@ export const ADDED_COLUMNS: readonly AddedColumn[] = [
   { table: 'variables', name: 'valueBlock', definition: 'INTEGER NOT NULL DEFAULT 0' },
   { table: 'variables', name: 'writer', definition: 'INTEGER' },
   { table: 'formerValues', name: 'writer', definition: 'INTEGER' },
-  { table: 'messages', name: 'sender', definition: 'TEXT' },
+  { table: 'messages', name: 'publisher', definition: 'TEXT' },
 ];
 
 export function addColumns(database: Database, columns: readonly AddedColumn[]): void {

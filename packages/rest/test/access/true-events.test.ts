@@ -126,7 +126,7 @@ it("has a decision's result, thrown errors with their variables, and each timeou
     'order ended',
   ]);
   expect(await linesOf(key, ADMIN, 'allSteps=true')).toContain(
-    'charge ended with the error DECLINED | limit=50 | url=1',
+    'charge ended with the error DECLINED | url=1 | limit=50',
   );
 }, 60_000);
 

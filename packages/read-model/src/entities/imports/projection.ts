@@ -95,7 +95,7 @@ function applyMessages(tables: Tables, { value, timestamp }: RecordOf<'IMPORT'>)
       tenantId,
       ...dates,
       rejection: null,
-      sender: null,
+      publisher: null,
       receivers: null,
     });
     keepBusinessId(tables, entry.key, entry.value.businessId);

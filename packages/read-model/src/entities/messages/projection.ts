@@ -23,14 +23,18 @@ export function projectMessages(tables: Tables): Projector<MessageEvents> {
 }
 
 /** Also takes rejections, because rejected messages are listed too. An expiry needs no write, because the row has the expiry date. */
-export function applyMessageAttempt(tables: Tables, record: AnyRecord, sender: string | null = null): void {
+export function applyMessageAttempt(
+  tables: Tables,
+  record: AnyRecord,
+  publisher: string | null = null,
+): void {
   const attempt = messageAttemptOf(record);
   if (attempt === undefined) return;
   // A rejected message has no key. The negated position of its record cannot collide with a real key.
   const position: number = makeKey(record.partitionId, record.position);
   const key = attempt.rejection === null ? record.key : -position;
   const { businessId, ...columns } = attempt;
-  tables.messages.put({ key, ...columns, sender, receivers: null });
+  tables.messages.put({ key, ...columns, publisher, receivers: null });
   keepBusinessId(tables, key, businessId);
 }
 

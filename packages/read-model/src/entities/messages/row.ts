@@ -22,7 +22,7 @@ export interface MessageRow {
   readonly expiryMs: number;
   readonly rejection: string | null;
   /** As `senders.ts` writes it. Null unless a user or a client that has signed in has sent the message. */
-  readonly sender: string | null;
+  readonly publisher: string | null;
   /** A JSON list of `MessageReceiver`; null for none. */
   receivers: string | null;
 }
@@ -37,7 +37,7 @@ export const MESSAGES_TABLE: TableDescription<MessageRow> = {
     'publishedMs',
     'expiryMs',
     'rejection',
-    'sender',
+    'publisher',
   ],
   changing: ['receivers'],
   // The deletion of an instance changes the receivers in the file, so they must not be kept in memory.

@@ -1,11 +1,13 @@
 /** Puts the facts, the place and the variables of each event of a page together. */
 import type { InstanceEvent } from '@grevy/api';
 import type { Database } from '../../storage/sqlite.js';
+import { actorOf } from '../actor.js';
 import { dateOf, keyTextOf } from '../result-rows.js';
 import { placesOf } from './event-places.js';
 import { cursorOf, EVENT_SOURCES, type EventRow } from './event-rows.js';
 import { type EventContext, EventSources } from './event-sources.js';
 import { type FoundVariable, variablesOf } from './event-variables.js';
+import type { Write } from './variable-owners.js';
 
 export interface FoundEvent extends InstanceEvent {
   readonly variables: readonly FoundVariable[];
@@ -42,7 +44,7 @@ export function describeEvents(
       };
     }),
   );
-  return events.map(({ row, instance, facts }, index) => ({
+  return events.map(({ row, source, instance, facts }, index) => ({
     id: cursorOf(row),
     kind: facts.kind,
     date: row.ms === 0 ? null : dateOf(row.ms),
@@ -55,7 +57,8 @@ export function describeEvents(
     isBatchOperation: facts.isBatchOperation ?? false,
     assignee: facts.assignee ?? null,
     messageName: facts.messageName ?? null,
-    signalName: facts.signalName ?? null,
+    signalName:
+      facts.signalName ?? (source === 'element' ? olderSignalName(owners.writesOf(source, row.key)) : null),
     sentKey: facts.sent === undefined ? undefined : keyTextOf(facts.sent),
     targets: facts.targets,
     errorCode: facts.errorCode ?? null,
@@ -64,6 +67,13 @@ export function describeEvents(
     variables: variables[index]?.listed ?? [],
     omittedVariables: variables[index]?.omitted ?? 0,
   }));
+}
+
+/** Before 1.6, only the values that a signal has brought have its name. */
+function olderSignalName(writes: readonly Write[]): string | null {
+  return (
+    writes.find((write) => write.writer === null && actorOf(write)?.kind === 'SIGNAL')?.actorName ?? null
+  );
 }
 
 /** No value of these events is at this position or before it. */

@@ -16,7 +16,7 @@ export interface EventSender {
   readonly actor: Actor | null;
 }
 
-const SENDERS = `SELECT key, sender FROM messages WHERE key IN (SELECT value FROM json_each(?1))
+const SENDERS = `SELECT key, publisher AS sender FROM messages WHERE key IN (SELECT value FROM json_each(?1))
   UNION ALL SELECT signal, sender FROM signalSenders WHERE signal IN (SELECT value FROM json_each(?1))`;
 
 /** This query is a step of `instance-events`. */

@@ -131,7 +131,7 @@ function missOf(
     elementId,
     messageName,
     publishedMs,
-    sender: senderIn(row.sender),
+    sender: senderIn(row.publisher),
     reason: describeNearMiss(miss),
   };
 }

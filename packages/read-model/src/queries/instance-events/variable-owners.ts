@@ -10,7 +10,7 @@ import type { Database } from '../../storage/sqlite.js';
 import { ACTOR_COLUMNS, type ActorColumns, actorOf, JOIN_ACTOR } from '../actor.js';
 import type { Arrivals } from './arrivals.js';
 import type { CallTree, TreeInstance } from './call-tree.js';
-import { type EventSource, IS_VARIABLE_ENTRY, isOperation, SUCCEEDED } from './event-rows.js';
+import { type EventSource, IS_VARIABLE_ENTRY, isOperation, isType, SUCCEEDED } from './event-rows.js';
 
 interface WriteRow extends ActorColumns {
   readonly key: number;
@@ -60,6 +60,10 @@ const WORK = `SELECT elementInstance, state = ${JOB_STATES.indexOf('ERROR_THROWN
 /** The entry of a variable has the position of its value, and the entry of a modification precedes its values. */
 const ENTRIES = `SELECT key, instance, ${IS_VARIABLE_ENTRY} AS isVariable FROM audit
   WHERE ${SUCCEEDED} AND (${IS_VARIABLE_ENTRY} OR ${isOperation('MODIFY')} AND description IS NULL) ORDER BY key`;
+
+/** Before 1.6 no value names its writer. That of a signal belongs to the event that has ended next. */
+const CATCH_EVENT = `SELECT key FROM elementInstances WHERE instance = ?1 AND since < ?2 AND until > ?2
+  AND ${isType('START_EVENT', 'BOUNDARY_EVENT', 'INTERMEDIATE_CATCH_EVENT')} ORDER BY until LIMIT 1`;
 
 interface Entry {
   readonly key: number;
@@ -119,7 +123,7 @@ export class VariableOwners {
     const entry = isByHand ? this.#entryOf(since, instance.key) : undefined;
     if (entry !== undefined) return { source: 'audit', key: entry };
 
-    const writer = this.#writerOf(write);
+    const writer = this.#writerOf(write, instance.key);
     const work =
       job === null
         ? undefined
@@ -138,7 +142,7 @@ export class VariableOwners {
     if (isOfType(element, 'START_EVENT') && element?.scope === null)
       return { source: 'start', key: instance.key };
     if (element === undefined || element.endedMs === null) return this.#separately(write, instance, element);
-    const isResult = hasArrived || element !== writer || this.#isDecision(element);
+    const isResult = hasArrived || write.writer === null || element !== writer || this.#isDecision(element);
     return { source: 'element', key: element.key, isInput: scope === element.key && !isResult };
   }
 
@@ -153,8 +157,14 @@ export class VariableOwners {
   }
 
   /** An older release overwrites a value and leaves its writer, which has then mostly ended. */
-  #writerOf({ writer, since }: WriteRow): Element | undefined {
-    const element = this.#element(writer);
+  #writerOf(write: WriteRow, instance: number): Element | undefined {
+    const { writer, since } = write;
+    const isOfOlderSignal = writer === null && actorOf(write)?.kind === 'SIGNAL';
+    const element = this.#element(
+      isOfOlderSignal
+        ? this.database.prepare<{ key: number | null }>(CATCH_EVENT).get(instance, since)?.key
+        : writer,
+    );
     return element !== undefined && since < (element.until ?? Infinity) ? element : undefined;
   }
 
