@@ -1,12 +1,13 @@
 /** `grevy create ID`: starts a process instance, and waits for its result if asked to. */
 import type { GrevyClient } from '@grevy/client';
+import { IDEMPOTENCY_KEY_RULE, isIdempotencyKey } from '@grevy/protocol/idempotency-header';
 import type { RestClient } from '../../rest/rest-client.js';
 import { unfinishedInstance } from '../../rest/unfinished-instance.js';
 import { restClientOf } from '../../rest/with-rest.js';
 import { CommandFailure, isGatewayError, UsageFailure } from '../../terminal/failure.js';
 import type { FlagValues } from '../../terminal/flag-options.js';
 import { GREVY_CLIENT, gatewayOptions, withClient } from '../../terminal/gateway-options.js';
-import { variablesArgument } from '../../terminal/json-argument.js';
+import { jsonObjectArgument, rejectPlaceholder } from '../../terminal/json-argument.js';
 import { isInteger, keyArgument } from '../../terminal/key-argument.js';
 import { ProgressLine } from '../../terminal/progress-line.js';
 import { printResult, type OutputOptions } from '../../terminal/output.js';
@@ -16,6 +17,7 @@ export interface CreateOptions extends OutputOptions {
   readonly variables?: string;
   readonly version?: string;
   readonly businessId?: string;
+  readonly idempotencyKey?: string;
   /** Separated by commas. */
   readonly tags?: string;
   readonly withResult?: boolean;
@@ -25,7 +27,7 @@ export interface CreateOptions extends OutputOptions {
 
 /** @param process id of the process, or the key of one of its versions */
 export async function create(process: string, flags: FlagValues, options: CreateOptions): Promise<void> {
-  const variables = await variablesArgument(options.variables);
+  const variables = await jsonObjectArgument(options.variables ?? '{}', '--variables');
   const version = versionOf(options.version);
   if (isInteger(process) && options.version !== undefined) {
     throw new UsageFailure('--version requires a process id; a key already identifies one version');
@@ -35,21 +37,25 @@ export async function create(process: string, flags: FlagValues, options: Create
       '--fetch-variables needs --with-result, because variables are only returned with the result',
     );
   }
-  const { businessId } = options;
+  const { businessId, idempotencyKey } = options;
   if (businessId === '') throw new UsageFailure('--business-id needs a value');
+  if (idempotencyKey !== undefined && !isIdempotencyKey(idempotencyKey))
+    throw new UsageFailure(`--idempotency-key needs ${IDEMPOTENCY_KEY_RULE}`);
   const request = {
     ...(isInteger(process)
       ? { processDefinitionKey: keyArgument(process) }
       : { bpmnProcessId: process, version }),
     variables,
     tags: listOf(options.tags),
+    idempotencyKey,
     ...(businessId === undefined ? {} : { businessId }),
   };
-  await withClient(gatewayOptions(flags), GREVY_CLIENT, (client) =>
-    options.withResult === true
+  await withClient(gatewayOptions(flags), GREVY_CLIENT, async (client) => {
+    await rejectPlaceholder(variables, client);
+    return options.withResult === true
       ? createWithResult(client, request, options, () => restClientOf(flags, client))
-      : createOnly(client, request, options),
-  );
+      : createOnly(client, request, options);
+  });
 }
 
 type CreateRequest = Parameters<GrevyClient['createProcessInstance']>[0];
