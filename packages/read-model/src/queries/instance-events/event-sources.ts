@@ -12,14 +12,7 @@ import type { Arrivals } from './arrivals.js';
 import { AuditEntries } from './audit-entries.js';
 import type { CallTree, TreeInstance } from './call-tree.js';
 import type { EventFacts } from './event-facts.js';
-import {
-  EVENT_SOURCES,
-  type EventRow,
-  type EventSource,
-  isOperation,
-  isType,
-  SUCCEEDED,
-} from './event-rows.js';
+import { EVENT_SOURCES, type EventRow, type EventSource, isType } from './event-rows.js';
 import type { MissedMessage } from './missed-messages.js';
 import { type Thrown, ThrownEvents } from './thrown-events.js';
 import type { VariableOwners } from './variable-owners.js';
@@ -54,12 +47,14 @@ interface Work extends Pick<
 
 const FAILURES = 'SELECT count(*) FROM jobFailures WHERE job = ?1 AND since <= ?2';
 
-/** A throw event has done its work, unless a listener or an incident that nobody has resolved has held it up to its end. */
+/**
+ * A terminated event has thrown, unless a listener or an incident has held it up to its end. The termination resolves such an
+ * incident directly before or after its last record.
+ */
 const THROW_EVENT = `SELECT definition, elementId FROM elementInstances e CROSS JOIN (SELECT id, definition, elementId FROM elements) ON id = e.element
   WHERE e.key = ? AND ${isType('END_EVENT', 'INTERMEDIATE_THROW_EVENT')} AND state <> ${COMPLETED}
     AND NOT EXISTS (SELECT 1 FROM jobs WHERE instance = e.instance AND elementInstance = e.key AND state <> ${JOB_STATES.indexOf('COMPLETED')})
-    AND NOT EXISTS (SELECT 1 FROM incidents n WHERE instance = e.instance AND elementInstance = e.key AND NOT EXISTS (
-      SELECT 1 FROM auditLog WHERE instance = e.instance AND entityKey = n.key AND ${isOperation('RESOLVE')} AND ${SUCCEEDED}))`;
+    AND NOT EXISTS (SELECT 1 FROM incidents WHERE instance = e.instance AND elementInstance = e.key AND coalesce(until + 1, e.until) >= e.until)`;
 
 const LAST_ELEMENT = 'SELECT max(key) AS key FROM elementInstances WHERE instance = ? AND scope IS NULL';
 

@@ -65,6 +65,8 @@ const ENTRIES = `SELECT key, instance, ${IS_VARIABLE_ENTRY} AS isVariable FROM a
 const CATCH_EVENT = `SELECT key FROM elementInstances WHERE instance = ?1 AND since < ?2 AND until > ?2
   AND ${isType('START_EVENT', 'BOUNDARY_EVENT', 'INTERMEDIATE_CATCH_EVENT')} ORDER BY until LIMIT 1`;
 
+const DECISION_TASKS = 'SELECT elementInstance AS key FROM decisionInstances WHERE instance = ?';
+
 interface Entry {
   readonly key: number;
   readonly instance: number;
@@ -78,6 +80,7 @@ export class VariableOwners {
   readonly separate: SeparateWrites[] = [];
   readonly #writes = new Map<string, Write[]>();
   readonly #readInstances = new Set<number>();
+  readonly #decisionTasks = new Map<number, ReadonlySet<number>>();
   #entries: readonly Entry[] | undefined;
 
   constructor(
@@ -169,11 +172,18 @@ export class VariableOwners {
   }
 
   #isDecision(element: Element): boolean {
-    const sql = 'SELECT 1 FROM decisionInstances WHERE instance = ? AND elementInstance = ?';
-    return (
-      isOfType(element, 'BUSINESS_RULE_TASK') &&
-      this.database.prepare(sql).get(element.instance, element.key) !== undefined
-    );
+    if (!isOfType(element, 'BUSINESS_RULE_TASK')) return false;
+    const { instance, key } = element;
+    const tasks =
+      this.#decisionTasks.get(instance) ??
+      new Set(
+        this.database
+          .prepare<{ key: number }>(DECISION_TASKS)
+          .all(instance)
+          .map((row) => row.key),
+      );
+    this.#decisionTasks.set(instance, tasks);
+    return tasks.has(key);
   }
 
   #element(key: number | null | undefined): Element | undefined {

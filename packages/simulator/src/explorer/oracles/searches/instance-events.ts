@@ -81,7 +81,9 @@ function isSupported(event: Item, history: History): boolean {
   const hasThrown = (eventType: string) => (scope: Scope) =>
     scope.value.bpmnEventType === eventType &&
     scope.events.some(({ intent }) => intent === 'ELEMENT_ACTIVATED');
+  // An event that has gone on to its end listeners can really be canceled.
   const isThrowing = (scope: Scope) =>
+    !scope.events.some(({ intent }) => intent === 'ELEMENT_COMPLETING') &&
     /END_EVENT|THROW_EVENT/.test(scope.value.bpmnElementType) &&
     (hasThrown('ERROR')(scope) || hasThrown('ESCALATION')(scope));
   const hasSignal =
