@@ -235,6 +235,12 @@ describe('the reason why an element waits', () => {
     [{ kind: 'MULTI_INSTANCE', total: 2, done: 1, active: 1, withIncident: 0 }, /completed\|\|$/],
     [{ ...incident, errorType: 'UNHANDLED_ERROR_EVENT', listenerEventType: 'UNSPECIFIED' }, /\|Pay failed/],
     [{ kind: 'SUSPENDED', suspendedBy: null }, /\|Suspended\|/],
+    [{ ...task, dueDate: '2000-01-01T00:00:00Z' }, /is overdue.*\|Overdue, waiting for.*It was due/],
+    [{ ...task, dueDate: '9999-01-01T00:00:00Z' }, /^(?!.*verdue)/],
+    [
+      { kind: 'CALLED_PROCESS', waitsFor: { place: placeOf({ kind: 'MESSAGE', messageName: 'paid' }) } },
+      /\|Pay: Waiting for message ‘paid’\|/,
+    ],
   ])('is put into words for %j', (reason, words, place = {}) => {
     expect(Object.values(messageOf({ ...placeOf(reason), ...place }, context)).join('|')).toMatch(words);
   });

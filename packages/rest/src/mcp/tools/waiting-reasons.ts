@@ -15,13 +15,18 @@ export const getWaitingReasons: RunTool = async (operation, given, call) => {
     readonly hold?: HoldPurpose;
   };
   const { state } = (await callOperation(GET_INSTANCE, given, call)) as ProcessInstance;
-  const { subscriptions } = (await callOperation(SEARCH_MESSAGES, given, call)) as MessageOverview;
+  const { subscriptions, missingPermission } = (await callOperation(
+    SEARCH_MESSAGES,
+    given,
+    call,
+  )) as MessageOverview;
   return {
     state,
     ...(hold && { hold: holdReason(hold === 'EXPORT') }),
     waitingReasons: items.slice(0, MAX_TOOL_WAITING_REASONS),
     totalWaitingReasons: items.length,
     nearMisses: subscriptions.flatMap(({ nearMisses }) => nearMisses.map(explained)),
+    ...(missingPermission !== undefined && { missingPermissionForNearMisses: missingPermission }),
   };
 };
 
