@@ -115,7 +115,7 @@ export function Variables({
                 </div>
                 {shown.filter((variable) => isInScope(variable) && !isFolded(variable)).map(rowOf)}
                 {folded.length > 0 && (
-                  <details class="same" open={wanted !== ''}>
+                  <details class="same" open={text.trim() !== ''}>
                     <summary>
                       <Icon name="right" size={10} />
                       Connector details: {folded.map(({ name }) => name).join(', ')}
