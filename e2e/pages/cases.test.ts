@@ -164,6 +164,45 @@ describe.skipIf(CHROMIUM === undefined)('cases in the monitor', { timeout: 120_0
     expect((await started).postDataJSON().filter.processInstanceKey.$in).toHaveLength(1);
   });
 
+  it('lists each case once, and selects only the listed instances', async () => {
+    const models = modelToXml(`process trip
+      begin: startEvent
+      call: callActivity calls=booking
+      g1: begin -> call
+    process booking
+      first: startEvent
+      book: serviceTask type=book
+      g2: first -> book`);
+    await deployed(server, models, 'trip.bpmn', headers);
+    for (const variables of [{ name: 'Schroeder' }, { name: 'Ute Schröder' }])
+      await post('/process-instances', { processDefinitionId: 'trip', variables });
+    const page = await signIn('root', '/processes?q=Schroeder');
+    const processes = () =>
+      expect.poll(() => page.locator('[data-row] .c-process').allInnerTexts(), { timeout: 20_000 });
+    await processes().toEqual(['trip', 'trip']);
+    expect(await page.locator('[data-row] mark').allInnerTexts()).toEqual(['Schroeder', 'Schröder']);
+
+    await page.getByRole('checkbox', { name: 'Select all' }).check();
+    await button(page, 'Cancel…').click();
+    await page.route(/\/cancellation$/, (route) => route.abort());
+    const started = page.waitForRequest(/\/v2\/process-instances\/cancellation$/);
+    await page.getByRole('dialog').locator('footer .danger').click();
+    expect((await started).postDataJSON().filter.processInstanceKey.$in).toHaveLength(1);
+
+    await page.reload();
+    await button(page, 'List its called instances too').click();
+    await processes().toHaveLength(4);
+  });
+
+  it.each(['?process=Claim', '?q=process%3AClaim'])(
+    'offers the process in other capitals for %s',
+    async (query) => {
+      const page = await signIn('rita', `/processes${query}`);
+      await page.locator('p', { hasText: 'Did you mean' }).getByRole('link', { name: 'claim' }).click();
+      await page.locator('[data-row] .c-case', { hasText: ANA }).waitFor();
+    },
+  );
+
   it('shows variables whole, copies them, and links documents', async () => {
     const page = await signIn('olga', `/processes/${key}`);
     const copied = async (name) => {
@@ -198,21 +237,19 @@ describe.skipIf(CHROMIUM === undefined)('cases in the monitor', { timeout: 120_0
   it('begins a fix with the value that the error names', async () => {
     const page = await signIn('olga', `/processes/${key}`);
     await button(page, 'Fix and retry…').click();
-    await expect
-      .poll(() => page.locator('label:has(:focus)').allInnerTexts())
-      .toEqual([expect.stringMatching(/^order\b/)]);
+    const total = page.getByRole('dialog').getByLabel('order.total');
+    await total.and(page.locator(':focus')).waitFor();
     await page.keyboard.type('5');
-    expect(await page.locator(':focus').inputValue()).toBe('{\n  "id": 1,\n  "total": 5\n}');
+    expect(await total.inputValue()).toBe('5');
   });
 
-  it('tells a reader on a phone which permissions are missing', async () => {
+  it('offers a reader on a phone no change', async () => {
     const page = await signIn('rita', `/processes/${key}`, NARROW);
     await page.locator('.document', { hasText: /taxi\.pdf.*READ on DOCUMENT/ }).waitFor();
     await unfold(page, 'Actions');
-    for (const name of ['Fix and retry…', 'Edit…', 'Add…', 'Play', 'Move tokens…', 'Migrate…', 'Cancel…'])
-      expect(await button(page, name).getAttribute('title'), name).toMatch(/_PROCESS_INSTANCE/);
+    for (const name of ['Fix and retry…', 'Edit…', 'Add…', 'Move tokens…', 'Migrate…', 'Cancel…'])
+      expect(await button(page, name).count(), name).toBe(0);
     await page.keyboard.press('r');
-    await page.getByText('UPDATE_PROCESS_INSTANCE').waitFor();
     expect(await page.getByRole('dialog').count()).toBe(0);
     expect(await widerThanScreen(page)).toEqual([]);
   });

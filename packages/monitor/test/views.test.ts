@@ -3,12 +3,7 @@ import { fire, mockObservers, NOW, page, pass, reloadPage, renderHook } from './
 import { getEventListeners } from 'node:events';
 import { describe, expect, it, vi } from 'vitest';
 import { resultText, valuesText } from '../src/decisions/result.js';
-import {
-  prettyJson,
-  typeChangeOf,
-  validationErrorOf,
-  validationErrorOfVariables,
-} from '../src/format/json.js';
+import { prettyJson, validationErrorOf, validationErrorOfVariables } from '../src/format/json.js';
 import { messageOf, whileSuspended } from '../src/format/reasons.js';
 import {
   agoText,
@@ -127,13 +122,6 @@ it('says what is wrong with a typed value', () => {
     undefined,
   ]);
   expect(['', ' {}', '[]', '{'].filter(validationErrorOfVariables)).toEqual(['[]', '{']);
-  expect(['', 'null', '"a"', '1'].map((old) => typeChangeOf(old, '"1"'))).toEqual([
-    undefined,
-    undefined,
-    undefined,
-    'The quotes turn this value into a string.',
-  ]);
-  expect(['null', '1'].filter((text) => typeChangeOf('"a"', text))).toEqual(['1']);
 });
 
 describe('the reason why an element waits', () => {
@@ -235,6 +223,12 @@ describe('the reason why an element waits', () => {
     [{ kind: 'MULTI_INSTANCE', total: 2, done: 1, active: 1, withIncident: 0 }, /completed\|\|$/],
     [{ ...incident, errorType: 'UNHANDLED_ERROR_EVENT', listenerEventType: 'UNSPECIFIED' }, /\|Pay failed/],
     [{ kind: 'SUSPENDED', suspendedBy: null }, /\|Suspended\|/],
+    [{ ...task, dueDate: '2000-01-01T00:00:00Z' }, /is overdue.*\|Overdue, waiting for.*It was due/],
+    [{ ...task, dueDate: '9999-01-01T00:00:00Z' }, /^(?!.*verdue)/],
+    [
+      { kind: 'CALLED_PROCESS', waitsFor: { place: placeOf({ kind: 'MESSAGE', messageName: 'paid' }) } },
+      /\|Pay: Waiting for message ‘paid’\|/,
+    ],
   ])('is put into words for %j', (reason, words, place = {}) => {
     expect(Object.values(messageOf({ ...placeOf(reason), ...place }, context)).join('|')).toMatch(words);
   });

@@ -3,6 +3,7 @@ import type { Items, JobActivity, JobPolicy, JobType, ListedProblem } from '@gre
 import { CONNECTOR_NAMES } from '@grevy/api/connector-types';
 import { problemsOfJobType } from '@grevy/api/job-problems';
 import { formatUnchecked } from '@grevy/api/problem-words';
+import { containsWords } from '@grevy/api/search';
 import { useEffect, useState } from 'preact/hooks';
 import { counted } from '../format/numbers.js';
 import { formatRejection } from '../format/rejections.js';
@@ -14,7 +15,7 @@ import { usePolledQuery } from '../server/use-polled-query.js';
 import { useProblems } from '../server/use-problems.js';
 import { never } from '../server/use-query.js';
 import { NEEDS } from '../sign-in/needs.js';
-import { JobTypeRow, useMayChange } from './job-type-row.js';
+import { JobTypeRow } from './job-type-row.js';
 import { EditPolicy } from './policy-dialogs.js';
 import { useJobPolicies } from './policy-requests.js';
 import { useProposedTenant } from '../sign-in/tenants.js';
@@ -44,7 +45,6 @@ export function JobTypes({ query }: { query: URLSearchParams }) {
     if (open.value !== undefined) open.reload();
   }, [JSON.stringify(policies)]);
   const newScope = { ...NEW_SCOPE, tenantId: useProposedTenant() };
-  const mayAdd = useMayChange(NEEDS.suspendInstance(undefined));
   const warnings = new Set([
     ...[rejection, activity.rejection, problems.rejection].flatMap((each) =>
       each === undefined ? [] : formatRejection(each),
@@ -63,9 +63,9 @@ export function JobTypes({ query }: { query: URLSearchParams }) {
             value={filter}
             onInput={({ currentTarget }) => setFilter(currentTarget.value)}
           />
-          {mayAdd && policies !== undefined && (
+          {policies !== undefined && (
             <WriteButton
-              needs={[]}
+              needs={NEEDS.suspendInstance(undefined)}
               onClick={() => openDialog(<EditPolicy scope={newScope} policies={policies} isNew />)}
             >
               New policy…
@@ -117,10 +117,11 @@ function Table({ open, activity, problems, policies, filter, onChange }: TablePr
     return CONNECTOR_NAMES.has(type) && !isUsed && !policies.some(({ jobType }) => jobType === type);
   };
   const rankOf = (type: string) => (problemsByType.get(type)?.length ? 0 : isUnusedConnector(type) ? 2 : 1);
+  const hasWords = containsWords(filter);
   const types = [
     ...new Set([...policies.map(({ jobType }) => jobType), ...statuses.keys(), ...activities.keys()]),
   ]
-    .filter((type) => type.toLowerCase().includes(filter.toLowerCase()))
+    .filter((type) => hasWords(type))
     .sort((one, other) => rankOf(one) - rankOf(other));
   if (types.length === 0)
     return (

@@ -67,7 +67,10 @@ import type { IncidentGroupsQuery } from './incident-groups.js';
 import type { IncidentStatistics, IncidentStatisticsQuery } from './incident-statistics.js';
 import type { IncidentTrendQuery } from './incident-trend.js';
 import type { InstanceAtQuery } from './instance-at.js';
+import type { EventSender, EventSendersQuery } from './instance-events/event-senders.js';
 import type { FoundEvents, InstanceEventsQuery } from './instance-events/instance-events.js';
+import type { MissedMessage, MissedMessagesQuery } from './instance-events/missed-messages.js';
+import type { InstanceOutcome, InstanceOutcomesQuery } from './instance-outcomes.js';
 import type { InstanceHistoryQuery } from './instance-history.js';
 import type { InstanceRecords, InstanceRecordsQuery } from './instance-records.js';
 import type { InstanceStepsQuery } from './instance-steps.js';
@@ -90,6 +93,7 @@ import type { SequenceFlowsQuery } from './sequence-flows.js';
 import type { StartForm, StartFormQuery } from './start-form.js';
 import type { StoppedSchedule } from './problems/stopped-schedules.js';
 import type { ShownFieldsQuery } from './shown-fields.js';
+import type { ChangedValue, ShownValuesQuery } from './shown-values.js';
 import type { StartTimersQuery } from './start-timers.js';
 import type { SubscriptionStatistics, SubscriptionStatisticsQuery } from './subscription-statistics.js';
 import type { TaskWorkloadQuery, WorkloadCounts } from './task-workload.js';
@@ -130,6 +134,9 @@ export interface Queries {
   readonly 'incident-statistics': QueryType<IncidentStatisticsQuery, IncidentStatistics>;
   readonly 'incident-trend': QueryType<IncidentTrendQuery, readonly IncidentTrendEntry[]>;
   readonly 'instance-at': QueryType<InstanceAtQuery, InstanceAt | undefined>;
+  readonly 'event-senders': QueryType<EventSendersQuery, readonly EventSender[]>;
+  readonly 'missed-messages': QueryType<MissedMessagesQuery, readonly MissedMessage[]>;
+  readonly 'instance-outcomes': QueryType<InstanceOutcomesQuery, readonly InstanceOutcome[]>;
   readonly 'instance-events': QueryType<InstanceEventsQuery, FoundEvents | undefined>;
   readonly 'instance-history': QueryType<InstanceHistoryQuery, HistoryPage>;
   readonly 'instance-records': QueryType<InstanceRecordsQuery, InstanceRecords | undefined>;
@@ -153,6 +160,7 @@ export interface Queries {
   readonly 'start-form': QueryType<StartFormQuery, StartForm>;
   readonly 'feed-installation': QueryType<object, string | undefined>;
   readonly 'shown-fields': QueryType<ShownFieldsQuery, readonly string[]>;
+  readonly 'shown-values': QueryType<ShownValuesQuery, readonly ChangedValue[]>;
   readonly 'start-timers': QueryType<StartTimersQuery, readonly StartTimer[]>;
   readonly 'subscription-statistics': QueryType<
     SubscriptionStatisticsQuery,

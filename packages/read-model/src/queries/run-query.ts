@@ -35,7 +35,10 @@ import { INCIDENT_GROUPS } from './incident-groups.js';
 import { INCIDENT_STATISTICS } from './incident-statistics.js';
 import { INCIDENT_TREND } from './incident-trend.js';
 import { INSTANCE_AT } from './instance-at.js';
+import { EVENT_SENDERS } from './instance-events/event-senders.js';
 import { INSTANCE_EVENTS } from './instance-events/instance-events.js';
+import { MISSED_MESSAGES } from './instance-events/missed-messages.js';
+import { INSTANCE_OUTCOMES } from './instance-outcomes.js';
 import { INSTANCE_FINGERPRINTS } from './instance-fingerprints.js';
 import { INSTANCE_HISTORY } from './instance-history.js';
 import { INSTANCE_RECORDS } from './instance-records.js';
@@ -61,6 +64,7 @@ import { SEQUENCE_FLOWS } from './sequence-flows.js';
 import { START_FORM } from './start-form.js';
 import { STOPPED_SCHEDULES } from './problems/stopped-schedules.js';
 import { SHOWN_FIELDS } from './shown-fields.js';
+import { SHOWN_VALUES } from './shown-values.js';
 import { START_TIMERS } from './start-timers.js';
 import { SUBSCRIPTION_STATISTICS } from './subscription-statistics.js';
 import { USAGE } from './usage.js';
@@ -101,6 +105,9 @@ export const QUERY_DEFINITIONS: { readonly [Name in keyof Queries]: DefinitionOf
   'incident-trend': INCIDENT_TREND,
   'instance-at': INSTANCE_AT,
   'instance-fingerprints': INSTANCE_FINGERPRINTS,
+  'event-senders': EVENT_SENDERS,
+  'missed-messages': MISSED_MESSAGES,
+  'instance-outcomes': INSTANCE_OUTCOMES,
   'instance-events': INSTANCE_EVENTS,
   'instance-history': INSTANCE_HISTORY,
   'instance-records': INSTANCE_RECORDS,
@@ -123,6 +130,7 @@ export const QUERY_DEFINITIONS: { readonly [Name in keyof Queries]: DefinitionOf
   'start-form': START_FORM,
   'feed-installation': FEED_INSTALLATION,
   'shown-fields': SHOWN_FIELDS,
+  'shown-values': SHOWN_VALUES,
   'start-timers': START_TIMERS,
   'subscription-statistics': SUBSCRIPTION_STATISTICS,
   usage: USAGE,

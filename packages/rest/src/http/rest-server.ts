@@ -48,7 +48,7 @@ import { badRequest, forbidden, notFound, Problem, readOnlyServer, unavailable }
 import type { RestServices } from '../rest-services.js';
 import { BrowserSignIn, type SessionSettings } from '../sign-in/browser-sign-in.js';
 import type { BrowserRequest } from '../sign-in/sign-in-method.js';
-import { Admission } from './admission.js';
+import { Admission, isFromPage } from './admission.js';
 import { sendFile } from './downloads.js';
 import { EventStreams } from './event-streams.js';
 import { GracefulShutdown } from './graceful-shutdown.js';
@@ -80,6 +80,8 @@ export interface RestServerSettings
   readonly isReadOnly: boolean;
   /** Where the files of the monitor are, which is served under `/operate`; undefined for none. */
   readonly pagesDirectory?: string | undefined;
+  /** Whether the monitor offers Play, which completes steps without asking; false by default. */
+  readonly hasPlay?: boolean;
   /** Other hosts whose images and pages forms may show. */
   readonly formOrigins?: readonly string[];
   /** Whether the operations on tenants are served; true by default. */
@@ -278,6 +280,7 @@ export class RestServer {
         serverUrl: () => address.baseUrl,
         tokenCookies: (token) => tokenCookies(token, request.headers, address),
         isFromThisMachine: () => isFromThisMachine(request, this.settings, this.#proxies),
+        isFromPage: isFromPage(request.headers, signIn),
         peer,
         sessionCookiesAfter: async (change) =>
           (await this.#browserSignIn?.cookiesAfter(change, browserRequest)) ?? [],

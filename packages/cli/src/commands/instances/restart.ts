@@ -5,7 +5,7 @@ import { DEFAULT_LISTED_ROWS } from '../../limits.js';
 import type { RestClient } from '../../rest/rest-client.js';
 import { counted } from '../../terminal/counted.js';
 import { printResult } from '../../terminal/output.js';
-import { applied, type BatchOptions, type Narrowed, runBatchOperation } from './batch-operation.js';
+import { type BatchOptions, type Narrowed, runBatchOperation, sendAll } from './batch-operation.js';
 import { selectInstances } from './instance-selection.js';
 import { INSTANCE_COLUMNS } from './instances.js';
 
@@ -54,7 +54,7 @@ export async function restart(
       async concerned(found) {
         const apply = async (row: ProcessInstance) =>
           previews.set(row.processInstanceKey, await send(row, 'restart-dry-run'));
-        leftOut = await applied(found, { apply, keyField: 'processInstanceKey' }, options);
+        leftOut = (await sendAll(found, apply, 'processInstanceKey', options)).failed;
         return found;
       },
       narrow(found) {

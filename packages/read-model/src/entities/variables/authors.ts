@@ -20,6 +20,8 @@ export interface Author {
   readonly actor: number | null;
   /** The job or the user task with which the value came. */
   readonly job: number | null;
+  /** The element instance that has written the value. */
+  readonly writer?: number | null;
 }
 
 export const UNKNOWN_AUTHOR: Author = { actor: null, job: null };
@@ -105,7 +107,7 @@ export class Authors {
 function isCorrection(command: AnyRecord | undefined): boolean {
   return (
     command?.valueType === 'VARIABLE_DOCUMENT' &&
-    (command.intent === 'CORRECT' || command.value.keepsMaskedValues)
+    (command.intent === 'CORRECT' || command.value.keepsMaskedValues || command.value.reportsResult)
   );
 }
 

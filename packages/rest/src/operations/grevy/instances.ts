@@ -47,6 +47,7 @@ import { listWithCases } from '../../process-instances/list-with-cases.js';
 import { listedVariables } from '../../process-instances/listed-variables.js';
 import { modificationOf } from '../../process-instances/modification.js';
 import { modifyInOwnRuns } from '../../process-instances/moves-in-own-runs.js';
+import { withOutcomes } from '../../process-instances/outcomes.js';
 import { badRequest, conflict, forbidden } from '../../problem.js';
 import { queryItems } from './query-items.js';
 import { READS_INSTANCES } from '../../permissions.js';
@@ -92,6 +93,8 @@ export const INSTANCE_OPERATIONS = [
           caseName: optional(searchText, ''),
           /** Words that the values of the instance contain. */
           contains: optional(searchText, ''),
+          /** Lists one instance of each case: the root if it matches. */
+          isOnePerCase: optional(flag, false),
           /** Variables of the process instance itself, or fields of them such as `customer.city`. */
           variableNames: optional(listOf(variablePath, MAX_VARIABLE_COLUMNS), []),
           sort: sortOf(...Object.values(INSTANCE_SORT_FIELDS)),
@@ -107,12 +110,18 @@ export const INSTANCE_OPERATIONS = [
         reasons: listOf(firstWaitingReason),
         caseSearch: nullable(caseSearch),
         valueSearch: nullable(valueSearch),
+        /** The matches that `isOnePerCase` has left out. */
+        omittedInstances: integer,
         variables: listOf(listedVariable),
       }),
     ),
-    handle: async ({ body: { reasonsOf, caseName, contains, variableNames, ...request } }, call) => {
+    handle: async (
+      { body: { reasonsOf, caseName, contains, isOnePerCase, variableNames, ...request } },
+      call,
+    ) => {
       if (reasonsOf > MAX_QUERIED_INSTANCES) throw tooMany(reasonsOf);
-      const list = await listWithCases(request, { caseName, contains }, call);
+      const cases = await listWithCases(request, { caseName, contains, isOnePerCase }, call);
+      const list = await withOutcomes(cases, call);
       const listedKeys = list.items.map(({ processInstanceKey }) => processInstanceKey);
       const result = { ...list, variables: await listedVariables(listedKeys, variableNames, call) };
       const running = result.items.filter(isRunning);
@@ -183,15 +192,16 @@ export const INSTANCE_OPERATIONS = [
     handle: async ({ path: { processInstanceKey }, query }, call) => {
       await entity('process-instances', processInstanceKey, call);
       const readModel = await call.readModel();
-      const found = await readModel.ask('instance-events', { processInstanceKey, ...query }, call.access);
+      const wanted = { processInstanceKey, ...query, nowMs: call.services.runtime.now() };
+      const found = await readModel.ask('instance-events', wanted, call.access);
       if (found === undefined) throw noSuch('process-instances', processInstanceKey);
-      const items = found.items.map((event) => ({
+      const items = found.items.map(({ sentKey: _sentKey, ...event }) => ({
         ...event,
         // A cut before the masking could leave the beginning of a masked value.
         text: event.text && summaryOf(event.text),
         variables: event.variables.flatMap(withChangedFields),
       }));
-      return { ...found, items };
+      return { items, earlierCursor: found.earlierCursor, omissions: found.omissions };
     },
   }),
   operation({
