@@ -1,7 +1,7 @@
 /** Which screen an address shows, and the places of dialogs and notices. */
 import { Fragment } from 'preact';
 import { useEffect } from 'preact/hooks';
-import { onLeave, useAddress } from './address.js';
+import { onLeave, toProcess, useAddress } from './address.js';
 import { Cluster } from './cluster/cluster.js';
 import { Connectors } from './connectors/connectors.js';
 import { DecisionPage } from './decisions/decision.js';
@@ -14,6 +14,7 @@ import { TopBar } from './frame/top-bar.js';
 import { Home } from './home/home.js';
 import { InstancePage } from './instance/instance.js';
 import { Instances } from './instances/instances.js';
+import { ProcessHint } from './instances/process-hint.js';
 import { JobTypes } from './job-types/job-types.js';
 import { Messages } from './messages/messages.js';
 import { OperationPage } from './operations/operation.js';
@@ -63,6 +64,7 @@ export function App() {
                 <main class="gate">
                   <h1>You cannot view this page</h1>
                   <p class="denied">{denied}</p>
+                  <DeniedProcessHint query={query} />
                 </main>
               )}
               {dialog !== null && <Fragment key={number}>{dialog}</Fragment>}
@@ -74,6 +76,15 @@ export function App() {
       </CurrentUser.Provider>
     </CanWrite.Provider>
   );
+}
+
+/** Whoever may read only some processes has no permission for a mistyped ID either. */
+function DeniedProcessHint({ query }: { query: URLSearchParams }) {
+  const typed = query.get('process');
+  if (typed === null) return null;
+  const addressOf = (id: string) =>
+    toProcess(id, query.get('q') ?? '', undefined, query.get('tenant') ?? undefined);
+  return <ProcessHint typed={typed} addressOf={addressOf} />;
 }
 
 function needsOf(screen: string, id: string | undefined, query: URLSearchParams): Needs {
