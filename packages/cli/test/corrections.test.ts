@@ -243,3 +243,11 @@ describe.each(['set-variables', 'set variables'])('grevy %s', (command) => {
     );
   });
 });
+
+it('shows a removed variable as removed in the events', async () => {
+  const key = await failed('removal', '', { coupon: 'C1' });
+  await grevy(`set-variables ${key} --unset coupon`);
+  await expect
+    .poll(async () => (await grevy(`instance ${key}`)).stdout, { timeout: 10_000 })
+    .toContain('removed coupon (was "C1")');
+});

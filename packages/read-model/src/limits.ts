@@ -445,6 +445,9 @@ export const MAX_EXPLAINED_CALLS = 20;
 
 /** The variables that one event lists, and the characters of the values of one page. The others are only counted. */
 export const MAX_VARIABLES_OF_EVENT = 50;
+
+/** An event shows an overwritten list as a whole if more of its parts than these have changed. */
+export const MAX_CHANGED_PARTS_OF_LIST = 10;
 export const MAX_EVENT_VALUES_LENGTH = 500_000;
 
 /** Submitted variables that a request shows. */

@@ -6,11 +6,13 @@ import { nullable, optional } from '../schema/schema.js';
 import { actor } from './actor.js';
 
 const eventVariable = object({
-  /** If only some fields of an object were changed, each is listed with its path, as in `customer.country`. */
+  /** If only parts of an object or a list were changed, each is listed with its path, as in `customer.country` or `items[2].qty`. */
   name: text,
   /** JSON text. */
   value: text,
   isTruncated: flag,
+  /** True if the variable or the field was removed. Its `value` is then `null`. */
+  isRemoved: optional(flag),
   /** Only for a variable that somebody has overwritten by hand. */
   former: nullable(object({ name: text, value: text, isTruncated: flag })),
 });

@@ -1,5 +1,5 @@
 /** What has happened in an instance and in those that it has called, in order, with dates and people. */
-import type { EventVariable, InstanceEvent, InstanceEvents } from '@grevy/api';
+import type { InstanceEvent, InstanceEvents } from '@grevy/api';
 import {
   formatScopes,
   eventsPath,
@@ -17,6 +17,7 @@ import { Time } from '../parts/time.js';
 import { useNames } from '../people/names.js';
 import { get } from '../server/request.js';
 import { type Concerns, useQuery } from '../server/use-query.js';
+import { valueLinesOf } from './event-values.js';
 
 const EVENTS_PER_STEP = 200;
 /** Characters of an event's variables that are shown before somebody unfolds them. */
@@ -127,22 +128,15 @@ function Event({ event, instanceKey, selected }: Omit<EventsProps, 'concerns'> &
 }
 
 /** One line, which unfolds to a line for each variable. */
-function Values({ event: { kind, variables, omittedVariables } }: { event: InstanceEvent }) {
+function Values({ event }: { event: InstanceEvent }) {
   const [isOpen, setOpen] = useState(false);
-  const lines = variables.map(lineOf);
-  if (omittedVariables > 0) lines.push(`Further variables: ${omittedVariables}`);
+  const lines = valueLinesOf(event);
   if (lines.length === 0) return null;
   return (
     <button type="button" class="event-values mono" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
-      {kind === 'VARIABLES_SET' ? 'set ' : 'with '}
       {isOpen ? lines.join('\n') : lines.join(', ').slice(0, SUMMARY_LENGTH)}
     </button>
   );
-}
-
-function lineOf({ name, value, isTruncated, former }: EventVariable): string {
-  const was = former === null ? '' : ` (was ${former.value}${former.isTruncated ? '…' : ''})`;
-  return `${name} = ${value}${isTruncated ? '…' : ''}${was}`;
 }
 
 async function latestEvents(key: string, wanted: WantedEvents, signal: AbortSignal): Promise<InstanceEvents> {

@@ -1,26 +1,33 @@
-/** Reduces an overwritten object to the fields that differ. Both values are already masked, and a changed hidden field is named too. */
+/** Reduces an overwritten object or list to the parts that differ. Both values are already masked, and a changed hidden field is named too. */
 import type { EventVariable } from '@grevy/api';
-import { documentEntries, type JsonDocument } from '@grevy/protocol';
+import { JSON_NULL, type JsonText } from '@grevy/protocol';
+import { JsonTree } from '@grevy/protocol/json-tree';
+import { formatVariablePath } from '@grevy/protocol/variable-path';
 import type { FoundVariable } from '@grevy/read-model';
 
-export function withChangedFields({ changedFields, ...variable }: FoundVariable): readonly EventVariable[] {
-  const { name, value, former, isTruncated } = variable;
-  if (former === null || isTruncated || former.isTruncated) return [variable];
-  if (!value.startsWith('{') || !former.value.startsWith('{')) return [variable];
-  const fields = new Map(documentEntries(value as JsonDocument));
-  const formerFields = new Map(documentEntries(former.value as JsonDocument));
-  // A removed field has no value to list.
-  if ([...formerFields.keys()].some((field) => !fields.has(field))) return [variable];
-  const isChanged = new Set(changedFields);
-  const changed = [...fields].flatMap(([field, fieldValue]) => {
-    const formerValue = formerFields.get(field);
-    if (!isChanged.has(field)) return [];
-    const path = { name: `${name}.${field}`, isTruncated };
-    return {
-      ...path,
-      value: fieldValue,
-      former: formerValue === undefined ? null : { ...path, value: formerValue },
-    };
-  });
-  return changed.length === 0 ? [variable] : changed;
+export function withChangedFields({
+  changedPaths = [],
+  ...variable
+}: FoundVariable): readonly EventVariable[] {
+  const { name, value, former, isRemoved } = variable;
+  // Masking hides even the null that stands in for a removed value.
+  if (isRemoved === true) return [{ ...variable, value: JSON_NULL }];
+  if (former === null || changedPaths.length === 0) return [variable];
+  const [after, before] = [new JsonTree(value as JsonText), new JsonTree(former.value as JsonText)];
+  const parts = new Map<string, EventVariable>();
+  for (const changed of changedPaths) {
+    // A path ends where a mask hides the rest of it.
+    let path = changed;
+    while (after.at(path) === undefined && before.at(path) === undefined) path = path.slice(0, -1);
+    if (path.length === 0) return [variable];
+    const part = { name: formatVariablePath([name, ...path]), isTruncated: false };
+    const [text, formerText] = [after.at(path)?.text, before.at(path)?.text];
+    parts.set(part.name, {
+      ...part,
+      value: text ?? JSON_NULL,
+      isRemoved: text === undefined || undefined,
+      former: formerText === undefined ? null : { ...part, value: formerText },
+    });
+  }
+  return [...parts.values()];
 }

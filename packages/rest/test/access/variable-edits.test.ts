@@ -218,3 +218,37 @@ it('says which running step keeps an old value, and refreshes it on request', as
   expect((await post(path, exact)).body).toMatchObject({ changes: [{ name: 'gross' }], skipped: ['coupon'] });
   expect((await activate('pay')).variables).toMatchObject({ account: NEW, coupon: 'SPRING' });
 });
+
+it('tells removed variables and fields as removed, and names the changed field of a list item', async () => {
+  const key = await start('review', { ...CASE, empty: null, iban: OLD, payee: { iban: { bank: 1 } } });
+  const edit = (...edits: object[]) => post(`/grevy/element-instances/${key}/variable-edits`, { edits });
+  const unset = (path: string) => ({ path, unset: true });
+  await edit(unset('coupon'), unset('customer.note'), unset('empty'), unset('iban'));
+  await edit({ path: 'items[2].phone', value: '040' }, { path: 'payee.iban.bank', value: 2 });
+  await edit({ path: 'key', value: null });
+  await edit(unset('key'));
+  const changes = async () =>
+    (await send(server, 'GET', `/grevy/process-instances/${key}/events`, { headers: ADMIN })).body.items
+      ?.filter(({ kind }) => kind === 'VARIABLES_SET')
+      .map(({ variables }) =>
+        variables
+          .map(
+            ({ name, value, isRemoved, former }) =>
+              `${name}: ${former.value} -> ${isRemoved ? 'removed' : value}`,
+          )
+          .sort(),
+      );
+  await expect
+    .poll(changes, { timeout: 10_000 })
+    .toEqual([
+      [
+        'coupon: "SPRING" -> removed',
+        'customer.note: "Hi" -> removed',
+        'empty: null -> removed',
+        `iban: ${HIDDEN} -> removed`,
+      ],
+      ['items[2].phone: "030 2" -> "040"', `payee.iban: ${HIDDEN} -> ${HIDDEN}`],
+      ['key: "k" -> null'],
+      ['key: null -> removed'],
+    ]);
+});

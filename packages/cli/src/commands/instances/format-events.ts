@@ -37,7 +37,8 @@ function linesOf(key: string, event: InstanceEvent, width: number): readonly str
   ];
 }
 
-function formatVariable({ name, value, former }: EventVariable): string {
+function formatVariable({ name, value, isRemoved, former }: EventVariable): string {
   const cut = (json: string) => cutToWidth(formatText(json), MAX_EVENT_VALUE_WIDTH);
-  return `${formatText(name)} = ${cut(value)}${former === null ? '' : ` (was ${cut(former.value)})`}`;
+  const change = isRemoved === true ? `removed ${formatText(name)}` : `${formatText(name)} = ${cut(value)}`;
+  return `${change}${former === null ? '' : ` (was ${cut(former.value)})`}`;
 }

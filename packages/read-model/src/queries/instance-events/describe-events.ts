@@ -7,6 +7,7 @@ import { placesOf } from './event-places.js';
 import { cursorOf, EVENT_SOURCES, type EventRow } from './event-rows.js';
 import { type EventContext, EventSources } from './event-sources.js';
 import { type FoundVariable, variablesOf } from './event-variables.js';
+import { type Removal, removalsIn, withRemovals } from './removed-variables.js';
 import type { Write } from './variable-owners.js';
 
 export interface FoundEvent extends InstanceEvent {
@@ -31,6 +32,7 @@ export function describeEvents(
   const subjects = events.map(({ instance, facts }) => ({ instance, ...facts }));
   const places = placesOf(database, tree, subjects);
   const after = positionBefore(database, rows);
+  const removals = new Map<number, ReadonlyMap<number, Removal>>();
   const variables = variablesOf(
     database,
     events.map(({ row, source, instance, facts }) => {
@@ -38,8 +40,11 @@ export function describeEvents(
       const writes = owners.writesOf(source, source === 'failure' ? row.position : row.key);
       // The variables of a called instance are copies.
       const areCopies = source === 'start' && instance.parent !== null;
+      const shown = allSteps ? writes : writes.filter(({ isInput }) => !isInput && !areCopies);
+      const removed = removals.get(instance.key) ?? removalsIn(database, instance.key);
+      removals.set(instance.key, removed);
       return {
-        writes: allSteps ? writes : writes.filter(({ isInput }) => !isInput && !areCopies),
+        writes: withRemovals(shown, removed, source === 'audit' ? row.key : undefined),
         isByHand: facts.kind === 'VARIABLES_SET',
       };
     }),

@@ -1,13 +1,20 @@
 /** Reads the values of each event of a page. A value that a command has left unchanged is not in the history. */
 import type { EventVariable } from '@grevy/api';
-import { documentEntries, type JsonDocument } from '@grevy/protocol';
-import { MAX_EVENT_VALUES_LENGTH, MAX_VARIABLES_OF_EVENT } from '../../limits.js';
+import { JSON_NULL, type JsonText, MAX_PATH_STEPS } from '@grevy/protocol';
+import { JsonTree } from '@grevy/protocol/json-tree';
+import type { PathStep } from '@grevy/protocol/variable-path';
+import { MAX_CHANGED_PARTS_OF_LIST, MAX_EVENT_VALUES_LENGTH, MAX_VARIABLES_OF_EVENT } from '../../limits.js';
 import type { Database } from '../../storage/sqlite.js';
-import type { Write } from './variable-owners.js';
+import type { VariableChange } from './removed-variables.js';
+
+type Path = readonly PathStep[];
 
 export interface FoundVariable extends EventVariable {
-  /** The fields in which an overwritten object differs. They are found before masking, which makes two hidden values look equal. */
-  readonly changedFields: readonly string[];
+  /**
+   * The parts in which an overwritten object or list differs. They are found before masking, which makes two hidden values look
+   * equal. A broker of 1.5 leaves them out.
+   */
+  readonly changedPaths?: readonly Path[];
 }
 
 export interface EventVariables {
@@ -16,13 +23,13 @@ export interface EventVariables {
 }
 
 /** The value that the variable `?1` got at the position `?2`, and the one before. */
-const VALUES = `SELECT (SELECT n.name FROM variables v JOIN names n ON n.id = v.name WHERE key = ?1) AS name, value, isTruncated FROM (
+const VALUES = `SELECT (SELECT n.name FROM variables v JOIN names n ON n.id = v.name WHERE key = ?1) AS name, since, value, isTruncated FROM (
   SELECT since, value, isTruncated FROM variables WHERE key = ?1 AND since <= ?2 UNION ALL
   SELECT * FROM (SELECT since, value, isTruncated FROM formerValues WHERE variable = ?1 AND since <= ?2 ORDER BY since DESC LIMIT 2))
   ORDER BY since DESC LIMIT 2`;
 
 interface WritesOfEvent {
-  readonly writes: readonly Write[];
+  readonly writes: readonly VariableChange[];
   /** Whether the former values are listed too. */
   readonly isByHand: boolean;
 }
@@ -36,34 +43,56 @@ export function variablesOf(database: Database, events: readonly WritesOfEvent[]
     const globalFirst = writes.toSorted(
       (one, other) => Number(one.scope !== null) - Number(other.scope !== null),
     );
-    for (const { key, since, scope } of globalFirst) {
+    for (const { key, since, scope, isRemoved = false } of globalFirst) {
       if (listed.length === MAX_VARIABLES_OF_EVENT || length >= MAX_EVENT_VALUES_LENGTH) break;
-      const [current, earlier] = database
-        .prepare<{ name: string; value: string; isTruncated: number }>(VALUES)
-        .all(key, since)
-        .map((row) => ({ ...row, isTruncated: row.isTruncated === 1 }));
-      if (current === undefined) continue;
+      const rows = database
+        .prepare<{ name: string; since: number; value: string; isTruncated: number }>(VALUES)
+        .all(key, since);
+      const [last, beforeLast] = rows.map(({ name, value, isTruncated }) => ({
+        name,
+        value,
+        isTruncated: isTruncated === 1,
+      }));
+      if (last === undefined) continue;
+      const current = isRemoved ? { name: last.name, value: JSON_NULL, isTruncated: false } : last;
+      // A removal may have written no value of its own.
+      const earlier = rows[0]?.since === since ? beforeLast : last;
       omitted -= 1;
       // An event keeps a local copy of each value that it passes on.
       const isSame = ({ name, value }: FoundVariable) => name === current.name && value === current.value;
-      if (!isByHand && scope !== null && listed.some(isSame)) continue;
+      if (!isByHand && !isRemoved && scope !== null && listed.some(isSame)) continue;
       const former = isByHand ? (earlier ?? null) : null;
       length += current.value.length + (former?.value.length ?? 0);
       listed.push({
         ...current,
+        isRemoved: isRemoved || undefined,
         former,
-        changedFields: former === null ? [] : changedFieldsOf(current, former),
+        changedPaths:
+          former === null || former.isTruncated || current.isTruncated
+            ? []
+            : changedPathsOf(
+                new JsonTree(current.value as JsonText),
+                new JsonTree(former.value as JsonText),
+                [],
+              ),
       });
     }
     return { listed, omitted };
   });
 }
 
-function changedFieldsOf(
-  ...values: readonly Pick<EventVariable, 'value' | 'isTruncated'>[]
-): readonly string[] {
-  if (values.some(({ value, isTruncated }) => isTruncated || !value.startsWith('{'))) return [];
-  const [current = [], former] = values.map(({ value }) => documentEntries(value as JsonDocument));
-  const formerFields = new Map(former);
-  return current.filter(([field, value]) => formerFields.get(field) !== value).map(([field]) => field);
+/** In a list of another length, the positions no longer say which items belong together. */
+function changedPathsOf(
+  current: JsonTree | undefined,
+  former: JsonTree | undefined,
+  path: Path,
+): readonly Path[] {
+  if (current?.text === former?.text) return [];
+  if (current === undefined || former === undefined || path.length >= MAX_PATH_STEPS - 1) return [path];
+  const areLists = current.isList && former.isList && current.children.size === former.children.size;
+  if (!areLists && !(current.isObject && former.isObject)) return [path];
+  const paths = [...new Set([...current.children.keys(), ...former.children.keys()])].flatMap((step) =>
+    changedPathsOf(current.children.get(step), former.children.get(step), [...path, step]),
+  );
+  return areLists && paths.length > MAX_CHANGED_PARTS_OF_LIST ? [path] : paths;
 }

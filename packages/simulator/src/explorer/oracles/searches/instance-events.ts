@@ -3,6 +3,7 @@
  * the events, the list of instances and "My requests" agree on how the case has ended.
  */
 import { type AnyRecord, keyToText, type RecordOf, type ValueType } from '@grevy/protocol';
+import { formatVariablePath } from '@grevy/protocol/variable-path';
 import { ADMINISTRATOR } from '../../product.js';
 import { definitionOf } from './entities/process-definitions.js';
 import { ancestorsOf, type Scope, scopesOf } from './entities/scopes.js';
@@ -180,33 +181,40 @@ function checkVariables(
   records: readonly RecordOf<'VARIABLE'>[],
 ): void {
   if (events.some(({ omittedVariables }) => omittedVariables !== 0)) return;
-  const changes = records.filter(({ intent }) => /CREATED|UPDATED/.test(intent));
+  const commandOf = ({ key, sourceRecordPosition }: RecordOf<'VARIABLE'>) => `${key} ${sourceRecordPosition}`;
+  const removals = new Set(records.filter(({ intent }) => intent === 'DELETED').map(commandOf));
+  // The value that a variable gets just before its removal is no change of its own.
+  const changes = records.filter(
+    (record) =>
+      record.intent === 'DELETED' ||
+      (/CREATED|UPDATED/.test(record.intent) && !removals.has(commandOf(record))),
+  );
   const names = new Set(changes.map(({ value }) => value.name));
-  // Lists and long values are not repeated as their records have them, and an overwritten object is listed by its fields.
+  // Lists and long values are not repeated as their records have them, and an overwritten object or list is listed by its parts.
   const isInexact = ({ intent, value }: RecordOf<'VARIABLE'>) =>
-    intent.includes('_') || value.value.startsWith('{') || value.value.length > WHOLE_VALUE_LENGTH;
+    intent.includes('_') || /^[{[]/.test(value.value) || value.value.length > WHOLE_VALUE_LENGTH;
   const inexact = new Set(changes.filter(isInexact).map(({ value }) => value.name));
-  const idOf = (name: string, value: string) => (inexact.has(name) ? name : `${name} = ${value}`);
+  const idOf = (name: string, value: string, isRemoved: boolean) =>
+    isRemoved ? `removed ${name}` : inexact.has(name) ? name : `${name} = ${value}`;
+  const idOfRecord = ({ intent, value }: RecordOf<'VARIABLE'>) =>
+    idOf(value.name, value.value, intent === 'DELETED');
+  const isPartOf = (path: string, name: string) =>
+    ['.', '['].some((mark) => path.startsWith(formatVariablePath([name]) + mark));
   const listed = events.flatMap((event) => {
-    const variables = itemsIn(event['variables']).map(({ name, value }) => ({
+    const variables = itemsIn(event['variables']).map(({ name, value, isRemoved }) => ({
       name: textIn(name),
-      value: textIn(value),
+      id: idOf(textIn(name), textIn(value), isRemoved === true),
     }));
-    const fields = variables.filter(({ name }) => !names.has(name));
-    const objects = new Set(
-      fields.map(({ name }) => [...names].find((each) => name.startsWith(`${each}.`)) ?? name),
-    );
-    return [
-      ...objects,
-      ...variables.filter(({ name }) => names.has(name)).map(({ name, value }) => idOf(name, value)),
-    ];
+    const parts = variables.filter(({ name }) => !names.has(name));
+    const wholes = new Set(parts.map(({ name }) => [...names].find((each) => isPartOf(name, each)) ?? name));
+    return [...wholes, ...variables.filter(({ name }) => names.has(name)).map(({ id }) => id)];
   });
-  const expected = groupsOf(changes, ({ value }) => idOf(value.name, value.value));
-  const ids = new Set(expected.map(([{ value }]) => idOf(value.name, value.value)));
+  const expected = groupsOf(changes, idOfRecord);
+  const ids = new Set(changes.map(idOfRecord));
   const invented = listed.find((id) => !ids.has(id));
   if (invented !== undefined) throw violation(query, 'has a variable without a record', invented);
   for (const group of expected) {
-    const id = idOf(group[0].value.name, group[0].value.value);
+    const id = idOfRecord(group[0]);
     const count = listed.filter((each) => each === id).length;
     const global = group.filter(({ value }) => value.scopeKey === value.processInstanceKey).length;
     if (count > group.length) throw violation(query, 'has a change of a variable twice', { id, events });

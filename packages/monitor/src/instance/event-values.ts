@@ -1,0 +1,24 @@
+/** The variables of an event in words. */
+import type { EventVariable, InstanceEvent } from '@grevy/api';
+
+/** The removed variables come last, because one verb introduces all the others. */
+export function valueLinesOf({ kind, variables, omittedVariables }: InstanceEvent): readonly string[] {
+  const verb = kind === 'VARIABLES_SET' ? 'set ' : 'with ';
+  return [
+    ...variables
+      .filter(({ isRemoved }) => isRemoved !== true)
+      .map((each, index) => `${index === 0 ? verb : ''}${each.name} = ${textOf(each)}${formerOf(each)}`),
+    ...variables
+      .filter(({ isRemoved }) => isRemoved === true)
+      .map((each) => `removed ${each.name}${formerOf(each)}`),
+    ...(omittedVariables > 0 ? [`Further variables: ${omittedVariables}`] : []),
+  ];
+}
+
+function textOf({ value, isTruncated }: Pick<EventVariable, 'value' | 'isTruncated'>): string {
+  return `${value}${isTruncated ? '…' : ''}`;
+}
+
+function formerOf({ former }: EventVariable): string {
+  return former === null ? '' : ` (was ${textOf(former)})`;
+}

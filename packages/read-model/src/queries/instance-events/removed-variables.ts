@@ -1,0 +1,48 @@
+/**
+ * Finds the event that has removed a variable. The engine first overwrites such a variable with what its scope sees from then on,
+ * unless it has that value already (spec 13 §9.7). That write is told as the removal.
+ */
+import type { Database } from '../../storage/sqlite.js';
+import { IS_VARIABLE_ENTRY, isOperation } from './event-rows.js';
+import type { Write } from './variable-owners.js';
+
+export interface VariableChange extends Pick<Write, 'key' | 'scope' | 'since'> {
+  readonly isRemoved?: boolean;
+}
+
+export interface Removal extends VariableChange {
+  /** The audit entry that is the event. Null if the removal has overwritten the variable, at the position `since`. */
+  readonly entry: number | null;
+}
+
+/** The entries of one command have the same time, and no other request lies between them. */
+const IS_OVERWRITTEN = `a.timestampMs = (SELECT timestampMs FROM auditLog WHERE key = a.key - d.since + v.since)
+  AND NOT EXISTS (SELECT 1 FROM commands INDEXED BY commandsByInstance
+  WHERE instance = ?1 AND valueType = 'VARIABLE_DOCUMENT' AND position > v.since AND position < d.since)`;
+
+/** The entries of one command's variables have consecutive keys, and the first of them is the event. */
+const FIRST_ENTRY = `SELECT key FROM auditLog l WHERE instance = ?1 AND key <= a.key AND NOT EXISTS (
+  SELECT 1 FROM auditLog WHERE key = l.key - 1 AND instance = ?1 AND ${IS_VARIABLE_ENTRY}) ORDER BY key DESC LIMIT 1`;
+
+/** An input that a migration has dropped has no entry. */
+const REMOVALS = `SELECT v.key, v.scope, iif(${IS_OVERWRITTEN}, v.since, d.since) AS since,
+    iif(${IS_OVERWRITTEN}, NULL, (${FIRST_ENTRY})) AS entry
+  FROM auditLog a CROSS JOIN droppedInputs d ON d.variable = a.entityKey CROSS JOIN variables v ON v.key = d.variable
+  WHERE a.instance = ?1 AND ${IS_VARIABLE_ENTRY} AND ${isOperation('DELETE')}`;
+
+export function removalsIn(database: Database, instance: number): ReadonlyMap<number, Removal> {
+  const rows = database.prepare<Removal>(REMOVALS).all(instance);
+  return new Map(rows.map((row) => [row.key, { ...row, isRemoved: true }]));
+}
+
+/** @param entry the audit entry that is the event, if it is one */
+export function withRemovals(
+  writes: readonly VariableChange[],
+  removals: ReadonlyMap<number, Removal>,
+  entry: number | undefined,
+): readonly VariableChange[] {
+  return [
+    ...writes.map((write) => ({ ...write, isRemoved: removals.get(write.key)?.since === write.since })),
+    ...[...removals.values()].filter((removal) => removal.entry === entry),
+  ];
+}
