@@ -164,6 +164,7 @@ it.each([
   ["Expected to cancel a process instance with key '1', but no such process was found", 'This instance has'],
   ["Expected to complete job with key '1', but no such job was found", 'This job has already ended.'],
   ["Expected to resolve incident with key '1', but no such incident was found", 'This incident is already'],
+  ["Expected to update variables for element with key '1', but no such element was found", 'This step or'],
 ])('%s', (message, words) => {
   expect(alreadyDoneText(message)).toContain(words);
 });

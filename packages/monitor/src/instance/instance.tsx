@@ -32,6 +32,7 @@ import {
 import { pictureOf } from './picture.js';
 import { type Timeline, timelineOf } from './timeline.js';
 import { TitleBar } from './title-bar.js';
+import { editableScopes, scopesOf } from './variable-scopes.js';
 import { Variables } from './variables.js';
 import { withArrivals, withJoins } from './waiting-joins.js';
 import { Why } from './why.js';
@@ -120,9 +121,16 @@ function Loaded({ instanceKey, query, facts, model, isModelForbidden }: LoadedPr
   const scopes = scopesOf(instanceKey, facts, moment, model);
   const processId = facts?.instance.processDefinitionId;
 
-  const target = { processInstanceKey: instanceKey, processId, nameOf: (id: string) => nameIn(model, id) };
+  const target = { processInstanceKey: instanceKey, processId };
   const edit = (isAdding: boolean) =>
-    openDialog(<EditVariables {...target} scopes={scopes} isAdding={isAdding} />);
+    openDialog(
+      <EditVariables
+        {...target}
+        nameOf={(id) => nameIn(model, id)}
+        scopes={editableScopes(scopes, facts?.now)}
+        isAdding={isAdding}
+      />,
+    );
   const fix = (place: WaitState) => {
     const { reason } = place;
     if (reason.kind !== 'INCIDENT') return edit(false);
@@ -132,7 +140,16 @@ function Loaded({ instanceKey, query, facts, model, isModelForbidden }: LoadedPr
         : [],
     );
     const around = scopesAround(instanceKey, place, facts, scopes);
-    openDialog(<Fix {...target} scopes={around} place={{ ...place, reason }} others={others} />);
+    openDialog(
+      <Fix
+        {...target}
+        model={model}
+        callers={facts?.callers ?? []}
+        scopes={around}
+        place={{ ...place, reason }}
+        others={others}
+      />,
+    );
   };
   const isOffered = useOffer();
   const mayFix = isOffered(NEEDS.repairInstance(processId));
@@ -294,26 +311,6 @@ function changedVariables(
     ({ scopeKey, name }) => (times.get(nameOf(scopeKey, name)) ?? 0) > 1,
   );
   return new Set(changed?.map(({ variableKey }) => variableKey));
-}
-
-/** Of the process instance, and of every element instance that has variables of its own. */
-function scopesOf(
-  instanceKey: string,
-  facts: InstanceFacts | undefined,
-  moment: InstanceAt | undefined,
-  model: Model | undefined,
-): ReadonlyMap<string, string> {
-  const instance = facts?.instance;
-  const owners = new Set(moment?.variables.map(({ scopeKey }) => scopeKey));
-  return new Map([
-    [instanceKey, instance?.processDefinitionName ?? instance?.processDefinitionId ?? ''],
-    ...(moment?.elements ?? [])
-      .filter(({ elementInstanceKey }) => owners.has(elementInstanceKey))
-      .map(({ elementInstanceKey, elementId }): [string, string] => [
-        elementInstanceKey,
-        nameIn(model, elementId),
-      ]),
-  ]);
 }
 
 function connectorScopeKeysOf(moment: InstanceAt | undefined, model: Model | undefined): ReadonlySet<string> {

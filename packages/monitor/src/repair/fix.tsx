@@ -1,9 +1,17 @@
 /** Fix and retry: edit the values of the case that a failed step reads, see the result, then try again. */
-import type { CorrectionPreview, Incident, SearchPage, Variable, WaitState } from '@grevy/api';
+import type {
+  CallingInstance,
+  CorrectionPreview,
+  Incident,
+  SearchPage,
+  Variable,
+  WaitState,
+} from '@grevy/api';
 import { incidentInPlainWords, isOutOfRetries } from '@grevy/api/plain-words';
 import { isOverridable } from '@grevy/protocol/correction-words';
 import { formatVariablePath } from '@grevy/protocol/variable-path';
 import { useRef, useState } from 'preact/hooks';
+import type { Model } from '../diagram/model.js';
 import { ActionFoot } from '../dialogs/action-foot.js';
 import { callText } from '../format/commands.js';
 import { counted } from '../format/numbers.js';
@@ -26,6 +34,7 @@ import {
   isRejectedInPreview,
   reasonOf,
 } from './edit-preview.js';
+import { modelsOfCallers, nameAmong } from './element-names.js';
 import {
   correctionOf,
   type IncidentReason,
@@ -48,10 +57,12 @@ interface FixProps {
   readonly place: WaitState & { readonly reason: IncidentReason };
   /** The incidents of the other instances of the element, such as further loop items. */
   readonly others: readonly IncidentReason[];
-  readonly nameOf: (elementId: string) => string;
+  readonly model: Model | undefined;
+  readonly callers: readonly CallingInstance[];
 }
 
-export function Fix({ processInstanceKey, processId, scopes, place, others, nameOf }: FixProps) {
+export function Fix({ processInstanceKey, processId, scopes, place, others, model, callers }: FixProps) {
+  const ofCallers = useQuery(processInstanceKey, () => modelsOfCallers(callers), never).value ?? [];
   const { reason } = place;
   const name = place.elementName;
   const [hasOthers, setHasOthers] = useState(false);
@@ -162,7 +173,7 @@ export function Fix({ processInstanceKey, processId, scopes, place, others, name
       />
       <EditPreview
         preview={preview}
-        nameOf={nameOf}
+        nameOf={(elementId) => nameAmong(model, ofCallers, elementId)}
         refreshesCopies={refreshCopies}
         onRefreshCopies={edits.length > 0 ? setRefreshCopies : undefined}
         onReload={() => {

@@ -1,0 +1,34 @@
+/** The names of the scopes of an instance's variables, by their keys. */
+import type { InstanceAt } from '@grevy/api';
+import { type Model, nameIn } from '../diagram/model.js';
+import type { InstanceFacts } from './instance-facts.js';
+
+/** Of the process instance, and of every element instance that has variables of its own. */
+export function scopesOf(
+  instanceKey: string,
+  facts: InstanceFacts | undefined,
+  moment: InstanceAt | undefined,
+  model: Model | undefined,
+): ReadonlyMap<string, string> {
+  const instance = facts?.instance;
+  const owners = new Set(moment?.variables.map(({ scopeKey }) => scopeKey));
+  return new Map([
+    [instanceKey, instance?.processDefinitionName ?? instance?.processDefinitionId ?? ''],
+    ...(moment?.elements ?? [])
+      .filter(({ elementInstanceKey }) => owners.has(elementInstanceKey))
+      .map(({ elementInstanceKey, elementId }): [string, string] => [
+        elementInstanceKey,
+        nameIn(model, elementId),
+      ]),
+  ]);
+}
+
+/** The history keeps the variables of the elements that have ended, but the engine no longer has them. */
+export function editableScopes(
+  scopes: ReadonlyMap<string, string>,
+  now: InstanceAt | undefined,
+): ReadonlyMap<string, string> {
+  const ended = now?.elements.filter(({ state }) => state !== 'ACTIVE');
+  const endedKeys = new Set(ended?.map(({ elementInstanceKey }) => elementInstanceKey));
+  return new Map([...scopes].filter(([key]) => !endedKeys.has(key)));
+}
