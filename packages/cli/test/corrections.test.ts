@@ -251,3 +251,16 @@ it('shows a removed variable as removed in the events', async () => {
     .poll(async () => (await grevy(`instance ${key}`)).stdout, { timeout: 10_000 })
     .toContain('removed coupon (was "C1")');
 });
+
+it('says that a masked value cannot be compared, whatever is expected', async () => {
+  const key = await failed('guard', '', { payee: { iban: 'DE02' }, total: 1 });
+  const stderrOf = async (flags: string) => (await grevy(`set-variables ${key} ${flags}`)).stderr;
+  for (const value of ['DE02', '(hidden)', '12'])
+    expect(await stderrOf(`--set total=2 --expect payee.iban=${value}`)).toContain(
+      "'payee.iban' is masked, wholly",
+    );
+  expect(await stderrOf('--set total=2 --expect payee={"iban":"(hidden)"}')).toContain("'payee' is masked");
+  const right = await stderrOf('--set payee.iban=DE03 --expect payee.iban=DE02');
+  expect(right).toContain('a masked value cannot be compared');
+  expect(await stderrOf('--set payee.iban=DE03 --expect payee.iban=DE99')).toBe(right);
+});

@@ -55,7 +55,7 @@ export type CorrectionReason =
       readonly problem: PathProblem;
     }
   | { readonly kind: 'OVERLAPPING_EDITS'; readonly path: string; readonly otherPath: string }
-  | { readonly kind: 'UNEXPECTED_VALUE'; readonly path: string }
+  | { readonly kind: 'UNEXPECTED_VALUE'; readonly path: string; readonly isMasked?: true }
   | {
       readonly kind: 'AMBIGUOUS_NAME';
       readonly name: string;

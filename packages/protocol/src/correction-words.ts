@@ -59,7 +59,9 @@ function explain(reason: CorrectionReason, syntax: OptionSyntax | undefined): st
     case 'OVERLAPPING_EDITS':
       return `'${reason.path}' and '${reason.otherPath}' overlap. Change each value once`;
     case 'UNEXPECTED_VALUE':
-      return `'${reason.path}' no longer has the expected value. Read it again, and repeat the edit if it is still right`;
+      return reason.isMasked === true
+        ? `'${reason.path}' is masked, wholly or in part, and a masked value cannot be compared. Expect another value, or none`
+        : `'${reason.path}' no longer has the expected value. Read it again, and repeat the edit if it is still right`;
     case 'AMBIGUOUS_NAME': {
       const { name, scopes, isAcrossIncidents } = reason;
       const places = scopes.map((scope) => `in ${formatScope(scope)}`).join(' and ');

@@ -8,6 +8,7 @@ import { givenKey } from '@grevy/gateway';
 import { CorrectionError, type GivenEdit } from '@grevy/gateway/commands/edit-variables';
 import type { CorrectionReport } from '@grevy/protocol/correction-report';
 import { groupBy } from '@grevy/protocol/group-by';
+import { PLACEHOLDER } from '@grevy/protocol/masked-placeholder';
 import type { Call } from '../call.js';
 import { forbidden, invalidArgument } from '../problem.js';
 import { seesAllValues, shownVariables } from './shown-variables.js';
@@ -46,7 +47,12 @@ export async function editsForEngine(
     if (stored.length === 0) return { ...edit, expected: undefined };
     if (masked === undefined) return edit;
     if (!stored.every((each) => looksLike(each.value.textAt(each.path), expected)))
-      throw new CorrectionError(intent, 'INVALID_STATE', { kind: 'UNEXPECTED_VALUE', path });
+      throw new CorrectionError(intent, 'INVALID_STATE', {
+        kind: 'UNEXPECTED_VALUE',
+        path,
+        // Somebody who expects the placeholder has seen the mask, so another part of the value has changed.
+        ...(!expected.includes(PLACEHOLDER) && { isMasked: true }),
+      });
     return { ...edit, expected: masked.value.real?.at(masked.path)?.text };
   });
 }

@@ -1,6 +1,8 @@
 /** `--set`, `--unset` and `--expect`: edits of variables by path, and the rule that gives their text a type. */
 import { shellWord } from '@grevy/api/shell-word';
 import { MAX_VARIABLE_EDITS } from '@grevy/protocol';
+import { formatCorrectionReason } from '@grevy/protocol/correction-words';
+import { PLACEHOLDER } from '@grevy/protocol/masked-placeholder';
 import {
   formatVariablePath,
   isWithin,
@@ -63,7 +65,7 @@ export class EditArguments {
     return [...this.#sets.map(({ path }) => path), ...this.#unsets];
   }
 
-  /** @throws UsageFailure if a text does not fit the type of its field, or has two meanings */
+  /** @throws UsageFailure if a text does not fit the type of its field, or has two meanings, or if a masked value is only expected */
   async typed(typesAt: TypesAt): Promise<readonly Edit[]> {
     const valuesOf = async (assignments: readonly Assignment[]) => {
       const values = new Map<string, string>();
@@ -74,6 +76,11 @@ export class EditArguments {
         );
       return values;
     };
+    for (const { path, text } of this.#expectations)
+      if (!this.#isEdited(path) && (text.includes(PLACEHOLDER) || (await typesAt(path)).has('masked'))) {
+        const reason = { kind: 'UNEXPECTED_VALUE', path: formatVariablePath(path), isMasked: true } as const;
+        throw new UsageFailure(`Nothing was changed. ${formatCorrectionReason(reason)}`);
+      }
     const values = await valuesOf(this.#sets);
     const expected = await valuesOf(this.#expectations);
     const edited = this.paths.map(formatVariablePath);
