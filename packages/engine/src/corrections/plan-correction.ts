@@ -3,6 +3,7 @@ import type { MultiInstanceBody } from '@grevy/bpmn';
 import { EMPTY_DOCUMENT, type Key, type ValueOf } from '@grevy/protocol';
 import type { ElementContext } from '../elements/element.js';
 import type { Processing } from '../kernel/processing.js';
+import type { Rejection } from '../kernel/rejection.js';
 import { MAX_UNSELECTED_CORRECTION_SHARE } from '../limits.js';
 import { ChangePlan, type Writes } from './plan/change-plan.js';
 import { estimatedBytesOf, type Write } from './changes.js';
@@ -93,7 +94,7 @@ export function planFurtherCopies(
   steps: readonly FailedStep[],
   { refreshesCopies, isForced }: ValueOf<'VARIABLE_DOCUMENT'>,
   settled: CorrectionPlan,
-): ChangePlan | CorrectionRejection {
+): ChangePlan | Rejection {
   const given = [...settled.writes.values()]
     .flatMap((writes) => [...writes.values()])
     .filter(({ isGiven }) => isGiven)

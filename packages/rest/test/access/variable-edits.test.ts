@@ -252,3 +252,18 @@ it('tells removed variables and fields as removed, and names the changed field o
       ['key: null -> removed'],
     ]);
 });
+
+it('refreshes no copy for a caller who may not update a called process that has one', async () => {
+  const { key } = await failed();
+  const path = `/grevy/element-instances/${key}/variable-edits`;
+  const otto = caller('otto', { [UPDATE]: ['order'], [READ]: ['order'] });
+  const edits = [{ path: 'customer.note', value: 'Hello' }];
+  expect(await post(path, { edits, refreshCopies: true }, otto)).toMatchObject({
+    status: 403,
+    body: { detail: expect.stringMatching(/UPDATE_PROCESS_INSTANCE.*notice/) },
+  });
+  expect((await post(path, { edits }, otto)).body).toMatchObject({
+    changes: [{ kind: 'REPLACED', path: 'customer.note' }],
+    kept: [{ kind: 'CALLED_PROCESS', elementId: 'notice' }],
+  });
+});

@@ -8,7 +8,9 @@ import type { ElementContext } from '../../elements/element.js';
 import { ELEMENTS } from '../../elements/registry.js';
 import { contextOf } from '../../elements/transitions.js';
 import type { Processing } from '../../kernel/processing.js';
+import type { Rejection } from '../../kernel/rejection.js';
 import { MAX_UNSELECTED_CORRECTION_SHARE, MAX_VISITED_CORRECTION_SCOPES } from '../../limits.js';
+import { forbidden, onProcess } from '../../permissions/guarded.js';
 import { type ChangedScope, changeScope } from './changed-scope.js';
 import { estimatedBytesOf, type Write } from '../changes.js';
 import type { GivenVariable } from '../edited-values.js';
@@ -67,7 +69,7 @@ export class ChangePlan implements Writes {
     }
   }
 
-  static of(processing: Processing, request: ChangeRequest): ChangePlan | CorrectionRejection {
+  static of(processing: Processing, request: ChangeRequest): ChangePlan | Rejection {
     const { expressionBudget } = processing;
     const plan = new ChangePlan(processing, request);
     const refreshesAll = request.refreshes === 'ALL';
@@ -81,6 +83,8 @@ export class ChangePlan implements Writes {
       return plan;
     }
     plan.#visitOthers();
+    const denial = plan.#missingPermission();
+    if (denial !== undefined) return denial;
     if (!plan.kept.hasUnvisitedScopes) return plan;
     return new CorrectionRejection({ kind: expressionBudget.isSpent ? 'BUDGET_SPENT' : 'TOO_MANY_SCOPES' });
   }
@@ -88,6 +92,15 @@ export class ChangePlan implements Writes {
   /** For the scopes around the selected steps and the given variables. */
   scopeAt(key: Key): ChangedScope | undefined {
     return this.#scopes.get(key);
+  }
+
+  /** A request to refresh all copies must not leave out those of a called process. The report would name that process too. */
+  #missingPermission(): Rejection | undefined {
+    const permittedIds = this.processing.permittedProcessIds('UPDATE_PROCESS_INSTANCE');
+    const denied = [...this.#scopes.values()].find(
+      ({ scope, own }) => own.length > 0 && permittedIds?.includes(scope.value.bpmnProcessId) === false,
+    );
+    return denied && forbidden(onProcess('UPDATE_PROCESS_INSTANCE', denied.scope.value));
   }
 
   /** Once a source has changed, a later correction could no longer tell the copies of other failed steps from a worker's changes. */
