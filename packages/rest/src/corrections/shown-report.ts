@@ -4,6 +4,7 @@ import { keyToText, type VariableChange } from '@grevy/protocol';
 import type { CorrectionReport, ReportedChange } from '@grevy/protocol/correction-report';
 import { formatVariablePath } from '@grevy/protocol/variable-path';
 import type { Call } from '../call.js';
+import { guessedVariables } from './guessed-variables.js';
 import { shownStep } from './shown-steps.js';
 import { mayRead, seesAllValues, type SentValues, shownVariables } from './shown-variables.js';
 
@@ -19,14 +20,15 @@ export async function shownReport(
     return [];
   });
   // If a value that equals the stored one were reported as no change, a dry run would confirm guesses.
-  const hidesEquality =
-    !seesAllValues(call) &&
-    report.edits.some(
-      ({ part }) => part === undefined || variables[part.variable]?.before.isMaskedAt(part.path) !== false,
-    );
+  const guessed = seesAllValues(call) ? [] : guessedVariables(report, variables, request);
+  const hidesEquality = guessed.length > 0;
   const changes: CorrectedVariable[] = [];
   for (const change of report.changes) {
-    const count = hidesEquality ? change.count : change.changedCount;
+    const mayConfirm =
+      change.kind === 'REFRESHED'
+        ? hidesEquality
+        : guessed.some((name) => (name ?? change.name) === change.name);
+    const count = mayConfirm ? change.count : change.changedCount;
     if (count > 0) changes.push(await shownChange({ ...change, count }, call));
   }
   const kept = report.kept.flatMap(

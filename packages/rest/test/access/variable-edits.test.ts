@@ -267,3 +267,15 @@ it('refreshes no copy for a caller who may not update a called process that has 
     kept: [{ kind: 'CALLED_PROCESS', elementId: 'notice' }],
   });
 });
+
+it('reports no change for a placeholder that keeps its value, but always one for a real value', async () => {
+  const key = await start('payout', { ...CASE, iban: 'DE44500105175407324931' });
+  const tried = async (customer: object) => {
+    const variables = { customer: { ...CASE.customer, ...customer }, iban: '(hidden)' };
+    const { body } = await post(`/grevy/element-instances/${key}/variable-edits/dry-run`, { variables });
+    return [...body.changes, ...body.kept].map(({ kind, name }) => `${kind} ${name}`);
+  };
+  expect(await tried({ iban: '(hidden)' })).toEqual([]);
+  expect(await tried({ iban: '(hidden)', note: 'Hello' })).toEqual(['REPLACED customer']);
+  for (const iban of [OLD, NEW]) expect(await tried({ iban })).toEqual(['REPLACED customer', 'COPY account']);
+});

@@ -1,0 +1,45 @@
+/** Finds the variables in which a request gives a value of its own for one that the caller cannot see (spec 13 §9.7). */
+import { documentEntries, MAX_PATH_STEPS } from '@grevy/protocol';
+import type { CorrectionReport } from '@grevy/protocol/correction-report';
+import { groupBy } from '@grevy/protocol/group-by';
+import { JsonTree } from '@grevy/protocol/json-tree';
+import type { SentValues, ShownVariable } from './shown-variables.js';
+
+/** Their names. Undefined stands for a variable that is too large for the report, or that the caller may not read. */
+export function guessedVariables(
+  { edits }: CorrectionReport,
+  variables: readonly (ShownVariable | undefined)[],
+  { variables: global, localVariables = [] }: SentValues,
+): readonly (string | undefined)[] {
+  const documents = [global ?? [], localVariables.map((local) => local.variables)].flat();
+  const wholes = groupBy(
+    documents.flatMap((document) => documentEntries(document)),
+    ([name]) => name,
+  );
+  return edits.flatMap(({ edit, part }) => {
+    const variable = part && variables[part.variable];
+    if (part === undefined || variable === undefined) return [undefined];
+    const { name, before } = variable;
+    if (!before.isMaskedAt(part.path)) return [];
+    const given = edit === undefined ? wholes.get(name) : undefined;
+    const isKept = given?.every(([, value]) =>
+      keepsMaskedParts(new JsonTree(value), before.shown, before.real),
+    );
+    return isKept === true ? [] : [name];
+  });
+}
+
+/** Whether the given value repeats each hidden part as it is shown, so that the stored one stays. */
+function keepsMaskedParts(
+  given: JsonTree | undefined,
+  shown: JsonTree | undefined,
+  real: JsonTree | undefined,
+  depth = 0,
+): boolean {
+  if (shown === undefined || real === undefined || depth > MAX_PATH_STEPS) return false;
+  if (shown.text === real.text) return true;
+  if (!shown.isObject && !shown.isList) return given?.text === shown.text;
+  return [...real.children].every(([step, child]) =>
+    keepsMaskedParts(given?.children.get(step), shown.children.get(step), child, depth + 1),
+  );
+}
