@@ -15,6 +15,7 @@ const OF_PROCESS = 'grevy.readModel.retentionOfProcess';
 
 const PERIODS = Object.entries(SETTINGS).filter(([, { type }]) => type.startsWith('duration'));
 const RETENTIONS = PERIODS.filter(([, { deletes }]) => deletes).map(([path]) => path);
+const OF_STARTS = ['grevy.starts.businessIdRetention', 'grevy.starts.idempotencyKeyRetention'];
 
 function load(yaml: string, environment = {}) {
   const directory = mkdtempSync(join(tmpdir(), 'grevy-retention-'));
@@ -27,13 +28,24 @@ function load(yaml: string, environment = {}) {
 test('every period that sounds as if it deleted data is a retention, or is known not to lose any', () => {
   const sounds = /retention|ttl|expir|delet|remov|purg|keeps|stays|older/i;
   const others = PERIODS.filter(([path, each]) => !each.deletes && sounds.test(path + each.documentation));
-  expect(others.map(([path]) => path).sort()).toEqual([
+  expect(
+    others
+      .map(([path]) => path)
+      .filter((path) => !OF_STARTS.includes(path))
+      .sort(),
+  ).toEqual([
     // The secret is read again.
     'camunda.secrets.cache.ttl',
     // These two say how soon data goes that has been deleted, or has expired, already.
     'grevy.data.erasureDeadline',
     'zeebe.broker.experimental.engine.messages.ttlCheckerInterval',
   ]);
+});
+
+test.each(OF_STARTS)('%s is rejected if its unit is in doubt', (path) => {
+  expect(() => load('', { [path]: '30' })).toThrow('Write 30d for days');
+  expect(() => load('', { [path]: '6M' })).toThrow('would mean minutes');
+  expect(() => load('', { [path]: '30d' })).not.toThrow();
 });
 
 test.each(RETENTIONS)('%s deletes nothing if its unit is in doubt', (path) => {

@@ -312,6 +312,7 @@ export const PROCESSING_SETTINGS = {
     topic: 'engine',
     field: 'partitions.engine.idempotencyKeyRetentionMs',
     default: DEFAULT_IDEMPOTENCY_KEY_RETENTION_MS,
+    rejectsDoubtfulUnit: true,
     ...POSITIVE,
     documentation:
       'How long a start with an `Idempotency-Key` can be repeated. Give all brokers the same value.',
@@ -320,6 +321,7 @@ export const PROCESSING_SETTINGS = {
     topic: 'engine',
     field: 'partitions.engine.businessIdRetentionMs',
     default: 0,
+    rejectsDoubtfulUnit: true,
     min: 0,
     documentation:
       'How long after a start request its business ID is rejected in other start requests of the process and tenant, even if the instance has ended. 0 turns this off. Give all brokers the same value.',

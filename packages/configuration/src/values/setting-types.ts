@@ -121,13 +121,16 @@ export function decimal<Field extends string = never>(
 
 /** Milliseconds, as are the limits and a default that is a number. A period after which data is deleted is a `retention`. */
 export function duration<Field extends string = never>(
-  entry: Entry<Field> & Bounds & { readonly default: string | number },
+  entry: Entry<Field> & Bounds & { readonly default: string | number; readonly rejectsDoubtfulUnit?: true },
 ): Setting<number, Field> {
   const schema = { type: ['string', 'integer'] };
   const defaultText = textOf(entry.default, formatDuration);
-  return setting(entry, 'duration', parseDurationMs(defaultText), defaultText, schema, (raw) =>
-    bounded(parseDurationMs(oneText(raw, 'a duration')), entry, isoDuration),
-  );
+  return setting(entry, 'duration', parseDurationMs(defaultText), defaultText, schema, (raw) => {
+    const given = oneText(raw, 'a duration');
+    const advice = entry.rejectsDoubtfulUnit && adviceOnPeriod(given);
+    if (advice !== undefined) throw new ValueFailure(advice);
+    return bounded(parseDurationMs(given), entry, isoDuration);
+  });
 }
 
 /**
