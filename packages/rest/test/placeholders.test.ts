@@ -51,6 +51,9 @@ const EMPTY_LITERALS = {
   'process-instances/list-with-cases.ts': { text: NO_RESPONSE },
   'process-instances/migration-dry-run.ts': { 'rejections fingerprints': EMPTY_CASE },
   'process-instances/modification.ts': { elementId: NO_RESPONSE },
+  'process-instances/restart.ts': {
+    'differences elementId elementIds isRepeated refusals restartedAs': EMPTY_CASE,
+  },
   'requests/own-requests.ts': { nextCursor: 'The last page has no next one.' },
   'rows.ts': { hasMoreTotalItems: EXACT_COUNT },
   'sign-in/claim-sources.ts': { 'isComplete values': NO_RESPONSE },

@@ -94,6 +94,11 @@ export const CHANGE_RULES: Rules = {
     'CreateProcessInstanceWithResult',
     'POST /process-instances',
   ),
+  ...each(
+    all(onInstance('READ_PROCESS_INSTANCE'), onInstance(CREATE)),
+    `POST /grevy${INSTANCE}/restart`,
+    `POST /grevy${INSTANCE}/restart-dry-run`,
+  ),
   ...each(onInstance('CANCEL_PROCESS_INSTANCE'), 'CancelProcessInstance', `POST ${INSTANCE}/cancellation`),
   ...each(
     withCalled(onInstance(SUSPEND), undefined),

@@ -53,6 +53,7 @@ export const UNCHECKED_OPERATIONS: Readonly<Record<string, readonly string[]>> =
     'GET /grevy/process-instances/{processInstanceKey}/moment',
     'GET /grevy/process-instances/{processInstanceKey}/records',
     'GET /grevy/process-instances/{processInstanceKey}/restart',
+    'POST /grevy/process-instances/{processInstanceKey}/restart-dry-run',
     'POST /grevy/messages/search',
   ],
   'The oracle has no rules for which commands belong to this list.': [
