@@ -64,12 +64,11 @@ it('names a case by the next source if the first one is masked, or repeats a mas
   expect(masked('c-', ['claim*'])).toEqual({ items: [], isComplete: true });
 });
 
-it('names a called instance after its root, unless the name goes to other people', () => {
+it('names a called instance after its root', () => {
   database.exec(`BEGIN; UPDATE processInstances SET root = ${makeKey(1, 4)} WHERE startedMs = 4002`);
-  const nameOf = (rest) => cases(database, queryOf('c-4001', rest), FULL_ACCESS).items[0].caseName;
-  const names = [nameOf({}), nameOf({ ignoresRoots: true })];
+  const [{ caseName }] = cases(database, queryOf('c-4001'), FULL_ACCESS).items;
   database.exec('ROLLBACK');
-  expect(names).toEqual(['Ana Souza secret', 'C-4001']);
+  expect(caseName).toBe('Ana Souza secret');
 });
 
 it('takes the matches of several read models in turns', async () => {

@@ -62,16 +62,16 @@ it('finds nothing by a masked value of the root', async () => {
   expect((await list({ caseName: 'top-s' })).items).toEqual([]);
 });
 
-it.each([
-  [{ 'USER_TASK.READ': ['assignee'] }, false],
-  [{ [READ_TASKS]: ['picking'], [READ_INSTANCES]: ['picking'] }, false],
-  [{ [READ_TASKS]: ['picking', 'order'] }, true],
-  [{ 'USER_TASK.READ': ['assignee'], [READ_INSTANCES]: ['order'] }, true],
-])('shows the name of the root to a clerk with %j: %s', async (grants, isShown) => {
-  const clerk = caller('clerk', grants);
-  expect(await tasks(clerk, 'desk')).toEqual([isShown ? 'Eva Mueller' : 'desk']);
-  expect(await tasks(clerk, 'eva')).toHaveLength(Number(isShown));
-});
+it.each([{ 'USER_TASK.READ': ['assignee'] }, { [READ_TASKS]: ['picking'] }])(
+  'lets a clerk with %j find a task by the name of the root',
+  async (grants) => {
+    const clerk = caller('clerk', grants);
+    expect([await tasks(clerk, 'desk'), await tasks(clerk, 'eva')]).toEqual([
+      ['Eva Mueller'],
+      ['Eva Mueller'],
+    ]);
+  },
+);
 
 it('keeps the name of the root from a reader of the called process', async () => {
   const reader = caller('reader', { [READ_INSTANCES]: ['picking'] });

@@ -74,8 +74,7 @@ export class ServerTaskSource implements TaskSource {
     const actor = event.kind === 'overdue' ? undefined : event.actor;
     return {
       task,
-      // Those who get the message may be allowed to read nothing but the task.
-      caseName: await caseNameOf(task, readModel, access, { ignoresRoots: true }),
+      caseName: await caseNameOf(task, readModel, access),
       addresseeNames: addresseeNamesOf(task, directory, settings.multiTenancyEnabled),
       recipients:
         needsRecipients && directory !== undefined

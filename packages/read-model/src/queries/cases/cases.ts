@@ -28,8 +28,6 @@ export interface CasesQuery {
   readonly text: string;
   /** Searches the words in all values of process instances, in the order of `casesByValue`, and does not name the cases. */
   readonly isInValues?: boolean;
-  /** For names that go to other people than the caller, who may not be allowed to see the root of a called instance. */
-  readonly ignoresRoots?: boolean;
   readonly limit: number;
   /** Neither these variables nor copies of their values name a case. */
   readonly maskedVariables?: readonly string[];
@@ -80,16 +78,7 @@ export const CASES: QueryDefinition<CasesQuery, Cases> = {
 /** @param maxSearched rows that are read at the most */
 export function cases(
   database: Database,
-  {
-    kind,
-    filter,
-    sort,
-    text,
-    limit,
-    isInValues = false,
-    ignoresRoots = false,
-    maskedVariables = [],
-  }: CasesQuery,
+  { kind, filter, sort, text, limit, isInValues = false, maskedVariables = [] }: CasesQuery,
   access: Access,
   maxSearched = MAX_SEARCHED_CASES,
 ): Cases {
@@ -103,7 +92,7 @@ export function cases(
   const items: NamedCase[] = [];
   for (let from = 0; from < Math.min(keys.length, maxSearched); from += CASES_PER_READ) {
     const batch = rows.of(keys.slice(from, Math.min(from + CASES_PER_READ, maxSearched)));
-    const roots = rootsOf(ignoresRoots ? [] : batch);
+    const roots = rootsOf(batch);
     // Most rows are ruled out here, before the masked values of their instances have to be read.
     const candidates = batch.filter((row) => {
       const root = roots.get(row.root);
@@ -120,8 +109,8 @@ export function cases(
 }
 
 /**
- * Reads the roots of called instances. A model may pass only one item so that its clerks do not learn the rest, and so a root needs
- * its own permission: to read its instances, or for a task also to read all tasks of that process.
+ * Reads the roots of called instances. Whoever may read a task learns the name of its case, because clerks have no permission on
+ * instances. The reader of a called instance needs the permission for the root too.
  */
 function rootReader(
   database: Database,
@@ -130,9 +119,7 @@ function rootReader(
   { permissions }: Access,
 ): (rows: readonly CaseRow[]) => ReadonlyMap<number | null, CaseRow> {
   const isVisible = ({ processDefinitionId }: CaseRow) =>
-    isPermitted(permissions, READ_INSTANCES, processDefinitionId) ||
-    (kind === 'user-tasks' &&
-      isPermitted(permissions, 'PROCESS_DEFINITION.READ_USER_TASK', processDefinitionId));
+    kind === 'user-tasks' || isPermitted(permissions, READ_INSTANCES, processDefinitionId);
   let instances: CaseRows | undefined;
   return (rows) => {
     const keys = [...new Set(rows.flatMap(({ root }) => root ?? []))];
