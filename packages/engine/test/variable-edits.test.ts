@@ -203,7 +203,9 @@ describe('a correction by path', () => {
   it('keeps generated IDs and the progress of the worker in a copy', () => {
     const scene = new Scene(task('in.body="={id: uuid(), to: customer}" in.left="=count(customer.name)"'));
     const [{ body }] = scene.inputs;
-    scene.fail({ body: { ...body, page: 3 }, left: 1 }).retry(NEW);
+    scene.fail({ body: { ...body, page: 3 }, left: 1 });
+    expect(keptIn(scene.correct({ coupon: 'B' }))).toEqual(['COPY left pay']);
+    scene.retry(NEW);
     expect(scene.inputs).toMatchObject([{ body: { id: body.id, page: 3, to: { iban: 'new' } }, left: 1 }]);
   });
 
@@ -222,6 +224,24 @@ describe('a correction by path', () => {
     });
     expect(failed().retry(NEW, { refresh: ['account'] }).inputs).toMatchObject([{ account: 'new' }]);
     expect(keptIn(failed().correct(NEW, { isForced: true }))).toEqual(['COPY account pay']);
+  });
+
+  it.each([
+    ['in.body="={to: customer.iban, name: customer.name}"', 'body'],
+    [`${IBAN} in.name="=customer.name"`, 'account'],
+  ])('names a copy with %s that an earlier edit of another field has left behind', (mappings, copy) => {
+    const scene = new Scene(task(mappings)).fail();
+    expect(keptIn(scene.correct({ 'customer.name': 'Bo' }))).toEqual([]);
+    scene.edit(NEW);
+    expect(keptIn(scene.correct({ 'customer.name': 'Cy' }))).toEqual([`COPY ${copy} pay`]);
+    expect(keptIn(scene.correct({ 'customer.name': 'Di' }, { refresh: [copy] }))).toEqual([]);
+    expect(JSON.stringify(scene.inputs[0][copy])).toContain('"new"');
+  });
+
+  it('names a loop item that an earlier edit has left behind', () => {
+    const scene = new Scene(task(LOOP)).fail();
+    scene.edit({ 'items[2].price': 30 });
+    expect(keptIn(scene.correct({ 'items[2].note': 'x' }))).toEqual(['COPY item pay']);
   });
 
   it('notices a copy whose source was set before', () => {

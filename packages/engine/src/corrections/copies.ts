@@ -19,7 +19,7 @@ import { isFailure } from '../failure.js';
 import { variableOf } from '../state/variable-scopes.js';
 import { type Link, linksOfExpression, linksOfTarget } from './links.js';
 import { MovedItems } from './moved-items.js';
-import { parsed, parsedVariablesOf } from './parsed-variables.js';
+import { parsed, parsedVariablesOf, treeOf } from './parsed-variables.js';
 
 export interface Copy {
   readonly name: string;
@@ -207,6 +207,19 @@ export function valueOf(
 export function textOf(scope: ElementContext, value: FeelValue | undefined): JsonText | undefined {
   const text = value === undefined ? undefined : resultText(scope, value, 'IO_MAPPING_ERROR');
   return isFailure(text) ? undefined : text;
+}
+
+/** Whether a part that comes from other variables differs from its expression. A worker's own fields and generated IDs do not count. */
+export function isOutdated(
+  { processing }: ElementContext,
+  { links, isVolatile, isLoopItem }: Copy,
+  stored: JsonText | undefined,
+  computed: JsonText | undefined,
+): boolean {
+  if (computed === undefined || stored === computed) return false;
+  if (isLoopItem) return true;
+  const [one, other] = [treeOf(processing, stored), treeOf(processing, computed)];
+  return links.some(({ at, passes }) => (passes || !isVolatile) && one?.at(at)?.text !== other?.at(at)?.text);
 }
 
 /** A reference to a secret is resolved only in the very string into which a mapping has put it (ADR 225). */

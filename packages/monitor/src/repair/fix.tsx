@@ -84,8 +84,8 @@ export function Fix({ processInstanceKey, processId, scopes, place, others, name
     isValid && loaded.value !== undefined ? correction.body : undefined,
   );
   const rejection = reasonOf(preview.outcome);
-  // Without edits, a dry run lists the outdated copies of the step instead of being rejected for them.
-  const kept = edits.length === 0 ? (preview.outcome?.result?.kept ?? []) : [];
+  // A dry run lists the outdated copies that no edit reaches, and is rejected for the others.
+  const kept = preview.outcome?.result?.kept ?? [];
   const outdated =
     rejection?.kind === 'OUTDATED_COPIES'
       ? rejection.copies.filter(({ isRefreshable }) => isRefreshable)

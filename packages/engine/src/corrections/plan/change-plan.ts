@@ -137,6 +137,7 @@ export class ChangePlan implements Writes {
         isForced: request.isForced,
         refreshes,
         listsInputs: this.#steps.has(scope.key),
+        findsOutdated: this.#steps.has(key) && !isSettled,
       });
       const bytes = this.#estimatedBytes + estimatedBytesOf(changed.own.flatMap(writeOf));
       const followsParent = around === undefined || around.isRefreshed || around.reached.size === 0;

@@ -8,7 +8,7 @@ import type { ElementContext } from '../../elements/element.js';
 import { variableOf } from '../../state/variable-scopes.js';
 import { changedItem } from './changed-item.js';
 import type { Write } from '../changes.js';
-import { type Copy, inputCopiesOf, keepsSecrets, readsOuter, textOf } from '../copies.js';
+import { type Copy, inputCopiesOf, isOutdated, keepsSecrets, readsOuter, textOf } from '../copies.js';
 import { localValue } from '../corrected-scope.js';
 import { applyEdits, type GivenVariable, valueAt } from '../edited-values.js';
 import { mayUpdate, repeatsActivation } from '../failed-step.js';
@@ -37,6 +37,8 @@ export interface ScopeRequest {
   readonly refreshes: boolean;
   /** For a failed step: whether to compute all inputs that a repeated activation gets. */
   readonly listsInputs: boolean;
+  /** For a failed step and the scopes around it: whether to find the copies that an earlier change has left behind. */
+  readonly findsOutdated: boolean;
 }
 
 export interface ChangedScope extends ChangedView {
@@ -47,6 +49,8 @@ export interface ChangedScope extends ChangedView {
   readonly repeatedInputs: readonly ReachedVariable[];
   /** The local variables that equal a changed outer one, although no mapping has copied them. */
   readonly hiding: readonly string[];
+  /** The copies that still differ from their sources after the request, in parts that it does not reach. */
+  readonly outdated: readonly string[];
   /** The loop item, if its loop would skip or repeat a row. */
   readonly misplacedItem: string | undefined;
 }
@@ -81,8 +85,8 @@ export function changeScope(
     reached.delete(name);
   }
   const own = [...reached.values()].filter((variable) => variable.scope.key === scope.key);
-  const { repeatedInputs, misplacedItem } = copies;
-  return { ...viewWith(scope, reached), scope, own, repeatedInputs, hiding, misplacedItem };
+  const { repeatedInputs, outdated, misplacedItem } = copies;
+  return { ...viewWith(scope, reached), scope, own, repeatedInputs, hiding, outdated, misplacedItem };
 }
 
 function reachedByEdits(given: GivenVariable, around: ChangedView): ReachedVariable {
@@ -189,6 +193,7 @@ function settled(variable: ReachedVariable, request: ScopeRequest): ReachedVaria
 class CopyChanges {
   readonly names = new Set<string>();
   readonly repeatedInputs: ReachedVariable[] = [];
+  readonly outdated: string[] = [];
   misplacedItem: string | undefined;
   #before: Lookup;
   #after: Lookup;
@@ -258,6 +263,13 @@ class CopyChanges {
       given === undefined ? inherited && follow(inherited) : withInherited(given, inherited, request, follow);
     if (variable === undefined) reached.delete(name);
     else reached.set(name, variable);
+    const isExplained = given !== undefined || variable?.stale !== undefined || request.result.has(name);
+    if (request.findsOutdated && !isComputedAnew && !isExplained && mayUpdate(scope)) {
+      // Only `compute` notices that another row may have taken the position of a loop item.
+      const expected = item === undefined ? computed.after() : copy.compute(this.around.after);
+      if (isOutdated(scope, copy, variable?.value ?? stored, textOf(scope, expected)))
+        this.outdated.push(name);
+    }
     if (request.listsInputs && repeatsActivation(scope)) {
       const [previous, parts] = [current(), []];
       this.repeatedInputs.push(

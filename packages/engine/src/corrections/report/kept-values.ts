@@ -48,15 +48,22 @@ export class KeptValues {
         isRefreshable: copy.stale === undefined,
       }));
     if (!mayUpdate(scope)) return isProcess ? copies : [];
+    const outdated = changed.outdated.map((name): KeptValue => ({
+      ...at,
+      kind: 'COPY',
+      name,
+      isChanged: true,
+    }));
     const hidden = hiding.map((name): KeptValue => {
       const outer = around.reached.get(name);
       return { ...at, kind: 'COPY', name, isChanged: outer !== undefined && isChanged(outer) };
     });
     const subscriptions = keptSubscriptions(changed, around);
-    if (reached.size === 0) return [...hidden, ...subscriptions];
+    if (reached.size === 0) return [...outdated, ...hidden, ...subscriptions];
     const { element } = scope;
     return [
       ...copies,
+      ...outdated,
       ...hidden,
       ...subscriptions,
       ...keptProperties(changed),
