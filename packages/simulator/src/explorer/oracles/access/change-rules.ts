@@ -138,6 +138,9 @@ export const CHANGE_RULES: Rules = {
     onKey('elementInstanceKey', IN_INSTANCE, onProcess(UPDATE)),
     'SetVariables',
     'PUT /element-instances/{elementInstanceKey}/variables',
+  ),
+  ...each(
+    withCalledProcesses(onKey('elementInstanceKey', IN_INSTANCE, onProcess(UPDATE))),
     'POST /grevy/element-instances/{elementInstanceKey}/variable-edits',
     'POST /grevy/element-instances/{elementInstanceKey}/variable-edits/dry-run',
   ),
@@ -156,7 +159,9 @@ export const CHANGE_RULES: Rules = {
       const { incidentKey = null, otherIncidentKeys } = context.fields;
       const updates = onKey('key', IN_INSTANCE, onProcess(UPDATE));
       const keys = [incidentKey, ...listOf(otherIncidentKeys)];
-      return all(...keys.map((key) => () => updates({ ...context, fields: { key } })))(context);
+      return withCalledProcesses(all(...keys.map((key) => () => updates({ ...context, fields: { key } }))))(
+        context,
+      );
     },
     'POST /grevy/incidents/{incidentKey}/correction',
     'POST /grevy/incidents/{incidentKey}/correction/dry-run',
@@ -345,4 +350,11 @@ function deletesResource(context: RequestContext): Verdict {
         : undefined;
     },
   )(context);
+}
+
+/** `refreshCopies` also needs the permission for each called process that an edit reaches, which only the engine can tell. */
+function withCalledProcesses(rule: Rule): Rule {
+  return all(rule, ({ rights, fields }) =>
+    fields['refreshCopies'] !== true || rights.has('PROCESS_DEFINITION', UPDATE, '*') ? true : undefined,
+  );
 }
