@@ -43,7 +43,7 @@ Continues at:
 What differs:
   2 × The timer 'wait' begins again.
 1 process instance would be left out:
-  1, such as ${keys[2]}: 'pack' was partly done, and can only run again as a whole. Accept that with --rerun pack.
+  1, such as ${keys[2]}: 'pack' was under way, and can only run again as a whole. Accept that with --rerun pack.
 `);
     expect((await grevy('restart', 'process:order')).stderr).toContain('Confirm with --yes');
     expect((await grevy('restart', '1', '--yes')).exitCode).toBe(1);

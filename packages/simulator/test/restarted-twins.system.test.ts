@@ -26,7 +26,10 @@ class Case {
       { name: 'resources', fileName: 'random.dmn', text: RANDOM_DECISION },
     ];
     await started.product.call(ADMINISTRATOR, { api: 'rest', operation: 'POST /deployments', parts });
-    const body = { processDefinitionId: 'random', variables: { key: 'k', x: 1 } };
+    const body = {
+      processDefinitionId: 'random',
+      variables: { key: 'k', x: 1, coupon: 'C1', order: { total: 1 } },
+    };
     started.key = (await started.post('/process-instances', {}, body)).body.processInstanceKey;
     return started;
   }
@@ -48,7 +51,7 @@ class Case {
   tree(key = keyFromText(this.key)) {
     const state = this.product.stateOf(partitionOfKey(key));
     const instance = state.elementInstances.get(key);
-    if (instance === undefined) return { shown: 'ended', actions: [] };
+    if (instance === undefined) return { shown: 'ended', actions: [], scopes: [] };
     const own = (table) =>
       [...table.entries()].map(([, row]) => row).filter(({ value }) => value.elementInstanceKey === key);
     const job = state.jobs.get(instance.jobKey) ?? own(state.jobs)[0];
@@ -96,7 +99,12 @@ class Case {
         .sort(),
       children: children.map((child) => child.shown),
     };
-    return { shown, actions: [...actions, ...children.flatMap((child) => child.actions)] };
+    const scopes = [{ key: keyToText(key), names: shown.variables.map((each) => each.split('=')[0]) }];
+    return {
+      shown,
+      actions: [...actions, ...children.flatMap((child) => child.actions)],
+      scopes: [...scopes, ...children.flatMap((child) => child.scopes)],
+    };
   }
 
   async act({ kind, key, jobKey }, x: number) {
@@ -113,8 +121,27 @@ class Case {
     return this.post('/jobs/{jobKey}/completion', { jobKey: key }, hasResult ? { variables: { x } } : {});
   }
 
+  /** Somebody changes a field, or sets or removes a variable of the process or of an element. */
+  async edit(choice: number, x: number) {
+    const scopes = this.tree().scopes.filter(({ names }) => names.length > 0);
+    const { key = this.key, names = [] } = scopes[x < 3 ? 0 : choice % scopes.length] ?? {};
+    // Without its correlation key, a scope could not subscribe again, which a restart refuses.
+    const removable = names.filter((name) => name !== 'key' && name !== 'x');
+    const path = removable[choice % removable.length] ?? 'coupon';
+    const change = [
+      { path: 'order.total', value: choice },
+      { path: 'coupon', value: choice },
+    ][x];
+    return this.post(
+      '/grevy/element-instances/{elementInstanceKey}/variable-edits',
+      { elementInstanceKey: key },
+      { edits: [{ ...(change ?? { path, unset: true }), scopeKey: key }] },
+    );
+  }
+
   /** A worker, a person or an event does something. */
   async step([kind, choice, x]: readonly number[]) {
+    if (kind > 9) return this.edit(choice, x);
     const { actions } = this.tree();
     if (kind > 2 && actions.length > 0) return this.act(actions[choice % actions.length], x);
     if (kind % 3 === 0) return this.post('/signals/broadcast', {}, { signalName: 'go' });
@@ -204,7 +231,7 @@ async function compare(twin: Case, restarted: Case, before: number[][], after: n
 }
 
 test('a restarted instance does what its twin does', { timeout: RUNS * 10_000 }, async () => {
-  const dice = fc.noBias(fc.tuple(fc.nat(9), fc.nat(99), fc.nat(5)));
+  const dice = fc.noBias(fc.tuple(fc.nat(12), fc.nat(99), fc.nat(5)));
   const job = { kind: 'job', type: 'serviceTask', mapped: true };
   const outcomes: Record<string, number> = {};
 

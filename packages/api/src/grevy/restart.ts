@@ -4,13 +4,13 @@ import type { Result } from '../schema/result.js';
 import { choice, flag, key, text } from '../schema/scalars.js';
 import { nullable, optional } from '../schema/schema.js';
 
-const restartPoint = choice('BEGINNING', 'CANCELLATION');
+export const restartPoint = choice('BEGINNING', 'CANCELLATION');
 export type RestartPoint = Result<typeof restartPoint>;
 
 export const restartRequest = object({
   /** By default `CANCELLATION` for a canceled instance, and `BEGINNING` for a completed one. */
   from: optional(restartPoint),
-  /** The steps that may run again as a whole if they were partly done. */
+  /** The steps that may run again as a whole if they were under way. */
   rerunElementIds: optional(listOf(text)),
 });
 
@@ -19,6 +19,7 @@ const note = { elementId: nullable(text), message: text };
 const difference = object({
   kind: choice(
     'STEPS_REPEATED',
+    'VARIABLES_RESET',
     'STEP_RERUN',
     'JOB_ACTIVATED',
     'TIMER',

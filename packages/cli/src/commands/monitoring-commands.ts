@@ -275,7 +275,7 @@ function restartCommand(program: Command): Command {
     )
     .option(
       '--rerun <element>',
-      'accept that this partly done call activity, loop or ad-hoc sub-process runs again as a whole; may be repeated',
+      'accept that this unfinished call activity, loop or ad-hoc sub-process runs again as a whole; may be repeated',
       (id: string, ids: readonly string[] | undefined) => [...(ids ?? []), id],
     )
     .option('--dry-run', 'only show where the instances would continue, and what would differ')

@@ -72,6 +72,11 @@ function fromBeginning(
     null,
     'Every step runs again, including those that the source has done.',
   );
+  findings.differs(
+    'VARIABLES_RESET',
+    null,
+    'The variables get their first values again, so all later corrections of variables are dropped.',
+  );
   const event = startEventOf(source, process);
   if (event === undefined) {
     findings.refuse(

@@ -53,6 +53,7 @@ function restore(step: Step): RestoredElement {
     phase,
     completedListeners: isRerun ? 0 : completedListenersOf(step, phase),
     variables: isRerun && isLoop ? EMPTY_DOCUMENT : findings.documentOf(changedVariablesOf(step)),
+    removedVariables: removedVariablesOf(step),
     sequenceFlowIds,
     interruptingElementId,
     endedEventIds: wasSubscribed ? endedEventsOf(step, interruptingElementId).map(({ id }) => id) : [],
@@ -78,9 +79,9 @@ function settle(step: Step, found: ReturnType<typeof phaseOf>): Phase {
   } else if (found !== 'PARTLY_DONE') {
     return found;
   } else if (rerunElementIds.includes(id)) {
-    findings.differs('STEP_RERUN', id, `'${id}' runs again as a whole, including what it has done already.`);
+    findings.differs('STEP_RERUN', id, `'${id}' runs again as a whole, including any work that it has done.`);
   } else {
-    findings.refuse('PARTLY_DONE', id, `'${id}' was partly done, and can only run again as a whole.`);
+    findings.refuse('PARTLY_DONE', id, `'${id}' was under way, and can only run again as a whole.`);
   }
   // A call activity keeps its inputs, and calls its process again.
   return element.elementType === 'CALL_ACTIVITY' ? 'WAITING' : 'BEFORE_INPUTS';
@@ -138,6 +139,13 @@ function changedVariablesOf({ canceled, source }: Step): CanceledElement['variab
   if (canceled.scopeKey !== null) return canceled.variables;
   const first = new Map(source.firstVariables);
   return canceled.variables.filter(([name, value]) => value === null || first.get(name) !== value);
+}
+
+/** A first variable whose value the history has lost is not created, and so needs no removal. */
+function removedVariablesOf({ canceled, source }: Step): readonly string[] {
+  if (canceled.scopeKey !== null) return [];
+  const last = new Map(canceled.variables);
+  return source.firstVariables.flatMap(([name, value]) => (value === null || last.has(name) ? [] : name));
 }
 
 /** The events that the element did not wait for any more, or not yet. */

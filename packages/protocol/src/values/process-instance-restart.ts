@@ -39,6 +39,8 @@ export const restoredElement = object((field) => ({
   /** How many of the start or end listeners of its phase do not run again. */
   completedListeners: field.int(0),
   variables: field.document(EMPTY_DOCUMENT),
+  /** Only for the process: those of its first variables that the source no longer had. */
+  removedVariables: field.identifiers(),
   /** One entry for each token that waits at a join in this scope. */
   sequenceFlowIds: field.identifiers(),
   /** The event sub-process that has interrupted this scope. */

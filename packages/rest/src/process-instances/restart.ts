@@ -172,6 +172,7 @@ async function missingDocuments(
     ...documentEntries(variables),
     ...(process ? documentEntries(process.variables) : []),
   ]);
+  for (const name of process?.removedVariables ?? []) root.delete(name);
   const locals = [start.startEventVariables, ...elements.map((each) => each.variables)].flatMap(
     documentEntries,
   );

@@ -6,6 +6,7 @@
 import type { ExecutableProcess } from '@grevy/bpmn';
 import { CAMUNDA_VARIABLE } from '@grevy/feel';
 import {
+  JSON_NULL,
   NO_KEY,
   secretReferenceOf,
   stringAt,
@@ -18,7 +19,7 @@ import { subscribeToEvents } from '../../behaviours/events/event-subscriptions.j
 import { startProcess } from '../../behaviours/instances/process-starts.js';
 import { evaluationContextOf } from '../../behaviours/variables/expressions.js';
 import { evaluateInputMappings } from '../../behaviours/variables/variable-mappings.js';
-import { mergeLocal } from '../../behaviours/variables/variables.js';
+import { deleteVariable, mergeLocal, setLocalVariable } from '../../behaviours/variables/variables.js';
 import type { ElementContext } from '../../elements/element.js';
 import { continueActivation, continueAfterListener, continueCompletion } from '../../elements/lifecycle.js';
 import { isFlowNode, takeSequenceFlow, valueFor, writeActivated } from '../../elements/transitions.js';
@@ -67,6 +68,11 @@ function restoreElement(
   const { phase, interruptingElementId, completions } = restored;
   processing.event('PROCESS_INSTANCE', 'ELEMENT_ACTIVATING', key, value);
   mergeLocal(processing, key, value, restored.variables, secretPlacesOf(context));
+  for (const name of restored.removedVariables) {
+    // Exporters get no DELETED, so they are left with the value that expressions see (ADR 312).
+    setLocalVariable(processing, key, value, name, JSON_NULL);
+    deleteVariable(processing, key, value, name);
+  }
   const isCompleting = phase === 'BEFORE_OUTPUTS' || phase === 'END_LISTENERS';
   if (isCompleting || phase === 'RUNNING_CHILDREN') writeActivated(context);
   if (isCompleting) processing.event('PROCESS_INSTANCE', 'ELEMENT_COMPLETING', key, value);

@@ -39,7 +39,12 @@ export const RESTART_OPERATIONS = [
       if (refusals.length === 0 && restartedAs !== null)
         return { ...result, processInstanceKey: restartedAs };
       const reasons = refusals.map(({ message }) => message).join(' ');
-      throw conflict(`Process instance ${key} cannot be restarted. ${reasons}`);
+      const rerun = refusals.flatMap(({ kind, elementId }) =>
+        kind === 'PARTLY_DONE' ? (elementId ?? []) : [],
+      );
+      const advice =
+        rerun.length === 0 ? '' : ` Accept that with "rerunElementIds": ${JSON.stringify(rerun)}.`;
+      throw conflict(`Process instance ${key} cannot be restarted. ${reasons}${advice}`);
     },
   }),
   operation({
