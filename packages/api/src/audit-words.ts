@@ -1,5 +1,5 @@
 /** An entry of the audit log in plain words, for the monitor and the command line. */
-import { type AuditedKind, parseAuditDescription } from '@grevy/protocol/audited-kinds';
+import { type AuditedKind, parseAuditDescription, RESTART_LABEL } from '@grevy/protocol/audited-kinds';
 import type { AuditLog } from './resources/audit-logs.js';
 
 export interface AuditWords {
@@ -33,11 +33,14 @@ export function auditWordsOf(entry: AuditLog): AuditWords {
   const { kind, detail } = hasKind
     ? parseAuditDescription(description)
     : { kind: undefined, detail: description };
+  const isRestart =
+    entityType === 'PROCESS_INSTANCE' && operationType === 'CREATE' && detail.startsWith(RESTART_LABEL);
+  const verb = isRestart ? 'Restart' : capitalized(operationType);
   const change =
     operationType === 'UNKNOWN'
       ? ['Further changes']
       : (memberChangeOf(entry) ?? [
-          (kind && ACTIONS[kind]) ?? `${capitalized(operationType)} ${nounOf(kind ?? entityType)}`,
+          (kind && ACTIONS[kind]) ?? `${verb} ${nounOf(kind ?? entityType)}`,
           entityKey,
           entry.relatedEntityKey && `for ${relatedOf(entry)}`,
           entry.inboundChannelToolName && `with the MCP tool ${entry.inboundChannelToolName}`,

@@ -58,12 +58,19 @@ export function sentenceOf(event: InstanceEvent, names = IDS): EventSentence {
   const worker = actor?.kind === 'WORKER' ? ` by the worker ${actor.name ?? ''}` : '';
   const sender = who === undefined ? '' : `, sent by ${who.replace(/^The client/, 'the client')}`;
   const error = event.errorCode === null ? 'an error' : `the error ${event.errorCode}`;
+  const targets = (event.targets ?? []).map((target) => target.name).join(', ');
+  const ofVersion = version === null ? '' : ` v${version}`;
   switch (event.kind) {
     case 'INSTANCE_STARTED':
+      if (event.restart !== undefined) {
+        const { from, sourceProcessInstanceKey: source } = event.restart;
+        const point = from === 'BEGINNING' ? ' from the beginning' : targets && ` at ${targets}`;
+        return done('restarted', process, `${ofVersion}${point}, in place of the instance ${source}`);
+      }
       return done(
         'started',
         process,
-        `${version === null ? '' : ` v${version}`}${isNamed ? ` at ${name}` : ''}${event.signalName === null ? '' : ` with the signal ${event.signalName}`}`,
+        `${ofVersion}${isNamed ? ` at ${name}` : ''}${event.signalName === null ? '' : ` with the signal ${event.signalName}`}`,
       );
     case 'INSTANCE_COMPLETED':
       return ['', process, isNamed ? ` ended at ${name}` : ' ended'];
@@ -118,15 +125,13 @@ export function sentenceOf(event: InstanceEvent, names = IDS): EventSentence {
       return [`${who ?? 'Somebody'} changed variables of `, process, ''];
     case 'VARIABLES_WRITTEN':
       return [`Variables were set ${element === null ? 'in' : 'at'} `, name, ''];
-    case 'MODIFIED': {
-      const targets = (event.targets ?? []).map((target) => target.name).join(', ');
+    case 'MODIFIED':
       return [`${who ?? 'Somebody'} moved tokens in `, process, `${targets && ` to ${targets}`}${batch}`];
-    }
     case 'MIGRATED':
       return [
         `${who ?? 'Somebody'} migrated the instance${version === null ? ', which now runs ' : ' to '}`,
         process,
-        `${version === null ? '' : ` v${version}`}${batch}`,
+        ofVersion + batch,
       ];
     case 'SUSPENDED':
       return done('suspended', process);

@@ -61,6 +61,9 @@ export function withNote(detail: string, note = ''): string {
 
 export const RUNTIME_INSTRUCTIONS_LABEL = 'Runtime instructions: terminate after';
 
+/** Begins the description of a creation that restarts another instance. */
+export const RESTART_LABEL = 'Restart of';
+
 interface Instructions {
   readonly startInstructions: readonly { readonly elementId: string }[];
   readonly runtimeInstructions: readonly { readonly afterElementId: string }[];

@@ -1,6 +1,8 @@
 // Starting an ended instance again, as a client of the REST API sees it on two partitions (spec 30 §7.6). The simulator's
 // restarted-twins.system.test.ts checks the law on random models.
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { auditWordsOf } from '@grevy/api/audit-words';
+import { sentenceOf } from '@grevy/api/instance-events';
 import { modelToXml } from '@grevy/test-support/models/model-language';
 import { deployed, send } from '@grevy/test-support/rest/rest-calls';
 import { ADMIN, caller, EVERY_PERMISSION, onAll, startAuthorizedApi } from './access/authorized-api.js';
@@ -72,6 +74,13 @@ async function restarted(key: string, body = {}): Promise<string> {
   expect(status, result.detail).toBe(200);
   return result.processInstanceKey;
 }
+
+async function edit(key: string, ...edits: object[]) {
+  const { status, body } = await post(`/grevy/element-instances/${key}/variable-edits`, { edits });
+  expect(status, body.detail).toBe(200);
+}
+
+const unset = (path: string) => ({ path, unset: true });
 
 const forked = (id: string) => `process ${id}
   start: startEvent
@@ -200,7 +209,7 @@ describe('a restart where the instance stood', () => {
     expect((await activate('claim')).variables).toEqual({ ref: 'new', by: 'ann' });
   });
 
-  it('runs a partly done call again only if the operator names it', async () => {
+  it('runs a call that was under way again only if the operator names it', async () => {
     await deploy(chain('called', 'serviceTask type=called-1', 'serviceTask type=called-2'));
     const source = await start(chain('calling', 'callActivity calls=called'));
     await work('called-1');
@@ -210,7 +219,7 @@ describe('a restart where the instance stood', () => {
     expect(await refusalsOf(child.processInstanceKey)).toEqual(['CALLED_INSTANCE']);
     expect(await restart(source)).toMatchObject({
       status: 409,
-      body: { detail: expect.stringContaining("'s1' was partly done") },
+      body: { detail: expect.stringMatching(/'s1' was under way.*rerunElementIds/) },
     });
     expect(kindsOf((await restart(source, { rerunElementIds: ['s1'] })).body.differences)).toEqual([
       'STEP_RERUN',
@@ -235,6 +244,71 @@ describe('a restart where the instance stood', () => {
   });
 });
 
+describe('a restart after corrections', () => {
+  const FIRST = { id: 7, total: 100, coupon: 'C1', note: 'old' };
+
+  async function corrected(id: string): Promise<string> {
+    const model = chain(id, `serviceTask type=${id}-1`, `serviceTask type=${id}-2 in.a="=1" in.b="=2"`);
+    const source = await start(model, { variables: FIRST }, person('rita'));
+    await work(`${id}-1`, { risk: 'low' });
+    await edit(source, { path: 'total', value: 300 }, unset('coupon'), unset('note'));
+    await edit(source, { path: 'note', value: 'new' });
+    const { elementInstanceKey } = await first('/jobs', { processInstanceKey: source, elementId: 's2' });
+    await edit(elementInstanceKey, { ...unset('a'), scopeKey: elementInstanceKey });
+    return cancel(source);
+  }
+
+  it('brings no removed variable back, in a chain too, except from the beginning', async () => {
+    const last = { id: 7, note: 'new', risk: 'low', b: 2 };
+    const second = await restarted(await corrected('removed'));
+    expect((await activate('removed-2')).variables).toEqual({ ...last, total: 300 });
+
+    await edit(second, unset('total'));
+    const third = await restarted(await cancel(second));
+    expect((await activate('removed-2')).variables).toEqual(last);
+
+    await restarted(await cancel(third), { from: 'BEGINNING' });
+    expect((await activate('removed-1')).variables).toEqual(FIRST);
+  });
+
+  it('has a start event with the values that it continues with', async () => {
+    const source = await corrected('told');
+    const key = (await restart(source, {}, person('olga'))).body.processInstanceKey;
+    await first('/jobs', { processInstanceKey: key });
+    const eventsOf = async (instance: string, allSteps = false) =>
+      (await get(`/grevy/process-instances/${instance}/events?allSteps=${allSteps}`)).items.map((event) => [
+        sentenceOf(event).join(''),
+        ...event.variables.map(({ name, value }) => `${name}=${value}`).sort(),
+      ]);
+
+    const entry = await first('/audit-logs', { processInstanceKey: key, operationType: 'CREATE' });
+    expect(auditWordsOf(entry).change).toBe(`Restart process instance ${key}`);
+    const sentence = `olga restarted told v1 at s2, in place of the instance ${source}`;
+    const values = ['id=7', 'note="new"', 'risk="low"', 'total=300'];
+    expect(await eventsOf(key)).toEqual([[sentence, ...values]]);
+    expect(await eventsOf(key, true)).toEqual([
+      [
+        'Variables were set in told',
+        'coupon="C1"',
+        expect.stringMatching(/^coupon=/),
+        'note="old"',
+        'total=100',
+      ],
+      [sentence, 'b=2', ...values],
+    ]);
+
+    const again = (await restart(await cancel(key), { from: 'BEGINNING' }, person('olga'))).body
+      .processInstanceKey;
+    await first('/jobs', { processInstanceKey: again });
+    expect(await eventsOf(again)).toEqual([
+      [
+        `olga restarted told v1 from the beginning, in place of the instance ${key}`,
+        ...['coupon="C1"', 'id=7', 'note="old"', 'total=100'],
+      ],
+    ]);
+  });
+});
+
 describe('a restart from the beginning', () => {
   it('is the only one for an instance that a terminate event has ended, and has the first variables', async () => {
     const source = await start(chain('short', 'serviceTask type=short', 'endEvent terminate=true'), {
@@ -243,7 +317,7 @@ describe('a restart from the beginning', () => {
     await work('short', { n: 2, more: true });
 
     expect(await refusalsOf(source, { from: 'CANCELLATION' })).toEqual(['NOT_CANCELED']);
-    expect(kindsOf((await restart(source)).body.differences)).toEqual(['STEPS_REPEATED']);
+    expect(kindsOf((await restart(source)).body.differences)).toEqual(['STEPS_REPEATED', 'VARIABLES_RESET']);
     expect((await activate('short')).variables).toEqual({ n: 1 });
   });
 
@@ -378,9 +452,12 @@ describe('the guards of a restart', () => {
       await start(model, { variables: { kept } }),
       await start(model, { variables: { gone } }),
     ];
+    const corrected = await start(model, { variables: { gone } });
+    await edit(corrected, unset('gone'));
     await send(server, 'DELETE', `/documents/${gone.documentId}`, { headers: ADMIN });
 
     expect(await refusalsOf(await cancel(lacking))).toEqual(['MISSING_DOCUMENT']);
+    expect(await refusalsOf(await cancel(corrected))).toEqual([]);
     await restarted(await cancel(source));
     expect((await post(`/grevy/process-instances/${source}/erasure`)).body.erased).toMatchObject({
       cases: 1,

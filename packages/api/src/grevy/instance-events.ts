@@ -4,6 +4,7 @@ import type { Result } from '../schema/result.js';
 import { choice, date, flag, integer, key, text } from '../schema/scalars.js';
 import { nullable, optional } from '../schema/schema.js';
 import { actor } from './actor.js';
+import { restartPoint } from './restart.js';
 
 const eventVariable = object({
   /** If only some fields of an object were changed, each is listed with its path, as in `customer.country`. */
@@ -69,8 +70,10 @@ const instanceEvent = object({
   element: nullable(object({ id: text, name: text, type: text, item: nullable(integer) })),
   /** The outermost first. */
   scopes: listOf(eventScope),
-  /** Only for `MODIFIED`: the elements that were activated, if the history has them. */
+  /** Only for `MODIFIED` and for a restart: the elements that were activated, if the history has them. */
   targets: optional(listOf(object({ id: text, name: text }))),
+  /** Only for the start of an instance that takes the place of an ended one. */
+  restart: optional(object({ sourceProcessInstanceKey: key, from: restartPoint })),
   /** For a message or a signal, its sender. Null if the process has acted by itself, or if the history does not say who has. */
   actor: nullable(actor),
   isBatchOperation: flag,

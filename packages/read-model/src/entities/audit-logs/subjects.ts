@@ -17,6 +17,7 @@ import {
   type UserTaskValue,
   type ValueOf,
 } from '@grevy/protocol';
+import { RESTART_LABEL } from '@grevy/protocol/audited-kinds';
 import { keyOrNull, type Tables } from '../../projection/tables.js';
 import { placeOf, tenantOfSender } from '../commands/command-place.js';
 import { entityKeyOfId, subjectOfIdentity, subjectOfReadyRole } from './identity-subjects.js';
@@ -275,5 +276,5 @@ function subjectOfGroupAssignment({
 function formatCreation(value: ValueOf<'PROCESS_INSTANCE_CREATION'>): string | null {
   const { sourceKey, elements } = value.restart;
   if (sourceKey === NO_KEY) return formatInstructions(value) || null;
-  return `Restart of ${keyToText(sourceKey)} ${elements.length === 0 ? 'from the beginning' : 'where it stood'}`;
+  return `${RESTART_LABEL} ${keyToText(sourceKey)} ${elements.length === 0 ? 'from the beginning' : 'where it stood'}`;
 }

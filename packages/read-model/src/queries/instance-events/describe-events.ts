@@ -61,6 +61,7 @@ export function describeEvents(
       facts.signalName ?? (source === 'element' ? olderSignalName(owners.writesOf(source, row.key)) : null),
     sentKey: facts.sent === undefined ? undefined : keyTextOf(facts.sent),
     targets: facts.targets,
+    restart: facts.restart,
     errorCode: facts.errorCode ?? null,
     text: facts.text || null,
     failures: facts.failures || null,

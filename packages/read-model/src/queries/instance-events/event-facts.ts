@@ -18,4 +18,5 @@ export interface EventFacts {
   /** The key of the message or the signal, by which its sender is found. */
   readonly sent?: number;
   readonly targets?: InstanceEvent['targets'];
+  readonly restart?: InstanceEvent['restart'];
 }

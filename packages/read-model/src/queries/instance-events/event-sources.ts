@@ -14,6 +14,7 @@ import type { CallTree, TreeInstance } from './call-tree.js';
 import type { EventFacts } from './event-facts.js';
 import { EVENT_SOURCES, type EventRow, type EventSource, isType } from './event-rows.js';
 import type { MissedMessage } from './missed-messages.js';
+import { factsOfRestart, restartOf } from './restarted-start.js';
 import { type Thrown, ThrownEvents } from './thrown-events.js';
 import type { VariableOwners } from './variable-owners.js';
 
@@ -92,6 +93,14 @@ export class EventSources implements Record<
   }
 
   start({ key }: EventRow): EventFacts {
+    const restart = restartOf(this.database, key);
+    // A restart keeps the requester of its source, so only the audit log knows who has sent it.
+    if (restart !== undefined)
+      return {
+        kind: 'INSTANCE_STARTED',
+        ...factsOfRestart(this.database, this.context.tree, restart),
+        ...this.#audit.about(key, 'CREATE'),
+      };
     const starter = this.database
       .prepare<{ username: string }>('SELECT username FROM instanceStarters WHERE instance = ?')
       .get(key);
@@ -131,8 +140,11 @@ export class EventSources implements Record<
   }
 
   variables({ position }: EventRow): EventFacts {
-    const { elementInstance } = this.context.owners.separate.find((each) => each.position === position) ?? {};
-    return { kind: 'VARIABLES_WRITTEN', elementInstance };
+    const { elementInstance, areReplaced } =
+      this.context.owners.separate.find((each) => each.position === position) ?? {};
+    const text =
+      areReplaced === true ? 'The restart has replaced or removed these first values of its source.' : null;
+    return { kind: 'VARIABLES_WRITTEN', elementInstance, text };
   }
 
   timeout({ instance, position }: EventRow): EventFacts {

@@ -11,6 +11,7 @@ import { ACTOR_COLUMNS, type ActorColumns, actorOf, JOIN_ACTOR } from '../actor.
 import type { Arrivals } from './arrivals.js';
 import type { CallTree, TreeInstance } from './call-tree.js';
 import { type EventSource, IS_VARIABLE_ENTRY, isOperation, isType, SUCCEEDED } from './event-rows.js';
+import { replacedValuesOf, restartOf } from './restarted-start.js';
 
 interface WriteRow extends ActorColumns {
   readonly key: number;
@@ -33,6 +34,8 @@ export interface SeparateWrites {
   readonly position: number;
   readonly ms: number;
   readonly elementInstance: number | null;
+  /** Whether these are the values that a restart has written, but does not continue with. */
+  readonly areReplaced?: boolean;
 }
 
 interface Owner {
@@ -93,6 +96,7 @@ export class VariableOwners {
   read(instance: TreeInstance, after = 0): void {
     if (this.#readInstances.has(instance.key)) return;
     this.#readInstances.add(instance.key);
+    const ownerOfCopy = this.#copiesOf(instance);
     let failure = { position: 0, lastValue: 0 };
     for (const write of this.database.prepare<WriteRow>(WRITES).all(instance.key, after)) {
       const { since, followsFailure, job } = write;
@@ -105,7 +109,7 @@ export class VariableOwners {
         isInput = false,
       }: Owner = failure.lastValue === since
         ? { source: 'failure', key: failure.position }
-        : this.#ownerOf(write, instance);
+        : (ownerOfCopy(write) ?? this.#ownerOf(write, instance));
       const id = `${source} ${key}`;
       const writes = this.#writes.get(id) ?? [];
       writes.push({ ...write, isInput });
@@ -116,6 +120,23 @@ export class VariableOwners {
   /** In the order of the log. */
   writesOf(source: EventSource, key: number): readonly Write[] {
     return this.#writes.get(`${source} ${key}`) ?? [];
+  }
+
+  /** The start of a restarted instance has the values that it continues with. The function takes the values in their order. */
+  #copiesOf({ key: instance }: TreeInstance): (write: WriteRow) => Owner | undefined {
+    const restart = restartOf(this.database, instance);
+    if (restart === undefined) return () => undefined;
+    const replaced = replacedValuesOf(this.database, restart);
+    let position: number | undefined;
+    return ({ since, scope, changedMs: ms }) => {
+      if (since >= restart.since) return undefined;
+      if (!replaced.has(since)) return { source: 'start', key: instance, isInput: scope !== null };
+      if (position === undefined) {
+        position = since;
+        this.separate.push({ instance, position, ms, elementInstance: null, areReplaced: true });
+      }
+      return { source: 'variables', key: position };
+    };
   }
 
   #ownerOf(write: WriteRow, instance: TreeInstance): Owner {
@@ -154,7 +175,7 @@ export class VariableOwners {
     const last = this.separate.at(-1);
     const isSame =
       last?.instance === key && last.ms === changedMs && last.elementInstance === elementInstance;
-    if (isSame) return { source: 'variables', key: last.position };
+    if (isSame && last.areReplaced !== true) return { source: 'variables', key: last.position };
     this.separate.push({ instance: key, position: since, ms: changedMs, elementInstance });
     return { source: 'variables', key: since };
   }
