@@ -8,20 +8,20 @@ import { startServer } from '@grevy/test-support/server/running-server';
 const MODEL = `process order
   start: startEvent
   fork: parallelGateway
-  pack: serviceTask type=pack loop.inputCollection="=[1,2]"
+  pack: serviceTask name="Pack it" type=pack loop.inputCollection="=[1,2]"
   approve: userTask native=true
-  late: boundaryEvent attachedTo=approve timeDuration=P1D
+  late: boundaryEvent name="Too late" attachedTo=approve timeDuration=P1D
   f1: start -> fork
   f2: fork -> pack
   f3: fork -> approve`;
 
 describe.skipIf(CHROMIUM === undefined)('the page of a canceled instance', { timeout: 120_000 }, () => {
-  it('previews a restart, asks about a partly done loop, and links both instances', async () => {
+  it('previews a restart, asks about a running loop, and links both instances', async () => {
     const server = await startServer(['--ephemeral']);
     onTestFinished(() => server.stop());
     await deployed(server, modelToXml(MODEL));
     const { body } = await send(server, 'POST', '/process-instances', {
-      body: { processDefinitionId: 'order' },
+      body: { processDefinitionId: 'order', businessId: 'A-1', tags: ['rush', 'wholesale', 'international'] },
     });
     await send(server, 'POST', `/process-instances/${body.processInstanceKey}/cancellation`);
     const browser = await MonitorBrowser.start(server.restAddress);
@@ -30,14 +30,18 @@ describe.skipIf(CHROMIUM === undefined)('the page of a canceled instance', { tim
     const confirm = page.getByRole('button', { name: 'Restart instance' });
 
     await page.getByRole('button', { name: 'Restart…' }).click();
-    await page.getByText("The timer 'late' begins again.").waitFor();
+    await page.getByText("The timer 'Too late' begins again.").waitFor();
     expect(await confirm.isDisabled()).toBe(true);
-    await page.getByLabel('Run pack again as a whole').check();
+    await page.getByLabel('Run Pack it again as a whole').check();
     await confirm.click();
 
     await page.getByRole('link', { name: /Restarted from/ }).click();
     await page.getByRole('link', { name: /Restarted as/ }).waitFor();
     expect(await page.getByRole('button', { name: 'Restart…' }).count()).toBe(0);
+
+    await page.setViewportSize({ width: 390, height: 800 });
+    const facts = page.locator('.instance-title .counts');
+    expect(await facts.evaluate((each) => each.scrollHeight - each.clientHeight)).toBe(0);
     expect(browser.takeProblems()).toEqual([]);
   });
 });

@@ -1,7 +1,14 @@
 /** Starts an ended process instance again, after it has shown where that goes on and what differs. */
-import type { RestartPoint, RestartPreview, RestartResult } from '@grevy/api';
+import type {
+  RestartDifference,
+  RestartPoint,
+  RestartPreview,
+  RestartRefusal,
+  RestartResult,
+} from '@grevy/api';
 import { useState } from 'preact/hooks';
 import { go, toInstance } from '../address.js';
+import { type Model, nameIn } from '../diagram/model.js';
 import { callText, commandLine } from '../format/commands.js';
 import { formatRejection } from '../format/rejections.js';
 import { SameAs } from '../parts/copy.js';
@@ -19,9 +26,10 @@ const POINTS: readonly (readonly [RestartPoint, string])[] = [
 interface RestartInstanceProps {
   readonly processInstanceKey: string;
   readonly isCanceled: boolean;
+  readonly model: Model | undefined;
 }
 
-export function RestartInstance({ processInstanceKey, isCanceled }: RestartInstanceProps) {
+export function RestartInstance({ processInstanceKey, isCanceled, model }: RestartInstanceProps) {
   const path = `/grevy/process-instances/${processInstanceKey}/restart`;
   const [from, setFrom] = useState<RestartPoint>(isCanceled ? 'CANCELLATION' : 'BEGINNING');
   const [accepted, setAccepted] = useState<readonly string[]>([]);
@@ -37,6 +45,9 @@ export function RestartInstance({ processInstanceKey, isCanceled }: RestartInsta
   const partlyDone = refusals.flatMap(({ kind, elementId }) =>
     kind === 'PARTLY_DONE' ? (elementId ?? []) : [],
   );
+  const nameOf = (id: string) => nameIn(model, id);
+  const named = ({ elementId: id, message }: RestartDifference | RestartRefusal) =>
+    id === null ? message : message.replaceAll(`'${id}'`, () => `'${nameOf(id)}'`);
   const send = async () => {
     const result = await post<RestartResult>(path, body);
     go(toInstance(result.processInstanceKey));
@@ -60,9 +71,9 @@ export function RestartInstance({ processInstanceKey, isCanceled }: RestartInsta
         ))}
         {preview === undefined && <p>{rejection === undefined ? 'Checking…' : formatRejection(rejection)}</p>}
         {restartedAs !== null && refusals.length === 0 && <p>It was already restarted as {restartedAs}.</p>}
-        {refusals.map(({ message }) => (
-          <p key={message} class="red" role="alert">
-            {message}
+        {refusals.map((refusal) => (
+          <p key={refusal.message} class="red" role="alert">
+            {named(refusal)}
           </p>
         ))}
         {[...new Set([...partlyDone, ...rerunElementIds])].sort().map((id) => (
@@ -74,17 +85,18 @@ export function RestartInstance({ processInstanceKey, isCanceled }: RestartInsta
                 setAccepted(checked ? [...accepted, id] : accepted.filter((each) => each !== id))
               }
             />
-            Run {id} again as a whole
+            Run {nameOf(id)} again as a whole
           </label>
         ))}
         {elementIds.length > 0 && (
           <p>
-            Continues at <b>{elementIds.join(', ')}</b>.{differences.length > 0 && ' What differs:'}
+            Continues at <b>{elementIds.map(nameOf).join(', ')}</b>.
+            {differences.length > 0 && ' What differs:'}
           </p>
         )}
         <ul class="plain soft">
-          {differences.map(({ message }) => (
-            <li key={message}>{message}</li>
+          {differences.map((difference) => (
+            <li key={difference.message}>{named(difference)}</li>
           ))}
         </ul>
       </div>

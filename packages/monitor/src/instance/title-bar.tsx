@@ -110,6 +110,7 @@ export function TitleBar({ instanceKey, facts, model, timeline, at, isPast, isPl
                       <RestartInstance
                         processInstanceKey={instanceKey}
                         isCanceled={instance.state === 'TERMINATED'}
+                        model={model}
                       />,
                     )
                   }
@@ -217,7 +218,7 @@ function Facts({ facts: { instance, callers, steps, restarts, outcome } }: { fac
 function RestartLink({ label, instanceKey }: { label: string; instanceKey: string | null | undefined }) {
   if (!instanceKey) return null;
   return (
-    <a class="link" href={toInstance(instanceKey)}>
+    <a class="link restart-link" href={toInstance(instanceKey)}>
       {label} <Key value={instanceKey} />
     </a>
   );
