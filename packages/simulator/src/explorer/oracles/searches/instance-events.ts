@@ -231,10 +231,10 @@ function checkCounts(query: Query, events: readonly Item[], instance: string, hi
     ({ intent }) => intent === 'TRIGGERING',
   );
   const caught = recordsOf(history, 'PROCESS_INSTANCE', instance).filter(
-    ({ intent, value }) =>
+    ({ intent, value, position }) =>
       intent === 'ELEMENT_COMPLETED' &&
       value.bpmnEventType === 'SIGNAL' &&
-      triggered.some((each) => each.value.targetElementId === value.elementId) &&
+      triggered.some((each) => each.value.targetElementId === value.elementId && each.position < position) &&
       !/THROW|END/.test(value.bpmnElementType),
   );
   const isChanged = events.some(({ kind }) => kind === 'MODIFIED' || kind === 'MIGRATED');
