@@ -49,6 +49,9 @@ async function writeBundle({ name, directory, manifest, entries }, shared) {
     platform: 'node',
     target: 'node20.15',
     banner: { js: "'use strict';" },
+    // As in the server's bundle, names stay and lines are short, so that stack traces can be read.
+    minifyWhitespace: true,
+    lineLimit: 160,
     metafile: true,
     logLevel: 'warning',
     plugins: [OTHER_LIBRARIES, requireSharedPackages('../../third-party'), builtInModules],
