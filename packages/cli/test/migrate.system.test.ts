@@ -376,7 +376,7 @@ it('refuses a missing variable with --strict, and names the command that sets it
   expect(await versionsOf('claim')).toEqual([1, 1, 1]);
   const [, command, json] = /run: grevy (.*) '(.*)'/.exec(refused.stdout);
   expect((await grevy(...command.split(' '), json.replace('VALUE', 'false'), '--yes')).stdout).toBe(
-    "Updated 2 process instances with 'isChecked'.\n",
+    "Updated 2 process instances with 'isChecked'.\nCreated isChecked in 2 instances of claim.\n",
   );
   const { items } = await post('/variables/search', { filter: { name: 'isChecked' } });
   expect(keys.map((key) => items.find(({ scopeKey }) => scopeKey === key).value)).toEqual([
