@@ -339,6 +339,9 @@ export const LISTED_RUNS = 3;
 /** A correction or an edit searches so many element instances for the copies of its variables. */
 export const MAX_VISITED_CORRECTION_SCOPES = 20_000;
 
+/** If all versions of a decision are larger together, a correction reports that its result may come from any variable. */
+export const MAX_SEARCHED_DECISION_BYTES = 4_000_000;
+
 /** A correction refreshes such steps only up to this share of a batch, so that they never make it too large. */
 export const MAX_UNSELECTED_CORRECTION_SHARE = 0.25;
 

@@ -2,6 +2,7 @@
 import { DEFAULT_TENANT_ID, FEATURE_LEVELS, requiredFeatureLevel, VALUE_TYPES } from '@grevy/protocol';
 import { formatVariablePath } from '@grevy/protocol/variable-path';
 import { InstanceScene } from '@grevy/test-support/engine/instance-scene';
+import { discountDecision } from '@grevy/test-support/models/discount-decision';
 import { describe, expect, it } from 'vitest';
 import { queryVariableChange } from '../src/commands/variable-document/query.js';
 import { visibleVariables } from '../src/state/variable-scopes.js';
@@ -409,6 +410,21 @@ describe('edits without an incident', () => {
       'JOB customer pay',
     ]);
   });
+
+  it.each(['', 'out.rate="=rate"'])(
+    'name the result of a decision only if it may read the variable: %s',
+    (output) => {
+      const scene = new Scene(
+        `${task()}\n decide: businessRuleTask decision=d result=rate ${output}\n wait: serviceTask type=wait
+      g: pay -> decide\n h: decide -> wait`,
+        { ...CASE, total: 5 },
+      );
+      scene.deploy([{ resourceName: 'd.dmn', resource: Buffer.from(discountDecision('d')) }]);
+      scene.finish();
+      expect(keptIn(scene.edit(NEW))).toEqual([]);
+      expect(keptIn(scene.edit({ total: 500 }))).toEqual(['RESULT rate decide']);
+    },
+  );
 
   it('skip what has a value, even null', () => {
     const scene = new Scene(task(), { ...CASE, gross: null });

@@ -5,6 +5,7 @@ import type { ElementContext } from '../../elements/element.js';
 import type { Processing } from '../../kernel/processing.js';
 import type { ChangedScope } from '../plan/changed-scope.js';
 import { localValue } from '../corrected-scope.js';
+import { mayReadVariable } from './decision-inputs.js';
 import { type Link, linksOfExpression, linksOfTarget, WHOLE } from '../links.js';
 import { type Influence, influenceOn } from '../plan/reached-variables.js';
 
@@ -46,7 +47,7 @@ function possibleResultsIn(
   for (let known = 0; known < influenced.size;) {
     known = influenced.size;
     for (const node of nodes) {
-      for (const name of resultsOf(node, influenced)) {
+      for (const name of resultsOf(scope, node, influenced)) {
         if (influenced.has(name)) continue;
         influenced.set(name, COMPUTED);
         results.push({ name, elementId: node.id });
@@ -70,19 +71,25 @@ export function hasInfluencedInput(
   );
 }
 
-function resultsOf(node: FlowNode, influenced: ReadonlyMap<string, Influence>): readonly string[] {
+function resultsOf(
+  scope: ElementContext,
+  node: FlowNode,
+  influenced: ReadonlyMap<string, Influence>,
+): readonly string[] {
   const reads = (links: readonly Link[]) => influenceOn(links, influenced) !== undefined;
   const around = [node, ...containersOf(node)];
   // What a worker or a decision returns may depend on all that the element was given.
-  const isInfluenced = around.some((each) => reads(inputsOf(each)));
+  const isInfluenced =
+    around.some((each) => reads(inputsOf(each))) ||
+    ('calledDecision' in node &&
+      [...influenced.keys()].some((name) => mayReadVariable(scope, node.calledDecision.decisionId, name)));
   const outputs = mappedTargetsOf(node.outputMappings).filter(
     (each) => isInfluenced || reads(linksOfTarget(each)),
   );
   const mapsResult = node.outputMappings !== undefined;
   const own = [
     'script' in node && !mapsResult && isInfluenced ? node.script.resultVariable : undefined,
-    // A decision reads variables that the process does not name.
-    'calledDecision' in node && !mapsResult ? node.calledDecision.resultVariable : undefined,
+    'calledDecision' in node && !mapsResult && isInfluenced ? node.calledDecision.resultVariable : undefined,
     'loop' in node && isInfluenced ? node.loop.output?.collection : undefined,
     ...(mapsResult ? [] : returnedInputsOf(node, reads)),
   ];

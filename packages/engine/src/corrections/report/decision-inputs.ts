@@ -1,0 +1,38 @@
+/** Rules out that a decision has read a variable. The state does not say which version was evaluated, so all of them count. */
+import type { Expression } from '@grevy/bpmn';
+import { decodeUtf8, memoize } from '@grevy/protocol';
+import type { ElementContext } from '../../elements/element.js';
+import type { Processing } from '../../kernel/processing.js';
+import { MAX_SEARCHED_DECISION_BYTES } from '../../limits.js';
+import { tenantScoped } from '../../state/process-definition.js';
+
+type Words = ReadonlySet<string> | undefined;
+
+const wordsByDecision = memoize((_processing: Processing) => new Map<string, Words>());
+
+/** False only if the name occurs in no deployed file of the decision. A file may spell a name that is no plain word in several ways. */
+export function mayReadVariable(scope: ElementContext, decisionId: Expression, name: string): boolean {
+  if (decisionId.kind !== 'static' || !/^\w+$/.test(name)) return true;
+  const id = tenantScoped(scope.value.tenantId, decisionId.text);
+  const known = wordsByDecision(scope.processing);
+  if (!known.has(id)) known.set(id, wordsOf(scope.processing, id));
+  return known.get(id)?.has(name) ?? true;
+}
+
+/** Undefined if they are not all known. */
+function wordsOf({ state }: Processing, id: string): Words {
+  const keys = state.decisionVersions.get(id)?.keys;
+  if (keys === undefined) return undefined;
+  const words = new Set<string>();
+  let bytes = 0;
+  for (const [index, key] of keys.entries()) {
+    const { decisionRequirementsKey, version } = state.decisions.getOrThrow(key).value;
+    const file = state.decisionRequirements.get(decisionRequirementsKey)?.value.resource;
+    bytes += file?.length ?? 0;
+    const text = file === undefined || bytes > MAX_SEARCHED_DECISION_BYTES ? undefined : decodeUtf8(file);
+    // A null character means UTF-16, and a gap in the numbers is a deleted version.
+    if (text === undefined || text.includes('\0') || version !== index + 1) return undefined;
+    for (const word of text.match(/\w+/g) ?? []) words.add(word);
+  }
+  return words;
+}
