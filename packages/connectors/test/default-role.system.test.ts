@@ -127,10 +127,10 @@ it('reads the secret of a webhook from the server', async () => {
 });
 
 it.each([
-  ['`api-key`', 'Not accepted', 1],
+  ['`api-key`', ' 500', 1],
   ['BOUND', 'is bound to other hosts', 0],
 ])(
-  'sends the secret %s of a job only where it may go, and masks it in its log',
+  'sends the secret %s of a job only where it may go, and keeps it out of its log',
   async (name, message, calls) => {
     const target = await startTarget(({ headers }, response) =>
       response.writeHead(500, `Not accepted ${headers['x-note']}`).end(),
@@ -154,6 +154,6 @@ it.each([
     expect(target.requests.map(({ headers }) => headers['x-note'])).toEqual(
       Array(calls).fill(`is ${SECRET}`),
     );
-    expect(warnings.join()).not.toContain('of-the-server');
+    expect(warnings.join()).not.toMatch(/of-the-server|Not accepted/);
   },
 );
