@@ -39,7 +39,7 @@ describe.skipIf(CHROMIUM === undefined)('an empty server', () => {
       await button.waitForElementState('hidden');
     }
     await finished.waitFor();
-    await page.getByText('Completed', { exact: true }).waitFor();
+    await page.getByText('Completed: Order shipped', { exact: true }).waitFor();
     expect(browser.takeProblems()).toEqual([]);
   });
 });
