@@ -64,6 +64,8 @@ const client = {
       'readonly grevyVersion?: string | undefined;',
       '/** Tells a server from others, from Grevy 1.5 on and over gRPC. It can change at a restart, and is not enumerable. */',
       'readonly installationId?: string | undefined;',
+      '/** Whether the server masks variables, from Grevy 1.6 on and over gRPC. It is not enumerable. */',
+      'readonly hasMasks?: boolean | undefined;',
       '/** Only a restored copy of Grevy has it, from 1.5 on and over gRPC. */',
       'readonly isCopy?: true;',
     ],
