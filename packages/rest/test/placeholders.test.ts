@@ -48,6 +48,7 @@ const EMPTY_LITERALS = {
   'operations/job-statistics.ts': { isIncomplete: EXACT_COUNT },
   'operations/process-instances.ts': { items: EMPTY_CASE },
   'people/task-readers.ts': { 'assignee candidateUsers': NO_RESPONSE },
+  'process-instances/changed-fields.ts': { isTruncated: 'Only whole values are taken apart.' },
   'process-instances/list-with-cases.ts': { text: NO_RESPONSE },
   'process-instances/migration-dry-run.ts': { 'rejections fingerprints': EMPTY_CASE },
   'process-instances/modification.ts': { elementId: NO_RESPONSE },
