@@ -46,3 +46,35 @@ it('names the conflicts of a migration without migrating', async () => {
   ]);
   expect(await engine.checkMigration(order, { version: 1 })).toEqual([]);
 });
+
+it('keeps the variables of a migrated instance, and adds nothing to its trace', async () => {
+  await using engine = await TestEngine.start();
+  const content = modelToXml(ORDER.replace('type=charge', 'type=charge in.sum="=total"'));
+  await engine.deploy({ name: 'order.bpmn', content });
+  const order = await engine.start('order', { total: 5 });
+  await engine.jobAt('charge').fail({ retries: 0, errorMessage: 'Boom' });
+  const { story } = order;
+  await engine.deploy({ name: 'order.bpmn', content: content.replaceAll('f2', 'g2') });
+
+  await engine.migrate(order);
+
+  expect([order.variables, order.allVariables]).toEqual([{ total: 5 }, { total: 5, sum: 5 }]);
+  expect(order.story).toEqual(story);
+});
+
+it('says why it cannot migrate or check an instance', { tags: 'long' }, async () => {
+  await using engine = await TestEngine.start({ partitions: 2 });
+  await engine.deploy({ name: 'order.bpmn', content: modelToXml(ORDER) });
+  const [ended, order] = [await engine.start('order'), await engine.start('order')];
+  await engine.jobAt('charge').complete();
+
+  await expect(engine.migrate(ended)).rejects.toThrow(`The process instance ${ended.key} is not active.`);
+  await expect(engine.migrate(order, { processId: 'sale' })).rejects.toThrow(
+    "The process 'sale' is not deployed.",
+  );
+  expect(await engine.checkMigration(order)).toEqual([]);
+  engine.pause();
+  await expect(engine.checkMigration(order)).rejects.toThrow(
+    `The migration of the process instance ${order.key} was not checked. Is its partition paused?`,
+  );
+});

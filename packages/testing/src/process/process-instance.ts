@@ -206,7 +206,9 @@ export class ProcessInstance<P extends string = string> {
     for (const record of this.#records) {
       if (record.valueType !== 'VARIABLE' || !isWanted(record.value.scopeKey)) continue;
       if (record.intent === 'DELETED') variables.delete(record.value.name);
-      else variables.set(record.value.name, EXACT_JSON.parse(record.value.value) as JsonValue);
+      // The event of a migration has no value.
+      else if (record.intent !== 'MIGRATED')
+        variables.set(record.value.name, EXACT_JSON.parse(record.value.value) as JsonValue);
     }
     return Object.fromEntries(variables);
   }

@@ -27,6 +27,8 @@ function eventText(record: AnyRecord, processInstanceKey: Key): string | undefin
   if (record.recordType !== 'EVENT' || !isTold(record)) return undefined;
   const { valueType, intent, value } = record;
   if (!('processInstanceKey' in value) || value.processInstanceKey !== processInstanceKey) return undefined;
+  // A migration only moves variables and incidents, so their lines are not repeated.
+  if (intent === 'MIGRATED') return undefined;
   switch (valueType) {
     case 'PROCESS_INSTANCE':
       return elementText(record.value, intent);
