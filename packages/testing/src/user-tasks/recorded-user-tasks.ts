@@ -107,7 +107,10 @@ class TaskHistory {
         ...userTaskOfHeaders(value.customHeaders),
         creationTimestamp: timestamp,
       });
-    this.#tasks.set(key, { value: task, state, endedMs: endOf(state, timestamp) });
+    // A migration may replace the form.
+    const { formKey, externalFormReference } = userTaskOfHeaders(value.customHeaders);
+    const form = intent === 'MIGRATED' && { formKey, externalFormReference };
+    this.#tasks.set(key, { value: { ...task, ...form }, state, endedMs: endOf(state, timestamp) });
   }
 
   #rowOf(key: Key, { value, state, endedMs }: Task): UserTaskRow {
