@@ -91,6 +91,20 @@ describe.each(['native=true', 'header.kind=job'])('a task with %s', { tags: 'lon
       { ...task, elementId: 'check', name: 'Check', processDefinitionVersion: 2, formKey: long },
     ]);
   });
+
+  it('has the business ID that its instance had when the task was created', async () => {
+    await using engine = await TestEngine.start();
+    await engine.deploy(withTask('first', `${kind}\nsecond: userTask ${kind}\ng: first -> second`));
+    const { key: processInstanceKey } = await engine.start('p');
+
+    await engine.client.assignProcessInstanceBusinessId({ processInstanceKey, businessId: 'A-7' });
+    await engine.userTasks.complete('first');
+
+    expect((await engine.client.userTasks.search()).items.map(({ businessId }) => businessId)).toEqual([
+      null,
+      'A-7',
+    ]);
+  });
 });
 
 it('finds a task by the variables that its instance still has', { tags: 'long' }, async () => {

@@ -62,6 +62,7 @@ class TaskHistory {
   readonly #names = new Map<Key, ReadonlyMap<string | undefined, string | undefined>>();
   readonly #elements = new Map<Key, ProcessInstanceValue>();
   readonly #endedScopes = new Set<Key>();
+  readonly #businessIdAssignments = new Map<Key, RecordOf<'PROCESS_INSTANCE_BUSINESS_ID'>>();
   readonly #variables = new Map<Key, RecordOf<'VARIABLE'>['value']>();
 
   apply(record: AnyRecord): void {
@@ -72,6 +73,8 @@ class TaskHistory {
       this.#files.set(key, record.value.resource);
     else if (record.valueType === 'VARIABLE' && intent === 'DELETED') this.#variables.delete(key);
     else if (record.valueType === 'VARIABLE' && intent !== 'MIGRATED') this.#variables.set(key, record.value);
+    else if (record.valueType === 'PROCESS_INSTANCE_BUSINESS_ID')
+      this.#businessIdAssignments.set(record.value.processInstanceKey, record);
     else if (record.valueType === 'PROCESS_INSTANCE') {
       if (intent === 'ELEMENT_ACTIVATING' || intent === 'ELEMENT_MIGRATED')
         this.#elements.set(key, record.value);
@@ -141,7 +144,7 @@ class TaskHistory {
       elementInstanceKey: keyToText(value.elementInstanceKey),
       processInstanceKey: keyToText(value.processInstanceKey),
       rootProcessInstanceKey: keyToText(this.#rootOf(value.processInstanceKey)),
-      businessId: instance?.businessId || null,
+      businessId: this.#businessIdAtCreation(key, value.processInstanceKey),
       processDefinitionKey: keyToText(processDefinitionKey),
       processDefinitionId: bpmnProcessId,
       processDefinitionVersion: version,
@@ -149,6 +152,13 @@ class TaskHistory {
       tenantId: value.tenantId,
       tags: instance?.tags ?? [],
     };
+  }
+
+  /** A task that is older than the assignment of a business ID does not get that ID (ADR 106). */
+  #businessIdAtCreation(taskKey: Key, processInstanceKey: Key): string | null {
+    const assignment = this.#businessIdAssignments.get(processInstanceKey);
+    if (assignment === undefined) return this.#elements.get(processInstanceKey)?.businessId || null;
+    return assignment.key < taskKey ? assignment.value.businessId : null;
   }
 
   #valuesOf(
