@@ -1,7 +1,7 @@
 // Failures of the REST API, and the download of `grevy history export`, against a mock of the transport.
 import { readdirSync, readFileSync } from 'node:fs';
 import { GatewayError, RestTransport } from '@grevy/client';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { RestClient } from '../src/rest/rest-client.js';
 import { containing, grevy } from './mock-api.js';
 import { inFolderWith, onTerminal, progressOf, stub } from './mock-process.js';
@@ -20,6 +20,11 @@ it.each([
   [lost('UNAVAILABLE', new Error('Reset')), 'not reachable at here (Reset).'],
   [response('<html>'), 'is not a Grevy server'],
   [response('null', 502), 'is not a Grevy server'],
+  [response('{"title":"NO"}', 400), 'is not a Grevy server'],
+  [new RangeError('Unexpected'), /^Unexpected$/],
+  [response('{"title":"LOST","detail":"No"}', 502), /^No \(LOST\)\n.*Check before you repeat it\.$/],
+  [response('{"title":"LATE","detail":"No"}', 504), /^No \(LATE\)\n.*Check before you repeat it\.$/],
+  [response('{"title":"BUSY","detail":"No"}', 503), /^No \(BUSY\)$/],
   [response('{"title":"UNAUTHORIZED","detail":"Who"}', 401), /^Who \(UNAUTHORIZED\)\n./],
 ])('says what to do about a failed request (%#)', async (outcome, text) => {
   const send = async () => (outcome instanceof Error ? Promise.reject(outcome) : outcome);
@@ -31,12 +36,68 @@ it('warns that a change may have been made when its response is lost', async () 
   await expect(rest.send('POST', '/signals/broadcast')).rejects.toThrow('Check before you repeat it.');
 });
 
+it.each([
+  [502, true],
+  [504, true],
+  [404, false],
+])(
+  'after the error page %i of a proxy, warns that a change may have been made: %s',
+  async (status, warns) => {
+    const rest = new RestClient({ root: 'here', send: async () => response('<html>', status) });
+    const { message } = await rest.send('POST', '/signals/broadcast').catch((error) => error);
+    expect(message.includes('Check before you repeat it.')).toBe(warns);
+  },
+);
+
 it('takes an empty response, and reads the clock of the server from it', async () => {
   stub(Date, 'now', () => 1_000);
   const rest = new RestClient({
     send: async () => ({ ...response(''), date: new Date(5_000).toUTCString() }),
   });
   expect([await rest.send('GET', '/a'), rest.clockAheadMs]).toEqual([undefined, 4_000]);
+});
+
+describe('a long poll', () => {
+  const problem = (code: string) => ({
+    ...response('{"title":"CODE","detail":"No"}', 503),
+    error: lost(code),
+  });
+  async function poll(timeoutMs: number, ...outcomes) {
+    const warnings = stub(process.stderr, 'write', () => true).mock.calls;
+    vi.useFakeTimers({ toFake: ['setTimeout'] });
+    onTestFinished(() => void vi.useRealTimers());
+    const send = async () =>
+      outcomes[0] instanceof Error ? Promise.reject(outcomes.shift()) : outcomes.shift();
+    const result = new RestClient({ root: 'here', send }).longPoll('/a', {}, timeoutMs, () => false);
+    const [text] = await Promise.all([result.catch(({ message }) => message), vi.runAllTimersAsync()]);
+    return [text.split('\n')[0], ...warnings.flat()];
+  }
+
+  it('is retried while the server is busy or down, with one warning', async () => {
+    expect(await poll(600_000, problem('RESOURCE_EXHAUSTED'), lost('UNAVAILABLE'), response('{}'))).toEqual([
+      '{}',
+      'Retrying until the timeout: Lost\n',
+    ]);
+  });
+
+  it.each([
+    [600_000, problem('NOT_FOUND'), 'No (CODE)'],
+    [600_000, response('<html>'), 'The server at here is not a Grevy server.'],
+    [600_000, lost('OUT_OF_RANGE'), 'Lost; request fewer rows with --limit.'],
+    [600_000, new RangeError('Unexpected'), 'Unexpected'],
+    [0, problem('UNAVAILABLE'), 'No (CODE)'],
+    [0, lost('UNAVAILABLE'), 'The REST API is not reachable at here (Lost).'],
+  ])('with %i ms left ends at once with a failure (%#)', async (timeoutMs, outcome, text) => {
+    expect(await poll(timeoutMs, outcome)).toEqual([text]);
+  });
+});
+
+it('gives the rejection of a download', async () => {
+  const rest = new RestClient({ send: async () => response('{"title":"FORBIDDEN","detail":"No"}', 403) });
+  await expect(rest.download('/a', {}, 'text/csv')).rejects.toMatchObject({
+    status: 403,
+    message: 'No (FORBIDDEN)',
+  });
 });
 
 describe('grevy history export', () => {

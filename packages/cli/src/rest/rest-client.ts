@@ -149,10 +149,11 @@ export function failureWithoutResponse(
 
 export function failureOfResponse(root: string, status: number, answer: unknown): CommandFailure {
   const { title, detail, reason } = problemOf(answer);
-  if (title === undefined || detail === undefined) {
-    return new CommandFailure(`The server at ${root} is not a Grevy server.\n${ADDRESS_ADVICE}`);
-  }
+  // A proxy responds with these statuses too, and may have passed the request on.
   const lost = status === 502 || status === 504 ? `\n${LOST_RESPONSE_ADVICE}` : '';
+  if (title === undefined || detail === undefined) {
+    return new CommandFailure(`The server at ${root} is not a Grevy server.${lost}\n${ADDRESS_ADVICE}`);
+  }
   const advice = status === 401 ? `\n${credentialsAdvice(detail)}` : lost;
   return new RestFailure(`${inPlainWords(detail)} (${title})${advice}`, status, title, reason);
 }
