@@ -85,3 +85,109 @@ describe('the steps of a path', () => {
     expect(actorsOf('userTask native=true in.who="=started by()"')).toEqual(['ann', expect.any(String)]);
   });
 });
+
+describe('with several start events', { tags: 'long' }, () => {
+  it.each([
+    ['messages', 'onMessage=a', 'onMessage=b'],
+    ['signals', 'signal=a', 'signal=b'],
+  ])('each of the %s starts a path, in one process or in two', (_, first, second) => {
+    for (const between of ['', 'process q']) {
+      const text = processOf(`a: startEvent ${first}; ${between}; b: startEvent ${second}`);
+      expect(simulate(files(text), FEW)).toMatchObject({ findings: [], notReached: [] });
+    }
+  });
+
+  it('a signal that only starts instances is not sent again', () => {
+    const text = processOf(
+      's: startEvent signal=go; e: receiveTask message=m correlationKey="=1"; f: s -> e',
+    );
+    for (let seed = 1; seed <= 8; seed++)
+      expect(repeatPath(files(text), seed).steps.filter(({ kind }) => kind === 'broadcast')).toHaveLength(1);
+  });
+});
+
+describe('a finding', { tags: 'long' }, () => {
+  const NEVER = 'condition="=x > 1 and x < 0"';
+  const afterTask = (element: string) => at(`userTask native=true; g: e -> m; m: ${element}`);
+  const CALLER = processOf('s: startEvent; e: callActivity calls=q; f: s -> e');
+  const STUCK = FAULTS['a join that waits for a path that was not taken'][1].replace(
+    'process p',
+    'process q',
+  );
+
+  it.each([
+    ['names the join in a called process', `${CALLER}\n${STUCK}`, ['stuck join']],
+    [
+      'is made for a process that only calls itself',
+      at('endEvent error=LOST; c: callActivity calls=p'),
+      ['uncaught-error e', 'never-reached c'],
+    ],
+    [
+      'is not made for an unmet condition that holds nothing up',
+      at(`userTask; b: boundaryEvent attachedTo=e ${NEVER}`),
+      [],
+    ],
+    [
+      'is not made for a value about which the model says nothing',
+      at('serviceTask type="=kind(mystery)"'),
+      [],
+    ],
+    [
+      'is not made for a message whose correlation key is not known yet',
+      at('userTask out.id="=7"; g: e -> m; m: receiveTask message=m correlationKey="=id"'),
+      [],
+    ],
+    ['is not made for a timer behind a task', afterTask('intermediateCatchEvent timeDuration=PT1H'), []],
+    [
+      'is made for the one of two messages that can come early',
+      at(
+        'receiveTask message=a correlationKey="=1"; g: e -> m; m: receiveTask message=b correlationKey="=1"',
+      ),
+      ['message-too-early m'],
+    ],
+  ])('%s', (_, text, findings) => {
+    expect(findingsOf(text)).toEqual(findings);
+  });
+
+  it('is not made for an early message that has a time to live', () => {
+    const text = afterTask('receiveTask message=m correlationKey="=1"');
+    expect([findingsOf(text), findingsOf(text, { ...FEW, messageTtlMs: 3_600_000 })]).toEqual([
+      ['message-too-early m'],
+      [],
+    ]);
+  });
+
+  it('is made for a message that may come between two waits', () => {
+    const [expected, text] = FAULTS['a message that may come between two waits'];
+    expect(findingsOf(text, { paths: 8 })).toEqual([expected]);
+  });
+
+  it('is not made for a timer that repeats while a message never comes', () => {
+    const text = at(
+      'receiveTask message=m correlationKey="=1"; b: boundaryEvent attachedTo=e cancelActivity=false timeCycle=R/PT1H',
+    );
+    expect(findingsOf(text)).toEqual([]);
+  });
+
+  it('says why files cannot be simulated', () => {
+    const form = { name: 'a.form', content: Buffer.from('{"id":"a","components":[]}') };
+    expect(simulate([form]).findings).toMatchObject([
+      { kind: 'refused', message: 'These files have no process that can be executed.' },
+    ]);
+    expect(simulate(files(at('serviceTask')))).toMatchObject({ paths: 0, findings: [{ kind: 'refused' }] });
+  });
+});
+
+it.each([
+  ['serviceTask type=t listeners=start:l; g: e -> x; x: exclusiveGateway', false],
+  ['exclusiveGateway listeners=start:l', true],
+])('a start listener of %s returns variables: %s', { tags: 'long' }, (element, returns) => {
+  const gateway = returns ? 'e' : 'x';
+  const text = at(
+    `${element} default=h; a: endEvent; b: endEvent; h: ${gateway} -> a; i: ${gateway} -> b if "=ok"`,
+  );
+  const steps = [1, 2, 3, 4].map((seed) =>
+    repeatPath(files(text), seed).steps.find(({ kind }) => kind === 'complete'),
+  );
+  expect(steps.some(({ variables }) => variables !== '{}')).toBe(returns);
+});

@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { computed, field } from '@grevy/test-support/models/form-rules';
 import { TestEngine } from '../src/index.js';
+import { model } from './support/model.js';
 
 const form = (id, ...components) => ({ name: `${id}.form`, content: JSON.stringify({ id, components }) });
 
@@ -41,4 +42,21 @@ it.each(['<zeebe:userTask />', ''])('submits a start form and the form of a task
 
   expect(instance.variables).toEqual({ amount: 100, day: '2026-06-16', discount: 20, ok: false, total: 80 });
   expect(engine.userTasks.open).toEqual([]);
+});
+
+it('says which form is missing', { tags: 'long' }, async () => {
+  await using engine = await TestEngine.start();
+  await engine.deploy(model('process p\ns: startEvent\ne: userTask native=true\nf: s -> e'));
+  await engine.start('p');
+  const task = engine.userTasks.at('e');
+
+  await expect(engine.submitStartForm('q')).rejects.toThrow("The process 'q' is not deployed.");
+  await expect(engine.submitStartForm('p')).rejects.toThrow(
+    "The process 'p' has no linked or embedded form.",
+  );
+  await expect(engine.userTasks.submitForm('e')).rejects.toThrow(
+    "The user task 'e' has no linked or embedded form.",
+  );
+  await engine.userTasks.complete('e');
+  await expect(engine.userTasks.submitForm(task)).rejects.toThrow(`The user task ${task.key} is not open.`);
 });

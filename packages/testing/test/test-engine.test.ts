@@ -118,3 +118,24 @@ process circle
     await expect(engine.start('circle')).rejects.toThrow(/passes 'again', 'more' again and again/);
   });
 });
+
+it('names the element at which a test expects something in vain', async () => {
+  await using engine = await TestEngine.start();
+  await engine.deploy(model('process p\ns: startEvent\ne: userTask\nf: s -> e'));
+  const [first, second] = [await engine.start('p'), await engine.start('p')];
+
+  expect(() => first.keyOf('e', 2)).toThrow("'e' is not active.");
+  await expect(engine.resolveIncidentAt('e')).rejects.toThrow("There is no incident at 'e'.");
+  await expect(engine.activateElements('e', [])).rejects.toThrow("No ad-hoc sub-process 'e' is active.");
+  expect(second.userTasks.map(({ processInstanceKey }) => processInstanceKey)).toEqual([second.key]);
+});
+
+it('starts an instance only if the variables meet the condition of its start event', async () => {
+  await using engine = await TestEngine.start();
+  await engine.deploy(model('process p\ns: startEvent condition="=heat > 30"'));
+
+  for (const variables of [undefined, { heat: 30 }, { heat: 31 }])
+    await engine.evaluateConditional(variables);
+
+  expect(engine.instances('p').map(({ variables }) => variables)).toEqual([{ heat: 31 }]);
+});
