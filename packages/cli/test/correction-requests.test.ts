@@ -1,6 +1,6 @@
 // The requests that a correction sends, and how it copes with the gateways of older releases.
 import { MAX_CORRECTED_INCIDENTS } from '@grevy/protocol';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { Correction } from '../src/commands/incidents/correction.js';
 import { RestFailure } from '../src/rest/rest-client.js';
 
@@ -106,4 +106,23 @@ it('says that a gateway without the route has not checked a dry run', async () =
   });
   await apply();
   expect(correction.report().lines).toEqual([expect.stringContaining('does not check a correction')]);
+});
+
+it.each([
+  ['again after the server was busy', new RestFailure('Busy', 503), 2],
+  ['once if it is rejected', new RestFailure('No.', 409), 1],
+  ['once if its response is lost', new Error('Lost'), 1],
+])('sends the correction of a group %s', async (_, error, count) => {
+  const respond = vi.fn(() => Promise.reject(error));
+  const { correction } = await correctionWith(VARIABLES, respond);
+  for (const incident of TWO) await expect(correction.applyTo(incident, TWO)).rejects.toThrow(error.message);
+  expect(respond).toHaveBeenCalledTimes(count);
+});
+
+it('does not claim to know how far an older gateway has got if a response is lost', async () => {
+  const { apply } = await correctionWith(VARIABLES, (path, body) => {
+    without('otherIncidentKeys')(path, body);
+    if (path.includes('2')) throw new Error('Lost');
+  });
+  await expect(apply(TWO)).rejects.toThrow(/^Lost$/);
 });

@@ -1,4 +1,5 @@
 // What the text of --set means, and what the commands with edits do at an older server.
+import { MAX_VARIABLE_EDITS } from '@grevy/protocol';
 import { describe, expect, it } from 'vitest';
 import { EditArguments, editsMember } from '../src/commands/variables/edit-arguments.js';
 import { grevy, INCIDENT, INSTANCE, pageOf, rejected } from './mock-api.js';
@@ -55,10 +56,27 @@ it('attaches each expectation to its path', async () => {
 
 it.each([
   [{ set: ['a=1', 'a=2'] }, 'Change each value once'],
+  [{ set: ['a.b=1'], unset: ['a'] }, "'a.b' and 'a' overlap"],
+  [{ set: ['a=1'], unset: ['a.b'] }, "'a' and 'a.b' overlap"],
   [{ unset: ['a[2]'], expect: ['a[2].id=7'] }, 'the whole value'],
   [{ expect: ['a=1'] }, 'needs --set or --unset'],
 ])('rejects %j', async (options, message) => {
   await expect(typed(options)).rejects.toThrow(message);
+});
+
+it('takes as many edits and expectations as a request may have', async () => {
+  const unset = Array.from({ length: MAX_VARIABLE_EDITS - 2 }, (_, index) => `a${index}`);
+  const options = { unset, set: ['b=1'], expect: ['c=1'] };
+  expect(await typed(options)).toHaveLength(MAX_VARIABLE_EDITS);
+  await expect(typed({ ...options, set: ['b=1', 'd=1'] })).rejects.toThrow(
+    `at most ${MAX_VARIABLE_EDITS} edits`,
+  );
+});
+
+it('names the scope in each edit', async () => {
+  expect(editsMember(await typed({ set: ['a=1'], unset: ['b'] }), '7')).toBe(
+    '"edits":[{"path":"a","value":1,"scopeKey":"7"},{"path":"b","unset":true,"scopeKey":"7"}]',
+  );
 });
 
 describe('at a server of 1.5', () => {

@@ -34,6 +34,8 @@ it.each([
   ['create 12 --version 1', '--version requires a process id'],
   ['create order --fetch-variables a', 'needs --with-result'],
   ['create order --business-id=', '--business-id needs a value'],
+  ['create order --idempotency-key=', '--idempotency-key needs '],
+  ['import', 'Usage: grevy import'],
   ['jobs --restAddress [', '--restAddress needs an address'],
   ['backup list --management-address [', '--management-address needs an address'],
   ['start --ephemeral --data d', 'cannot be used with --data'],

@@ -197,6 +197,35 @@ it('generates the passwords of initial users once, and keeps them out of Git', (
     });
 });
 
+it.for([
+  [{ admin: ['ana'], connectors: ['ben'] }, 'ben'],
+  [{ admin: ['ben'] }, 'ben'],
+  [{ 'readonly-admin': ['ana'] }, undefined],
+])('with the roles %j runs the connectors as %s', { tags: 'long' }, ([roles, name]) => {
+  const users = ['ana', 'ben'].map((username) => ({ username, password: `password-of-${username}` }));
+  const defaultRoles = Object.fromEntries(
+    Object.entries(roles).map(([role, names]) => [role, { users: names }]),
+  );
+  save('a.yaml', JSON.stringify({ camunda: { security: { initialization: { users, defaultRoles } } } }));
+  const { connectorCredentials, credentials, programUsers } = loadDevSettings({ config: 'a.yaml' });
+  expect([connectorCredentials, credentials, programUsers.map(({ username }) => username)]).toEqual([
+    name && { CAMUNDA_BASIC_AUTH_USERNAME: name, CAMUNDA_BASIC_AUTH_PASSWORD: `password-of-${name}` },
+    {},
+    name === undefined ? [] : [name],
+  ]);
+});
+
+it('refuses the settings of a cluster for development', { tags: 'long' }, () => {
+  save(
+    'a.yaml',
+    JSON.stringify({
+      zeebe: { broker: { cluster: { clusterSize: 3 } } },
+      grevy: { nats: { servers: ['nats://nats.invalid'] } },
+    }),
+  );
+  expect(() => loadDevSettings({ config: 'a.yaml' })).toThrow('The settings are those of a cluster.');
+});
+
 it('reads the keys that an import skips', async () => {
   save('keys', '\ufeff# Old\r\n 1 # broken\r2\n\n1');
   const { skip, runningInstances } = await checkOptionsOf({ skip: 'keys', runningInstances: '0' });

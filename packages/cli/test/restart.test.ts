@@ -1,6 +1,7 @@
 // What `grevy restart` and `grevy modify` select, send and report.
 import { describe, expect, it } from 'vitest';
 import { bodiesOf, containing, grevy, INSTANCE, pageOf, rejected } from './mock-api.js';
+import { onTerminal } from './mock-process.js';
 
 const SEARCH = 'POST /process-instances/search';
 const TIMER = { kind: 'TIMER', message: 'The timer begins again.' };
@@ -136,5 +137,22 @@ describe('grevy modify', () => {
 
   it('sends nothing without an element', async () => {
     expect(await modify('')).toMatchObject({ exitCode: 2, requests: [] });
+  });
+});
+
+describe('the report of grevy restart', { tags: 'long' }, () => {
+  it('does not repeat the plan that the question has shown', async () => {
+    const questions = onTerminal();
+    const { lines } = await restart('1 process:order', { 1: {} });
+    expect(questions).toEqual([containing('Continues at:')]);
+    expect(lines).toEqual(['Restarted 1 process instance.', '|1 is now 10']);
+  });
+
+  it.each([
+    [100, '|100 is now 7'],
+    [101, '|… and 1 more'],
+  ])('lists at most 100 of %i earlier restarts', async (count, last) => {
+    const previews = Array.from({ length: count }, (_, index) => [index + 1, { restartedAs: '7' }]);
+    expect((await restart('process:order --dry-run', Object.fromEntries(previews))).lines.at(-1)).toBe(last);
   });
 });

@@ -219,3 +219,56 @@ describe('the stored types of a path', () => {
     expect(await typesAt(['a'], send, keys)).toEqual(['number', 'string', 'boolean']);
   });
 });
+
+describe('the selection', { tags: 'long' }, () => {
+  it.each(['1 1', '1 process:order'])('"%s" is a search, which has to be confirmed', async (words) => {
+    const result = await setVariables(`${words} --variables {"a":1}`);
+    expect([result.exitCode, result.stderr, bodiesOf(result, EDITS)]).toEqual([
+      2,
+      containing('Confirm with --yes'),
+      [],
+    ]);
+  });
+
+  it('may be one element instance', async () => {
+    const { lines } = await setVariables('1 --unset a --dry-run', {
+      'GET /grevy/entities/1': { kind: 'element-instances' },
+      'POST /element-instances/search': pageOf([
+        { elementInstanceKey: '1', processInstanceKey: '9', elementId: 'pay' },
+      ]),
+      [`${EDITS}/dry-run`]: NOTHING,
+    });
+    expect(lines.slice(0, 3)).toEqual([
+      'KEY|ELEMENT',
+      '1|pay',
+      "This would update 1 element instance with 'a'.",
+    ]);
+  });
+
+  it('keeps an instance for --if-missing whose paths only the engine can judge', async () => {
+    const result = await setVariables('process:order --yes --if-missing --set a.b=1', {
+      'POST /variables/search?truncateValues=false': pageOf([]),
+    });
+    expect(bodiesOf(result, EDITS)).toEqual([
+      { variables: {}, edits: [{ path: 'a.b', value: 1 }], ifMissing: true },
+    ]);
+  });
+
+  it('counts an instance as updated that had these values already', async () => {
+    const { stdout } = await setVariables('process:order --yes --variables {"a":1} --json', {
+      [EDITS]: NOTHING,
+    });
+    expect(JSON.parse(stdout)).toMatchObject({ selected: 1, changed: 1, failed: [] });
+  });
+
+  it('is not updated in the old way after a response that is not from Grevy', async () => {
+    const result = await setVariables('process:order --yes --variables {"a":1}', {
+      [EDITS]: { httpStatus: 404 },
+    });
+    expect([result.exitCode, result.stderr, bodiesOf(result, OLD_UPDATE)]).toEqual([
+      1,
+      containing('is not a Grevy server'),
+      [],
+    ]);
+  });
+});

@@ -84,6 +84,29 @@ describe('grevy simulate', () => {
       expect((await simulate(`${paths} --message-ttl 1h`)).exitCode).toBe(0);
   });
 
+  it('names no path for files that cannot be deployed', { tags: 'long' }, async () => {
+    inFolderWith({ 'p.bpmn': chain(['serviceTask']) });
+    const { stdout, stderr } = await simulate('--paths 1');
+    expect([stdout, stderr]).toEqual([
+      expect.stringMatching(/^1\. [^]*e1/),
+      'grevy: Found 1 possible problem.\n',
+    ]);
+    expect(stdout).not.toMatch(/--seed|--as-test/);
+    expect(await simulate('--seed 1')).toMatchObject({ exitCode: 1, stdout: '', stderr: containing('e1') });
+  });
+
+  it(
+    'counts the problems, and notes elements behind them without a condition',
+    { tags: 'long' },
+    async () => {
+      const other =
+        'b: endEvent error=B\n  c: endEvent\n  g: e0 -> b\n  h: e0 -> t\n  t: serviceTask type=t\n  i: t -> c';
+      inFolderWith({ 'p.bpmn': chain(['endEvent error=A'], other) });
+      const { lines, stderr } = await simulate('--paths 1');
+      expect([lines.at(-2), stderr]).toEqual(["|'c'", 'grevy: Found 2 possible problems.\n']);
+    },
+  );
+
   it('writes a path as a test, but never over a file', async () => {
     inFolderWith({ 'p.bpmn': ORDER });
     expect((await simulate('--seed 1 --as-test')).output).toEqual(['Written: p-seed-1.test.ts']);

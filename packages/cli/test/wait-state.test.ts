@@ -76,6 +76,19 @@ it.each([
   [CALL, 'the called process instance 7'],
   [{ ...CALL, incident: { elementId: 'ship' } }, 'the called process instance 7, which is blocked at ship'],
   [CALL, expect.stringContaining('needs the permission READ'), { missingPermission: 'READ' }],
+  [
+    { kind: 'BANNED', message: 'Boom' },
+    'nothing any more: an error of the engine has stopped the instance: Boom',
+  ],
+  [{ kind: 'AD_HOC_ACTIVATION' }, 'a client to activate one of its elements'],
+  [
+    { ...job('pay'), policies: [{ ...POLICY, maxActive: 2, rate: null }] },
+    expect.stringMatching(/^a worker for jobs of type "pay", under the job policy ‘pay’ \(.*2.*\)$/),
+  ],
+  [
+    { ...JOIN, deadlock: { unreachableFlowIds: ['c'], repair: 'Move it.' } },
+    'a repair of its deadlock: no token can arrive on c any more. Move it.',
+  ],
   [JOIN, 'other branches: 1 of 3 have arrived, not b, c'],
   [
     JOIN,
