@@ -12,3 +12,15 @@ it('tells a removed variable from one that is set to null', () => {
     'removed coupon (was "C1")',
   ]);
 });
+
+it('marks values that are cut off, and counts the variables that are left out', () => {
+  const variables = [
+    { name: 'a', value: '"x', isTruncated: true, former: null },
+    { name: 'b', value: '2', former: { value: '[1', isTruncated: true } },
+  ];
+  expect(valueLinesOf({ kind: 'ELEMENT_COMPLETED', variables, omittedVariables: 1 })).toEqual([
+    'with a = "x…',
+    'b = 2 (was [1…)',
+    'Further variables: 1',
+  ]);
+});

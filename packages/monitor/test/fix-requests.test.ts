@@ -1,6 +1,6 @@
 // The requests of "Fix and retry", in their order.
 import { expect, it } from 'vitest';
-import { stepsOf } from '../src/repair/fix-requests.js';
+import { editCommandOf, retryCommandOf, stepsOf } from '../src/repair/fix-requests.js';
 
 const OF_JOB = { incidentKey: '1', jobKey: '2' };
 const OF_MAPPING = { incidentKey: '3', jobKey: null };
@@ -32,4 +32,24 @@ it.each([
     path: '/grevy/incidents/1/correction',
     body,
   });
+});
+
+const FAILED = { ...OF_JOB, errorType: 'JOB_NO_RETRIES' };
+const removal = (scopeKey: string) => ({ path: 'iban', scopeKey, unset: true });
+
+it.each([
+  [{}, 'grevy retry --retries 3 1'],
+  [{ retries: 1 }, 'grevy resolve 1'],
+  [{ force: true }, 'grevy retry --retries 3 1'],
+  [{ incidents: [{ ...OF_MAPPING, errorType: 'IO_MAPPING_ERROR' }] }, 'grevy resolve 3'],
+  [{ incidents: [FAILED, FAILED], retries: 1 }, 'grevy resolve instance:9 element:pay'],
+  [{ retries: 1, refresh: ['a', 'b'], force: true }, 'grevy resolve 1 --refresh a --refresh b --force'],
+  [{ retries: 1, edits: [removal('7')] }, 'grevy resolve 1 --unset iban --variable-scope 7'],
+  [{ edits: [removal('7'), removal('8')] }, undefined],
+])('shows the command for a repair with %j', (chosen, command) => {
+  expect(retryCommandOf({ ...RETRY, incidents: [FAILED], ...chosen }, '9', 'pay')).toBe(command);
+});
+
+it('shows no command for no edits', () => {
+  expect(editCommandOf([], true)).toBeUndefined();
 });

@@ -71,3 +71,28 @@ it.each([
   expect(missingPermission('BATCH', 'READ')).toMatch(/ BATCH\.$/);
   expect(problems.formMismatch("'iban' is wrong", ['iban'])).toContain('iban');
 });
+
+const functionsIn = (texts: object, path = '') =>
+  Object.entries(texts).flatMap(([name, text]) => {
+    if (typeof text === 'function') return [[path + name, text]];
+    return typeof text === 'object' ? functionsIn(text, `${path}${name}.`) : [];
+  });
+
+it('has the same values in the English and the German sentence', () => {
+  const values = ['«1»', '«2»', '«3»'];
+  const german = new Map(functionsIn(GERMAN));
+  // These take lists or numbers, and the other tests have them.
+  const sentences = functionsIn(ENGLISH).filter(([path]) => !/pattern|formMismatch|\.steps$/i.test(path));
+  const valuesIn = (sentence: string) => values.filter((value) => sentence.includes(value));
+  for (const [path, textOf] of sentences) {
+    expect(valuesIn(textOf(...values)), path).not.toEqual([]);
+    expect(valuesIn(german.get(path)(...values)), path).toEqual(valuesIn(textOf(...values)));
+  }
+  expect(sentences.length).toBeGreaterThan(40);
+});
+
+it('names the fields of a form that the server has rejected in German, if it knows them', () => {
+  expect(
+    [['a', 'b'], []].map((fields) => /Prüfen Sie (.*?)\./.exec(GERMAN.problems.formMismatch('', fields))[1]),
+  ).toEqual(['„a“, „b“', 'Ihre Eingaben']);
+});

@@ -1,6 +1,7 @@
 // A search shows its exact matches first, and the wider ones as they are found.
 import { delayed, pass, rejected, renderHook, serve } from './mock-page.js';
 import { expect, it, vi } from 'vitest';
+import { widerLineOf } from '../src/instances/find-instances.js';
 import { useFoundInstances } from '../src/instances/use-found-instances.js';
 
 const ROUND_MS = 1_000;
@@ -103,4 +104,22 @@ it('ends the search with a rejection that every round gets', async () => {
   const { shown, rounds } = await searchFor('contains:souza');
   await rounds(4);
   expect(shown()).toEqual({ isWiderPending: false, rejection: expect.any(String) });
+});
+
+it('asks nothing without a query', async () => {
+  const requests = serve(() => listOf([]));
+  const { current } = await renderHook(useFoundInstances, undefined, () => true);
+  expect([requests, current]).toMatchObject([
+    [],
+    { rows: undefined, isWiderPending: false, words: [], hasOmitted: false },
+  ]);
+});
+
+it('widens a search only when all its exact matches are listed', () => {
+  const listed = { rows: [{}], total: 1, isTotalExact: true };
+  expect(
+    [listed, { ...listed, total: 2 }, { ...listed, isTotalExact: false }].map((list) =>
+      widerLineOf('souza', list),
+    ),
+  ).toEqual(['contains:souza', undefined, undefined]);
 });

@@ -2,7 +2,7 @@
 import { rejected, renderHook, serve } from './mock-page.js';
 import { expect, it } from 'vitest';
 import { formatRejection } from '../src/format/rejections.js';
-import { post } from '../src/server/request.js';
+import { get, post, Rejection } from '../src/server/request.js';
 import { startInstance } from '../src/server/start-attempts.js';
 import { usePendingKey } from '../src/tasklist/drafts.js';
 import { texts } from '../src/texts/texts.js';
@@ -27,6 +27,7 @@ it.each([
   ['invalid lost invalid started', '0111', ['No.', unconfirmed, 'No.', '7']],
   ['lost changed started', '002', [unconfirmed, startedEarlier('7'), '7']],
   ['upgrading started', '0-', ['7']],
+  ['upgrading invalid', '0-', ['No.']],
   ['upgrading lost', '0-', [mayHaveStarted]],
   ['lost upgrading upgrading started', '002-', [unconfirmed, mayHaveStarted, '7']],
 ])('given the responses %s, the keys are %s', async (script, pattern, outcomes) => {
@@ -57,3 +58,13 @@ it.each(['lost', 'aborted', 'proxy'])(
     expect(await post('/signals/broadcast').catch(formatRejection)).toContain('Check before you repeat it.');
   },
 );
+
+it('takes the 503 of a proxy for a rejection of a query, which changes nothing', async () => {
+  serve(RESPONSES.proxy);
+  await expect(get('/topology')).rejects.toBeInstanceOf(Rejection);
+});
+
+it('accepts an empty response that claims to be JSON', async () => {
+  serve(() => new Response('', { headers: { 'content-type': 'application/json' } }));
+  expect(await post('/signals/broadcast')).toBe('');
+});

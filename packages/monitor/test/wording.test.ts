@@ -131,6 +131,11 @@ it.each([
   },
 );
 
+it('explains a rejected correction by its reason, without the options of the API', () => {
+  const reason = { kind: 'UNRESOLVED_PLACEHOLDER', name: 'iban', path: 'iban' };
+  expect(formatRejection(new Rejection(400, 'No.', reason))).toMatch(/^Nothing was changed\. .*iban/);
+});
+
 it('names no ID for a permission that has none', () => {
   expect(
     ['BATCH', 'SYSTEM', 'USER'].filter((type) => formatMissingPermission([type, 'READ', '*']).includes('*')),
