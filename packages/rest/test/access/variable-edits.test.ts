@@ -1,7 +1,7 @@
 // Edits by path and their previews over REST: what callers see, with masks and without the permission to read (spec 13 §9.7).
 import { modelToXml } from '@grevy/test-support/models/model-language';
 import { deployed, send } from '@grevy/test-support/rest/rest-calls';
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { ADMIN, caller, startAuthorizedApi } from './authorized-api.js';
 
 const [OLD, NEW] = ['DE02120300000000202051', 'DE89370400440532013000'];
@@ -282,4 +282,27 @@ it('reports no change for a placeholder that keeps its value, but always one for
   expect(await tried({ iban: '(hidden)' })).toEqual([]);
   expect(await tried({ iban: '(hidden)', note: 'Hello' })).toEqual(['REPLACED customer']);
   for (const iban of [OLD, NEW]) expect(await tried({ iban })).toEqual(['REPLACED customer', 'COPY account']);
+});
+
+describe('the changes of a correction with whole values', () => {
+  const changedBy = async (variables: object) => {
+    const { correct } = await failed('payout', 'pay');
+    const { body } = await correct({ variables, reportChanges: true });
+    return body.changes.map(({ kind, name }) => `${kind} ${name}`);
+  };
+
+  it('do not confirm the guess of a masked value', async () => {
+    for (const iban of [OLD, NEW])
+      expect(await changedBy({ customer: { ...CASE.customer, iban }, coupon: CASE.coupon })).toEqual([
+        'REPLACED customer',
+        'REFRESHED account',
+      ]);
+  });
+
+  it('are reported during an upgrade too', { tags: 'long' }, async () => {
+    const { bus } = server.gateway.services;
+    const upgrading = vi.spyOn(bus, 'topology').mockReturnValue({ ...bus.topology(), lowerFeatureLevel: 10 });
+    onTestFinished(() => upgrading.mockRestore());
+    expect(await changedBy({ coupon: 'SUMMER' })).toEqual(['REPLACED coupon']);
+  });
 });

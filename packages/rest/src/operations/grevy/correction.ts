@@ -8,7 +8,7 @@ import {
   variableEditsResult,
   type VariableEditsResult,
 } from '@grevy/api';
-import { givenKey } from '@grevy/gateway';
+import { givenKey, UpgradeNotFinishedError } from '@grevy/gateway';
 import { correctVariables, correctWithReport } from '@grevy/gateway/commands/correct-variables';
 import { CorrectionError, editVariables, type GivenEdit } from '@grevy/gateway/commands/edit-variables';
 import { EMPTY_DOCUMENT, rejectionMessage } from '@grevy/protocol';
@@ -16,6 +16,7 @@ import { formatCorrectionReason, type OptionSyntax } from '@grevy/protocol/corre
 import type { Call } from '../../call.js';
 import { editsForEngine } from '../../corrections/expected-values.js';
 import { shownChange, shownReport } from '../../corrections/shown-report.js';
+import { seesAllValues } from '../../corrections/shown-variables.js';
 import { jsonBody } from '../../http/request-body.js';
 import { operation } from '../../operation.js';
 import { Problem, problemOf } from '../../problem.js';
@@ -79,23 +80,29 @@ async function correct(
   };
   const { force = false, refreshCopies: refreshesCopies = false, reportChanges = false } = body;
   const showsAll = isDryRun || body.reportResult === true;
-  if (!(showsAll || force || refreshesCopies || requested.length > 0)) {
+  const correctPlainly = async (): Promise<RestResponse> => {
     const reported = await call.send(correctVariables, request);
     if (!reportChanges || reported === undefined) return undefined;
     const changes: CorrectedVariable[] = [];
     for (const change of reported) changes.push(await shownChange(change, call));
     return { changes };
-  }
+  };
+  const isPlain = !(showsAll || force || refreshesCopies || requested.length > 0);
+  // The plain changes leave out a value that equals the stored one, and so would confirm the guess of a hidden value.
+  if (isPlain && (!reportChanges || seesAllValues(call))) return correctPlainly();
+
   // An empty dry run asks for the fields, so it lists outdated copies as kept instead of being rejected for them.
   const isEmpty =
     variables === EMPTY_DOCUMENT && localVariables.length + refresh.length + requested.length === 0;
   const isForced = force || (isDryRun && isEmpty);
   const send = (edits: readonly GivenEdit[], isOnlyTried: boolean) =>
     call.send(correctWithReport, { ...request, edits, isForced, refreshesCopies, isDryRun: isOnlyTried });
-  const report = await send(
-    await editsForEngine(requested, 'CORRECT', call, (edits) => send(edits, true)),
-    isDryRun,
-  );
+  const edits = await editsForEngine(requested, 'CORRECT', call, (tried) => send(tried, true));
+  const report = await send(edits, isDryRun).catch((error: unknown) => {
+    if (isPlain && error instanceof UpgradeNotFinishedError) return undefined;
+    throw error;
+  });
+  if (report === undefined) return correctPlainly();
   if (!showsAll && !reportChanges) return undefined;
   const { skipped: _, ...result } = await shownReport(report, body, isDryRun, call);
   return showsAll ? result : { changes: result.changes };
