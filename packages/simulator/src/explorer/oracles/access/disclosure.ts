@@ -2,7 +2,7 @@
 import { type Exchange, Violation } from '../../oracle.js';
 import type { Entities } from './entities.js';
 import { type JsonObject, keysIn, objectsIn, rejectedAttemptsIn, textOf } from './exchange.js';
-import { mayRead } from './readable-items.js';
+import { type ItemRule, mayRead } from './readable-items.js';
 import { RULES_OF_REQUESTERS } from './requesters.js';
 import type { Rights } from './rights.js';
 
@@ -10,6 +10,18 @@ import type { Rights } from './rights.js';
 const ABOUT_IDENTITIES = / \/(tenants|authentication|grevy\/identity)/;
 /** Whoever may read a task reads its variables and its entries in the audit log; the rule of the operation has judged that. */
 const THROUGH_TASK = /\{userTaskKey\}\/.*search$/;
+
+/** A dry run names the instances that the caller may migrate, as a batch operation selects them. */
+const isSelectable: ItemRule = (item, rights, entities) => {
+  if (item['fingerprint'] === undefined) return mayRead(item, rights, entities) !== false;
+  const instance = entities.get(textOf(item['processInstanceKey']));
+  return instance !== undefined && rights.onProcess('UPDATE_PROCESS_INSTANCE', instance.resourceId);
+};
+
+const OWN_RULES: Readonly<Record<string, ItemRule>> = {
+  ...RULES_OF_REQUESTERS,
+  'POST /grevy/process-instances/migration-dry-run': isSelectable,
+};
 
 export function checkTenantsShown({ request, response }: Exchange, rights: Rights, entities: Entities): void {
   const named = JSON.stringify(request);
@@ -48,7 +60,7 @@ export function checkTenantsShown({ request, response }: Exchange, rights: Right
 /** For reads. The response to a change describes that change, which the effects have judged. */
 export function checkItemsShown({ request, response }: Exchange, rights: Rights, entities: Entities): void {
   if (THROUGH_TASK.test(request.operation) || request.operation === 'GET /openapi.json') return;
-  const ownRule = RULES_OF_REQUESTERS[request.operation];
+  const ownRule = OWN_RULES[request.operation];
   const hidden = objectsIn(response.body).find((item) =>
     ownRule === undefined
       ? mayRead(item, rights, entities) === false && !isHistoryOfReadableInstance(item, rights, entities)
