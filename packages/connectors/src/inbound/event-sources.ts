@@ -27,7 +27,7 @@ const SOURCES = new Map<string, EventSource>([
     'io.camunda:http-polling:1',
     {
       address: (setting) =>
-        (setting('url') || setting('authenticationConfiguration')).replace(/\?.*|(?<=\/\/)[^/]*@/gs, ''),
+        (setting('url') || setting('authenticationConfiguration')).replace(/\?.*|(?<=\/\/)[^/?]*@/gs, ''),
     },
   ],
   [
