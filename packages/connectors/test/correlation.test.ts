@@ -358,7 +358,8 @@ describe('delivering an event', () => {
 });
 
 describe('sharing a listener', () => {
-  const KAFKA = 'io.camunda:connector-kafka-inbound:1';
+  const [KAFKA, EMAIL] = ['kafka', 'email'].map((name) => `io.camunda:connector-${name}-inbound:1`);
+  const folder = (name: string) => ({ 'data.folderToListen': name });
   const [AUTO, MANUAL] = [
     { deduplicationMode: 'AUTO' },
     { deduplicationMode: 'MANUAL', deduplicationId: 'x' },
@@ -383,6 +384,9 @@ describe('sharing a listener', () => {
       ['b2', 'a1'],
     ],
     ['with a conflict', [at('a1', { ...MANUAL, x: '1' }), at('b1', MANUAL)], ['a1 b1 conflict']],
+    ['for the default folder', [at('a1', {}, EMAIL), at('a2', folder('INBOX'), EMAIL)], ['a2 a1']],
+    ['not for two folders', [at('a1', {}, EMAIL), at('a2', folder('Orders'), EMAIL)], ['a2', 'a1']],
+    ['not across types', [at('a1', { x: '1' }, KAFKA), at('a2', {}, EMAIL)], ['a2', 'a1']],
     ['for one topic', [at('a1', { x: '1' }, KAFKA), at('b2', {}, KAFKA)], ['b2 a1']],
     [
       'not for two topics',

@@ -42,7 +42,7 @@ const SOURCES = new Map<string, EventSource>([
     {
       identifiedBy: [MAIL_HOST, 'authentication.username', MAIL_FOLDER],
       address: (setting) =>
-        `${setting(MAIL_FOLDER) || 'INBOX'} of ${setting('authentication.username')} at ${setting(MAIL_HOST)}`,
+        `${setting(MAIL_FOLDER)} of ${setting('authentication.username')} at ${setting(MAIL_HOST)}`,
     },
   ],
 ]);
@@ -62,5 +62,5 @@ export function addressOf({ type, properties }: InboundElement, webhookUrl: stri
 }
 
 function textOf(properties: Settings, name: string): string {
-  return settingOf(properties, name) ?? '';
+  return settingOf(properties, name) ?? (name === MAIL_FOLDER ? 'INBOX' : '');
 }
