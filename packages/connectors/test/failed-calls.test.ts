@@ -120,6 +120,10 @@ describe('the quoted response', () => {
     ],
     ['the size of an image', Buffer.from('GIF89a'), 'image/gif', '(6 bytes of image/gif)'],
     ['the size of other bytes', Buffer.from([0xff, 0xd8, 0x01, 0x41]), undefined, '(4 bytes of binary data)'],
+    ['the size of a text with a zero byte', 'Almost\0 a text', undefined, '(14 bytes of binary data)'],
+    ['a text that only begins like JSON', '[ERROR] No account', undefined, '[ERROR] No account'],
+    ['JSON without strings', '[1, 2]', undefined, '[1,2]'],
+    ['the name of a field under "key"', '{"key":"iban"}', undefined, '{"key":"iban"}'],
     [
       'no token that it issues',
       '{"id_token":"eyJ1","password":"is too short"}',

@@ -1,8 +1,12 @@
 /** Elements, a gateway and a clock for the parts of inbound connectors, without a server. */
+import { once } from 'node:events';
 import { syncBuiltinESMExports } from 'node:module';
 import timers from 'node:timers/promises';
 import { GatewayError } from '@grevy/client';
 import { onTestFinished, vi } from 'vitest';
+import { DeployedElements } from '../src/inbound/deployed-elements.js';
+import { InboundRuntime } from '../src/inbound/inbound-runtime.js';
+import { input } from '../src/input.js';
 
 export const definitionOf = (version: number, tenantId = 'shop', processDefinitionId = 'order') => ({
   processDefinitionKey: `${version}00`,
@@ -61,4 +65,48 @@ export function useVirtualTime(): (ms: number) => Promise<unknown> {
     syncBuiltinESMExports();
   });
   return (ms) => vi.advanceTimersByTimeAsync(ms);
+}
+
+/** Mocks of the services in virtual time. `running` starts the listeners of some elements with them. */
+export function inboundScene() {
+  const [advance, stop, log] = [useVirtualTime(), new AbortController(), recordingLog()];
+  const [rest, network] = [{ post: vi.fn(async () => ({})) }, {}];
+  const services = {
+    log,
+    rest,
+    stopped: stop.signal,
+    secrets: { ofServer: { load: vi.fn(), valueOf: (name) => `${name}-4711` } },
+    networks: { of: () => ({ scoped: () => network }) },
+    documents: () => ({}),
+  };
+  onTestFinished(() => {
+    stop.abort();
+    vi.restoreAllMocks();
+  });
+
+  async function running(elements, connector = {}, setup = {}) {
+    const active = vi.spyOn(DeployedElements.prototype, 'active');
+    const deploy = (deployed) => active.mockResolvedValue({ elements: deployed, latest: new Map() });
+    const listen = vi.fn(connector.listen ?? ((_, { signal }) => once(signal, 'abort')));
+    const runtime = new InboundRuntime(services, {
+      connectors: [
+        {
+          type: 'own',
+          load: async () => ({ inputs: { size: input.optional(input.number) }, ...connector, listen }),
+        },
+      ],
+      ...setup,
+    });
+    deploy(elements);
+    await runtime.start();
+    await advance(0);
+    return {
+      runtime,
+      listen,
+      active,
+      deploy,
+      problems: () => runtime.listeners.map(({ problem }) => problem),
+    };
+  }
+  return { advance, stop, log, rest, network, services, running };
 }

@@ -5,49 +5,13 @@ import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { DeployedElements } from '../src/inbound/deployed-elements.js';
 import { Discovery } from '../src/inbound/discovery.js';
 import { draftOf } from '../src/inbound/draft-documents.js';
-import { HTTP_POLLING } from '../src/inbound/http-polling.js';
-import { InboundRuntime } from '../src/inbound/inbound-runtime.js';
 import { processOf } from '../src/inbound/inbound-element.js';
 import { StatusReporter } from '../src/inbound/status-reporter.js';
 import { input } from '../src/input.js';
-import { definitionOf, elementOf, gatewayError, recordingLog, useVirtualTime } from './inbound-mocks.js';
+import { definitionOf, elementOf, gatewayError, inboundScene } from './inbound-mocks.js';
 
-let advance, stop, log, rest, network, services;
-beforeEach(() => {
-  [advance, stop, log] = [useVirtualTime(), new AbortController(), recordingLog()];
-  [rest, network] = [{ post: vi.fn(async () => ({})) }, {}];
-  services = {
-    log,
-    rest,
-    stopped: stop.signal,
-    secrets: { ofServer: { load: vi.fn(), valueOf: (name) => `${name}-4711` } },
-    networks: { of: () => ({ scoped: () => network }) },
-    documents: () => ({}),
-  };
-  return () => {
-    stop.abort();
-    vi.restoreAllMocks();
-  };
-});
-
-async function running(elements, connector = {}, setup = {}) {
-  const active = vi.spyOn(DeployedElements.prototype, 'active');
-  const deploy = (deployed) => active.mockResolvedValue({ elements: deployed, latest: new Map() });
-  const listen = vi.fn(connector.listen ?? ((_, { signal }) => once(signal, 'abort')));
-  const runtime = new InboundRuntime(services, {
-    connectors: [
-      {
-        type: 'own',
-        load: async () => ({ inputs: { size: input.optional(input.number) }, ...connector, listen }),
-      },
-    ],
-    ...setup,
-  });
-  deploy(elements);
-  await runtime.start();
-  await advance(0);
-  return { runtime, listen, active, deploy, problems: () => runtime.listeners.map(({ problem }) => problem) };
-}
+let advance, stop, log, rest, services, running;
+beforeEach(() => void ({ advance, stop, log, rest, services, running } = inboundScene()));
 
 describe('a listener', () => {
   const NAME = "Inbound 'paid' of the process 'order', version 1, tenant 'shop'";
@@ -277,146 +241,6 @@ describe('a listener', () => {
 
   it('needs a valid public URL', async () => {
     await expect(running([], {}, { webhookPublicUrl: 'hooks.test' })).rejects.toThrow('public URL');
-  });
-});
-
-describe('HTTP polling', () => {
-  /** @returns the requests of the first 6.5 s, each with its second */
-  async function polled(properties, { response = {}, fields = {}, instances = 1, variables = {} } = {}) {
-    const requests = [];
-    rest.search = (path, { filter }) =>
-      path.startsWith('/variables')
-        ? Object.entries({ scope: filter.effectiveIn, ...variables }).map(([name, value]) => ({
-            name,
-            value: JSON.stringify(value),
-          }))
-        : Array.from({ length: instances }, (_, key) => ({
-            messageSubscriptionKey: key,
-            processInstanceKey: 'root',
-            elementInstanceKey: 'local',
-          }));
-    network.request = async ({ url }) => {
-      requests.push(`${url.pathname} ${performance.now() / 1000}`);
-      return { status: 200, reason: '', headers: [], body: Buffer.of(), ...(await response) };
-    };
-    const settings = {
-      url: '="https://shop.test/" + scope',
-      correlationKeyExpression: '=scope',
-      httpRequestInterval: 'PT2S',
-      processPollingInterval: 'PT6S',
-      ...properties,
-    };
-    const { runtime } = await running([elementOf(1, settings, fields)], HTTP_POLLING);
-    await advance(6500);
-    return { requests, runtime, ...runtime.listeners[0] };
-  }
-
-  it.each([
-    [{}, {}, [0, 6], 'PUBLISHED'],
-    [{}, { fields: { isRepeating: true } }, [0, 2, 4, 6], 'PUBLISHED'],
-    [{ activationCondition: '=false' }, {}, [0, 2, 4, 6], 'REJECTED'],
-    [{ activationCondition: '=false', consumeUnmatchedEvents: 'true' }, {}, [0, 2, 4, 6], 'DROPPED'],
-    [{ httpRequestInterval: 'PT4S', processPollingInterval: '' }, {}, [0, 4], 'PUBLISHED'],
-    [{ httpRequestInterval: '', processPollingInterval: 'PT1S' }, {}, [0], 'PUBLISHED'],
-    [
-      { httpRequestInterval: 'PT3S', processPollingInterval: '', operatePollingInterval: 'PT1S' },
-      {},
-      [0, 3, 6],
-      'PUBLISHED',
-    ],
-    [{ correlationKeyExpression: '=null' }, {}, [0, 2, 4, 6], 'FAILED'],
-    [{}, { response: { status: 429, retryAfterMs: 4000 } }, [0, 4], 'FAILED'],
-  ])('with %j and %j polls in the seconds %j', async (properties, given, seconds, outcome) => {
-    expect(await polled(properties, given)).toMatchObject({
-      requests: seconds.map((second) => `/local ${second}`),
-      events: [{ outcome, count: seconds.length }],
-    });
-    expect(log.lines.map((line) => line.slice(0, 4))).toEqual(
-      // The second warning says that the listener is down, which two rate-limited requests are no reason for.
-      outcome !== 'FAILED' ? ['info'] : ['info', 'warn', ...(seconds.length > 2 ? ['warn'] : [])],
-    );
-  });
-
-  it.each([
-    [401, 'PT50S', true],
-    [500, 'PT50S', false],
-    [500, 'PT2S', true],
-  ])('takes the status %i every %s for a problem: %s', async (status, httpRequestInterval, isProblem) => {
-    const { problem } = await polled({ httpRequestInterval }, { response: { status } });
-    expect(problem).toBe(
-      isProblem
-        ? `Polling fails at least for the instance root, and goes on. The request has failed with the status ${status}.`
-        : undefined,
-    );
-  });
-
-  it('has a problem from a minute after a failure until a request succeeds', async () => {
-    const response = { status: 500 };
-    const { runtime } = await polled({ httpRequestInterval: 'PT90S' }, { response });
-    await advance(60_000);
-    expect(runtime.listeners[0].problem).toContain('status 500');
-    response.status = 200;
-    await advance(40_000);
-    expect(runtime.listeners[0].problem).toBeUndefined();
-  });
-
-  describe('with masked variables', () => {
-    const variables = { iban: '(hidden)', payees: [{ id: 'p1', iban: '(hidden)' }] };
-
-    it.each([
-      ['iban', { url: '="https://shop.test/" + iban' }],
-      ['iban', { url: '="https://shop.test/" + upper case(substring(iban, 2))' }],
-      ['payees', { url: '="https://shop.test/" + payees[1].iban' }],
-      ['payees', { method: 'post', body: '={all: payees}' }],
-      ['payees', { url: '="https://shop.test/" + string(payees[1])' }],
-    ])('sends no request that needs %s: %j', async (name, properties) => {
-      expect(await polled(properties, { variables })).toMatchObject({
-        requests: [],
-        problem: expect.stringContaining(`needs a masked value of the variable '${name}'`),
-      });
-    });
-
-    it('publishes no message under a masked key', async () => {
-      expect(await polled({ correlationKeyExpression: '=iban' }, { variables })).toMatchObject({
-        events: [{ outcome: 'FAILED' }],
-        problem: expect.stringContaining('correlationKeyExpression needs a masked value'),
-      });
-    });
-
-    it('takes the word for ordinary text if the server has no masks', async () => {
-      rest.send = async () => ({ body: Buffer.from('{"hasMasks":false}') });
-      expect(await polled({ url: '="https://shop.test/" + iban' }, { variables })).toMatchObject({
-        requests: ['/(hidden) 0', '/(hidden) 6'],
-      });
-    });
-
-    it('uses the parts of a variable that are not masked', async () => {
-      expect(await polled({ url: '="https://shop.test/" + payees[1].id' }, { variables })).toMatchObject({
-        requests: ['/p1 0', '/p1 6'],
-        problem: undefined,
-      });
-    });
-  });
-
-  it.each([
-    [1, 1],
-    [33, 32],
-  ])('has for %i instances %i requests under way', async (instances, count) => {
-    expect((await polled({}, { instances, response: new Promise(() => undefined) })).requests).toHaveLength(
-      count,
-    );
-  });
-
-  it('starts the next request as soon as one ends', async () => {
-    expect((await polled({ httpRequestInterval: 'PT1M' }, { instances: 33 })).requests).toEqual(
-      Array(33).fill('/local 0'),
-    );
-  });
-
-  it('cannot start a process', async () => {
-    expect((await polled({}, { fields: { kind: 'messageStart' } })).problem).toContain(
-      'cannot start a process',
-    );
   });
 });
 

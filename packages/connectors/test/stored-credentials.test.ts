@@ -2,6 +2,7 @@
 import { expect, it, vi } from 'vitest';
 import { credentialsOfServer } from '../src/credentials/credential-source.js';
 import { credentialOfJob } from '../src/credentials/job-credential.js';
+import { readCredential } from '../src/credentials/stored-credential.js';
 import { UsedSecrets } from '../src/secrets/used-secrets.js';
 
 const ERP = 'https://erp.example';
@@ -59,6 +60,12 @@ it.each([
 it('takes a value for masked only if it has the placeholder and the server has masks', async () => {
   expect(await tokenOf([stored(bearer('(hidden)'))])).toBe('(hidden)');
   expect(await tokenOf([GLOBAL], { hasMasks: true })).toBe('global');
+});
+
+it('accepts a secret whose value looks like a placeholder', async () => {
+  const variable = { value: JSON.stringify(bearer('camunda.secrets.ERP')), secretOf: () => '{{secrets.A}}' };
+  const credential = await readCredential({ name: 'erp' }, variable, new UsedSecrets({}, 'acme', vi.fn()));
+  expect(credential).toEqual(bearer('{{secrets.A}}'));
 });
 
 it('prefers the copy that the input mapping has made, unless that is unusable', async () => {
