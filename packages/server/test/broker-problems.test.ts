@@ -1,7 +1,7 @@
 // The problems that a broker finds in its own state.
 import { VirtualRuntime } from '@grevy/runtime';
 import { expect, test } from 'vitest';
-import { BrokerProblems } from '../src/problems/broker-problems.js';
+import { BrokerProblems, certificateProblems } from '../src/problems/broker-problems.js';
 import { HistoryProblems } from '../src/problems/history-problems.js';
 
 const HOUR_MS = 3_600_000;
@@ -27,12 +27,13 @@ function brokerWith({ stalls = [], backups, copy, overdueMs = Infinity, id = 'se
     runtime.advance(ms);
     return (await problems.list()).map(({ reason }) => reason).join();
   };
-  return { history, status, exporter, reasonsAfter };
+  return { problems, history, status, exporter, reasonsAfter };
 }
 
 test.each([
   [{}, ''],
   [{ phase: 'PAUSED' }, 'NOT_PROCESSING'],
+  [{ phase: 'PAUSED', health: 'UNHEALTHY' }, ''],
   [{ hold: 'IMPORT' }, 'NOT_PROCESSING'],
   [{ stalls: ['The thread of partition 1 does not respond'] }, 'NOT_PROCESSING'],
   [{ shedStarts: [{ reason: 'limit', forMs: 5_000 }] }, ''],
@@ -49,6 +50,26 @@ test.each([
   [{ overdueMs: NOW_MS }, 'CERTIFICATE_EXPIRING'],
 ])('%j gives "%s"', async (state, reasons) => {
   expect(await brokerWith(state).reasonsAfter(0)).toBe(reasons);
+});
+
+test.each([
+  [{ dueMs: NOW_MS - 2 * HOUR_MS }, '2029-12-31 22:00 UTC.'],
+  [{ dueMs: NOW_MS, failures: 1 }, '2030-01-01 00:00 UTC. The last attempt has failed.'],
+  [{ dueMs: NOW_MS, failures: 1, isStoreUp: false }, '2030-01-01 00:00 UTC. The store cannot be read.'],
+])('the backups %j are overdue since %s', async (backups, text) => {
+  expect(await brokerWith({ backups }).problems.list()).toEqual([
+    { reason: 'BACKUP_OVERDUE', subject: '', message: `A backup has been due since ${text}` },
+  ]);
+});
+
+test.each([
+  [false, NOW_MS - 1, 'The certificate of the rest port of broker 0 expires'],
+  [true, NOW_MS, 'A CA certificate in the chain of the rest port of broker 0 expired'],
+])('the problem of a certificate says which one ends, and when (%#)', async (isIssuer, nowMs, text) => {
+  const list = async () => [{ port: 'rest', isIssuer, expiresMs: NOW_MS, overdueMs: 0 }];
+  expect(await certificateProblems({ list }, 'broker 0', nowMs)).toEqual([
+    { reason: 'CERTIFICATE_EXPIRING', subject: String(NOW_MS), message: `${text} at 2030-01-01 00:00 UTC.` },
+  ]);
 });
 
 test('an exporter is stuck while it stays behind at one position, but not while it has nothing to do', async () => {

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { DocumentStore, MemoryStorage } from '@grevy/rest';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
-import { afterAll, describe, expect, it } from 'vitest';
+import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { garbled } from '@grevy/test-support/network/garbled-bytes';
 import { archiveOf, restoreDocuments } from '../src/backup/documents-archive.js';
 import { loadConfiguration } from '../src/configuration/load-configuration.js';
@@ -215,6 +215,28 @@ it.each([
   writeFileSync(path, intact);
   await scrubbed.verify(async () => undefined);
   expect(scrubbed.isDamaged()).toBe(false);
+});
+
+it.each([
+  ['has been deleted', undefined, undefined, false],
+  ['is deleted while it is read', new Error('No such document'), undefined, false],
+  [
+    'is on a bad sector',
+    Object.assign(new Error('I/O'), { code: 'EIO' }),
+    'The disk cannot read a document.',
+    true,
+  ],
+  ['may not be read', Object.assign(new Error('Denied'), { code: 'EACCES' }), 'Denied', false],
+])('the scrub judges a document that %s', async (_, error, failure, isDamaged) => {
+  const own = mkdtempSync(join(directory, 'scrubbed-'));
+  const spies = [
+    vi.spyOn(FileStorage.prototype, 'list').mockResolvedValue(['scan']),
+    vi.spyOn(FileStorage.prototype, 'read').mockImplementation(async () => error && Promise.reject(error)),
+  ];
+  onTestFinished(() => spies.forEach((spy) => spy.mockRestore()));
+  const scrubbed = scrubbedDocuments([own], { dataDirectory: own, clock: SYSTEM_RUNTIME });
+  const message = await scrubbed.verify(async () => undefined).catch((thrown) => thrown.message);
+  expect([message, scrubbed.isDamaged()]).toEqual([failure && expect.stringContaining(failure), isDamaged]);
 });
 
 it('continues the scrub of documents behind the last one that it has read', { tags: 'long' }, async () => {

@@ -67,6 +67,17 @@ test.each([
     { GREVY_NOTIFICATIONS_EMAIL_URL: 'smtp://a:hunter2@mail.example.com?ignoreTLS=true' },
     'nothing after the port',
   ],
+  [{ GREVY_NOTIFICATIONS_EMAIL_URL: 'smtp://' }, 'email.url: expected smtp://'],
+  [{ GREVY_NOTIFICATIONS_EMAIL_URL: 'smtp://a@mail.example.com' }, 'email.url: expected smtp://'],
+  [{ GREVY_NOTIFICATIONS_EMAIL_URL: 'smtp://:hunter2@mail.example.com' }, 'email.url: expected smtp://'],
+  [{ GREVY_NOTIFICATIONS_EMAIL_GROUPADDRESSES: 'sales=nobody' }, 'groupAddresses: expected entries'],
+  [
+    {
+      GREVY_NOTIFICATIONS_WEBHOOK_URL: 'https://chat.example.com',
+      GREVY_NOTIFICATIONS_WEBHOOK_AUTHORIZATION: 'hunter2\nHost: a',
+    },
+    'expected one line of ASCII characters',
+  ],
   [{ GREVY_NOTIFICATIONS_EMAIL_FROM: '' }, 'email.from: expected a sender'],
   [{ GREVY_NOTIFICATIONS_EMAIL_USERADDRESSES: 'ana@example.com' }, 'userAddresses: expected entries'],
   [{ GREVY_NOTIFICATIONS_WEBHOOK_URL: 'chat.example.com/hunter2' }, 'webhook.url: expected a URL'],
@@ -116,6 +127,40 @@ test('OAuth needs TLS to both servers and a user without a password, and its sec
   expect(JSON.stringify(effective)).not.toContain('hush');
   expect(() => withOAuth('smtp://a:b@mail.example.com')).toThrow('a user and no password');
   expect(() => withOAuth('smtp://a@mail.example.com', 'http://login.example.com')).toThrow('https://');
+});
+
+const withOAuthClient = (fields: object, url = 'smtp://a@mail.example.com') =>
+  load({
+    GREVY_NOTIFICATIONS_EMAIL_URL: url,
+    ...Object.fromEntries(
+      Object.entries(fields).map(([name, value]) => [
+        `GREVY_NOTIFICATIONS_EMAIL_OAUTH_${name.toUpperCase()}`,
+        value,
+      ]),
+    ),
+  }).server.notifications.channels[0].server.oauth;
+const CLIENT = { tokenUrl: 'https://login.example.com', clientId: 'id' };
+
+test.each([
+  { ...CLIENT, refreshToken: 'hush' },
+  { ...CLIENT, tokenUrl: 'http://localhost:9000/token', clientSecret: 'hush', scope: 'mail' },
+])('%j is an OAuth client', (fields) => {
+  expect(withOAuthClient(fields)).toEqual({ ...fields, username: 'a' });
+});
+
+test.each([
+  [{ clientId: 'id' }, undefined, 'oauth.tokenUrl: expected'],
+  [{ ...CLIENT, tokenUrl: 'ftp://localhost' }, undefined, 'oauth.tokenUrl: expected'],
+  [{ tokenUrl: CLIENT.tokenUrl, clientSecret: 'hush' }, undefined, 'oauth.clientId: expected'],
+  [CLIENT, undefined, 'oauth.clientSecret: expected'],
+  [{ ...CLIENT, clientSecret: 'hush' }, 'smtp://mail.example.com', 'a user and no password'],
+])('OAuth with %j and the URL %s stops the start', (fields, url, message) => {
+  expect(() => withOAuthClient(fields, url)).toThrow(message);
+});
+
+test('the links have the path of the server address, which a proxy may have added', () => {
+  const { notifications } = load({ GREVY_MONITOR_SIGNIN_SERVERADDRESS: 'https://example.com/flows/' }).server;
+  expect(notifications.tasklistUrl).toBe('https://example.com/flows/tasklist');
 });
 
 test('alerts are off by default, and are switched on for each channel', () => {

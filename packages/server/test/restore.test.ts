@@ -3,12 +3,14 @@ import { existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ConfigurationFile, DataDirectory, FileBackupStore } from '@grevy/broker';
 import { SegmentLog } from '@grevy/log';
-import { isolatedRestoreId } from '@grevy/scaling';
+import { SYSTEM_RUNTIME } from '@grevy/runtime';
+import { initialConfiguration, isolatedRestoreId } from '@grevy/scaling';
 import { directoryWith } from '@grevy/test-support/mocks/temporary-files';
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { planSkip } from '../src/backup/plan-skip.js';
+import { restoreConfigurationOfCluster } from '../src/backup/restore-configuration.js';
 import { restoreHistory } from '../src/backup/restore-history.js';
-import { readProgress, refuseUnfinishedRestore } from '../src/backup/restore-progress.js';
+import { readProgress, refuseUnfinishedRestore, writeProgress } from '../src/backup/restore-progress.js';
 import { restoreBackup } from '../src/backup/restore.js';
 import { verifyBackup } from '../src/backup/verify-backup.js';
 import { releaseCopy } from '../src/copy/release-copy.js';
@@ -96,6 +98,70 @@ it.each([
   [{ 'restore.json': '{' }, 'restore.json is damaged'],
 ])('does not restore over %j', async (data, reason) => {
   await expect(restoreBackup(optionsWith(backupFiles(), data))).rejects.toThrow(reason);
+});
+
+const FIRST = initialConfiguration('c', { clusterSize: 1, partitionsCount: 1, replicationFactor: 1 });
+
+it('does not restore over the configuration of another cluster', async () => {
+  const options = optionsWith(backupFiles());
+  const stored = { ...FIRST, version: 2 };
+  await (await ConfigurationFile.open(options.dataDirectory, FIRST)).write(stored);
+  await expect(restoreBackup(options)).rejects.toThrow('already contains the configuration of a cluster');
+  expect(await ConfigurationFile.stored(options.dataDirectory)).toEqual(stored);
+});
+
+it('leaves a broker of a cluster as it is when its restore is repeated', async () => {
+  const data = { 'restore.json': JSON.stringify({ backupId: 7, phase: 'done' }), 'nats/streams': '' };
+  const options = { ...optionsWith({}, data), cluster: { settings: { clusterSize: 3 } } };
+  expect(await restoreBackup(options)).toBe(false);
+  expect(readdirSync(options.dataDirectory).sort()).toEqual(['nats', 'restore.json']);
+});
+
+it('starts again after an interruption that has left partitions', { tags: 'long' }, async () => {
+  const options = optionsWith(backupFiles(), interrupted(7));
+  await restoreBackup(options);
+  await writeProgress(options.dataDirectory, { backupId: 7, phase: 'copying' });
+  expect(await restoreBackup(options)).toBe(true);
+  expect(await readProgress(options.dataDirectory)).toMatchObject({ phase: 'done' });
+});
+
+describe('the configuration of a restored cluster', () => {
+  const restoreOf = (id: string) => ({ id, isCopy: false });
+  const routing = { version: 2, requestPartitionCount: 4, messagePartitionCount: 3 };
+
+  it.each([
+    [{}, {}],
+    [{ routing }, { version: 2, routing }],
+    [{ restore: restoreOf('a') }, { version: 2, restore: restoreOf('a') }],
+  ])('takes over %j', async (carried, changes) => {
+    const store = await ConfigurationFile.open(undefined, FIRST);
+    await restoreConfigurationOfCluster(store, carried, vi.fn());
+    expect(store.current).toEqual({ ...FIRST, ...changes });
+  });
+
+  it('has the ID of the first of the brokers that restore together', async () => {
+    const store = await ConfigurationFile.open(undefined, FIRST);
+    await Promise.all(
+      ['a', 'b'].map((id) =>
+        restoreConfigurationOfCluster(store, { routing, restore: restoreOf(id) }, vi.fn()),
+      ),
+    );
+    expect(store.current).toEqual({ ...FIRST, version: 2, routing, restore: restoreOf('a') });
+  });
+
+  it('is retried until the broker is stopped', async () => {
+    const after = vi.spyOn(SYSTEM_RUNTIME, 'after').mockImplementation((_, wake) => wake());
+    onTestFinished(() => after.mockRestore());
+    const [stop, lines] = [new AbortController(), []];
+    const store = { read: () => Promise.reject(new Error('No leader')) };
+    const report = (line: string) => lines.push(line) === 2 && stop.abort(new Error('Stopped'));
+    await expect(restoreConfigurationOfCluster(store, { routing }, report, stop.signal)).rejects.toThrow(
+      'Stopped',
+    );
+    expect(lines).toEqual(
+      Array(2).fill('Waiting for the cluster to store its configuration: Error: No leader'),
+    );
+  });
 });
 
 it('marks a copy in a format that older releases refuse, and leaves the store as it is', async () => {

@@ -1,10 +1,14 @@
 // A server that has started as a restored copy (ADR 76).
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { ConfigurationFile } from '@grevy/broker';
+import { SILENT } from '@grevy/gateway';
 import { initialConfiguration } from '@grevy/scaling';
 import { directoryWith } from '@grevy/test-support/mocks/temporary-files';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { EngineBackend } from '../src/assembly/engine-backend.js';
 import { optionsOfCopy } from '../src/copy/options-of-copy.js';
+import { startServer } from '../src/index.js';
 import { CopyProblem } from '../src/problems/copy-problem.js';
 
 const DAY_MS = 86_400_000;
@@ -57,4 +61,48 @@ it('starts a copy without the parts that write to the systems of production', ()
   };
 
   expect(optionsOfCopy({ ...own, ...ofProduction })).toEqual(own);
+});
+
+it('acts as production only from the start after its release', { tags: 'long' }, async () => {
+  const [dataDirectory, outside] = [directoryWith(), directoryWith()];
+  const first = initialConfiguration('c', SHAPE);
+  const options = {
+    ...{ host: '127.0.0.1', port: 0, managementPort: 0, logger: SILENT, dataDirectory, readModel: {} },
+    rest: { host: '127.0.0.1', port: 0, hostNames: [] },
+    broker: { maxThreads: 0 },
+    backups: { directory: join(outside, 'backups') },
+    recordsFile: join(outside, 'records.jsonl'),
+  };
+  async function observeAndRelease() {
+    const { managementAddress, restAddress, stop } = await startServer(options);
+    try {
+      const release = await fetch(`http://127.0.0.1:${restAddress.port}/v2/grevy/copy/release`, {
+        method: 'POST',
+      });
+      const get = (path: string) => fetch(`http://127.0.0.1:${managementAddress.port}/actuator/${path}`);
+      const metrics = await (await get('prometheus')).text();
+      return {
+        releaseStatus: release.status,
+        backupsStatus: (await get('backups')).status,
+        copyMetric: /^grevy_restored_copy\S* (\d)$/m.exec(metrics)[1],
+        hasBackupMetrics: /^grevy_backup/m.test(metrics),
+        hasRecordsFile: existsSync(options.recordsFile),
+      };
+    } finally {
+      await stop();
+    }
+  }
+  const file = await ConfigurationFile.open(dataDirectory, first);
+  await file.write({ ...first, version: 2, restore: { id: 'a', isCopy: true } });
+
+  expect([await observeAndRelease(), await observeAndRelease()]).toEqual([
+    {
+      releaseStatus: 204,
+      backupsStatus: 400,
+      copyMetric: '1',
+      hasBackupMetrics: false,
+      hasRecordsFile: false,
+    },
+    { releaseStatus: 409, backupsStatus: 200, copyMetric: '0', hasBackupMetrics: true, hasRecordsFile: true },
+  ]);
 });

@@ -37,6 +37,15 @@ it.each([
   expect(loadConfiguration({ environment }).server.gateway?.settings).toMatchObject({ authentication });
 });
 
+it('splits the tenants of a client at commas', () => {
+  const environment = {
+    ...IDENTITY,
+    ZEEBE_GATEWAY_SECURITY_AUTHENTICATION_IDENTITY_TENANTS_OFCLIENTS_WORKER: 'north, south',
+  };
+  const { identity } = loadConfiguration({ environment }).server.gateway.settings.authentication;
+  expect(identity.tenants.ofClients).toEqual({ worker: ['north', 'south'] });
+});
+
 it('checks tenants with either name', () => {
   const environment = { CAMUNDA_SECURITY_MULTITENANCY_CHECKS_ENABLED: 'true' };
   const { settings } = loadConfiguration({ environment }).server.gateway ?? {};
@@ -46,6 +55,7 @@ it('checks tenants with either name', () => {
 it.each([
   [{ [`${AUTHENTICATION}_METHOD`]: 'oidc' }, 'needs camunda.security.authentication.oidc.issuerUri'],
   [{ [`${AUTHENTICATION}_OIDC_JWKSETURI`]: 'https://login.example.com' }, 'apply only with'],
+  [{ [MODE]: 'identity' }, 'the mode identity needs the address of the issuer'],
   [{ ...IDENTITY, [`${AUTHENTICATION}_METHOD`]: 'basic' }, 'contradicts'],
   [{ ...IDENTITY, CAMUNDA_SECURITY_AUTHORIZATIONS_ENABLED: 'true' }, 'use grevy.rest.roles.claim'],
   [{ [MODE]: 'basic', GREVY_REST_ROLES_CLAIM: 'roles' }, 'does not apply to the authentication method basic'],
@@ -90,6 +100,8 @@ it.each([
 
 it.each([
   SAFE,
+  { [`${AUTHENTICATION}_UNPROTECTEDAPI`]: 'true' },
+  { [`${AUTHENTICATION}_UNPROTECTEDAPI`]: 'true', CAMUNDA_SECURITY_AUTHORIZATIONS_ENABLED: 'false' },
   { ...WITH_SIGN_IN, [`${AUTHENTICATION}_OIDC_ENDSESSIONENDPOINTURI`]: 'https://login.example.com/out' },
   { ...SAFE, [`${AUTHENTICATION}_OIDC_ISSUER`]: ENTRA, [`${AUTHENTICATION}_OIDC_CLIENTIDCLAIM`]: 'azp' },
 ])('%o gets no warning', (environment) => {
