@@ -226,3 +226,15 @@ it('gives its workers the defaults, sees their reports, and returns their unfini
     { jobKey: '1', variables: '{}' },
   ]);
 });
+
+it.each([
+  ['assignProcessInstanceBusinessId', 'AssignProcessInstanceBusinessId'],
+  ['migrateProcessInstance', 'MigrateProcessInstance'],
+  ['updateJobRetries', 'UpdateJobRetries'],
+  ['resolveIncident', 'ResolveIncident'],
+])('sends the request of %s as it is', async (method, name) => {
+  const { client, sent, transport } = clientOf();
+  const unary = vi.spyOn(transport, 'unary');
+  await client[method]({ key: '7' }, { timeoutMs: 1 });
+  expect([unary.mock.calls[0][0], sent]).toEqual([name, [{ request: { key: '7' }, timeoutMs: 1 }]]);
+});

@@ -72,6 +72,13 @@ it.each([
   expect(sent).toEqual(['Topology']);
 });
 
+it('passes on an error of the application that ends the check of the server', async () => {
+  const error = new TypeError('No token');
+  const { client, sent } = clientOf('ABORTED', { topology: () => Promise.reject(error) });
+  await expect(client.createProcessInstance(ORDER)).rejects.toBe(error);
+  expect(sent).toEqual(['Topology']);
+});
+
 it.each(['', 'für', 'a\nb', 7])('rejects the key %j before it sends anything', async (idempotencyKey) => {
   const { client, sent } = clientOf('ABORTED');
   await expect(client.createProcessInstance({ ...ORDER, idempotencyKey })).rejects.toThrow(RangeError);

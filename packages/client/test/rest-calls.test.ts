@@ -284,3 +284,11 @@ it('uploads a document without an instance, and ignores the body of the response
   await documents.delete(DOCUMENT);
   expect(requests[0]).toMatchObject({ line: 'POST /v2/documents', body: expect.stringContaining('\n{}\r') });
 });
+
+it('sends no edit whose expected value is undefined, because that would check nothing', async () => {
+  const edits = [{ path: 'a', unset: true, expected: undefined }];
+  await expect(async () => client.editVariables({ elementInstanceKey: '7', edits })).rejects.toThrow(
+    "The expected value of 'a' is undefined",
+  );
+  expect(requests).toEqual([]);
+});

@@ -5,9 +5,10 @@ import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { initialConfiguration } from '@grevy/scaling';
 import { directoryWith } from '@grevy/test-support/mocks/temporary-files';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { installationOfBroker } from '../src/installation/broker-installation.js';
+import { bindToInstallation, installationOfBroker } from '../src/installation/broker-installation.js';
 import { InstallationFollower, installationOf } from '../src/installation/find-installation.js';
-import { GREETING_PERIOD_MS } from '../src/limits.js';
+import { readGreetings } from '../src/installation/greetings.js';
+import { GREETING_BYTES, GREETING_PERIOD_MS, ROUNDS_UNTIL_CALLERS_COUNT } from '../src/limits.js';
 import { serverConfiguration } from '../src/nats/server-configuration.js';
 import { ClusterSecret } from '../src/secret/cluster-secret.js';
 import { onlyPassword, routePassword } from '../src/secret/route-passwords.js';
@@ -45,9 +46,11 @@ async function contactPointOf(restoreId: string | undefined): Promise<string> {
     server_name: 'broker-1',
     connect_urls: [configured({ restoreId }).client_advertise],
   };
-  const server = createServer((socket) =>
-    socket.on('error', () => {}).end(`INFO ${JSON.stringify(info)} \r\n`),
-  );
+  return contactPointWith(`INFO ${JSON.stringify(info)} \r\n`);
+}
+
+async function contactPointWith(greeting: string): Promise<string> {
+  const server = createServer((socket) => socket.on('error', () => {}).end(greeting));
   await once(server.listen(0, '127.0.0.1'), 'listening');
   onTestFinished(() => void server.close());
   return `127.0.0.1:${server.address().port}`;
@@ -92,6 +95,22 @@ it.each([
   expect(found && { restoreId: found.restoreId }).toEqual(expected);
 });
 
+it('reads only the greetings of its own cluster', async () => {
+  const initialContactPoints = await Promise.all(
+    [
+      'INFO {"cluster":"c","server_name":"broker-1"}\r\n',
+      'INFO {"cluster":"other","server_name":"broker-2"}\r\n',
+      'INFO null\r\n',
+      'INFO {"cluster":\r\n',
+      'HTTP/1.1 400 Bad Request\r\n',
+      `INFO {"cluster":"c","padding":"${'x'.repeat(3 * GREETING_BYTES)}"}\r\n`,
+    ].map(contactPointWith),
+  );
+  expect(await readGreetings({ ...SETTINGS, initialContactPoints }, SYSTEM_RUNTIME)).toEqual([
+    { contactPoint: initialContactPoints[0], serverName: 'broker-1', restoreId: undefined },
+  ]);
+});
+
 async function installation(files, known, contacted, settings = {}) {
   const initialContactPoints = await Promise.all(contacted.map(contactPointOf));
   const own = { ...SETTINGS, directory: directoryWith(files), initialContactPoints, ...settings };
@@ -122,6 +141,15 @@ it.each([
   },
 );
 
+it.each([A, undefined])(
+  'stays with the installation %s in which it has first started JetStream',
+  async (restoreId) => {
+    const directory = directoryWith(STREAMS);
+    await bindToInstallation(directory, restoreId);
+    expect(await installation({}, FIRST, [], { directory })).toEqual({ restoreId, isBound: true });
+  },
+);
+
 it('refuses contact points of two installations, and a restore among running brokers', async () => {
   await expect(installation({}, FIRST, [A, undefined])).rejects.toThrow('lead to different installations');
   const restoring = { restoreId: UNFINISHED };
@@ -145,7 +173,12 @@ it.each([undefined, 'new'])(
 
 describe('a process without data', () => {
   /** The follower's rounds are begun by the test. @returns a function that runs one round, and what the follower has done */
-  async function follower(contacted: readonly (string | undefined)[], peers = [], ownName = 'gateway-1') {
+  async function follower(
+    contacted: readonly (string | undefined)[],
+    peers = [],
+    ownName = 'gateway-1',
+    { restoreId, directory = 'nats' } = {},
+  ) {
     const initialContactPoints = await Promise.all(contacted.map(contactPointOf));
     let nextRound: () => void;
     let onEnded = () => {};
@@ -159,11 +192,15 @@ describe('a process without data', () => {
     const connected = {
       system: { askOwnServer: async () => ({ routes: peers.map((name) => ({ remote_name: name })) }) },
       connection: { info: { server_name: ownName } },
-      server: { restoreId: undefined },
+      server: { restoreId },
       moveTo,
     };
     const waiting = { runtime: { ...SYSTEM_RUNTIME, after }, onWaiting };
-    const following = new InstallationFollower({ ...SETTINGS, initialContactPoints }, connected, waiting);
+    const following = new InstallationFollower(
+      { ...SETTINGS, directory, initialContactPoints },
+      connected,
+      waiting,
+    );
     onTestFinished(() => following.stop());
     const round = () =>
       new Promise<void>((resolve) => {
@@ -182,6 +219,29 @@ describe('a process without data', () => {
     const { round, moveTo, onWaiting } = await follower(contacted, peers, ownName);
     await round();
     expect([moveTo.mock.calls, onWaiting.mock.calls.length]).toEqual([moves, moves.length]);
+  });
+
+  it('moves back to a cluster that was not restored', async () => {
+    const { round, moveTo, onWaiting } = await follower([undefined], [], 'gateway-1', { restoreId: A });
+    await round();
+    expect([moveTo.mock.calls, onWaiting.mock.calls]).toEqual([
+      [[undefined]],
+      [['This process joins the cluster that it has found.']],
+    ]);
+  });
+
+  it.each([
+    ['one restore', [A, A], [[A]]],
+    ['two restores', [A, B], []],
+  ])('as the only contact point, judges by the refused logins of %s', async (_, callers, moves) => {
+    const refusal = (id: string) => `authentication error - User "grevy-${id}"`;
+    const log = [refusal(B), 'Starting nats-server', ...callers.map(refusal)].join('\n');
+    const directory = directoryWith({ 'server.log': log });
+    const { round, moveTo } = await follower([undefined], [], 'broker-1', { directory });
+    for (let rounds = 1; rounds < ROUNDS_UNTIL_CALLERS_COUNT; rounds++) await round();
+    expect(moveTo).not.toHaveBeenCalled();
+    await round();
+    expect(moveTo.mock.calls).toEqual(moves);
   });
 
   it('says once that its contact points lead to two installations', async () => {

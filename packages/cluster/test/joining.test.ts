@@ -169,6 +169,20 @@ describe('admission', () => {
     expect(await outcomeAfter(2_000, admission)).toContain(outcome);
   });
 
+  it.each([
+    ['has no configuration', { id: 'own', isCopy: false }, undefined],
+    ['has a replica that is behind', { id: 'own', isCopy: true }, 'DIRECT.GET'],
+  ])('admits a restored broker to an external NATS that %s', async (_, restore, silent) => {
+    const own = { ...SECOND, restore };
+    const nats = new MockNats((subject) =>
+      silent && subject.includes(silent) ? refusal(503, 10008) : undefined,
+    );
+    if (silent) nats.store('grevy.c.config', encodeConfiguration(own));
+    expect(await outcomeAfter(0, admitToExistingNats(SETTINGS, await knowing(own), nats, waiting))).toBe(
+      'done',
+    );
+  });
+
   it.each(['MSG.GET', 'grevy.c.'])('takes no failure of %s for a check of the settings', async (failing) => {
     const connection = new MockNats((subject) =>
       subject.startsWith(failing) ? refusal(503, 10008) : undefined,

@@ -110,3 +110,7 @@ it('merges permissions only for the same owner and resource', () => {
 
   expect([...merged.values()]).toEqual([{ ...reads, permissionTypes: ['READ', 'UPDATE'] }, ...others]);
 });
+
+it('lets every ready role be given for everything', () => {
+  expect(READY_ROLE_IDS.filter((role) => !takesScope(role, 'all'))).toEqual([]);
+});

@@ -1,5 +1,6 @@
 // An error loses a secret wherever it is, and a result only where it cannot be business data.
 import { expect, it } from 'vitest';
+import { isSetting } from '../src/secrets/credential-names.js';
 import {
   isEchoedNumber,
   MIN_MASKED_PART_CHARACTERS,
@@ -29,6 +30,9 @@ it.each([
   ['ftp://ann:demo@host', 'demo', 'ftp://ann:<0>@host'],
   ['ftp://ann:demo/', 'demo', undefined],
   ['to demo@host', 'demo', undefined],
+  ['to M%C3%BCller', 'Müller', 'to <0>'],
+  ['to T%C3%BCr', 'Tür', undefined],
+  ['nothing', '', undefined],
   ['is p4ss!', 'p4ss', 'is <0>!'],
   ['is%20p4ss', 'p4ss', 'is%20<0>'],
   ['xp4ss p4ssx', 'p4ss', undefined],
@@ -57,4 +61,17 @@ it.each([
   ['1'.repeat(MIN_UNIQUE_CHARACTERS), 'amount', true],
 ])('takes the number %s in the field %s for an echo: %s', (digits, name, expected) => {
   expect(isEchoedNumber(digits, name)).toBe(expected);
+});
+
+it.each([
+  ['ERP_URL', 'https://erp.example/api/v2', true],
+  ['SLACK_WEBHOOK_URL', 'https://chat.example/tasks', false],
+  ['ERP_TOKEN', 'https://erp.example/api', false],
+  ['ERP_URL', 'https://erp.example/a8Hs72kdP0qLm3', false],
+  ['ERP_URL', 'https://ann:pw@erp.example/', false],
+  ['ERP_URL', 'https://erp.example/?key=1', false],
+  ['ERP_HOST', 'erp.example:443', true],
+  ['SESSION_ID', 'abc', false],
+])('takes the secret %s with the value %s for a setting: %s', (name, value, expected) => {
+  expect(isSetting(name, value)).toBe(expected);
 });

@@ -15,3 +15,23 @@ it.each([
   const text = JSON.stringify({ format, configuration });
   expect([encodeConfiguration(configuration), decodeConfiguration(text)]).toEqual([text, configuration]);
 });
+
+it('names a newer format', () => {
+  expect(() => decodeConfiguration(JSON.stringify({ format: 4, configuration: FIRST }))).toThrow(
+    'it has format 4, and this version reads up to 3',
+  );
+});
+
+it.each([
+  null,
+  7,
+  { format: '4', configuration: FIRST },
+  { format: 1 },
+  { format: 1, configuration: null },
+  ...['version', 'brokers', 'partitions', 'routing'].map((field) => ({
+    format: 1,
+    configuration: { ...FIRST, [field]: undefined },
+  })),
+])('reports damage (%#)', (content) => {
+  expect(() => decodeConfiguration(JSON.stringify(content))).toThrow('it is damaged');
+});

@@ -57,6 +57,23 @@ test('given a lag that stops commands, then they go on when the exporter has cau
   expect([early, late, director.stopsCommands]).toEqual([[true], [true, false], false]);
 });
 
+test(
+  'given a soft pause, then records are exported, but the log is kept until the resumption',
+  { tags: 'long' },
+  async () => {
+    const { director, commit } = await directorOf();
+    await director.softPause();
+    await commit(3);
+    await untilStatus(director, ({ exporters }) => exporters[0].exportedPosition === 3);
+    expect([director.status().phase, director.lowestPosition()]).toEqual(['SOFT_PAUSED', -1]);
+
+    await director.resume();
+    await untilStatus(director, storedAt(3));
+
+    expect(director.lowestPosition()).toBe(3);
+  },
+);
+
 test('given a lag that gives the exporter up, then it no longer holds the log', async () => {
   const { director, commit } = await directorOf({}, { lag: { maxRecords: 4, then: 'give-up-exporter' } });
   await director.pause();
