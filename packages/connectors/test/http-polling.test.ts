@@ -178,6 +178,12 @@ it.each([
   },
 );
 
+it('counts the minute from the first failure, and not from the last', async () => {
+  const { runtime } = await polled({ httpRequestInterval: 'PT40S' }, { response: { status: 500 } });
+  await advance(60_000);
+  expect(runtime.listeners[0].problem).toContain('status 500');
+});
+
 it('names the rejection of a message', async () => {
   rest.post.mockRejectedValue(gatewayError('PERMISSION_DENIED'));
   expect((await polled({})).problem).toContain('The engine has not taken the event (PERMISSION_DENIED).');
@@ -226,6 +232,15 @@ describe('with a stored credential', () => {
       ['first', 'first', 'second', 'second'].map((token) => `Bearer ${token}`),
     );
     expect(services.credentials.mock.calls).toEqual(Array(2).fill([{ scope: 'env', name: 'erp' }, 'shop']));
+  });
+
+  it("needs no URL beside the element's, and stays out of the message", async () => {
+    services.credentials = async () => stored('t0ken-of-the-erp');
+    await polled(
+      { ...CHOSEN, resultVariable: 'r' },
+      { response: { headers: [['echo', 't0ken-of-the-erp']] } },
+    );
+    expect(rest.post.mock.lastCall[1].variables.r.headers).toEqual({ echo: '***' });
   });
 
   it.each([

@@ -47,6 +47,7 @@ describe('a request to /actuator/cluster', () => {
     ['PATCH /', { partitions: { size: 3 } }, "Unknown field 'size' in partitions"],
     ['PATCH /', { partitions: { count: 1.5 } }, 'Expected partitions.count to be a whole number'],
     ['PATCH /', { brokers: { count: 4, add: [3] } }, 'but got both'],
+    ['PATCH /', { brokers: { count: 4, add: [3], remove: [0] } }, 'but got both'],
     ['PATCH /', null, 'Expected the body to be a JSON object with brokers, partitions, but got null'],
     ['PATCH /', { brokers: [3] }, 'Expected brokers to be a JSON object'],
     ['PATCH /', { brokers: { add: 3 } }, 'Expected brokers.add to be a JSON array of broker ids, but got 3'],

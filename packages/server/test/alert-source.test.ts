@@ -1,4 +1,5 @@
 // The conditions that alerts store, and the error message that an alert quotes.
+import { FULL_ACCESS } from '@grevy/protocol';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { MAX_STORED_ALERT_MESSAGE_LENGTH } from '../src/limits.js';
 import { ServerAlertSource } from '../src/notifications/server-alert-source.js';
@@ -48,7 +49,7 @@ it.each([
   const source = new ServerAlertSource({ readModel: { find } }, MASKS);
 
   expect(await source.errorMessage({ userTaskKey: '3' })).toEqual(message);
-  const masked = expect.objectContaining({ maskedVariables: MASKS });
+  const masked = { ...FULL_ACCESS, maskedVariables: MASKS };
   expect([find.mock.calls, explain.mock.calls]).toEqual([[['user-tasks', '3', masked]], [['task', masked]]]);
 });
 

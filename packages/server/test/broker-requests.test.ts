@@ -140,6 +140,13 @@ describe('a query of a partition', () => {
     await expect(find(clusterOf(...brokers))).rejects.toMatchObject({ message });
   });
 
+  it.each([true, false])('says whether the read model has reached a position: %s', async (isReached) => {
+    const cluster = clusterOf({
+      readModel: { ownReadModel: async () => ({ reached: async () => isReached }) },
+    });
+    expect(await clusterReadModel(cluster).reached(1, 9, 0)).toBe(isReached);
+  });
+
   it('is unavailable until a broker is known', async () => {
     await expect(async () => find({})).rejects.toThrow('No broker of the cluster is reachable.');
   });

@@ -57,6 +57,10 @@ it.each([
   },
 );
 
+it('lists no changes on a standalone gateway of a cluster that has had none', async () => {
+  expect(await clientOf({}).client.changes()).toEqual({ changes: [] });
+});
+
 it('has no status and no changes on a gateway that knows no broker', async () => {
   const client = new ScalingClient({ bus: { topology() {} }, requests: {} });
   const unavailable = refusal('unavailable', 'No broker is reachable.');
