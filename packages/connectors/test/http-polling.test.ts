@@ -234,8 +234,11 @@ describe('with a stored credential', () => {
     expect(services.credentials.mock.calls).toEqual(Array(2).fill([{ scope: 'env', name: 'erp' }, 'shop']));
   });
 
-  it("needs no URL beside the element's, and stays out of the message", async () => {
-    services.credentials = async () => stored('t0ken-of-the-erp');
+  it("needs no URL beside the element's, and its secret stays out of the message", async () => {
+    services.credentials = async () => ({
+      ...stored('camunda.secrets.ERP'),
+      secretOf: () => 't0ken-of-the-erp',
+    });
     await polled(
       { ...CHOSEN, resultVariable: 'r' },
       { response: { headers: [['echo', 't0ken-of-the-erp']] } },
