@@ -385,6 +385,7 @@ describe('sharing a listener', () => {
     ],
     ['with a conflict', [at('a1', { ...MANUAL, x: '1' }), at('b1', MANUAL)], ['a1 b1 conflict']],
     ['for the default folder', [at('a1', {}, EMAIL), at('a2', folder('INBOX'), EMAIL)], ['a2 a1']],
+    ['for the inbox in any case', [at('a1', {}, EMAIL), at('a2', folder('Inbox'), EMAIL)], ['a2 a1']],
     ['not for two folders', [at('a1', {}, EMAIL), at('a2', folder('Orders'), EMAIL)], ['a2', 'a1']],
     ['not across types', [at('a1', { x: '1' }, KAFKA), at('a2', {}, EMAIL)], ['a2', 'a1']],
     ['for one topic', [at('a1', { x: '1' }, KAFKA), at('b2', {}, KAFKA)], ['b2 a1']],

@@ -62,5 +62,7 @@ export function addressOf({ type, properties }: InboundElement, webhookUrl: stri
 }
 
 function textOf(properties: Settings, name: string): string {
-  return settingOf(properties, name) ?? (name === MAIL_FOLDER ? 'INBOX' : '');
+  const text = settingOf(properties, name) ?? '';
+  // INBOX is the default, and the only folder name whose case IMAP ignores.
+  return name === MAIL_FOLDER && /^\s*(inbox)?\s*$/i.test(text) ? 'INBOX' : text;
 }
