@@ -25,16 +25,20 @@ it.each([
   [{}, { brokers: [broker(1), broker(2)] }, undefined],
   [{}, { brokers: [broker(2)] }, DIFFERENT],
   [{}, { brokers: [broker(0), broker(1, 26601)] }, DIFFERENT],
+  [{}, { brokers: [{ ...broker(0), host: 'other' }] }, DIFFERENT],
   [{ installationId: 'i' }, {}, DIFFERENT],
   [{}, { brokers: undefined }, expect.stringMatching(/could not be asked.*is not a Grevy server/)],
 ])('compares the topology %j over gRPC with %j over REST', async (overGrpc, overRest, refusal) => {
   mockRest(() => ({ ...CLUSTER, ...overRest }));
-  expect(await refusalOf(REST, clientOf({ ...CLUSTER, ...overGrpc }), 'gRPC')).toEqual(refusal);
+  const client = clientOf({ ...CLUSTER, ...overGrpc }, 'grpc.invalid:26500');
+  expect(await refusalOf(REST, client, 'gRPC')).toEqual(refusal);
 });
 
 it.each([
   [{ host: 'grpc.invalid' }, 1, {}, DIFFERENT],
   [{ port: '1' }, 1, {}, DIFFERENT],
+  [{ address: 'named.invalid:1' }, 1, { ZEEBE_PORT: '1' }, expect.stringContaining('ZEEBE_PORT leads')],
+  [{ address: 'named.invalid:1', ...REST }, 1, { ZEEBE_PORT: '1' }, undefined],
   [{ port: '1', ...REST }, 1, {}, undefined],
   [{}, 1, {}, undefined],
   [{ host: 'grpc.invalid' }, 26500, {}, undefined],
