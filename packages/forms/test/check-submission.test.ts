@@ -1,6 +1,7 @@
 // What a caller can send instead of using the page. e2e/pages/form-check.test.ts compares the check with the page itself.
 import { describe, expect, it } from 'vitest';
 import { computed, field, FORM_RULES, group, hiddenIf, list } from '@grevy/test-support/models/form-rules';
+import { formatViolations } from '../src/index.js';
 import { task } from './task.js';
 
 /** Variables named `secret` are masked. */
@@ -185,4 +186,14 @@ describe('the check of a submission', () => {
     expect(opened([list({}, field('number', 'n'))])({ rows: Array(50_000).fill({}) })).toBe(TOO_LARGE);
     expect(opened([field('number', 'a'), field('number', 'a.b')])({})).toBe('the form is invalid');
   });
+});
+
+it('names the field of each violation that has one', () => {
+  const violations = [
+    { field: 'a.b', message: 'is required' },
+    { field: '', message: 'the form is invalid' },
+  ];
+  expect(formatViolations(violations)).toBe(
+    "Expected the variables to match the form, but 'a.b' is required; the form is invalid",
+  );
 });

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { computed, field, group, hiddenIf, list } from '@grevy/test-support/models/form-rules';
-import { fillIn, HiddenPartSent, OutdatedForm, sentVariables } from '../src/index.js';
+import { FilledForm, fillIn, HiddenPartSent, OutdatedForm, sentVariables } from '../src/index.js';
 import { formatted, task, textsOf } from './task.js';
 
 const REQUIRED = { validate: { required: true } };
@@ -229,4 +229,23 @@ it('does with the form of the guide what the guide says', () => {
     total: 95,
   });
   expect(submit(components, {}, { amount: 100, discount: 20 })).toBe('reason is required');
+});
+
+it('keeps the random number of a computed field while the form is filled in', () => {
+  const draws = [0.25, 0.5];
+  const json = JSON.stringify({ components: [computed('x', '=random number()'), field('number', 'n')] });
+  const form = new FilledForm(json, new Map(), { nowMs: 0, zone: 'UTC', random: () => draws.shift() });
+  fillIn(form, '{"n":1}');
+  expect(sentVariables(form).variables).toBe('{"x":0.25,"n":1}');
+});
+
+it('decides the condition of a component in a group by its own row, and hides one without a row', () => {
+  const components = [list({}, group({}, field('number', 'n', hiddenIf('=this.n = 1'))))];
+  const form = task(components, { rows: [{ n: 1 }, { n: 2 }] }).open();
+  const component = form.fields[1].opened.field;
+  expect([1, 2, 3].map((row) => form.isHidden(component, [row]))).toEqual([true, false, true]);
+});
+
+it('does not open a form that binds a variable twice', () => {
+  expect(task([field('number', 'a'), field('number', 'a.b')]).open).toThrow('binds a variable twice');
 });

@@ -69,3 +69,15 @@ it('does not guess which of two rows that look the same was changed', () => {
   expect(ibansOf([row('Ann', 'DE'), row('Ann', 'DE')], twins)).toBe('AB');
   expect(ibansOf([row('Ann', 'XX'), row('Zoe', 'XX', 'Z')], twins)).toBe('AZ');
 });
+
+it.each([
+  ['is the stored text', '{"a":"(hidden)"}', '{"a":"(hidden)"}', '{"a":"(hidden)"}'],
+  ['is in the stored text', '{"a":"x (hidden)"}', '{"a":"x (hidden)"}', '{"a":"x (hidden)"}'],
+  ['was in the text before its edit', '{"a":"y (hidden)"}', '{"a":"x (hidden)"}', '{"a":"y (hidden)"}'],
+])('takes a placeholder that %s for ordinary text', (_, edited, stored, expected) => {
+  expect(withStoredValues(edited, stored, { name: 'v', names: /^iban$/, values: [] })).toBe(expected);
+});
+
+it('rejects a value that is nested too deeply', () => {
+  expect(withStoredValues('['.repeat(9_999), '1')).toEqual({ problem: 'TOO_LARGE' });
+});
