@@ -53,6 +53,7 @@ it.each([
   ['list contains(tags, "a")', 'items tags = "a"', 'inexact'],
   ['list contains([1, 2], x)', 'x = 1, x = 2', 'inexact'],
   ['is empty(x)', 'count x = 0', 'inexact'],
+  ['is empty(list: x)', 'count x = 0', 'inexact'],
   ['starts with(x, "a")', 'x = true, x = "a"', 'inexact'],
   ['-x = 5', 'x ~ 5, x ~ 0, x ~ 1000000000', 'inexact'],
   ['x + y = "a"', 'x ~ "a", y ~ "a"', 'inexact'],

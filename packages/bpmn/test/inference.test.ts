@@ -89,6 +89,12 @@ it.each([
   ['some name in names satisfies name = s', 'boolean'],
   ['sum(tips)', 'null | number'],
   ['count(tips)', 'number'],
+  ['to json(tip)', 'string'],
+  ['string join(names, tip)', 'string'],
+  ['string join(tip, s)', 'null | string'],
+  ['list contains(names, tip)', 'boolean'],
+  ['get or else(tip)', 'unknown'],
+  ['function(a) external {java: 1}', 'unknown'],
 ])('%s has the type %s (%#)', (text, type, source?) => {
   expect(infer(text, source).type).toBe(type);
 });
@@ -128,6 +134,8 @@ it.each([
   ['x > true', []],
   ['[b = null, x]', []],
   ['function(a) x', []],
+  ['customer.f(x)', []],
+  ['own([x..5])', []],
   ['if b then x else 0', ['isConditional']],
   ['b and x', ['isConditional']],
   ['x = true', ['isConditional', 'isGuarded']],
@@ -157,6 +165,8 @@ it.each([
     ],
   ],
   ['list contains(names, "a")', [['names', true]]],
+  ['string join(names, "a")', []],
+  ['n between 1 and u', [['n', false]]],
 ])('%s compares with constants or unknown names: %j', (text, expected) => {
   const comparisons = infer(text).reads.filter(({ kind }) => kind === 'comparison');
   expect(comparisons.map(({ operand, isEquality }) => [operand.name, isEquality])).toEqual(expected);

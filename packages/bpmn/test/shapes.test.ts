@@ -113,6 +113,7 @@ describe('a value that a contract demands', () => {
     [NUMBER, UNKNOWN, ''],
     [UNKNOWN, NUMBER, ''],
     [TEMPORAL, STRING, ''],
+    [stringLiteral('a'), STRING, ''],
     [NULL, NULLABLE, ''],
     [partial({}), whole({ a: NUMBER }), ''],
     [whole({ 'a?': NUMBER }), whole({ a: NUMBER, 'b?': NUMBER }), ''],

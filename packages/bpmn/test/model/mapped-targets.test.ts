@@ -122,6 +122,23 @@ describe('a target is traced back', () => {
     });
   });
 
+  it('through parentheses, but not through the field of a computed value', () => {
+    expect(byLeaf(['a =(order)', 'b ={x: y}.x'], (leaf) => originOf(leaf)?.join('.'))).toEqual({
+      a: 'order',
+    });
+  });
+
+  it('to a name that may be a field of an item only if every read of it is in a filter', () => {
+    const inFilters = (leaf) =>
+      outerReadsOf(leaf).flatMap(({ path, isInFilter }) => (isInFilter ? path : []));
+    expect(byLeaf(['a =l[x > 1]', 'b =[x, l[x > 1]]', 'c =[l[x > 1], x]', 'd =[x, a]'], inFilters)).toEqual({
+      a: ['x'],
+      b: [],
+      c: [],
+      d: [],
+    });
+  });
+
   it('to all outer paths on which it depends', () => {
     expect(byLeaf(lines, (leaf) => outerReadsOf(leaf).map(({ path }) => path.join('.')))).toMatchObject({
       v: ['order.customer'],
