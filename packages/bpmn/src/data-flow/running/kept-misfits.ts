@@ -1,8 +1,10 @@
 /** Compares the results of a kept form or called instance with those that the process expects of its current link. */
+import { Budget } from '../budget.js';
 import { catchersOf } from '../caught-errors.js';
 import type { ElementData } from '../element-data.js';
+import { Inference } from '../inference.js';
 import { literalOf } from '../literals.js';
-import { allows, isUnknown, kindsOf, optionsOf, union, type Shape } from '../shape.js';
+import { allows, isUnknown, kindsOf, optionsOf, union, UNKNOWN, type Fields, type Shape } from '../shape.js';
 import type { Write } from '../variable.js';
 import { formatKinds } from '../violations/misfits.js';
 import { thrownBy, type KeptLink } from './kept-model.js';
@@ -44,7 +46,7 @@ export function keptMisfits(
     const kept = results.get(need.name)?.shape;
     if (kept !== undefined) {
       const expected = need.input?.shape ?? union(writes.flatMap(({ infer }) => infer?.() ?? []));
-      found.push(...differences([need.name], kept, expected, need, version));
+      found.push(...differences([need.name], kept, expected, need, version, results));
       continue;
     }
     const isRenamed = oldNames.length > 0;
@@ -91,22 +93,24 @@ function* differences(
   expected: Shape,
   need: Need,
   version: RunningFlow,
+  results: Fields,
 ): Generator<Difference> {
   if (isUnknown(kept) || isUnknown(expected)) return;
   const [name, reader, isInput] = [path.join('.'), formatReader(need), need.input !== undefined];
-  const uses = version.flow.reads.flatMap(({ read, place }) =>
-    'operand' in read && !place.field && read.operand.name === path.at(-1) ? read : [],
+  const tested = version.flow.reads.flatMap(({ read, place }) =>
+    read.kind === 'comparison' && !place.field && read.operand.name === path.at(-1)
+      ? (literalOf(read.other) ?? [])
+      : [],
   );
-  const tested = uses.flatMap((use) => (use.kind === 'comparison' ? (literalOf(use.other) ?? []) : []));
   const [kinds, expectedKinds] = [[...kindsOf(kept)], kindsOf(expected)];
-  if (kinds.length > 0 && expectedKinds.size > 0 && !kinds.some((kind) => expectedKinds.has(kind))) {
-    const demanded = [
-      ...tested.map((literal) => typeof literal),
-      ...uses.flatMap((use) => (use.kind === 'operand' ? use.accepted : [])),
-    ];
+  if (!kinds.some((kind) => expectedKinds.has(kind))) {
+    const demanded: readonly string[] = tested.map((literal) => typeof literal);
     yield {
       message: `It writes '${name}' as ${formatKinds(kinds)}, but ${reader} expects ${formatKinds(expectedKinds)}.`,
-      isProven: isInput || (demanded.length > 0 && !kinds.some((kind) => demanded.includes(kind))),
+      isProven:
+        isInput ||
+        (demanded.length > 0 && !kinds.some((kind) => demanded.includes(kind))) ||
+        breaksOperation(need, version, results),
     };
     return;
   }
@@ -118,7 +122,7 @@ function* differences(
         message: `It can set '${name}' to ${JSON.stringify(option)}, which ${reader} does not expect.`,
         isProven: isInput || optionsOf(expected).some((each) => isNamed(each) && !allows(kept, each)),
       };
-  if (kept.item && expected.item) yield* differences(path, kept.item, expected.item, need, version);
+  if (kept.item && expected.item) yield* differences(path, kept.item, expected.item, need, version, results);
   if (!kept.object || !expected.object) return;
   const { fields } = expected.object;
   const isRenamed = [...kept.object.fields.keys()].some((key) => !fields.has(key));
@@ -127,9 +131,33 @@ function* differences(
     const keptField = kept.object.fields.get(key);
     // A form edits single fields of an object, so the object may have the other fields from an earlier step.
     const isMissing = kept.object.extent !== 'partial' || submitsField(need, [...path, key]);
-    if (keptField) yield* differences([...path, key], keptField.shape, field.shape, need, version);
+    if (keptField) yield* differences([...path, key], keptField.shape, field.shape, need, version, results);
     else if (isMissing && !(isInput && field.isOptional)) yield unwritten(`${name}.${key}`, need, isRenamed);
   }
+}
+
+/**
+ * Whether the kept value has the wrong type for an operator or a function in the reader's expression. An operation behind a
+ * condition does not count, and neither does a variable whose type the process tests, because both may accept the old type.
+ */
+function breaksOperation({ name, by, place, feel }: Need, { needs }: RunningFlow, results: Fields): boolean {
+  const isTypeTested = needs.some((other) => other.name === name && other.feel?.includes('instance of'));
+  if (feel === undefined || place.field || isTypeTested) return false;
+  // Each other variable of the expression may have either its kept type or its current one.
+  const others = needs
+    .filter((other) => other.by === by && other.place.xml === place.xml)
+    .map(
+      (other) =>
+        [other.name, { shape: union([other.shape, results.get(other.name)?.shape ?? other.shape]) }] as const,
+    );
+  const mismatchesWith = (shape = UNKNOWN): number => {
+    let count = 0;
+    new Inference(new Budget(), ({ kind, isConditional }) => {
+      if (kind === 'operand' && isConditional !== true) count++;
+    }).expression(feel, { parent: undefined, fields: new Map(others).set(name, { shape }) });
+    return count;
+  };
+  return mismatchesWith(results.get(name)?.shape) > mismatchesWith(UNKNOWN);
 }
 
 function submitsField({ writes }: Need, [name = '', ...keys]: readonly string[]): boolean {
