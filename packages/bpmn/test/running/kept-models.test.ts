@@ -209,6 +209,8 @@ describe('a called instance', () => {
     ['error=OLD', 'escalation=OLD', 'error=OTHER', `(${uncaught('error')})`],
     ['escalation=OLD', 'escalation=NEW', 'escalation=NEW', uncaught('escalation')],
     ['escalation=OLD', 'escalation=NEW', 'escalation=OLD', ''],
+    ['error=OLD', 'escalation=OLD', 'escalation=OLD', uncaught('error')],
+    ['escalation=OLD', 'error=NEW', 'error=NEW', uncaught('escalation')],
     ['error="=code"', 'error=NEW', 'error=NEW', ''],
   ])('that throws %s in place of %s, with a handler for %s, has the misfit: %s', (kept, now, caught, is) => {
     const throwing = (event) => processWith('c', `end: endEvent ${event}`);

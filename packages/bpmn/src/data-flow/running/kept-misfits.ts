@@ -177,12 +177,13 @@ function* uncaughtEvents(
 ): Generator<Difference> {
   const called = flow.exchanges.calledBy(element);
   const expected = called ? thrownBy(called) : model.thrown;
+  const isCaught = ({ type, code }: (typeof expected)[number]): boolean =>
+    catchersOf([element], type, code, () => []).length > 0;
   for (const { type, code } of model.thrown) {
-    const isCaught = (thrown: string): boolean => catchersOf([element], type, thrown, () => []).length > 0;
-    if (!isCaught(code) && !expected.some((each) => each.type === type && each.code === code))
+    if (!isCaught({ type, code }) && !expected.some((each) => each.type === type && each.code === code))
       yield {
         message: `It can throw the ${type.toLowerCase()} '${code}', which the calling process does not catch.`,
-        isProven: expected.some((each) => isCaught(each.code)),
+        isProven: expected.some(isCaught),
       };
   }
 }
