@@ -72,7 +72,12 @@ describe('a kept form that writes a string where the current one writes a number
   });
 
   it('breaks a sum with a variable from another step, whose type the process tests', () => {
-    const steps = [script('base', '1'), REVIEW, script('sum', '[base + days, base instance of number]')];
+    const steps = [
+      script('base', '1'),
+      script('is', 'base instance of number'),
+      REVIEW,
+      script('sum', 'base + days'),
+    ];
     expect(misfitsOf(KEPT, [processWith('p', ...steps), CURRENT])).toBe(MESSAGE);
   });
 
