@@ -358,7 +358,8 @@ describe('delivering an event', () => {
 });
 
 describe('sharing a listener', () => {
-  const KAFKA = 'io.camunda:connector-kafka-inbound:1';
+  const [KAFKA, EMAIL] = ['kafka', 'email'].map((name) => `io.camunda:connector-${name}-inbound:1`);
+  const folder = (name: string) => ({ 'data.folderToListen': name });
   const [AUTO, MANUAL] = [
     { deduplicationMode: 'AUTO' },
     { deduplicationMode: 'MANUAL', deduplicationId: 'x' },
@@ -383,6 +384,10 @@ describe('sharing a listener', () => {
       ['b2', 'a1'],
     ],
     ['with a conflict', [at('a1', { ...MANUAL, x: '1' }), at('b1', MANUAL)], ['a1 b1 conflict']],
+    ['for the default folder', [at('a1', {}, EMAIL), at('a2', folder('INBOX'), EMAIL)], ['a2 a1']],
+    ['for the inbox in any case', [at('a1', {}, EMAIL), at('a2', folder('Inbox'), EMAIL)], ['a2 a1']],
+    ['not for two folders', [at('a1', {}, EMAIL), at('a2', folder('Orders'), EMAIL)], ['a2', 'a1']],
+    ['not across types', [at('a1', { x: '1' }, KAFKA), at('a2', {}, EMAIL)], ['a2', 'a1']],
     ['for one topic', [at('a1', { x: '1' }, KAFKA), at('b2', {}, KAFKA)], ['b2 a1']],
     [
       'not for two topics',
@@ -399,6 +404,8 @@ describe('sharing a listener', () => {
 
 it.each([
   ['http-polling', { url: 'https://ana:pw@shop.test/a?key=1' }, 'https://shop.test/a'],
+  ['http-polling', { url: 'https://shop.test?user=ana@example.com&key=1' }, 'https://shop.test'],
+  ['http-polling', { authenticationConfiguration: '=camunda.vars.env.erp' }, '=camunda.vars.env.erp'],
   ['slack-webhook', { 'inbound.context': '/paid' }, 'https://hooks.test/inbound/paid'],
   ['connector-kafka-inbound', { 'topic.topicName': 't', 'topic.bootstrapServers': 'k:1' }, 't at k:1'],
   [

@@ -27,7 +27,7 @@ const SOURCES = new Map<string, EventSource>([
     'io.camunda:http-polling:1',
     {
       address: (setting) =>
-        (setting('url') || setting('authenticationConfiguration')).replace(/\?.*|(?<=\/\/)[^/]*@/gs, ''),
+        (setting('url') || setting('authenticationConfiguration')).replace(/\?.*|(?<=\/\/)[^/?]*@/gs, ''),
     },
   ],
   [
@@ -42,7 +42,7 @@ const SOURCES = new Map<string, EventSource>([
     {
       identifiedBy: [MAIL_HOST, 'authentication.username', MAIL_FOLDER],
       address: (setting) =>
-        `${setting(MAIL_FOLDER) || 'INBOX'} of ${setting('authentication.username')} at ${setting(MAIL_HOST)}`,
+        `${setting(MAIL_FOLDER)} of ${setting('authentication.username')} at ${setting(MAIL_HOST)}`,
     },
   ],
 ]);
@@ -62,5 +62,7 @@ export function addressOf({ type, properties }: InboundElement, webhookUrl: stri
 }
 
 function textOf(properties: Settings, name: string): string {
-  return settingOf(properties, name) ?? '';
+  const text = settingOf(properties, name) ?? '';
+  // INBOX is the default, and the only folder name whose case IMAP ignores.
+  return name === MAIL_FOLDER && /^\s*(inbox)?\s*$/i.test(text) ? 'INBOX' : text;
 }
