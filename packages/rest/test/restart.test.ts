@@ -275,18 +275,22 @@ describe('a restart after corrections', () => {
     return cancel(source);
   }
 
-  it('brings no removed variable back, in a chain too, except from the beginning', async () => {
-    const last = { id: 7, note: 'new', risk: 'low', b: 2 };
-    const second = await restarted(await corrected('removed'));
-    expect((await activate('removed-2')).variables).toEqual({ ...last, total: 300 });
+  it(
+    'brings no removed variable back, in a chain too, except from the beginning',
+    { tags: 'long' },
+    async () => {
+      const last = { id: 7, note: 'new', risk: 'low', b: 2 };
+      const second = await restarted(await corrected('removed'));
+      expect((await activate('removed-2')).variables).toEqual({ ...last, total: 300 });
 
-    await edit(second, unset('total'));
-    const third = await restarted(await cancel(second));
-    expect((await activate('removed-2')).variables).toEqual(last);
+      await edit(second, unset('total'));
+      const third = await restarted(await cancel(second));
+      expect((await activate('removed-2')).variables).toEqual(last);
 
-    await restarted(await cancel(third), { from: 'BEGINNING' });
-    expect((await activate('removed-1')).variables).toEqual(FIRST);
-  });
+      await restarted(await cancel(third), { from: 'BEGINNING' });
+      expect((await activate('removed-1')).variables).toEqual(FIRST);
+    },
+  );
 
   it('has a start event with the values that it continues with', { tags: 'long' }, async () => {
     const source = await corrected('told');
