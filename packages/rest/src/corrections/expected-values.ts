@@ -6,12 +6,15 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Read, variableEdits } from '@grevy/api';
 import { givenKey } from '@grevy/gateway';
 import { CorrectionError, type GivenEdit } from '@grevy/gateway/commands/edit-variables';
+import { isLongDecimal } from '@grevy/protocol';
 import type { CorrectionReport } from '@grevy/protocol/correction-report';
 import { groupBy } from '@grevy/protocol/group-by';
 import { PLACEHOLDER } from '@grevy/protocol/masked-placeholder';
 import type { Call } from '../call.js';
 import { forbidden, invalidArgument } from '../problem.js';
 import { seesAllValues, shownVariables } from './shown-variables.js';
+
+const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
 
 export async function editsForEngine(
   requested: Read<typeof variableEdits>,
@@ -58,5 +61,16 @@ export async function editsForEngine(
 }
 
 function looksLike(shown: string | undefined, expected: string): boolean {
-  return shown !== undefined && isDeepStrictEqual(JSON.parse(shown), JSON.parse(expected));
+  return shown !== undefined && isDeepStrictEqual(parseExactly(shown), parseExactly(expected));
+}
+
+/** `10.0` equals `10`, as in the engine. A number whose digits a double would lose is kept as text. */
+function parseExactly(json: string): unknown {
+  return JSON.parse(
+    json.replace(STRING_OR_NUMBER, (literal) => {
+      if (literal.startsWith('"')) return literal;
+      const isLong = /^-?\d+$/.test(literal) ? String(Number(literal)) !== literal : isLongDecimal(literal);
+      return isLong ? `{"digits":"${literal}"}` : literal;
+    }),
+  );
 }
