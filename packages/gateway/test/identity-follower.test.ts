@@ -206,3 +206,42 @@ it.each([
     expect(partition.engine.state.identities.size > 0).toBe(isStored);
   },
 );
+
+it('stops trying when it is closed, also in the middle of a poll', async () => {
+  const partition = new Partition();
+  const follower = partition.follower(users('ada'));
+  follower.close();
+
+  await expect(follower.refresh()).rejects.toThrow('does not respond');
+  await partition.pass(2);
+  expect(partition.intents).toEqual([]);
+});
+
+it('logs an unexpected error, and succeeds with the next attempt', async () => {
+  const partition = new Partition();
+  const error = new Error('The connection is closed');
+  vi.spyOn(partition, 'send').mockRejectedValueOnce(error);
+  const follower = partition.follower(users('ada'));
+  await partition.pass();
+
+  expect(usernamesIn(follower.data)).toEqual(['ada']);
+  expect(partition.logger.warn.mock.calls).toEqual([
+    [{ error }, 'The identity data could not be synchronized'],
+  ]);
+});
+
+it('does not publish its empty copy if it cannot read the initial data back', async () => {
+  const partition = new Partition();
+  const store = partition.engine.send.bind(partition.engine);
+  vi.spyOn(partition.engine, 'send').mockImplementationOnce((...command) => {
+    partition.outcomes = { QUERY: DOWN };
+    return store(...command);
+  });
+  const follower = partition.follower(users('ada'));
+  await partition.pass();
+  expect([partition.count('APPLY'), usernamesIn(follower.data)]).toEqual([1, undefined]);
+
+  partition.outcomes = {};
+
+  expect(usernamesIn(await follower.refresh())).toEqual(['ada']);
+});

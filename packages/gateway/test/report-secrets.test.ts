@@ -71,6 +71,15 @@ describe('a gateway that has not delivered the job', () => {
     expect(await report(throwError, error)).toMatchObject({ variables: masked, errorCode: REFERENCE });
   });
 
+  it('masks the variables of the elements that a result activates', async () => {
+    const result = { activateElements: [{ elementId: 'tool', variables }] };
+
+    expect((await scene().report(completeJob, { variables: '', result })).result).toMatchObject({
+      type: 'AD_HOC_SUB_PROCESS',
+      activateElements: [{ elementId: 'tool', variables: masked }],
+    });
+  });
+
   it('sends no text for a job that has ended, because a rejected command is on the log too', async () => {
     const { report } = scene({ hasJobEnded: true });
     const result = { activateElements: [{ elementId: 'tool', variables }] };
@@ -196,6 +205,7 @@ describe("a worker's result", () => {
     SECRET_ID: 'f3a9c0d17be24c55',
     WORD: 'sunshine',
     PIN: '4711',
+    CUSTOMER_ID: '4711471147114711',
   };
   const mask = new ReportMask(Object.entries(secrets));
   const base64 = (text: string) => Buffer.from(text).toString('base64url');
@@ -211,6 +221,7 @@ describe("a worker's result", () => {
     'A day of sunshine',
     'Basic plan',
     { amount: 4711, sunshine: true },
+    { customer: 4711471147114711 },
   ])('keeps %j', (value) => {
     expect(shown(value)).toEqual(value);
   });

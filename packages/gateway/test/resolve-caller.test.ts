@@ -57,6 +57,33 @@ it.each(['guest', 'staff-candidate', 'Staff'])('applies no mapping rule to the c
   expect(resolveCaller(DATA, { sender: MIA, claims: { kinds } }).groupIds).toEqual(['hr']);
 });
 
+it.each([
+  [7, '7', true],
+  [true, 'true', true],
+  [null, 'null', false],
+  [{}, '[object Object]', false],
+])('compares the claim value %j with the rule for "%s": %s', (kinds, claimValue, isMatch) => {
+  const mappingRules = [{ ...DATA.mappingRules[0], claimValue }];
+  const { groupIds } = resolveCaller({ ...DATA, mappingRules }, { sender: MIA, claims: { kinds } });
+  expect(groupIds).toEqual(isMatch ? ['sales', 'hr'] : ['hr']);
+});
+
+it.each([
+  ['support', 'process', 'order', 'order', ['order']],
+  ['support', 'process', 'order', '*', ['order']],
+  ['support', 'all', '*', '*', ['*']],
+  ['support', 'all', '*', 'order', undefined],
+  ['support', 'process', 'order', 'refund', undefined],
+  ['support', 'decision', 'order', '*', undefined],
+  ['clerk', 'process', 'order', 'order', undefined],
+])('lets %s for %s %s, who may read %s, repair %j', (role, kind, id, readId, repaired) => {
+  const roleAssignments = [{ ownerType: 'USER', ownerId: 'mia', role, scope: { kind, id } }];
+  const reading = { resourceType: 'PROCESS_DEFINITION', permissionTypes: ['READ_PROCESS_INSTANCE'] };
+  const authorizations = [{ ...reads('USER', 'mia'), ...reading, resource: { id: readId } }];
+  const { permissions } = resolveCaller({ ...DATA, roleAssignments, authorizations }, { sender: MIA });
+  expect(permissions.repairedProcessIds).toEqual(repaired);
+});
+
 it('gives the members of a group neither the role nor the tenant with the same ID', () => {
   const memberships = ['USER mia GROUP clerk', 'USER mia GROUP north'].map(member);
   expect(resolveCaller({ ...DATA, memberships }, { sender: MIA })).toMatchObject({

@@ -2,7 +2,7 @@
 import { MAX_EPOCH_MS } from '@grevy/protocol';
 import { expect, it, vi } from 'vitest';
 import { addToClock, readClock, setClock } from '../src/commands/set-clock.js';
-import { permissionDenied, RejectionError } from '../src/errors.js';
+import { noAnswerWithin, permissionDenied, RejectionError } from '../src/errors.js';
 
 const NOW_MS = 1_000_000;
 const HOUR_MS = 3_600_000;
@@ -52,6 +52,8 @@ it('denies the permission only if the clock is not controlled', async () => {
       .catch((thrown) => thrown);
   const other = new RejectionError('QUERY', 'INVALID_ARGUMENT', 'No.');
   expect(await failureOf(other)).toBe(other);
+  const timeout = noAnswerWithin(1);
+  expect(await failureOf(timeout)).toBe(timeout);
   expect(await failureOf(new RejectionError('QUERY', 'INVALID_STATE', 'Not controlled.'))).toEqual(
     permissionDenied('Not controlled.'),
   );

@@ -9,6 +9,7 @@ test.each([
   [{ retries: 2 }, 'done', ['UPDATE', 'UPDATE_RETRIES']],
   [{ timeoutMs: 5 }, 'done', ['UPDATE', 'UPDATE_TIMEOUT']],
   [{ retries: 2, timeoutMs: 5 }, upgradeNotFinished().message, ['UPDATE']],
+  [{ priority: 5 }, upgradeNotFinished().message, ['UPDATE']],
 ])('the changes %j during an upgrade', async (changes, outcome, intents) => {
   const bus = new ScriptedBus();
   bus.script = (command) =>

@@ -67,6 +67,15 @@ it.each([
   ['BEFORE_OUTPUTS', 'an incident after a call', CALL, { called: 'COMPLETED', ...MAPPING }],
   ['BEFORE_OUTPUTS', 'an incident after a message', RECEIVE, { ...subscribed('e', true), ...MAPPING }],
   ['BEFORE_OUTPUTS', 'an incident between listeners', SCRIPT, { jobs: [listener('END')], ...EXPRESSION }],
+  ['BEFORE_OUTPUTS', 'the outputs of a job', `${JOB} ${OUT}`, { ...DONE, ...MAPPING }],
+  ['IN_TRANSITION', 'outputs that need an error', `${JOB} out.b="=caught error()"`, { ...DONE, ...MAPPING }],
+  ['BEFORE_INPUTS', 'an incident before a compensation', 'intermediateThrowEvent compensate=*', EXPRESSION],
+  [
+    'BEFORE_INPUTS',
+    'an incident before the content of a sub-process',
+    `subProcess ${OUT} {; inner: startEvent; }`,
+    MAPPING,
+  ],
   ['PARTLY_DONE', 'a script with inputs and outputs', `${SCRIPT} ${IN} ${OUT}`, MAPPING],
   ['PARTLY_DONE', 'a script or its end listener', `${SCRIPT} listeners=end:l`, EXPRESSION],
   ['PARTLY_DONE', 'a running loop', LOOP, {}],
@@ -93,6 +102,14 @@ it.each([
   ['PARTLY_DONE', LOOP],
 ])('%s is the outcome for an incident after the content of %s', (outcome, element) => {
   expect(outcomeOf(planAt(element, MAPPING, { runs: [ran('inner', { scopeKey: 2 })] }))).toBe(outcome);
+});
+
+it.each([
+  ['BEFORE_INPUTS', 'before its start event', 's: startEvent', []],
+  ['BEFORE_OUTPUTS', 'after its end', 's: startEvent', [ran('s')]],
+  ['IN_TRANSITION', 'before one of several start events', 's: startEvent; m: startEvent onMessage=order', []],
+])('%s is the outcome for an incident of the process %s', (outcome, _, model, runs) => {
+  expect(outcomeOf(planOf(model, { elements: [root(EXPRESSION)], runs }), 'p')).toBe(outcome);
 });
 
 describe('around events', () => {
@@ -163,6 +180,7 @@ it.each([
   ],
   [['EVALUATED_AGAIN'], 'serviceTask type="=t"', OPEN],
   [['EVALUATED_AGAIN'], 'endEvent messageThrow=m type="=t"', OPEN],
+  [[], 'userTask', OPEN],
   [['INCIDENT'], 'serviceTask type="=t"', MAPPING],
   [['INCIDENT'], TASK, { userTask: { isCompleted: true }, ...MAPPING }],
   [['USER_TASK'], TASK, OPEN_TASK],
@@ -208,6 +226,11 @@ describe('a timer that has fired', () => {
     const plan = planAt(`${JOB}; b: boundaryEvent attachedTo=e ${TIMER}`, {}, { elements, runs: [FIRED] });
     expect(plan.start.elements.flatMap(({ endedEventIds }) => endedEventIds)).toEqual([]);
   });
+});
+
+it('waits again for the timer of an interrupting event sub-process that a client had activated', () => {
+  const model = `${JOB}; late: subProcess triggeredByEvent=true {; onDay: startEvent timeDuration=P1D; }`;
+  expect(planAt(model, OPEN, { runs: [ran('late')] }).differs).toEqual(['TIMER onDay']);
 });
 
 describe('the event sub-processes of a scope', () => {

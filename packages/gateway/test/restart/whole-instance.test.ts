@@ -25,6 +25,15 @@ it('refuses a model that cannot be read', () => {
   expect(planOf('f: here -> there').refuses).toEqual(['INCOMPLETE_HISTORY']);
 });
 
+it('takes the process of the source from a file with several', () => {
+  expect(planAt(`${JOB}; process other; begin: startEvent`, OPEN).elementIds).toEqual(['e']);
+});
+
+it('knows no first variables of a source that began with start instructions', () => {
+  const plan = planAt(JOB, OPEN, began('e', [], 'SERVICE_TASK'));
+  expect(plan).toMatchObject({ refuses: [], start: { hasFirstVariables: false } });
+});
+
 it.each([false, true])('evaluates conditions again only after a suspension (%s)', (wasSuspended) => {
   expect(planAt(JOB, OPEN, { wasSuspended }).restored('e').hasEvaluatedConditions).toBe(!wasSuspended);
 });
@@ -154,6 +163,13 @@ describe('tokens at a join', () => {
     ['parallel', { flows: [taken('quick', 2), taken('slow', 1)], runs: [ran('join')] }, ['quick']],
     ['parallel', { flows: [taken('quick', 1)], runs: [ran('join')] }, UNKNOWN],
     ['parallel', { flows: [taken('quick', 1)], isMigrated: true }, UNKNOWN],
+    ['parallel', { flows: [taken('quick', 1), taken('slow', 1)], runs: [ran('join')] }, []],
+    ['parallel', { flows: [taken('slow', 1)] }, ['slow']],
+    ['parallel', { flows: [taken('f', 1), taken('toWork', 1)], isMigrated: true }, []],
+    ['parallel', { flows: [taken('quick', 1)], runs: [ran('join', { isOfVersion: false })] }, ['quick']],
+    ['exclusive', { flows: [taken('quick', 1)] }, []],
+    ['inclusive', { flows: [taken('quick', 1, 20)], runs: [ran('join')] }, []],
+    ['inclusive', { flows: [taken('quick', 2, 21)], runs: [ran('join')] }, ['quick', 'quick']],
     ['inclusive', { flows: [taken('quick', 1)], runs: [ran('join')] }, []],
     ['inclusive', { flows: [taken('quick', 1, 50)], runs: [ran('join')] }, ['quick']],
     ['inclusive', { flows: [taken('quick', 2)], runs: [ran('join')] }, UNKNOWN],
@@ -190,7 +206,11 @@ describe('a token between two elements', () => {
   const MODEL = `${JOB}; a: task; b: task; next: task; fa: a -> next; fb: b -> next
     choice: exclusiveGateway default=fl; left: task; right: task; fl: choice -> left; fr: choice -> right if "=x"
     c: task; join: parallelGateway; fc: c -> join; fe: e -> join
-    jump: intermediateThrowEvent link=on; land: intermediateCatchEvent link=on; fj: land -> b`;
+    jump: intermediateThrowEvent link=on; land: intermediateCatchEvent link=on; fj: land -> b
+    race: eventBasedGateway; day: intermediateCatchEvent timeDuration=P1D; week: intermediateCatchEvent timeDuration=P7D
+    fd: race -> day; fw: race -> week; tell: intermediateThrowEvent signal=go; ft: tell -> c
+    d: task; fork: parallelGateway; ff: d -> fork; g: task; merge: exclusiveGateway; fg: g -> merge; fm: fork -> merge
+    h: task; or: inclusiveGateway; fh: h -> or; fo: fork -> or`;
   const chosen = (count: number) => [{ elementId: 'fr', taken: count, since: 1 }];
   const [EARLY, LATE] = [
     { lastActivation: 5, lastCompletion: 6 },
@@ -204,6 +224,24 @@ describe('a token between two elements', () => {
     ['has left an element of an earlier version', [ran('a', { isOfVersion: false })], [], undefined],
     ['waits at a join', [ran('c')], [], undefined],
     ['follows a link', [ran('jump')], [], 'land'],
+    ['has left another throw event', [ran('tell')], [], 'c'],
+    ['has left an element that the version lacks', [ran('gone'), ran('fa')], [], undefined],
+    ['has not left its element', [ran('choice', { completed: 0 })], chosen(1), undefined],
+    ['was consumed by one event of a gateway', [ran('race'), ran('day')], [], undefined],
+    ['is on its way to a fork', [ran('d')], [], 'fork'],
+    ['is on its way to a merge', [ran('g')], [], 'merge'],
+    ['waits at an inclusive join', [ran('h')], [], undefined],
+    ['is the second from one element', [ran('a', { completed: 2 }), ran('next')], [], 'next'],
+    ['is one of two that have arrived', [ran('a'), ran('b'), ran('next', { activated: 2 })], [], undefined],
+    ['has arrived only in another scope', [ran('a'), ran('next', { scopeKey: 9 })], [], 'next'],
+    ['has arrived only in an earlier version', [ran('a'), ran('next', { isOfVersion: false })], [], 'next'],
+    ['has moved just before the cancellation', [ran('next', { lastCompletion: CANCELED_AT })], [], undefined],
+    [
+      'was chosen in another scope, and has arrived there',
+      [ran('choice'), ran('right', { scopeKey: 8 }), ran('right', { scopeKey: 9 })],
+      chosen(2),
+      undefined,
+    ],
     ['was sent by a choice', [ran('choice')], chosen(1), 'right'],
     ['was sent by a choice again', [ran('choice'), ran('right', EARLY)], chosen(2), 'right'],
     ['has arrived after an earlier choice', [ran('choice'), ran('right', EARLY)], chosen(1), undefined],
@@ -244,6 +282,14 @@ describe('who has completed a task', () => {
 it('expects no token on a flow that an inclusive gateway has not taken', () => {
   const model = `${JOB}; or: inclusiveGateway default=g; other: task; g: or -> e; h: or -> other if "=x"`;
   expect(planAt(model, OPEN, { runs: [ran('or'), ran('e')] }).refuses).toEqual([]);
+});
+
+it('finds a token in a sub-process, and one that has moved in an interrupted scope', () => {
+  const model = `s: startEvent
+    stop: subProcess triggeredByEvent=true {; on: startEvent signal=stop; undo: ${JOB}; a: task; g: on -> a; }`;
+  const elements = [root(), canceled('stop'), canceled('undo', { ...OPEN, key: 3, scopeKey: 2 })];
+  const runs = [ran('s', { lastCompletion: CANCELED_AT + 1 }), ran('on', { scopeKey: 2 })];
+  expect(planOf(model, { elements, runs }).refuses).toEqual(['IN_TRANSITION s', 'IN_TRANSITION a']);
 });
 
 it('expects no token between the elements of an interrupted scope', () => {
