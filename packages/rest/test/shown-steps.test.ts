@@ -1,4 +1,5 @@
 // How the report on a failed step is taken apart into single values, of which none reveals a masked one (spec 13 §9.7).
+import { MAX_PATH_STEPS } from '@grevy/protocol';
 import { describe, expect, it } from 'vitest';
 import { guessedVariables } from '../src/corrections/guessed-variables.js';
 import { shownStep } from '../src/corrections/shown-steps.js';
@@ -121,6 +122,11 @@ describe('the fields', () => {
     expect(pathsOf(show([ORDER], { fields }).fields)).toEqual(paths);
   });
 
+  it('do not reveal the number of items in a hidden list', () => {
+    const cards = variable('v', { card: [{ no: 1 }, { no: 2 }] });
+    expect(pathsOf(show([cards], { fields: [field(['card', 'no'])] }).fields)).toEqual(['v.card']);
+  });
+
   it('have the type of the stored value, also if that is masked', () => {
     const values = variable('v', { a: 'x', b: true, c: null, d: [], e: {}, iban: -1 });
     const { fields } = show([values], { fields: [field([]), field(['z'])] });
@@ -152,6 +158,11 @@ describe('a connector', () => {
     });
     expect([pathsOf(inputs), pathsOf(copies)]).toEqual(Array(2).fill(['body.url', 'body.total']));
     expect(show(VARIABLES, { inputs: whole(VARIABLES) }).inputs).toHaveLength(8);
+  });
+
+  it('shows the fields of an input "url" that is no address', () => {
+    const url = variable('url', { page: 2 }, STEP_KEY);
+    expect(pathsOf(show([url], { ...CONNECTOR, copies: whole([0]) }).copies)).toEqual(['url.page']);
   });
 
   it('shows an address that changes, but no credential', () => {
@@ -192,6 +203,16 @@ it.each([
   expect([shown.copies.length, shown.isIncomplete]).toEqual([count, isIncomplete]);
 });
 
+it('shows the rest of a deep value as one value, so that an edit can name each path', () => {
+  const deep = variable('v', JSON.parse(`${'['.repeat(MAX_PATH_STEPS)}1${']'.repeat(MAX_PATH_STEPS)}`));
+  const fields = [{ variable: 0, path: ['sku'], input: ['in'], namedSteps: 1 }];
+
+  const step = show([deep], { inputs: whole([0]), copies: whole([0]), fields });
+
+  const longest = `v${'[1]'.repeat(MAX_PATH_STEPS - 1)}`;
+  expect([step.inputs, step.copies, step.fields].map(pathsOf)).toEqual(Array(3).fill([longest]));
+});
+
 describe('a request guesses a masked value', () => {
   const VARIABLES = [variable('v', { zip: 1, payees: [{ iban: 'A' }] }), undefined];
   const guessed = (edit: object, request = {}) => guessedVariables({ edits: [edit] }, VARIABLES, request);
@@ -213,5 +234,13 @@ describe('a request guesses a masked value', () => {
     const [variables, ...locals] = ibans.map((iban) => JSON.stringify({ v: { zip: 2, payees: [{ iban }] } }));
     const request = { variables, localVariables: locals.map((each) => ({ variables: each })) };
     expect(guessed({ part: { variable: 0, path: [] } }, request)).toEqual(names);
+  });
+
+  it('by a whole value in which the name of a field is hidden', () => {
+    const before = new MaskedValue('{"DE02":1}', '{"(hidden)":1}');
+    const report = { edits: [{ part: { variable: 0, path: [] } }] };
+    expect(guessedVariables(report, [{ name: 'v', before }], { variables: '{"v":{"DE02":1}}' })).toEqual([
+      'v',
+    ]);
   });
 });

@@ -1,0 +1,77 @@
+// Why a restart is refused when the history, an older broker or the engine stands in its way (spec 30 §7.6).
+import { GrpcError, RejectionError, StatusCode } from '@grevy/gateway';
+import { FEATURE_LEVELS } from '@grevy/protocol';
+import { expect, it } from 'vitest';
+import { linksOf, restart } from '../src/process-instances/restart.js';
+import { mockCall } from './mock-call.js';
+
+const KEY = '2251799813685249';
+const END_MS = 1_000;
+const CANCELED = {
+  ...{ processInstanceKey: KEY, processDefinitionKey: KEY, processDefinitionId: 'order' },
+  ...{ state: 'TERMINATED', endDate: new Date(END_MS).toISOString(), parentProcessInstanceKey: null },
+};
+const PLAN = {
+  ...{ variables: '{}', elementIds: ['pay'], differences: [], refusals: [] },
+  start: { elements: [], startEventVariables: '{}' },
+};
+
+function scene({ instance = {}, results = {}, lowerFeatureLevel = undefined, error = undefined }) {
+  const byQuery = {
+    'restart-links': [{ links: [], completeSinceMs: END_MS }],
+    'restart-source': [{}],
+    'definition-resource': { base64: '' },
+    ...results,
+  };
+  return mockCall({
+    readModel: { find: async () => ({ ...CANCELED, ...instance }), ask: async (name) => byQuery[name] },
+    gateway: { bus: { topology: () => ({ lowerFeatureLevel }) }, reader: { run: async () => PLAN } },
+    send: () => Promise.reject(error),
+  });
+}
+
+async function refusalOf({ call, outcomeOf }) {
+  const outcome = await outcomeOf(restart(KEY, {}, false, call));
+  return outcome.refusals?.map(({ kind, message }) => `${kind} ${message}`).join() ?? outcome;
+}
+
+it.each([
+  [{ lowerFeatureLevel: FEATURE_LEVELS.GREVY_1_6 - 1 }, /^409 A restart cannot be used while/],
+  [{ results: { 'restart-links': [{ links: [], completeSinceMs: END_MS + 1 }] } }, /^INCOMPLETE_HISTORY /],
+  [{ results: { 'restart-source': [] } }, /^404 Expected to find a process instance/],
+  [{ results: { 'definition-resource': undefined } }, /^VERSION_DELETED /],
+  [{ instance: { parentProcessInstanceKey: '5', rootProcessInstanceKey: '4' } }, /root instance 4\.$/],
+  [{ instance: { parentProcessInstanceKey: '5', rootProcessInstanceKey: null } }, /root instance 5\.$/],
+])('sends no command with %j', async (options, refusal) => {
+  const mock = scene(options);
+  expect([await refusalOf(mock), mock.call.send.mock.calls]).toEqual([expect.stringMatching(refusal), []]);
+});
+
+it.each([
+  ['NOT_FOUND', 'No definition', /^VERSION_DELETED /],
+  ['EXCEEDED_BATCH_RECORD_SIZE', '', /^TOO_LARGE /],
+  ['ALREADY_EXISTS', "'DE02' exists (key 42)", /^BUSINESS_ID_TAKEN \D* instance 42\.$/],
+  ['INVALID_ARGUMENT', "The idempotency key has started '42' before", /^ALREADY_RESTARTED .* instance 42\.$/],
+  ['INVALID_ARGUMENT', "The timer 'late' fails", /^REJECTED The timer 'late' fails\.$/],
+  ['FORBIDDEN', 'No', /^403 /],
+])("translates the engine's rejection %s: %s", async (type, reason, refusal) => {
+  expect(await refusalOf(scene({ error: new RejectionError('CREATE', type, reason) }))).toMatch(refusal);
+});
+
+it.each([
+  [new GrpcError(StatusCode.DEADLINE_EXCEEDED, 'Late'), /^504 Late$/],
+  [new Error('Broken'), /^500 .*Broken$/],
+])('does not report an unknown outcome as a refusal (%s)', async (error, problem) => {
+  expect(await refusalOf(scene({ error }))).toMatch(problem);
+});
+
+it.each([
+  [FEATURE_LEVELS.GREVY_1_6 - 1, null],
+  [FEATURE_LEVELS.GREVY_1_6, '42'],
+])('asks for links only if all brokers have them (level %i)', async (lowerFeatureLevel, restartedAs) => {
+  const results = { 'restart-links': [{ links: [{ sourceKey: KEY, processInstanceKey: '42' }] }] };
+  expect(await linksOf(KEY, scene({ lowerFeatureLevel, results }).call)).toEqual({
+    restartedFrom: null,
+    restartedAs,
+  });
+});
