@@ -21,6 +21,8 @@ it.each([
   ['the variable businessKey', { orderId: 'A-1', businessKey: 'B-2' }, 'B-2'],
   ['what is named like the process', { customerId: 7, orderId: 'A-1' }, 'A-1'],
   ['what is named like a number', { total: 12, ticket_id: 17 }, '17'],
+  ['the first such name in the alphabet', { zId: 3, xId: 1, yId: 2 }, '1'],
+  ['no blank display name', { taskContextDisplayName: ' ', aId: 1 }, '1'],
   ['nothing else', { total: 12, order: 'A-1', paid: true, Id: 'x' }, null],
   ['no object, no long text, no hidden value', { aId: {}, bId: 'x'.repeat(100), cId: '(hidden)' }, null],
 ])('names a case by %s', (_name, values, name) => {
@@ -42,6 +44,12 @@ it('prefers a local display name for a task, and takes it for an instance that h
 it('keeps all digits of a number', () => {
   const value = '12345678901234567890';
   expect(instanceCaseName({ ...sources({}), variables: [{ name: 'orderNumber', value }] }, [])).toBe(value);
+});
+
+it('takes no name from a value that the history has truncated', () => {
+  expect(
+    instanceCaseName({ ...sources({}), variables: [{ name: 'orderId', value: '"A-1' }] }, []),
+  ).toBeNull();
 });
 
 it('takes the words of case: out of the filter', () => {

@@ -74,6 +74,8 @@ it.each([
   ['JOB_TIMED_OUT', WORKER, 'The job of [Pay] timed out at the worker till, and may run again'],
   ['JOB_FAILED', { failures: 3 }, 'Attempt 3 failed at [Pay]'],
   ['JOB_FAILED', {}, 'Attempt 1 failed at [Pay]'],
+  ['JOB_RETRIED', ADA, 'ADA retried [Pay]'],
+  ['CHANGED', {}, '[Pay] was changed'],
   ['INCIDENT_CREATED', { failures: 1 }, 'An incident stopped [Pay]'],
   ['INCIDENT_CREATED', { failures: 2 }, 'An incident stopped [Pay] after 2 failed attempts'],
   ['INCIDENT_RESOLVED', {}, 'The incident at [Pay] was resolved'],
@@ -101,6 +103,11 @@ it.each([
 ])('%s names its actor, or somebody', (kind, deed) => {
   const sentences = [ADA, {}].map((actor) => sentenceOf({ ...EVENT, kind, ...actor }).join(''));
   expect(sentences).toEqual([`ada ${deed}`, `Somebody ${deed}`]);
+});
+
+it('names a group by its ID unless it is given names', () => {
+  const event = { ...EVENT, kind: 'TASK_ASSIGNED_TO_GROUP', assignee: 'sales' };
+  expect(sentenceOf(event).join('')).toBe('Pay was assigned to the group sales');
 });
 
 it('names the calls and loop items around an event', () => {
