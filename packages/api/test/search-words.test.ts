@@ -1,6 +1,6 @@
 // The rule by which a typed word finds a text.
 import { expect, it } from 'vitest';
-import { containsWords, otherSpellingsOf, wordsIn } from '../src/search/index.js';
+import { containsWords, otherSpellingsOf, spellingsRequestOf, wordsIn } from '../src/search/index.js';
 
 it.each([
   ['Souza', 'Ana Souza – Taxi', true],
@@ -81,4 +81,16 @@ it('names the IDs in other capitals, unless a process has the typed one', () => 
   const processes = ['invoice', 'INVOICE', 'invoice', 'payment'].map((id) => ({ processDefinitionId: id }));
   expect(otherSpellingsOf('Invoice', processes)).toEqual(['invoice', 'INVOICE']);
   expect(otherSpellingsOf('invoice', processes)).toEqual([]);
+});
+
+it('ignores an empty phrase, and finds no span in a text without the word', () => {
+  expect(wordsIn('" " taxi').map((word) => [word.text, word.spanIn('Hotel')])).toEqual([['TAXI', undefined]]);
+});
+
+it.each([
+  ['Order-2', { $like: '?????-2' }],
+  ['2nd', undefined],
+  ['order*', undefined],
+])('searches other spellings of %s only if that can be the ID of a process', (typed, pattern) => {
+  expect(spellingsRequestOf(typed)?.filter.processDefinitionId).toEqual(pattern);
 });

@@ -1,4 +1,5 @@
 // The MCP server, as the official client uses it.
+import { IMPORT_PATHS } from '@grevy/api';
 import { Client, StreamableHTTPClientTransport } from '@modelcontextprotocol/client';
 import { request } from 'node:http';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
@@ -246,6 +247,40 @@ describe('an order with an incident, a user task and a message', () => {
     expect(await admin.error('resolveIncident', { incidentKey: key })).toContain('NOT_FOUND');
   });
 
+  it('has its incident resolved by a caller who may not read the outcome', { tags: 'long' }, async () => {
+    const { incidentKey: key } = await orderWithIncident('C-1');
+    const blind = await connect(
+      server,
+      caller('bea', { 'PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE': ['*'] }),
+    );
+
+    expect(await blind.json('resolveIncident', { incidentKey: key })).toEqual({
+      note: 'The step was retried, but its outcome could not be read.',
+    });
+    const { jobs } = await post('/jobs/activation', { type: 'pay', timeout: 600_000, maxJobsToActivate: 1 });
+    expect(jobs).toMatchObject([{ variables: { order: 'C-1' } }]);
+  });
+
+  it(
+    'explains why it waits during a hold, and without the permission for messages',
+    { tags: 'long' },
+    async () => {
+      const reader = await connect(
+        server,
+        caller('rolf', { 'PROCESS_DEFINITION.READ_PROCESS_INSTANCE': ['*'] }),
+      );
+      await post(IMPORT_PATHS.hold);
+      onTestFinished(() => post(IMPORT_PATHS.lift));
+
+      await expect
+        .poll(() => reader.json('getWaitingReasons', { processInstanceKey }), { timeout: 20_000 })
+        .toMatchObject({
+          hold: expect.stringContaining('for an export'),
+          missingPermissionForNearMisses: 'MESSAGE.READ',
+        });
+    },
+  );
+
   it('is not started with a placeholder, and reports an incident that returns', async () => {
     const model = 'process limit\n start: startEvent\n t: serviceTask type="=kind"\n f: start -> t';
     await deployed(server, modelToXml(model), 'limit.bpmn', ADMIN);
@@ -333,18 +368,21 @@ describe('arguments and results', () => {
     ['searchIncidents', { page: 2 }, '[page] cannot be parsed'],
     ['createProcessInstance', {}, 'At least one of [processDefinitionKey, processDefinitionId]'],
     ['checkModels', { files: [] }, 'at least one file'],
+    ['createProcessInstance', { processDefinitionId: 'instant', idempotencyKey: 7 }, 'must be a string of'],
+    ['createProcessInstance', { processDefinitionId: 'instant', idempotencyKey: '' }, 'must be a string of'],
   ])('%s(%j) says what to correct', async (name, args, message) => {
     expect(await admin.error(name, args)).toContain(message);
   });
 
-  it('are paged by 20', async () => {
+  it('are paged by 20, unless the call has a limit', async () => {
     const variables = Object.fromEntries(Array.from({ length: 25 }, (_, index) => [`paged${index}`, index]));
     await admin.json('createProcessInstance', { processDefinitionId: 'instant', variables });
     const filter = { name: { $like: 'paged*' } };
     await first('searchVariables', { name: 'paged24' });
     const { items, page } = await admin.json('searchVariables', { filter });
     const next = await admin.json('searchVariables', { filter, page: { after: page.endCursor } });
-    expect([items.length, next.items.length]).toEqual([20, 5]);
+    const own = await admin.json('searchVariables', { filter, page: { limit: 21 } });
+    expect([items.length, next.items.length, own.items.length]).toEqual([20, 5, 21]);
   });
 
   it('are limited in size, without reporting a started instance as a failure', { tags: 'long' }, async () => {
