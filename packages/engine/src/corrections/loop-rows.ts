@@ -18,6 +18,11 @@ export interface Row {
 /** The items of a loop share the lists around it, whose rows are written once. */
 const POSITIONS = new WeakMap<FeelList, ReadonlyMap<JsonText | undefined, readonly number[]>>();
 
+/** A `for` expression computes its items, so a row that equals one of them need not be its source. */
+function computesItems({ inputCollection: { text } }: LoopCharacteristics): boolean {
+  return /\bfor\b/.test(text) && /\breturn\b/.test(text);
+}
+
 export function loopOf(scope: ElementContext): LoopCharacteristics | undefined {
   const body = isFlowNode(scope) ? scope.element.flowScope : undefined;
   return body?.elementType === 'MULTI_INSTANCE_BODY' ? body.loop : undefined;
@@ -30,7 +35,7 @@ export function loopOf(scope: ElementContext): LoopCharacteristics | undefined {
  */
 export function rowOf(scope: ElementContext, variables: Lookup): Row | undefined {
   const loop = loopOf(scope);
-  if (loop?.inputElement === undefined || !isFlowNode(scope)) return undefined;
+  if (loop?.inputElement === undefined || !isFlowNode(scope) || computesItems(loop)) return undefined;
   const { state } = scope.processing;
   const { loopCounter } = state.instanceOf(scope.key);
   const isReplaced = scope.element.inputMappings?.targets.some(({ name }) => name === loop.inputElement);
