@@ -37,6 +37,8 @@ export interface Copy {
   readonly atPosition?: (variables: Lookup) => FeelValue | undefined;
   /** Like `atPosition`, except that an unchanged item of a longer or shorter list stays. */
   readonly whenForced?: (variables: Lookup) => FeelValue | undefined;
+  /** Whether these variables give a list with as many items as the loop had at its start. Only loop items have this function. */
+  readonly keepsLength?: (variables: Lookup) => boolean;
   /** Whether these variables may have another item at the position of this loop item. */
   readonly hasMoved?: (variables: Lookup) => boolean;
   /** Whether a sequential loop may reach an item again that it has already started. Only loop items have this function. */
@@ -135,14 +137,16 @@ function loopItemOf(scope: ElementContext): readonly Copy[] {
     const { list } = collectionIn(variables);
     return list !== undefined && isList(list) ? list[index] : undefined;
   };
+  const keepsLength = (variables: Lookup): boolean => {
+    const { list } = collectionIn(variables);
+    const { loopCardinality } = state.instanceOf(scope.value.flowScopeKey);
+    return list !== undefined && isList(list) && list.length === loopCardinality;
+  };
   const whenForced = (variables: Lookup): FeelValue | undefined => {
-    const collection = collectionIn(variables);
-    const { list } = collection;
-    const isResized =
-      list !== undefined &&
-      isList(list) &&
-      list.length !== state.instanceOf(scope.value.flowScopeKey).loopCardinality;
-    const stays = isResized && current !== undefined && comparisonOf(collection).texts.has(current);
+    const stays =
+      !keepsLength(variables) &&
+      current !== undefined &&
+      comparisonOf(collectionIn(variables)).texts.has(current);
     return stays ? parsed(scope.processing, current) : atPosition(variables);
   };
   const compute = (variables: Lookup): FeelValue | undefined => {
@@ -154,7 +158,7 @@ function loopItemOf(scope: ElementContext): readonly Copy[] {
     const { texts, displaced } = comparisonOf(collection);
     // After items were removed or reordered, the position may hold the item of another instance, which would be processed twice.
     const mayHaveMoved =
-      list.length !== state.instanceOf(scope.value.flowScopeKey).loopCardinality ||
+      !keepsLength(variables) ||
       texts.has(current) ||
       displaced.has(textOf(scope, item)) ||
       hasMoved(variables);
@@ -171,6 +175,7 @@ function loopItemOf(scope: ElementContext): readonly Copy[] {
       compute,
       atPosition,
       whenForced,
+      keepsLength,
       hasMoved,
       mayRepeatItems,
     },

@@ -44,6 +44,19 @@ export class Scene extends InstanceScene {
     return this;
   }
 
+  /** The next commands come from a user who may update only the instances of these processes. */
+  asOperatorOf(resourceIds: string[], limits = {}) {
+    const grants = { PROCESS_DEFINITION: { UPDATE_PROCESS_INSTANCE: { resourceIds, properties: [] } } };
+    const permissions = { kind: 'granted', grants, groups: [], ...limits };
+    this.sender = { kind: 'user', name: 'ann', permissions };
+    return this;
+  }
+
+  /** The key of the last element instance with this ID. */
+  keyOf(id: string) {
+    return this.rows('elementInstances').findLast(({ elementId }) => elementId === id).key;
+  }
+
   correct(edits: object, fields = {}) {
     const [key, ...otherIncidentKeys] = this.rows('incidents').map((incident) => incident.key);
     return this.#change('CORRECT', key, edits, { scopeKey: -1, otherIncidentKeys, ...fields });
@@ -76,6 +89,7 @@ export class Scene extends InstanceScene {
       key,
       value: VALUE_TYPES.VARIABLE_DOCUMENT.value.create(input),
       authorizedTenants: [DEFAULT_TENANT_ID],
+      sender: this.sender,
     };
     const [state, from] = [this.state.tables.dump(), this.records.length];
     const preview = queryVariableChange(this.engine, request, {
@@ -101,6 +115,15 @@ export class Scene extends InstanceScene {
     return JSON.parse(visibleVariables(this.state, this.key));
   }
 }
+
+/** An edit in the form of the command, for the fields that the short form lacks. */
+export const editOf = (path: string, value: string, fields = {}) => ({
+  path,
+  value,
+  expected: '',
+  scopeKey: -1,
+  ...fields,
+});
 
 export const keptIn = ({ kept }) =>
   kept

@@ -53,14 +53,19 @@ export function changedItem(
       : followRow(row, ofList);
   const newItem = position === undefined ? undefined : rows?.[position - 1];
 
-  const keepsItems = scope.processing.state.inputCollections.has(scope.value.flowScopeKey);
+  const { state } = scope.processing;
+  const keepsItems = state.inputCollections.has(scope.value.flowScopeKey);
   // A loop that has stored its items takes a corrected list only if that has the same length.
-  const missesChange = keepsItems && isResized && isRepeated && parts.length > 0;
-  const isShifted = isComputed
-    ? isRepeated &&
-      whole !== undefined &&
-      textOf(scope, item.atPosition?.(body.after)) !== textOf(scope, newItem)
-    : !keepsItems && (isRepeated || loopOf(scope)?.isSequential === true) && position !== row.position;
+  const repeatsOldItem = isRepeated && keepsItems && item.keepsLength?.(body.after) !== true;
+  const missesChange = repeatsOldItem && parts.length > 0;
+  const readsByPosition = isRepeated ? !repeatsOldItem : !keepsItems && loopOf(scope)?.isSequential === true;
+  const hasOtherPosition = (): boolean => {
+    if (!isComputed) return position !== state.instanceOf(scope.key).loopCounter;
+    const other = item.atPosition?.(body.after);
+    // A sequential loop whose list ends before the position takes no further item.
+    return (isRepeated || other !== undefined) && textOf(scope, other) !== textOf(scope, newItem);
+  };
+  const isShifted = readsByPosition && whole !== undefined && hasOtherPosition();
   const takesOtherRow = isShifted && isRepeated;
   return {
     influence: takesOtherRow ? whole : ofList && parts[0] && { ...ofList.influence, parts },

@@ -1,0 +1,171 @@
+// An edit of a list reaches the item that was taken from the edited row, and no loop skips or repeats a row (spec 13 §9.7).
+import { tableTest } from '@grevy/test-support/cases/quick-and-long';
+import { describe, expect, it } from 'vitest';
+import { inSubProcess, keptIn, LOOP, Scene, task, UNSET } from './support/edit-scene.js';
+
+const over = (collection: string) => `loop.inputCollection='=${collection}' loop.inputElement=item`;
+const DUE = over('items[due]');
+/** This mapping fails for a row without a price. */
+const CHECKED = 'in.price="=assert(item.price, item.price != null)"';
+const SEQUENTIAL = 'loop.sequential=true';
+const KEPT_ITEM = { kind: 'KEPT_LOOP_ITEM', stepId: 'pay', name: 'item' };
+const row = (id: string, fields = {}) => ({ id, due: true, price: 1, ...fields });
+const itemsIn = (scene) => scene.inputs.map(({ item }) => item);
+
+describe('the items of failed jobs', () => {
+  tableTest([
+    ['a field of all rows', 'v.n', [{ n: 1 }, { n: 2 }], { 'v[2].n': 5 }, [1, 5]],
+    ['a list within an object', 'v.rows', { rows: [1, 2] }, { 'v.rows[2]': 5 }, [1, 5]],
+    ['equal rows', 'v', [1, 1], { 'v[2]': 5 }, [1, 5]],
+    ['a sorted list', 'sort(v, function(a, b) a < b)', [2, 1], { 'v[1]': 5 }, [1, 5]],
+    ['a filter with the word "for"', `v[item != 0 or kind = "for"]`, [1, 1.5], { 'v[1]': 0 }, [0, 1.5]],
+    ['a filter with the word "return"', `v[item != 0 or kind = "return"]`, [1, 1.5], { 'v[1]': 0 }, [0, 1.5]],
+    ['two lists', 'concatenate(v.a, v.b)', { a: [1], b: [2] }, { 'v.b[1]': 5 }, [1, 5]],
+    ['a list that the model has', '[v.a, v.b]', { a: 1, b: 2 }, { 'v.b': 5 }, [1, 5]],
+    ['computed values', 'for n in v return n * 10', [1, 2], { 'v[2]': 5 }, [10, 50]],
+    ['computed values that equal other rows', 'for n in v return n * 2', [10, 20], { 'v[2]': 25 }, [20, 50]],
+    [
+      'computed values that equal their rows',
+      'for s in v return upper case(s)',
+      ['A', 'b'],
+      { 'v[1]': 'x' },
+      ['X', 'B'],
+    ],
+  ])('follow an edit of %s', (_, collection, v, edits, items) => {
+    expect(itemsIn(new Scene(task(over(collection)), { v }).fail().retry(edits))).toEqual(items);
+  });
+
+  it('follow the row at their position, and keep a field that the worker has added', { tags: 'long' }, () => {
+    const scene = new Scene(task(LOOP), { items: [row('a')] }).fail({ item: row('a', { page: 2 }) });
+    expect(itemsIn(scene.retry({ 'items[1].price': 5 }))).toEqual([row('a', { price: 5, page: 2 })]);
+  });
+
+  it('stay with their rows if a later row is removed', () => {
+    const scene = new Scene(task(`${LOOP} ${SEQUENTIAL}`), { items: [1, 2, 3] }, '8.3.0').fail();
+    expect(itemsIn(scene.retry({ 'items[1]': 5, 'items[2]': UNSET }))).toEqual([5]);
+    expect(itemsIn(scene.finish())).toEqual([3]);
+  });
+
+  tableTest([
+    ['two rows of a filtered list are equal', 'v[item > 0]', [1, 1], { 'v[1]': 5 }, [5, 1]],
+    ['two lists have an equal row', 'concatenate(v.a, v.b)', { a: [1], b: [1] }, { 'v.a[1]': 5 }, [5, 1]],
+    ['a longer list no longer has their row', 'v', [1, 2], { v: [5, 2, 3] }, [5, 2]],
+  ])('take the value at their position only with force if %s', (_, collection, v, edits, items) => {
+    const scene = new Scene(task(over(collection)), { v }).fail();
+    expect(scene.correct(edits).reason).toMatchObject({
+      kind: 'OUTDATED_COPIES',
+      copies: [{ name: 'item', isMovedItem: true, isRefreshable: false }],
+    });
+    expect(itemsIn(scene.retry(edits, { isForced: true }))).toEqual(items);
+  });
+
+  tableTest([
+    ['v', { v: 1 }],
+    ['v', { v: UNSET }],
+    ['for n in v return n * 10', { v: UNSET }],
+  ])('stay if %s is no list after the forced edit %o', (collection, edits) => {
+    const scene = new Scene(task(over(collection)), { v: [1] }).fail();
+    const items = itemsIn(scene);
+    expect(scene.correct(edits).reason.kind).toBe('OUTDATED_COPIES');
+    expect(keptIn(scene.correct(edits, { isForced: true }))).toEqual(['LOOP v pay', 'COPY item pay']);
+    expect(itemsIn(scene)).toEqual(items);
+  });
+
+  it('get their inputs refreshed inside the sub-processes that they share', () => {
+    const inner = task(`${over('item.lines')} in.code="=coupon"`.replace('=item ', '=line '));
+    const items = [{ lines: [1, 2] }, { lines: [3] }];
+    const scene = new Scene(inSubProcess(LOOP, inner), { items, coupon: 'A' }).fail();
+    scene.retry({ coupon: 'B', 'items[2].lines[1]': 5 });
+    expect(scene.inputs.map(({ line, code }) => `${line} ${code}`)).toEqual(['1 B', '2 B', '5 B']);
+  });
+});
+
+describe.each(['8.3.0', '8.9.0'])('a failed input mapping in a loop of %s', (platform) => {
+  const ROWS = [row('a'), row('b', { price: null }), row('c', { due: false })];
+  const failed = (loop: string, items = ROWS) => new Scene(task(`${loop} ${CHECKED}`), { items }, platform);
+  const PRICED = { 'items[2].price': 5 };
+
+  tableTest([[LOOP], [DUE], [over('for each in items return {id: each.id, price: each.price}')]])(
+    'is repeated with its edited row: %s',
+    (loop) => {
+      expect(failed(loop).retry(PRICED).inputs.at(-1)).toMatchObject({ item: { id: 'b' }, price: 5 });
+    },
+  );
+
+  tableTest([
+    ['an earlier row is removed', LOOP, { ...PRICED, 'items[1]': UNSET }],
+    ['its own row is removed', LOOP, { 'items[2]': UNSET }],
+    ['an earlier row leaves the filter', DUE, { ...PRICED, 'items[1].due': false }],
+    ['its own row leaves the filter', DUE, { 'items[2].due': false, 'items[3].due': true }],
+    [
+      'a computed list gets shorter',
+      over('for each in items return {price: each.price}'),
+      { 'items[1]': UNSET },
+    ],
+  ])('is not repeated with another row if %s', (_, loop, edits) => {
+    expect(failed(loop).correct(edits).reason).toEqual(KEPT_ITEM);
+  });
+
+  tableTest([
+    ['a later row is removed', LOOP, { 'items[3]': UNSET }],
+    ['a later row enters the filter', DUE, { 'items[3].due': true }],
+  ])('gets its edited row if %s, unless the loop keeps its stored items', (_, loop, edits) => {
+    const scene = failed(loop);
+    if (platform === '8.9.0') expect(scene.correct({ ...PRICED, ...edits }).reason).toEqual(KEPT_ITEM);
+    else expect(itemsIn(scene.retry({ ...PRICED, ...edits })).at(-1)).toEqual(row('b', { price: 5 }));
+  });
+
+  it('is not repeated with another row if an earlier edit has removed a row', { tags: 'long' }, () => {
+    const scene = failed(LOOP);
+    scene.edit({ 'items[1]': UNSET });
+    expect(scene.correct({ 'items[1].price': 5 }).reason).toEqual(KEPT_ITEM);
+  });
+
+  it('keeps its stored item if only an earlier row is removed', { tags: 'long' }, () => {
+    const scene = new Scene(
+      task(`${DUE} in.ok="=assert(1, item.price != null or isFree)"`),
+      { items: ROWS },
+      platform,
+    );
+    const edits = { 'items[1]': UNSET, isFree: true };
+    if (platform === '8.3.0') expect(scene.correct(edits).reason).toEqual(KEPT_ITEM);
+    else expect(itemsIn(scene.retry(edits))).toEqual(ROWS.slice(0, 2));
+  });
+
+  it('shows the item that a forced retry gets', { tags: 'long' }, () => {
+    const scene = failed(DUE, [row('a'), row('b', { price: null }), row('c', { due: false })]);
+    const edits = { ...PRICED, 'items[1].due': false, 'items[3].due': true };
+    const { variables } = scene.correct(edits, { isForced: true });
+    expect(JSON.parse(variables.find(({ name }) => name === 'item').after)).toEqual(row('c'));
+    expect(itemsIn(scene.retry({}, { isForced: true })).at(-1)).toEqual(row('c'));
+  });
+});
+
+describe('a sequential loop that filters its list at each step', () => {
+  const failedAtB = (items: object[]) =>
+    new Scene(task(`${DUE} ${SEQUENTIAL}`), { items }, '8.3.0').finish().fail();
+  const [LATER, A, B, C] = [row('later', { due: false }), row('a'), row('b'), row('c')];
+
+  tableTest([
+    ['skip a row', [A, B, C], { 'items[1].due': false }],
+    ['repeat a row', [LATER, A, B, C], { 'items[1].due': true }],
+    ['repeat its last row', [LATER, A, B], { 'items[1].due': true }],
+  ])('rejects an edit that would make it %s', (_, items, edits) => {
+    expect(failedAtB(items).correct(edits).reason).toEqual(KEPT_ITEM);
+  });
+
+  it('rejects an edit that would reorder computed items', { tags: 'long' }, () => {
+    const loop = `${over('for each in items return {id: each.id}')} ${SEQUENTIAL}`;
+    const scene = new Scene(task(loop), { items: [A, B, C] }, '8.3.0').finish().fail();
+    expect(scene.correct({ items: [C, B, A] }).reason).toEqual(KEPT_ITEM);
+  });
+
+  it('ends with its last row, even if that leaves the filter', () => {
+    failedAtB([A, B]).retry({ 'items[2].due': false }).finish().assertNothingIsLeft();
+  });
+
+  it('goes on with a later row that enters the filter', () => {
+    const scene = failedAtB([A, B, LATER]).retry({ 'items[2].price': 5, 'items[3].due': true });
+    expect([itemsIn(scene), itemsIn(scene.finish())]).toEqual([[row('b', { price: 5 })], [row('later')]]);
+  });
+});
