@@ -136,13 +136,13 @@ function merged(
   compute: () => { readonly before: JsonText | undefined; readonly after: JsonText | undefined } | undefined,
 ): ReachedVariable {
   const variable = { scope, name, previous, parts, isRepeated, stale };
+  const isNamed = mayUpdate(scope) && request.isNamed(name, true);
   const texts = mayUpdate(scope) ? compute() : undefined;
   const unrefreshable = { ...variable, value: previous, stale: { ...stale, isRefreshable: false } };
   if (texts === undefined) return unrefreshable;
   const [current, before, after] = [previous, texts.before, texts.after].map((text) =>
     treeOf(scope.processing, text),
   );
-  const isNamed = request.isNamed(name, true);
   const value = isNamed ? after?.text : mergedCopy({ current, before, after }, parts, isRepeated);
   if (!keepsSecrets(scope, name, (value === CONFLICT ? after?.text : value) ?? JSON_NULL))
     return unrefreshable;
