@@ -1,10 +1,13 @@
 // Which variable an edit refers to, and how its copies follow it without losing what is their own (spec 13 §9.7).
+import { keyToText } from '@grevy/protocol';
 import { JsonTree } from '@grevy/protocol/json-tree';
+import { tableTest } from '@grevy/test-support/cases/quick-and-long';
 import { describe, expect, it } from 'vitest';
 import { CONFLICT, mergedCopy } from '../src/corrections/plan/merged-copy.js';
 import {
   called,
   CASE,
+  editOf,
   IBAN,
   inSubProcess,
   keptIn,
@@ -63,6 +66,8 @@ describe('a copy, and its source before and after a change,', () => {
       ],
       CONFLICT,
     ],
+    ['a list conflicts with an object', [[9], [1], { a: 1 }], CONFLICT],
+    ['a field is removed with its source', [{ a: 1, own: 1 }, { a: 1 }, {}], { own: 1 }],
     ['an object conflicts with a list', [{ a: 9 }, { a: 1 }, [1]], CONFLICT],
     ['a conflict in a field is one of the whole', [{ a: 9 }, { a: 1 }, { a: 2 }], CONFLICT],
   ])('%s', (_, values, result) => {
@@ -77,6 +82,14 @@ describe('a copy, and its source before and after a change,', () => {
     ];
     expect(merged(values, [['to', 'a']])).toEqual({ id: 1, to: { a: 2, id: 1 } });
     expect(merged([1, 1, { a: 2 }], [['a']])).toEqual({ a: 2 });
+  });
+
+  it('are merged down to the depth that a path can have', () => {
+    const nested = (depth: number, value: object) => (depth === 1 ? value : { in: nested(depth - 1, value) });
+    const versions = (depth: number) =>
+      [{ a: 1, own: 1 }, { a: 1 }, { a: 2 }].map((each) => nested(depth, each));
+    expect(merged(versions(64))).toEqual(nested(64, { a: 2, own: 1 }));
+    expect(merged(versions(65))).toBe(CONFLICT);
   });
 
   it('conflict if the source had the given value already, except in a field that only the copy has', () => {
@@ -149,6 +162,75 @@ describe('the variable of an edit', () => {
   ])('%s', (_, body, edits, changed) => {
     expect(changedIn(new Scene(body).fail().correct(edits))).toEqual(changed);
   });
+
+  tableTest([
+    ['is new in the called process if the call withholds it', called(ISOLATED), { coupon: 'B' }, ['1 child']],
+    [
+      'is ambiguous behind a loop item of its name',
+      task(LOOP.replace(/item$/, 'coupon')),
+      { coupon: 'B' },
+      'AMBIGUOUS_NAME',
+    ],
+    [
+      'is ambiguous behind a mapping that replaces a loop item',
+      task(`${LOOP} in.item="=item"`),
+      { item: 1 },
+      'AMBIGUOUS_NAME',
+    ],
+    [
+      'is ambiguous behind a mapping that leaves its field out',
+      task('in.customer.name="=customer.name"'),
+      NEW,
+      'AMBIGUOUS_NAME',
+    ],
+    [
+      'is ambiguous if two elements have an equal one',
+      `${task('in.code="=1"')}\n ship: serviceTask type=ship in.code="=1"\n g: start -> ship`,
+      { code: 2 },
+      'AMBIGUOUS_NAME',
+    ],
+  ])('%s', (_, body, edits, changed) => {
+    expect(changedIn(new Scene(body, { ...CASE, item: 0 }).fail().correct(edits))).toEqual(changed);
+  });
+
+  tableTest([
+    ['has created it', { extra: 1 }, { extra: 2 }],
+    ['has removed the field', { customer: { name: 'Ann' } }, NEW],
+    [
+      'has created the object of a new field',
+      { customer: { address: {} } },
+      { 'customer.address.city': 'Rome' },
+    ],
+  ])('is that of a called process that %s', (_, result, edits) => {
+    const scene = new Scene(called('', `${task()}\n next: serviceTask type=next\n h: pay -> next`));
+    expect(changedIn(scene.finish(result).fail().correct(edits))).toEqual(['1 child']);
+    expect(scene.case).toEqual(CASE);
+  });
+
+  it('is both the result of a step and the variable into which that was merged', () => {
+    const scene = new Scene(task(`${LOOP} loop.completionCondition="=reply.isLast"`)).finish({ reply: {} });
+    expect(changedIn(scene.correct({ 'reply.isLast': true }))).toEqual(['1 p', '1 pay']);
+    scene.retry({}).assertNothingIsLeft();
+  });
+
+  it('is ambiguous if the result of a step hides a variable that no mapping has copied', () => {
+    const scene = new Scene(task('out.to="=assert(1, coupon = 1)"')).finish({ coupon: 'A' });
+    expect(changedIn(scene.correct({ coupon: 1 }))).toBe('AMBIGUOUS_NAME');
+  });
+
+  tableTest([
+    ['has changed it', '', { customer: { iban: 'own' } }, 'AMBIGUOUS_NAME'],
+    ['has returned it unchanged', '', {}, ['1 p', '1 call']],
+    ['has computed an equal one', ISOLATED, { customer: CASE.customer }, 'AMBIGUOUS_NAME'],
+  ])(
+    'at a failed output mapping depends on whether the called process %s',
+    (_, attributes, result, changed) => {
+      const scene = new Scene(called(`${attributes} out.to='=assert(1, customer.iban = "new")'`)).finish(
+        result,
+      );
+      expect(changedIn(scene.correct(NEW))).toEqual(changed);
+    },
+  );
 
   it('is in the scope with a given ID, which must be around the step', () => {
     const scene = new Scene(inSubProcess('', task(PRICE))).fail();
@@ -233,6 +315,109 @@ describe('the copies of a running step', () => {
     ]);
   });
 });
+
+describe('a copy that is edited together with its source', () => {
+  const BODY = task('in.to="=customer" in.rows="=items"');
+
+  it('takes the given value if that covers the changed part', () => {
+    const scene = new Scene(BODY).fail().retry({ ...NEW, 'to.iban': 'own' });
+    expect([scene.inputs[0].to, scene.case.customer.iban]).toEqual([{ name: 'Ann', iban: 'own' }, 'new']);
+  });
+
+  tableTest([
+    ['the source loses a row, which shifts the positions', { 'items[1]': UNSET, 'rows[1].price': 1 }, 'rows'],
+    ['the source loses the object of the edited field', { customer: 'Ann', 'to.name': 'Bo' }, 'to'],
+  ])('is outdated if %s', (_, edits, name) => {
+    const scene = new Scene(BODY).fail();
+    expect(scene.correct(edits).reason).toEqual({
+      kind: 'OUTDATED_COPIES',
+      stepId: 'pay',
+      copies: [{ name, elementId: 'pay', scopeKey: keyToText(scene.keyOf('pay')), isRefreshable: false }],
+    });
+  });
+
+  it.each([
+    [false, 'old', ['COPY to pay']],
+    [true, 'new', []],
+  ])('follows in its other parts only on request (%s)', (refreshesCopies, iban, kept) => {
+    const scene = new Scene(BODY);
+    const report = scene.edit({ ...NEW, 'to.name': 'Bo' }, { scopeKey: scene.keyOf('pay'), refreshesCopies });
+    expect(keptIn(report).filter((each) => each.startsWith('COPY'))).toEqual(kept);
+    expect(scene.inputs[0].to).toEqual({ name: 'Bo', iban });
+  });
+});
+
+describe('a copy that cannot follow its source', () => {
+  const outdatedIn = ({ reason }) => reason.copies.map(({ name, isRefreshable }) => [name, isRefreshable]);
+
+  tableTest([
+    ['a secret would stand in another string', 'in.url="=customer.iban + camunda.secrets.KEY"'],
+    ['its mapping would fail', `in.url='=assert(customer.iban, customer.iban = "old")'`],
+  ])('cannot be refreshed if %s', (_, mapping) => {
+    const scene = new Scene(task(mapping)).fail();
+    const [{ url }] = scene.inputs;
+    expect(outdatedIn(scene.correct(NEW))).toEqual([['url', false]]);
+    expect(outdatedIn(scene.correct(NEW, { refresh: ['url'] }))).toEqual([['url', false]]);
+    expect(scene.retry(NEW, { isForced: true }).inputs).toMatchObject([{ url }]);
+  });
+
+  it('makes the copies outdated that read it, although these follow their other sources', () => {
+    const scene = new Scene(task(`${IBAN} in.label="=[account, coupon]"`));
+    scene.fail({ account: 'own', label: ['own', 'A'] });
+    const edits = { ...NEW, coupon: 'B' };
+    expect(outdatedIn(scene.correct(edits))).toEqual([
+      ['account', true],
+      ['label', true],
+    ]);
+    expect(keptIn(scene.correct(edits, { isForced: true }))).toEqual(['COPY account pay', 'COPY label pay']);
+    expect(scene.inputs).toMatchObject([{ account: 'own', label: ['own', 'B'] }]);
+  });
+});
+
+describe('a repeated activation', () => {
+  const CHECKED_TYPE = `type='=if customer.iban = "new" then "pay" else 1'`;
+  const failedType = (mappings: string) => new Scene(task(mappings).replace('type=pay', CHECKED_TYPE));
+
+  it('reads the edited source of a mapping to the same name that has failed', () => {
+    const scene = new Scene(task(`in.customer='=assert(customer, customer.iban = "new")'`));
+    expect(scene.retry(NEW).inputs).toMatchObject([{ customer: { name: 'Ann', iban: 'new' } }]);
+  });
+
+  it('reads an edited local variable, and the case keeps its own', () => {
+    const scene = failedType(`in.customer="=customer" ${IBAN}`).retry(NEW, { scopeId: 'pay' });
+    expect([scene.inputs[0].account, scene.case]).toEqual(['new', CASE]);
+  });
+
+  it('takes a value for one of its inputs only if the mapping will compute the same', () => {
+    const scene = failedType(IBAN);
+    expect(scene.correct({ ...NEW, account: 'own' }).reason).toEqual({
+      kind: 'RECOMPUTED_COPY',
+      stepId: 'pay',
+      name: 'account',
+      sources: ['customer'],
+    });
+    expect(scene.retry({ ...NEW, account: 'new' }).inputs).toMatchObject([{ account: 'new' }]);
+  });
+});
+
+it('keeps a result that has the name of an input, although the source of that input changes', () => {
+  const scene = new Scene(task(`${IBAN} out.paid='=assert(account, customer.iban = "new")'`));
+  scene.finish({ account: 'of the worker' }).retry(NEW);
+  expect(scene.written('CREATED').findLast(({ name }) => name === 'paid').value).toBe('"of the worker"');
+});
+
+it.each([task(), 'start: startEvent\n pay: userTask native=true\n f: start -> pay'])(
+  'gives two new variables of one name each their own value (%#)',
+  (body) => {
+    const scene = new Scene(body);
+    const scopeKey = scene.keyOf('pay');
+    scene.edit({}, { scopeKey, edits: [editOf('note', '"outer"'), editOf('note', '"inner"', { scopeKey })] });
+    expect([scene.case.note, scene.state.localVariable(scopeKey, 'note').value]).toEqual([
+      'outer',
+      '"inner"',
+    ]);
+  },
+);
 
 it('rejects a whole list that would make a sequential loop around the step repeat an item', () => {
   const scene = new Scene(inSubProcess(`${LOOP} loop.sequential=true`), CASE, '8.3.0').fail();

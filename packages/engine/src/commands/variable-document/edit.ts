@@ -82,15 +82,13 @@ export function editVariables(
     return updateVariablesOfTask(processing, task, update, report);
   }
 
-  mergeDocument(processing, owner, update);
+  if (task === undefined) mergeDocument(processing, owner, update);
+  else updateVariablesOfTask(processing, task, update, report);
   const updates = writeVariables(processing, others);
+  finishWrites(processing, plan);
   if (task === undefined) {
-    finishWrites(processing, plan);
     const eventKey = processing.newEvent('VARIABLE_DOCUMENT', 'UPDATED', update);
     processing.respond('VARIABLE_DOCUMENT', 'UPDATED', eventKey, { ...updateOf(key, []), report });
-  } else {
-    updateVariablesOfTask(processing, task, update, report);
-    finishWrites(processing, plan);
   }
   for (const each of updates) processing.newEvent('VARIABLE_DOCUMENT', 'UPDATED', each);
 }
