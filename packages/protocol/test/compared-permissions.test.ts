@@ -1,5 +1,5 @@
 // What a command carries of its caller's permissions (ADR 149).
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import {
   FEATURE_LEVELS,
   FULL_ACCESS,
@@ -67,4 +67,39 @@ test('callers who share their permissions keep their own names', () => {
 
   expect(senders.map(({ name }) => name)).toEqual(['worker', 'worker', 'mia']);
   expect(senders[1]).toBe(senders[0]);
+});
+
+describe('the role `support`', () => {
+  const permissionsOf = (held: string[], valueType, intent) => {
+    const access = accessWith({ UPDATE_PROCESS_INSTANCE: on(...held) });
+    const permissions = { ...access.permissions, repairedProcessIds: ['*'] };
+    return senderOfCommand({ ...access, permissions }, valueType, intent).permissions;
+  };
+
+  test.each([
+    ['INCIDENT', 'RESOLVE'],
+    ['JOB', 'UPDATE_RETRIES'],
+    ['VARIABLE_DOCUMENT', 'UPDATE'],
+    ['VARIABLE_DOCUMENT', 'CORRECT'],
+    ['VARIABLE_DOCUMENT', 'QUERY'],
+  ])('may send %s %s for every process, and is limited where it is no operator', (valueType, intent) => {
+    expect(permissionsOf(['order'], valueType, intent)).toEqual({
+      kind: 'granted',
+      grants: { PROCESS_DEFINITION: { UPDATE_PROCESS_INSTANCE: on('order', '*') } },
+      groups: [],
+      unlimitedProcessIds: ['order'],
+    });
+  });
+
+  test('gains nothing for another command', () => {
+    expect(permissionsOf(['order'], 'JOB', 'FAIL')).toEqual({
+      kind: 'granted',
+      grants: { PROCESS_DEFINITION: { UPDATE_PROCESS_INSTANCE: on('order') } },
+      groups: [],
+    });
+  });
+
+  test('does not limit an operator of all processes', () => {
+    expect(permissionsOf(['*'], 'VARIABLE_DOCUMENT', 'CORRECT')).toBeUndefined();
+  });
 });

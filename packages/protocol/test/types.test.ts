@@ -61,4 +61,5 @@ test('ids and intent numbers are unique and lead back to their names', () => {
     }
   }
   expect(valueTypeById(1)).toBeUndefined();
+  expect(() => intentDescription('JOB', 'PUBLISH' as never)).toThrow('JOB has no intent PUBLISH');
 });
