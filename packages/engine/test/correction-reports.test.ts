@@ -1,5 +1,7 @@
 // The report on an edit says what keeps an old value, and what a failed step reads (spec 13 §9.7).
 import { formatVariablePath } from '@grevy/protocol/variable-path';
+import { tableTest } from '@grevy/test-support/cases/quick-and-long';
+import { discountDecision } from '@grevy/test-support/models/discount-decision';
 import { describe, expect, it } from 'vitest';
 import {
   called,
@@ -13,6 +15,7 @@ import {
   PRICE,
   Scene,
   task,
+  UNSET,
 } from './support/edit-scene.js';
 
 const at = (element: string) => `start: startEvent\n e: ${element}\n f: start -> e`;
@@ -43,6 +46,33 @@ describe('a running element', () => {
     expect(scene.edit({ other: 2 }).kept).toEqual([]);
     expect(keptIn(scene.edit({ v: before }))).toEqual([]);
     expect(keptIn(scene.edit({ v: after }))).toEqual([`${kept} e`]);
+  });
+
+  it('keeps the elements that an ad-hoc sub-process has activated', () => {
+    const scene = new Scene(`${at('adHocSubProcess activeElements="=v" {')}`.replace('{', `{\n ${WAIT}\n}`), {
+      v: ['wait'],
+    });
+    expect(keptIn(scene.edit({ v: [] }))).toEqual(['PROPERTY active elements e']);
+  });
+
+  it('keeps a property whose source cannot be refreshed', () => {
+    const scene = new Scene(at(`serviceTask type="=account" ${IBAN}`));
+    scene.edit({ account: 'own' }, { scopeKey: scene.keyOf('e') });
+    expect(keptIn(scene.edit(NEW, { refreshesCopies: true }))).toEqual([
+      'COPY account e',
+      'PROPERTY job type e',
+    ]);
+  });
+
+  it('keeps the local variable that its worker has got, even if copies are not refreshed', () => {
+    const scene = new Scene(task('in.page="=1"'));
+    scene.send('JOB_BATCH', 'ACTIVATE', -1, {
+      type: 'pay',
+      worker: 'w',
+      timeout: 1_000,
+      maxJobsToActivate: 1,
+    });
+    expect(keptIn(scene.edit({ page: 2 }, { scopeKey: scene.keyOf('pay') }))).toEqual(['JOB page pay']);
   });
 
   it('keeps no correlation key once the variable has the subscribed value again', () => {
@@ -130,6 +160,47 @@ describe('a finished step', () => {
   });
 });
 
+describe('the result of a decision', () => {
+  const file = (text: string, encoding: BufferEncoding = 'utf8') => ({
+    resourceName: 'd.dmn',
+    resource: Buffer.from(text, encoding),
+  });
+  const DECISION = discountDecision('d');
+  const withComment = (text: string) => file(`${DECISION}<!-- ${text} -->`);
+  const decided = (files: object[], decision = 'd') => {
+    const scene = new Scene(
+      `${task()}\n e: businessRuleTask decision=${decision} result=rate\n ${WAIT}\n g: pay -> e\n h: e -> wait`,
+      { total: 5, coupon: 'A', größe: 1 },
+    );
+    for (const each of files) expect(scene.deploy([each]).kind).toBe('accepted');
+    return scene.finish();
+  };
+  const NAMED = ['RESULT rate e'];
+
+  tableTest([
+    ['an older version has the name', () => decided([withComment('coupon'), file(DECISION)])],
+    ['an expression has chosen the decision', () => decided([file(DECISION)], `'="d"'`)],
+    [
+      'its files are too large to be searched',
+      () => decided(['a', 'b', 'c'].map((letter) => withComment(letter.repeat(1_400_000)))),
+    ],
+  ])('may come from a variable if %s', (_, scene) => {
+    expect(keptIn(scene().edit({ coupon: 'B' }))).toEqual(NAMED);
+  });
+
+  it('may come from a variable whose name a file could spell in several ways', { tags: 'long' }, () => {
+    expect(keptIn(decided([file(DECISION)]).edit({ '`größe`': 2 }))).toEqual(NAMED);
+  });
+
+  tableTest([[1], [2]])('may come from any variable once %i of two versions are deleted', (count) => {
+    const scene = decided([withComment('first'), withComment('second')]);
+    expect(keptIn(scene.edit({ coupon: 'B' }))).toEqual([]);
+    for (const [resourceKey] of [...scene.state.decisionRequirements.entries()].slice(0, count))
+      scene.send('RESOURCE_DELETION', 'DELETE', -1, { resourceKey });
+    expect(keptIn(scene.edit({ coupon: 'C' }))).toEqual(NAMED);
+  });
+});
+
 describe('a running loop', () => {
   const OUTPUT = 'loop.outputCollection=paid loop.outputElement="=1"';
   const ofLoop = (report) => keptIn(report).filter((kept) => !kept.startsWith('COPY'));
@@ -144,6 +215,27 @@ describe('a running loop', () => {
   ])('reports an edit of %s', (_, attributes, edits, kept) => {
     const scene = new Scene(task(`${attributes} ${OUTPUT}`), { ...CASE, ...MORE }).finish();
     expect(ofLoop(scene.edit(edits, { refreshesCopies: true }))).toEqual(kept);
+  });
+
+  tableTest([
+    ['a row that it has not reached', { 'items[3]': UNSET }, []],
+    ['the running row', { 'items[2]': UNSET }, ['LOOP items pay']],
+    ['a finished row', { 'items[1]': UNSET }, ['LOOP items pay']],
+    ['the whole list', { items: UNSET }, ['LOOP items pay']],
+  ])('that reads its list at each step reports the removal of %s', (_, edits, kept) => {
+    const scene = new Scene(task(`${LOOP} loop.sequential=true`), MORE, '8.3.0').finish();
+    expect(ofLoop(scene.edit(edits))).toEqual(kept);
+  });
+
+  it('keeps nothing if it has not read its list, or if its list is no longer read there', () => {
+    expect(new Scene(task(LOOP), { items: 1 }).correct({ items: [1] }).kept).toEqual([]);
+    const scene = new Scene(task('loop.inputCollection="=order.items"'), { order: MORE });
+    expect(scene.edit({ 'order.id': 1 }).kept).toEqual([]);
+  });
+
+  it('keeps the results that a step inside its items has computed', () => {
+    const scene = new Scene(inSubProcess(`${LOOP} ${OUTPUT}`, task(IBAN))).finish();
+    expect(ofLoop(scene.edit(NEW))).toEqual(['RESULT paid sub']);
   });
 
   it('has no results before an item has finished', () => {
@@ -173,6 +265,43 @@ describe('a failed step offers', () => {
     ['its output mappings', 'intermediateThrowEvent out.o="=assert(1, v.x)"'],
   ])('the fields of %s', (_, element) => {
     expect(fieldsIn(new Scene(at(element), { v: {}, other: 1 }).correct({}))).toEqual(['p v.x']);
+  });
+
+  tableTest([
+    ['its form', 'userTask native=true formId="=v.x"'],
+    ['its active elements', `adHocSubProcess activeElements="=v.x" {\n ${WAIT}\n}`],
+    ['the key of the message that it sends', 'sendTask message=m publishes="=v.x"'],
+    ['the key of the message that it throws', 'intermediateThrowEvent messageThrow=m publishes="=v.x"'],
+    ['a filter that reads a variable', 'task loop.inputCollection="=[1][v.x > price][1]"'],
+  ])('the fields of %s', (_, element) => {
+    expect(fieldsIn(new Scene(at(element), { v: {}, other: 1 }).correct({}))).toEqual(['p v.x']);
+  });
+
+  tableTest([
+    [
+      'all variables to a decision, and the source of its ID',
+      'businessRuleTask decision="=v.x" result=r',
+      ['p v.x', 'p v', 'p other'],
+    ],
+    [
+      'all variables if only a cluster variable is read',
+      'serviceTask type="=camunda.vars.env.type"',
+      ['p v', 'p other'],
+    ],
+    [
+      'all variables if only a cluster variable is mapped',
+      'serviceTask type=t in.rate="=camunda.vars.env.rate"',
+      ['p v', 'p other'],
+    ],
+    ['all variables to an error that nothing catches', 'endEvent error=LOST', ['p v', 'p other']],
+    ['a variable that a filter reads', 'serviceTask type=t in.x="=[1][item > other]"', ['p other']],
+    [
+      'the whole list if its rows are not the items',
+      'serviceTask type=t loop.inputCollection="=[v]" loop.inputElement=item in.x="=item.x"',
+      ['p v'],
+    ],
+  ])('%s', (_, element, fields) => {
+    expect(fieldsIn(new Scene(at(element), { v: {}, other: 1 }).fail().correct({}))).toEqual(fields);
   });
 
   const ALL = ['p customer', 'p items', 'p coupon'];
@@ -223,6 +352,22 @@ describe('a failed step offers', () => {
     expect(fieldsIn(new Scene(called('', inner)).finish(result).fail().correct({}))).toEqual(fields);
   });
 
+  tableTest([
+    ['items', { items: [{ price: 10 }, { price: 1 }] }, ['p items[1]', 'child items[2].price']],
+    ['items', { items: [{ price: 10 }] }, ['child items']],
+    ['coupon', { coupon: ['A'] }, ['child coupon']],
+    ['coupon', { coupon: { code: 'A' } }, ['child coupon']],
+    ['extra', { extra: 1 }, ['child extra']],
+    ['items.price', {}, ['p items.price']],
+    ['items.price', { items: [] }, ['child items.price']],
+    ['customer.iban', { customer: { name: 'Ann' } }, ['child customer.iban']],
+    ['customer.bic', { customer: { name: 'Bo' } }, ['p customer.bic']],
+    ['coupon.code', { coupon: {} }, ['child coupon.code']],
+  ])('the origin of %s after a called process has set %j', (source, result, fields) => {
+    const inner = `${task()}\n next: serviceTask type=next in.to="=${source}"\n h: pay -> next`;
+    expect(fieldsIn(new Scene(called('', inner)).finish(result).fail().correct({}))).toEqual(fields);
+  });
+
   const copiesIn = ({ steps: [{ copies }], variables }) =>
     copies.map(({ variable }) => `${variables[variable].elementId} ${variables[variable].name}`);
 
@@ -270,4 +415,27 @@ it('does not list a copy that was outdated before an edit of another variable', 
   const scene = new Scene(task(IBAN));
   expect(keptIn(scene.edit(NEW))).toEqual(['COPY account pay']);
   expect(scene.edit({ coupon: 'B' }).kept).toEqual([]);
+});
+
+tableTest([
+  [50, false],
+  [51, true],
+  [60, true],
+])('names at most 50 of %i lost fields', (length, hasMoreLostFields) => {
+  const names = Array.from({ length }, (_, index) => `f${index}`);
+  const scene = new Scene(task(), { order: { lines: [Object.fromEntries(names.map((name) => [name, 1]))] } });
+  expect(scene.edit({ 'order.lines[1]': {} }).changes).toMatchObject([
+    { lostFields: names.slice(0, 50).map((name) => ({ path: ['lines', name] })), hasMoreLostFields },
+  ]);
+});
+
+it('names no lost fields for a list that is replaced by another kind of value', () => {
+  expect(new Scene(task()).edit({ items: 1 }).changes).toMatchObject([{ kind: 'REPLACED', lostFields: [] }]);
+});
+
+it('reports a copy as outdated for a value that it passes on, but not for a generated ID', () => {
+  const scene = new Scene(task('in.body="={id: coupon + uuid(), to: customer.iban}"')).fail();
+  expect(keptIn(scene.correct({ items: [] }))).toEqual([]);
+  scene.edit({ 'customer.iban': 'new' });
+  expect(keptIn(scene.correct({ items: [1] }))).toEqual(['COPY body pay']);
 });

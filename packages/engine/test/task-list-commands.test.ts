@@ -95,6 +95,18 @@ describe('a completion', () => {
     },
   );
 
+  it('is rejected if the form of the task has been deleted', () => {
+    const { engine, complete } = scene('', 'native=true assignee=ann formId=f');
+    const [resourceKey] = [...engine.state.forms.entries()].at(-1);
+    expect(engine.send('RESOURCE_DELETION', 'DELETE', NO_KEY, { resourceKey })).toMatchObject(ACCEPTED);
+    expect(complete('{}')).toMatchObject(rejected('INVALID_STATE', 'has been deleted'));
+  });
+
+  it('is rejected if the model names an embedded form that it does not have', () => {
+    const { complete } = scene('', 'assignee=ann formKey=camunda-forms:bpmn:missing');
+    expect(complete('{}')).toMatchObject(rejected('INVALID_STATE', 'not deployed'));
+  });
+
   it('cannot skip the assigning listeners', () => {
     const { complete } = scene('', 'native=true candidateUsers=ann taskListeners=assigning:check');
     expect(complete('{}')).toMatchObject(rejected('FORBIDDEN', 'Claim it first'));
