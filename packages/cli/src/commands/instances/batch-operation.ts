@@ -161,12 +161,12 @@ async function selected<Row extends object>(
     const page = { limit: MAX_LISTED_ROWS, ...(after === undefined ? {} : { after }) };
     const found = await rest.send<SearchPage<Row>>('POST', path, { filter, sort, page });
     rows.push(...found.items);
-    if (found.items.length < MAX_LISTED_ROWS || found.page.endCursor === null) return rows;
-    if (rows.length >= MAX_SELECTED_ROWS) {
+    if (rows.length > MAX_SELECTED_ROWS) {
       throw new UsageFailure(
         `The search finds more than ${counted(MAX_SELECTED_ROWS, noun)} (MAX_SELECTED_ROWS); narrow it and do one part after the other`,
       );
     }
+    if (found.items.length < MAX_LISTED_ROWS || found.page.endCursor === null) return rows;
     after = found.page.endCursor;
   }
 }
