@@ -189,6 +189,25 @@ it('names the rejection of a message', async () => {
   expect((await polled({})).problem).toContain('The engine has not taken the event (PERMISSION_DENIED).');
 });
 
+it.each(['UNAVAILABLE', 'NOT_FOUND'])(
+  'says that the search for variables has failed with %s',
+  async (code) => {
+    const { runtime } = await polled({}, { fields: { isRepeating: true } });
+    const { search } = rest;
+    rest.search = (path, query) => {
+      if (path.startsWith('/variables')) throw gatewayError(code, 'No read model');
+      return search(path, query);
+    };
+    await advance(10_000);
+    const reason = `The variables of the instance cannot be searched (${code}).`;
+    expect(runtime.listeners[0]).toMatchObject({
+      problem: `Polling fails at least for the instance root, and goes on. ${reason}`,
+      events: [{ outcome: 'FAILED', reason }, { outcome: 'PUBLISHED' }],
+    });
+    expect(log.lines[1]).toContain('No read model');
+  },
+);
+
 it('sends no request while it cannot tell which instances still wait', async () => {
   const { requests, runtime } = await polled({}, { fields: { isRepeating: true } });
   const { search } = rest;

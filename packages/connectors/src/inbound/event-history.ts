@@ -23,6 +23,15 @@ const REASONS = new Map([
   [INVALID_ELEMENT, 'The element is not valid.'],
 ]);
 
+/** The search for the variables of a waiting instance has failed, so there has been no event yet. */
+export class VariableSearchError extends Error {
+  override readonly name = 'VariableSearchError';
+
+  constructor(override readonly cause: GatewayError) {
+    super(`The variables of the instance cannot be searched: ${cause.message}`);
+  }
+}
+
 export class EventHistory {
   /** The newest first. */
   #events: readonly ListenerEvent[] = [];
@@ -63,6 +72,8 @@ export class EventHistory {
 
 /** The message of an error may quote the event, so it goes to the log alone. */
 export function reasonOf(error: unknown): string {
+  if (error instanceof VariableSearchError)
+    return `The variables of the instance cannot be searched (${error.cause.code}).`;
   if (error instanceof GatewayError) {
     return error.code === 'NOT_FOUND'
       ? 'Nothing in the engine waits for the event.'

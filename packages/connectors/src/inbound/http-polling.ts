@@ -18,7 +18,7 @@ import { UsedSecrets } from '../secrets/used-secrets.js';
 import { loggedError } from '../services.js';
 import { deliver } from './correlation.js';
 import { ElementProperties } from './element-properties.js';
-import { reasonOf } from './event-history.js';
+import { reasonOf, VariableSearchError } from './event-history.js';
 import { EventReader } from './event-reader.js';
 import type { InboundElement } from './inbound-element.js';
 import type { ListenerContext, ListeningConnector } from './listener-context.js';
@@ -161,7 +161,9 @@ class Poller {
     const { mask } = secrets;
     const network = services.networks.of(tenantId).scoped({ signal, secrets });
     try {
-      const variables = await variablesOf(services.rest, subscription);
+      const variables = await variablesOf(services.rest, subscription).catch((error: unknown) => {
+        throw error instanceof GatewayError ? new VariableSearchError(error) : error;
+      });
       const inputs = await this.#inputsOf(element, variables, secrets);
       const response = await callRest(inputs, {
         network,
@@ -220,7 +222,11 @@ function failureOf(error: unknown, message: string, previous: Failure | undefine
   const isOfInput = error instanceof ConnectorInputError && status === undefined;
   const isLasting =
     isOfInput || status === '401' || status === '403' || count >= LASTING_POLLING_FAILURE.count;
-  const hasReason = isOfInput || status !== undefined || error instanceof GatewayError;
+  const hasReason =
+    isOfInput ||
+    status !== undefined ||
+    error instanceof GatewayError ||
+    error instanceof VariableSearchError;
   return {
     message,
     reason: hasReason ? reasonOf(error) : 'The request has failed. The log of the connectors says why.',
