@@ -107,6 +107,39 @@ describe.each(['native=true', 'header.kind=job'])('a task with %s', { tags: 'lon
   });
 });
 
+it.each([
+  ['creating', 'CREATING', null],
+  ['assigning', 'ASSIGNING', null],
+  ['updating', 'UPDATING', 'ann'],
+])(
+  'shows the replaced form of a task whose %s listener runs',
+  { tags: 'long' },
+  async (event, state, assignee) => {
+    await using engine = await TestEngine.start();
+    const version = (formId: string) =>
+      withTask('review', `native=true assignee=ann taskListeners=${event}:listen formId=${formId}`);
+    await engine.deploy(form('short'), form('long'), version('short'));
+    const { formKey } = engine.records.find(
+      ({ valueType, value }) => valueType === 'FORM' && value.formId === 'long',
+    ).value;
+    const instance = await engine.start('p');
+    const { userTasks } = engine.client;
+    const [{ userTaskKey }] = (await userTasks.search()).items;
+    if (event === 'updating')
+      userTasks.update({ userTaskKey, changeset: { priority: 80 } }).catch(() => undefined);
+    await engine.deploy(version('long'));
+
+    await engine.migrate(instance, { replaceForms: ['review'] });
+
+    expect(await userTasks.get({ userTaskKey })).toMatchObject({
+      state,
+      assignee,
+      priority: 50,
+      formKey: keyToText(formKey),
+    });
+  },
+);
+
 it('finds a task by the variables that its instance still has', { tags: 'long' }, async () => {
   await using engine = await TestEngine.start();
   await engine.deploy(withTask('first', 'in.old="=1"\nsecond: userTask in.current="=1"\ng: first -> second'));

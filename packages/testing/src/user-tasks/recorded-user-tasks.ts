@@ -94,8 +94,10 @@ class TaskHistory {
     const statesByIntent: Readonly<Partial<Record<string, State | undefined>>> = STATES;
     const state = statesByIntent[intent] ?? known?.state ?? 'CREATED';
     const isUnderWay = state.endsWith('ING');
+    // A change is shown when its listeners have ended, but a migration at once.
+    const current = known === undefined || intent === 'MIGRATED' ? value : known.value;
     // The assignee of the model gets the task only after it is created.
-    const shown = isUnderWay ? (known?.value ?? { ...value, assignee: '' }) : value;
+    const shown = isUnderWay ? { ...current, assignee: known?.value.assignee ?? '' } : value;
     const { creationTimestamp } = known?.value ?? value;
     this.#tasks.set(key, { value: { ...shown, creationTimestamp }, state, endedMs: endOf(state, timestamp) });
   }
