@@ -260,3 +260,14 @@ describe('an error that leaves an interrupting event sub-process', () => {
     );
   });
 });
+
+it(
+  'lets an undeclared start send a value that an optional form field does not offer',
+  { tags: 'long' },
+  () => {
+    const steps = ['review: userTask native=true formId=f', script('s', 'route = "fax"')];
+    const options = { links: [formWith('radio route post mail')], kinds: ['impossible-option'] };
+    expect(findingsOf(steps, { ...options, processes: {} })).toBe('');
+    expect(findingsOf(steps, options)).toContain('can only be');
+  },
+);

@@ -15,8 +15,12 @@ import { isOwnStage } from './stages.js';
 export class ContractFlow extends DataFlow {
   readonly exchanges: Exchanges;
 
-  constructor(models: ModelData, contract: Contract) {
-    super(models, models.budget);
+  /**
+   * With `trustsForms`, an optional form field hides the earlier value from an undeclared writer. The check of a release needs
+   * that to see a changed field. The check of the files must not assume it, because a program may send further values.
+   */
+  constructor(models: ModelData, contract: Contract, { trustsForms = false } = {}) {
+    super(models, models.budget, trustsForms);
     this.exchanges = new Exchanges(contract, models);
     this.analyse();
   }

@@ -89,6 +89,7 @@ export abstract class DataFlow {
   protected constructor(
     readonly models: ModelData,
     protected readonly pathBudget: Budget,
+    private readonly trustsForms = false,
   ) {
     this.#roots = rootScopesOf(models);
     this.#byXml = new Map(models.elements.map((data) => [data.xml, data]));
@@ -197,7 +198,7 @@ export abstract class DataFlow {
   }
 
   valueAt(name: string, position: Position): Value {
-    return valueFrom(name, this.reaching.originsOf(name, position), this.pathBudget);
+    return valueFrom(name, this.reaching.originsOf(name, position), this.pathBudget, this.trustsForms);
   }
 
   /** Infers a FEEL text of an element, with the variables as they are when the engine evaluates it. */

@@ -8,9 +8,9 @@ import type { Write } from './variable.js';
 
 /**
  * What has happened on every path from an origin. After `optional`, a writer was free to omit the variable.
- * An `uncertain` path may be one that no instance takes.
+ * After `unsubmitted`, a form was submitted without its optional field. An `uncertain` path may be one that no instance takes.
  */
-export type Fact = Guard | 'optional' | 'uncertain';
+export type Fact = Guard | 'optional' | 'unsubmitted' | 'uncertain';
 
 /** `undeclared` is a writer that may send any variable. */
 type Origin = Write | 'unwritten' | 'undeclared';
@@ -81,8 +81,11 @@ export function orEarlier(origins: Origins, earlier: () => Origins): Origins {
   ]);
 }
 
-/** The value of a variable whose writers are all known. */
-export function valueFrom(name: string, origins: Origins, budget: Budget): Value {
+/**
+ * The value of a variable whose writers are all known.
+ * @param trustsForms whether an optional form field on every path decides the type, as a required one does
+ */
+export function valueFrom(name: string, origins: Origins, budget: Budget, trustsForms = false): Value {
   if (!budget.spend(costOf(origins) * 2)) return presentValue(UNKNOWN);
   const all = [...origins.values()];
   const shared = new Set(
@@ -96,8 +99,9 @@ export function valueFrom(name: string, origins: Origins, budget: Budget): Value
     // A later gateway that tests the same variable may keep this origin away.
     const isCertain = !isDoubtful(facts) && !chosenBy.some((each) => tested.has(each));
     const written = origin === 'unwritten' ? NULL : (origin.infer?.() ?? UNKNOWN);
+    const isTypedByForm = trustsForms && origin === 'unwritten' && facts.includes('unsubmitted');
     // An undeclared writer is assumed to keep the type of a variable that has one.
-    const isSupplied = origins.has('undeclared') && isUnknown(written);
+    const isSupplied = origins.has('undeclared') && isUnknown(written) && !isTypedByForm;
     const shape = narrowed(
       name,
       isSupplied ? UNKNOWN : written,

@@ -133,8 +133,7 @@ export class ReachingWrites {
   /** The origins that a point gives a variable. `unwritten` stands for the value before the point. */
   #effectAt(point: Point, name: string, scope: VariableScope, write: Write | undefined): Origins {
     if (write !== undefined) {
-      const otherwise = write.isDeclaredOptional === true ? 'optional' : 'uncertain';
-      return new Map(write.isOptional === true ? unwritten(otherwise) : []).set(write, []);
+      return new Map(write.isOptional === true ? omitted(write) : []).set(write, []);
     }
     const writer = this.unlistedWriters.get(point);
     if (writer?.scopeOf(name) === scope) return writer.from ? this.#returned(name, writer.from) : UNDECLARED;
@@ -161,6 +160,12 @@ export class ReachingWrites {
     this.#visiting.delete(point);
     return result;
   }
+}
+
+/** The origins after an optional write that has not happened. */
+function omitted({ isDeclaredOptional, by }: Write): Origins {
+  if (isDeclaredOptional === true) return unwritten('optional');
+  return by.form === undefined ? unwritten('uncertain') : unwritten('uncertain', 'unsubmitted');
 }
 
 function entering({ predecessors, follows }: Point, solved: ReadonlyMap<Point, Origins>): Origins {

@@ -174,6 +174,35 @@ describe('a changed value', () => {
   );
 });
 
+describe.each([
+  ['start', { processes: {} }, []],
+  ['worker', {}, ['first: serviceTask type=first']],
+])('an optional form field behind an undeclared %s', (_, contract, earlier) => {
+  const running = (feel) => processWith('p', ...earlier, WAIT, REVIEW, script('sum', feel));
+  const ROUTE = 'radio route post mail';
+
+  tableTest([
+    ['route = "post"', ROUTE, 'radio route letter mail', 'can only be "letter" or "mail"'],
+    ['days * 2', 'number days', 'textfield days', "'days' is a string, but '*' needs a number"],
+  ])('breaks %s if %s becomes %s', (feel, old, next, problem) => {
+    const at = releasing([running(feel), formWith(old)], [formWith(next)], contract);
+    expect([at('wait'), at('review'), at('sum')]).toEqual([expect.stringContaining(problem), '', '']);
+  });
+
+  it('may get a further option beside a value that only programs send', { tags: 'long' }, () => {
+    const deployed = [running('route in ("post", "fax")'), formWith(ROUTE)];
+    expect(releasing(deployed, [formWith(`${ROUTE} bike`)], contract)('wait')).toBe('');
+  });
+
+  it('does not decide the type on a path that skips its task', { tags: 'long' }, () => {
+    const skip = ['fork: exclusiveGateway default=to_review', '+aside: fork -> rate if "=true"'];
+    const process = processWith('p', ...earlier, WAIT, ...skip, REVIEW, RATE);
+    const rules = (test) => decisionWith('route', [test, '1'], ['-', '2']);
+    const at = releasing([process, formWith(ROUTE), rules('"post"')], [rules('"post", 1')], contract);
+    expect(at('wait')).toBe('');
+  });
+});
+
 describe('a value that an old form has written', () => {
   const [OLD, NEW] = ['post', 'letter'].map((option) =>
     formWith({

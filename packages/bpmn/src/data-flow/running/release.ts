@@ -17,6 +17,7 @@ export class Release {
     this.flow = new ContractFlow(
       models,
       contractOfRunning(models, () => true),
+      { trustsForms: true },
     );
     this.needs = new Map([...needsOf(this.flow)].map((need) => [need.key, need]));
     const parts = [

@@ -22,6 +22,7 @@ export class RunningFlow {
     this.flow = new ContractFlow(
       models,
       contractOfRunning(models, (id) => id === process.id),
+      { trustsForms: true },
     );
     this.needs = [...needsOf(this.flow)];
     this.needsByKey = groupBy(this.needs, ({ key }) => key);
