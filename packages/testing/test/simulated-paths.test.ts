@@ -1,6 +1,9 @@
 // What workers, senders and the clock do on a few simulated paths, and what those paths show. The system test tries many more.
+import '../src/vitest.js';
 import { describe, expect, it } from 'vitest';
-import { repeatPath, simulate } from '../src/simulation/index.js';
+import { TestEngine } from '../src/index.js';
+import { SIMULATION_START_MS } from '../src/limits.js';
+import { repeatPath, simulate, stepText } from '../src/simulation/index.js';
 import { FAULTS, files, SOUND } from './support/simulated-models.js';
 
 const FEW = { paths: 16 };
@@ -26,6 +29,37 @@ it.each([
   ['a start event', processOf('e: startEvent condition="=x > 1 and x < 0"'), 'unmet-condition e'],
 ])('says that it cannot get past the condition of %s', (_, text, finding) => {
   expect(findingsOf(text, { paths: 1 })).toContain(finding);
+});
+
+describe('several timer start events', { tags: 'long' }, () => {
+  const OFTEN = 'often: startEvent timeCycle=R/PT1M';
+  const MONTHLY = 'monthly: startEvent timeCycle=R/P30D; f: monthly -> bill; bill: serviceTask type=bill';
+
+  describe.each([
+    ['one process', processOf(`${OFTEN}; ${MONTHLY}`), 'p'],
+    ['two processes', processOf(`${MONTHLY}; process q; ${OFTEN}`), 'q'],
+  ])('in %s', (_, text, earlierProcessId) => {
+    it('are all explored', () => {
+      expect(simulate(files(text), FEW)).toMatchObject({ findings: [], notReached: [] });
+    });
+
+    it('give a printed test that starts only the instance of the later one', async () => {
+      const paths = [1, 2, 3, 4, 5, 6].map((seed) => repeatPath(files(text), seed));
+      const { test, steps } = paths.find((path) => path.test.includes("'bill'"));
+      expect(stepText(steps[0])).toBe("30 days pass, with the schedule 'often' paused");
+      await using engine = await TestEngine.start({ now: SIMULATION_START_MS, timeZone: 'UTC' });
+      await engine.deploy(...files(text));
+      const body = test
+        .split('\n')
+        .slice(6, -2)
+        .filter((line) => !line.includes('engine.deploy'));
+
+      await new Function('engine', 'expect', `return (async () => {${body.join('\n')}})()`)(engine, expect);
+
+      expect(engine.instances('p')).toMatchObject([{ state: 'completed' }]);
+      expect(engine.instances(earlierProcessId)).toHaveLength(earlierProcessId === 'p' ? 1 : 0);
+    });
+  });
 });
 
 describe('the steps of a path', () => {

@@ -162,6 +162,8 @@ export class ScenarioEngine {
         return this.#submit(requestOf('CONDITIONAL_EVALUATION', 'EVALUATE', NO_KEY, value));
       }
       case 'advance':
+        for (const value of step.pausedSchedules ?? [])
+          this.write({ valueType: 'SCHEDULE', intent: 'PAUSE', value }, undefined);
         passTime(this.partition, this.#clock, this.nowMs + step.durationMs);
         return this.#throwFailure();
       case 'setVariables': {

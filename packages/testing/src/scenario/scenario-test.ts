@@ -2,7 +2,7 @@
 import type { ProcessInstance } from '../process/process-instance.js';
 import type { AdHocDecision, SimulatedStep } from './step.js';
 import type { ScenarioClusterVariable } from './scenario-engine.js';
-import { literal, object, text, variablesCode } from './test-code.js';
+import { call, literal, object, text, variablesCode } from './test-code.js';
 
 export interface Scenario {
   readonly title: string;
@@ -104,8 +104,12 @@ export function stepLine(step: SimulatedStep, name: string): string {
       return `await engine.broadcast(${listed(text(step.signalName), variablesOf(step))});`;
     case 'evaluateConditional':
       return `await engine.evaluateConditional(${variablesOf(step) ?? ''});`;
-    case 'advance':
-      return `await engine.advance(${durationText(step.durationMs)});`;
+    case 'advance': {
+      const pauses = (step.pausedSchedules ?? []).map(
+        (value) => `await ${call('engine.write', { valueType: 'SCHEDULE', intent: 'PAUSE', value })};`,
+      );
+      return [...pauses, `await engine.advance(${durationText(step.durationMs)});`].join('\n  ');
+    }
     case 'setVariables': {
       const key = `elementInstanceKey: ${name}.keyOf(${text(step.elementId)})`;
       const fields = [key, field(step) ?? 'variables: {}', step.isLocal ? 'local: true' : undefined];

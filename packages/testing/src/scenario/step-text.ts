@@ -28,7 +28,7 @@ export function stepText(step: Step): string {
     case 'evaluateConditional':
       return `conditional start events are evaluated${withVariables(step)}`;
     case 'advance':
-      return `${formatDuration(step.durationMs)} pass`;
+      return `${formatDuration(step.durationMs)} pass${withPauses(step.pausedSchedules)}`;
     case 'updateRetries':
       return `the job of '${step.elementId}' gets ${step.retries} retries`;
     case 'resolveIncident':
@@ -62,6 +62,12 @@ function decisionText(decision: AdHocDecision): string {
 
 function startPlace(at: readonly string[] = []): string {
   return at.length === 0 ? '' : ` at ${at.map((id) => `'${id}'`).join(', ')}`;
+}
+
+function withPauses(schedules: readonly { readonly elementId: string }[] = []): string {
+  if (schedules.length === 0) return '';
+  const ids = schedules.map(({ elementId }) => `'${elementId}'`).join(', ');
+  return `, with the ${schedules.length === 1 ? 'schedule' : 'schedules'} ${ids} paused`;
 }
 
 function byActor({ as }: ActorOption, preposition: string): string {

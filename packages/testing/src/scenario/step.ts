@@ -51,7 +51,12 @@ export type Step =
   | { readonly kind: 'assignBusinessId'; readonly businessId: string }
   | { readonly kind: 'broadcast'; readonly signalName: string; readonly variables: VariablesText }
   | { readonly kind: 'evaluateConditional'; readonly variables: VariablesText }
-  | { readonly kind: 'advance'; readonly durationMs: number }
+  | {
+      readonly kind: 'advance';
+      readonly durationMs: number;
+      /** Timer start events that are paused first, so that they start no instances from then on. */
+      readonly pausedSchedules?: readonly { readonly bpmnProcessId: string; readonly elementId: string }[];
+    }
   | ({ readonly kind: 'updateRetries'; readonly retries: number } & JobPlace)
   /** Tries again what has failed at an element. */
   | { readonly kind: 'resolveIncident'; readonly elementId: string }

@@ -153,9 +153,8 @@ export class SimulatedPath {
       });
       if (met === undefined) this.unmetConditions.push({ processId: this.process.id, elementId: start.id });
       else this.#play({ kind: 'evaluateConditional', variables: textOf(met) });
-    } else if (event?.type === 'TIMER') {
-      const next = nextDueDate(this.state, this.engine.nowMs);
-      if (next !== undefined) this.#play({ kind: 'advance', durationMs: next - this.engine.nowMs });
+    } else if (start !== undefined && event?.type === 'TIMER') {
+      this.#advanceToStartTimer(start.id);
     } else
       this.#play({
         kind: 'start',
@@ -163,6 +162,27 @@ export class SimulatedPath {
         variables,
         ...this.#actor(PEOPLE.slice(0, 1)),
       });
+  }
+
+  /** Earlier start timers are paused, because they could start thousands of instances until this one is due. */
+  #advanceToStartTimer(startEventId: string): void {
+    const { nowMs } = this.engine;
+    const timers = [...this.state.timers.table.entries()]
+      .filter(([, { value }]) => value.elementInstanceKey < 0)
+      .map(([, { value }]) => ({
+        bpmnProcessId: this.state.processModel(value.processDefinitionKey).id,
+        elementId: value.targetElementId,
+        dueDate: value.dueDate,
+      }));
+    const own = timers.find(
+      (each) => each.bpmnProcessId === this.process.id && each.elementId === startEventId,
+    );
+    // A date in the past has no timer any more, because it has started its instance at the deployment.
+    const dueMs = own?.dueDate ?? nextDueDate(this.state, nowMs);
+    if (dueMs === undefined) return;
+    const pausedSchedules = timers.flatMap(({ dueDate, ...schedule }) => (dueDate < dueMs ? schedule : []));
+    const pauses = pausedSchedules.length > 0 && { pausedSchedules };
+    this.#play({ kind: 'advance', durationMs: Math.max(dueMs - nowMs, 0), ...pauses });
   }
 
   /** The message or signal that a start event waits for. Its name may be an expression, which the deployment has evaluated. */
