@@ -1,6 +1,6 @@
 // Instances with a variable that very many have are found by the index of values, and come in the same order as ever.
 import { FULL_ACCESS, makeKey } from '@grevy/protocol';
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { ENTITIES } from '../src/entities/entities.js';
 import { Projection } from '../src/projection/projection.js';
 import { StartOrder } from '../src/entities/process-instances/start-order.js';
@@ -66,8 +66,8 @@ const paid: Filter = {
 };
 const newestFirst = [{ field: 'startDate', order: 'DESC' }] as const;
 
-function keys(sort: readonly SortField[], page: PageRequest, filter = paid) {
-  const found = readingAtMost(ROWS, () =>
+function keys(sort: readonly SortField[], page: PageRequest, filter = paid, rows = ROWS) {
+  const found = readingAtMost(rows, () =>
     search(database, ENTITIES['process-instances'], { filter, sort, page }, FULL_ACCESS),
   );
   const { toJson } = ENTITIES['process-instances'].fields['processInstanceKey'] ?? { toJson: () => null };
@@ -109,6 +109,37 @@ describe.each([
     const all = expected(sort, ({ state }) => state === 1);
     expect(keys(sort, { kind: 'offset', from: 0, limit: 50 }, filter).keys).toEqual(all.slice(0, 50));
   });
+});
+
+it(
+  'come in the order of a second sort field, and none twice, if they began at the same time',
+  { tags: 'long' },
+  () => {
+    const moments = matching.map(({ startedMs }) => startedMs - (startedMs % 100));
+    const all = [...matching.keys()].sort(
+      (one, other) =>
+        moments[other] - moments[one] || (other % 7) - (one % 7) || matching[other].key - matching[one].key,
+    );
+    database.exec(`BEGIN; UPDATE partitions SET startsBackMs = 100;
+    UPDATE processInstances SET startedMs = startedMs - startedMs % 100, endedMs = key % ${makeKey(1, 0)} / 3 % 7`);
+    onTestFinished(() => database.exec('ROLLBACK'));
+    const sort = [...newestFirst, { field: 'endDate', order: 'DESC' }];
+    const first = keys(sort, { kind: 'offset', from: 0, limit: 15 }, paid, Infinity);
+    const second = keys(sort, { kind: 'after', cursor: first.endCursor, limit: 15 }, paid, Infinity);
+
+    expect([...first.keys, ...second.keys]).toEqual(all.slice(0, 30));
+  },
+);
+
+it.each([
+  ['newest first', newestFirst],
+  ['newest first, and then by key', [...newestFirst, { field: 'processInstanceKey', order: 'DESC' }]],
+  ['highest key first', [{ field: 'processInstanceKey', order: 'DESC' }]],
+])('come again on the page before, %s', { tags: 'long' }, (_, sort) => {
+  const { startCursor } = keys(sort, { kind: 'offset', from: 20, limit: 20 });
+  expect(keys(sort, { kind: 'before', cursor: startCursor, limit: 10 }, paid, Infinity).keys).toEqual(
+    expected(sort).slice(10, 20),
+  );
 });
 
 it('are counted once each', () => {

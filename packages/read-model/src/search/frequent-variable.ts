@@ -62,10 +62,11 @@ export function keysByVariable(
   { start, from = 0, limit }: KeyPage,
 ): SortedKey[] | undefined {
   if (frequent.variable.readsValue === true) return undefined;
-  const [first, second] = order;
-  const isByKey = second === undefined || first?.value === 'key';
-  const isNewestFirst = first?.value === 'startedMs' && first.isDescending && second?.isDescending === true;
-  if (first === undefined || !(isByKey || isNewestFirst)) return undefined;
+  const [first, ...others] = order;
+  if (first === undefined || !others.every(isKey)) return undefined;
+  const isByKey = isKey(first);
+  const isNewestFirst = first.value === 'startedMs' && order.every(({ isDescending }) => isDescending);
+  if (!isByKey && !isNewestFirst) return undefined;
   const isBehind = start === undefined ? ALWAYS : behind(order, start);
   const list: InstanceList = {
     database,
@@ -79,11 +80,17 @@ export function keysByVariable(
       ? firstByKey(list, start?.[0], wanted, count)
       : newest(list, start?.[0], wanted, count);
     if (found === undefined) continue;
-    return found
-      .slice(from, wanted)
-      .map(({ key, startedMs }) => ({ key, s0: isByKey ? key : startedMs, s1: key }));
+    return found.slice(from, wanted).map(({ key, startedMs }) => ({
+      key,
+      ...Object.fromEntries(order.map((each, index) => [`s${index}`, isKey(each) ? key : startedMs])),
+    }));
   }
   return undefined;
+}
+
+/** A caller may sort by the key, and every order ends with it. */
+function isKey({ value }: Criterion): boolean {
+  return value === 'key' || value === 'processInstances.key';
 }
 
 interface InstanceList {
