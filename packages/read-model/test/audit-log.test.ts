@@ -1,6 +1,6 @@
 // The audit log across restarts and versions, and its totals.
-import { FULL_ACCESS, keyFromText } from '@grevy/protocol';
-import { expect, it } from 'vitest';
+import { FULL_ACCESS, keyFromText, listenerResult } from '@grevy/protocol';
+import { describe, expect, it } from 'vitest';
 import { MAX_COUNTED_ROWS } from '../src/limits.js';
 import { Projection } from '../src/projection/projection.js';
 import { SCHEMA_ADDITIONS } from '../src/storage/schema-additions.js';
@@ -9,6 +9,7 @@ import { ENTITIES } from '../src/entities/entities.js';
 import { openDatabase } from '../src/storage/open-database.js';
 import { compared, EVERYTHING, field, Scenario } from '@grevy/test-support/read-model/scenario';
 import { search } from '@grevy/test-support/read-model/search';
+import { Case, JOB } from './support/case.js';
 
 const MODEL = 'process order\n  start: startEvent\n  charge: serviceTask type=charge\n  f1: start -> charge';
 
@@ -91,4 +92,48 @@ it('does not find an entry without a process by the id of the only process', () 
   expect(results({ operator: '$eq', value: 'order' })).toEqual(['SUCCESS']);
   expect(results({ operator: '$neq', value: 'order' })).toEqual(['FAIL']);
   expect(results({ operator: '$exists', value: false })).toEqual(['FAIL']);
+});
+
+describe('an entry', { tags: 'long' }, () => {
+  const entriesOf = (instance: Case, entityType: string) =>
+    instance.search('audit-logs', field('entityType', entityType)).items;
+
+  it.each([
+    [false, 'SUCCESS'],
+    [true, 'FAIL'],
+  ])('gets the result of a task listener that answers after a restart with denied=%s', (denied, result) => {
+    const instance = new Case(['userTask native=true taskListeners=completing:pay']);
+    const [[task]] = instance.engine.state.userTasks.native.entries();
+    instance.send('USER_TASK', 'COMPLETE', task, {}, 'ada').catchUp();
+    instance.projection = new Projection(instance.database, 1);
+    instance.work('COMPLETE', { result: listenerResult({ denied }) });
+
+    expect(entriesOf(instance, 'USER_TASK')).toMatchObject([
+      { operationType: 'COMPLETE', actorId: 'ada', result },
+    ]);
+  });
+
+  it("is written for a worker's command only if that names the job of a foreign tenant", () => {
+    const instance = new Case([JOB]);
+    const job = instance.activate('pay');
+    instance.engine.send('JOB', 'COMPLETE', job + 99, {}, ['other']);
+    expect(entriesOf(instance, 'JOB')).toEqual([]);
+
+    instance.engine.send('JOB', 'COMPLETE', job, {}, ['other']);
+    instance.engine.send('JOB', 'COMPLETE', job, {});
+    expect(entriesOf(instance, 'JOB')).toMatchObject([
+      { operationType: 'COMPLETE', result: 'FAIL', tenantId: 'other', processInstanceKey: null },
+    ]);
+  });
+
+  it.each([
+    [{ changedAttributes: ['retries', 'priority'], retries: 2 }, 'UPDATE_RETRIES'],
+    [{ changedAttributes: ['priority'], priority: 2 }, 'UPDATE_PRIORITY'],
+    [{ changedAttributes: ['timeout'], timeout: 2 }, 'UPDATE_TIMEOUT'],
+  ])('of the command log names the job update %j as %s', (update, intent) => {
+    const instance = new Case([JOB]).work('UPDATE', update);
+    expect(instance.ask('command-log', { processInstanceKey: instance.key, limit: 1 })).toMatchObject([
+      { intent },
+    ]);
+  });
 });

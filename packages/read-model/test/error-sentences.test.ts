@@ -61,6 +61,10 @@ tableTest([
     { iban: ['GB29 NWBK 6016'], holder: ['Bob Smith'] },
     { iban: '(hidden)', holder: '(hidden)' },
   ],
+  [
+    { errors: { iban: ['is invalid', 4711, true], holder: { name: 'Bob' } } },
+    { errors: { iban: ['is invalid', '(hidden)', '(hidden)'], holder: '(hidden)' } },
+  ],
   [{ existing: { holder: 'Bob van Dijk' } }, { existing: { holder: '(hidden)' } }],
 ])('shows the response %j', (body, expected = body) => {
   expect(maskedWith(errorWith(body)).shown).toEqual(errorWith(expected));
@@ -112,4 +116,17 @@ it.each([
 
 it('gives up if there is too much to compare', () => {
   expect(repetitionsIn(Array(MAX_COMPARED_SENTENCE_VALUES / 2 + 1), ['["a","b"]'])).toBeUndefined();
+});
+
+it('hides every sentence of an instance that has too much to compare', { tags: 'long' }, () => {
+  const many = (prefix: string) =>
+    Array.from({ length: Math.sqrt(MAX_COMPARED_SENTENCE_VALUES) + 1 }, (_, n) => `${prefix}${n}`);
+  const { shown } = maskedWith(errorWith({ errors: { iban: many('is not ') }, holder: many('H') }));
+  expect(shown).toEqual(errorWith({ errors: { iban: '(hidden)' }, holder: '(hidden)' }));
+});
+
+it('does not take a string that was cut off for a sentence', () => {
+  expect(
+    splitAtSentences('{"body":{"errors":{"iban":"is not DE02', new MaskedNames(['iban'])).sentences,
+  ).toEqual([]);
 });

@@ -111,25 +111,21 @@ describe.each([
   });
 });
 
-it(
-  'come in the order of a second sort field, and none twice, if they began at the same time',
-  { tags: 'long' },
-  () => {
-    const moments = matching.map(({ startedMs }) => startedMs - (startedMs % 100));
-    const all = [...matching.keys()].sort(
-      (one, other) =>
-        moments[other] - moments[one] || (other % 7) - (one % 7) || matching[other].key - matching[one].key,
-    );
-    database.exec(`BEGIN; UPDATE partitions SET startsBackMs = 100;
+it('follow a second sort field if they began at the same time', { tags: 'long' }, () => {
+  const moments = matching.map(({ startedMs }) => startedMs - (startedMs % 100));
+  const all = [...matching.keys()].sort(
+    (one, other) =>
+      moments[other] - moments[one] || (other % 7) - (one % 7) || matching[other].key - matching[one].key,
+  );
+  database.exec(`BEGIN; UPDATE partitions SET startsBackMs = 100;
     UPDATE processInstances SET startedMs = startedMs - startedMs % 100, endedMs = key % ${makeKey(1, 0)} / 3 % 7`);
-    onTestFinished(() => database.exec('ROLLBACK'));
-    const sort = [...newestFirst, { field: 'endDate', order: 'DESC' }];
-    const first = keys(sort, { kind: 'offset', from: 0, limit: 15 }, paid, Infinity);
-    const second = keys(sort, { kind: 'after', cursor: first.endCursor, limit: 15 }, paid, Infinity);
+  onTestFinished(() => database.exec('ROLLBACK'));
+  const sort = [...newestFirst, { field: 'endDate', order: 'DESC' }];
+  const first = keys(sort, { kind: 'offset', from: 0, limit: 15 }, paid, Infinity);
+  const second = keys(sort, { kind: 'after', cursor: first.endCursor, limit: 15 }, paid, Infinity);
 
-    expect([...first.keys, ...second.keys]).toEqual(all.slice(0, 30));
-  },
-);
+  expect([...first.keys, ...second.keys]).toEqual(all.slice(0, 30));
+});
 
 it.each([
   ['newest first', newestFirst],

@@ -199,3 +199,22 @@ it('needs the stored parts only for an instance that is imported in several', ()
     completesStoredParts({ valueType: 'IMPORT', intent: 'INSTANCE_IMPORTED', value: { partCount } });
   expect([1, 2].map(needs)).toEqual([false, true]);
 });
+
+it('shows an instance that was imported in parts as one that came at once', { tags: 'long' }, () => {
+  const source = new TestCluster(1);
+  const model = modelToXml(MODEL.replace('type=work', 'type=work loop.inputCollection="=[1,2]"'));
+  source.partition(1).deploy([{ resourceName: 'order.bpmn', resource: Buffer.from(model) }]);
+  source.partition(1).create('order', '{"total":5}');
+  const imported = (entriesPerPart?: number) => {
+    const [target, scenario] = [new TestCluster(1), new Scenario()];
+    expect(importState(target, exportedState(source), entriesPerPart)).toEqual([]);
+    scenario.catchUp(target.journal);
+    expect(scenario.database.prepare('SELECT * FROM importParts').all()).toEqual([]);
+    return ['process-instances', 'element-instances', 'jobs', 'variables'].map(
+      (kind) => scenario.search(kind).items,
+    );
+  };
+
+  expect(imported(2).map(({ length }) => length)).toEqual([1, 3, 2, 3]);
+  expect(imported(2)).toEqual(imported());
+});

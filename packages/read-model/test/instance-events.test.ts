@@ -1,89 +1,8 @@
 // The events of an instance: who has caused each one, and to which event each value of a variable belongs.
-import { sentenceOf } from '@grevy/api/instance-events';
-import { keyFromText, NO_KEY } from '@grevy/protocol';
-import { Scenario } from '@grevy/test-support/read-model/scenario';
+import { NO_KEY } from '@grevy/protocol';
 import { describe, expect, it } from 'vitest';
 import { MAX_CHANGED_PARTS_OF_LIST, MAX_VARIABLES_OF_EVENT } from '../src/limits.js';
-
-const JOB = 'serviceTask type=pay';
-const RECEIVE = 'receiveTask message=paid correlationKey="=1"';
-const WAIT = 'serviceTask type=wait';
-
-/** The steps `a`, `b` and so on follow each other. Further lines may follow the definition of a step, behind a semicolon. */
-function modelOf(steps: readonly string[]): string {
-  const ids = ['start', ...'abcd'];
-  const lines = steps.map((step, n) => `f${n}: ${ids[n]} -> ${ids[n + 1]}; ${ids[n + 1]}: ${step}`);
-  return ['process p', 'start: startEvent', ...lines].join(';').replaceAll(';', '\n');
-}
-
-class Case extends Scenario {
-  readonly key: string;
-
-  constructor(steps: readonly string[], variables = {}) {
-    super();
-    this.deploy(modelOf(steps));
-    this.key = this.create('p', JSON.stringify(variables));
-  }
-
-  send(valueType: string, intent: string, key: number, value = {}, sender?: string): this {
-    this.engine.advance(1);
-    this.engine.sender = sender === undefined ? undefined : { kind: 'user', name: sender };
-    const { variables = {} } = value;
-    const response = this.engine.send(valueType, intent, key, {
-      ...value,
-      variables: JSON.stringify(variables),
-    });
-    expect(response?.reason).toBeUndefined();
-    this.engine.sender = undefined;
-    return this;
-  }
-
-  work(intent: string, value = {}): this {
-    return this.send('JOB', intent, this.activate('pay'), value);
-  }
-
-  set(variables: object): this {
-    return this.send(
-      'VARIABLE_DOCUMENT',
-      'UPDATE',
-      NO_KEY,
-      { scopeKey: keyFromText(this.key), variables },
-      'ada',
-    );
-  }
-
-  publish(value = {}): this {
-    return this.send(
-      'MESSAGE',
-      'PUBLISH',
-      NO_KEY,
-      { name: 'paid', correlationKey: '1', timeToLive: 0, ...value },
-      'bo',
-    );
-  }
-
-  page(query = {}) {
-    const { key: processInstanceKey, engine } = this;
-    return this.ask('instance-events', {
-      processInstanceKey,
-      limit: 100,
-      allSteps: false,
-      nowMs: engine.now + 1,
-      ...query,
-    });
-  }
-
-  /** The events after the start, each with its values. */
-  lines(allSteps = false): readonly string[] {
-    return this.page({ allSteps })
-      .items.slice(1)
-      .map((event) =>
-        [sentenceOf(event).join(''), ...event.variables.map(({ name, value }) => `${name}=${value}`)].join(
-          ' | ',
-        ),
-      );
-  }
-}
+import { Case, JOB, modelOf, RECEIVE, WAIT } from './support/case.js';
 
 describe('a job', () => {
   it('has its result, and its inputs only among all steps', () => {
@@ -156,7 +75,6 @@ it('says which error has ended a called instance, and has its copies among all s
 describe('people', () => {
   it('are named for what they do to an instance', () => {
     const instance = new Case([JOB, WAIT]);
-    const key = keyFromText(instance.key);
     const activateInstructions = [
       {
         elementId: 'b',
@@ -164,16 +82,10 @@ describe('people', () => {
         variableInstructions: [{ elementId: '', variables: '{"x":1}' }],
       },
     ];
-    instance.send(
-      'PROCESS_INSTANCE_MODIFICATION',
-      'MODIFY',
-      key,
-      { processInstanceKey: key, activateInstructions },
-      'ada',
-    );
-    instance.send('PROCESS_INSTANCE_SUSPENSION', 'SUSPEND', key, { processInstanceKey: key }, 'bo');
-    instance.send('PROCESS_INSTANCE_SUSPENSION', 'RESUME', key, { processInstanceKey: key }, 'cy');
-    instance.send('PROCESS_INSTANCE', 'CANCEL', key, {}, 'di');
+    instance.command('PROCESS_INSTANCE_MODIFICATION', 'MODIFY', { activateInstructions }, 'ada');
+    instance.command('PROCESS_INSTANCE_SUSPENSION', 'SUSPEND', {}, 'bo');
+    instance.command('PROCESS_INSTANCE_SUSPENSION', 'RESUME', {}, 'cy');
+    instance.command('PROCESS_INSTANCE', 'CANCEL', {}, 'di');
 
     expect(instance.lines().filter((line) => !line.endsWith('was canceled'))).toEqual([
       'ada moved tokens in p to b | x=1',
@@ -185,13 +97,9 @@ describe('people', () => {
 
   it('are named for each migration, with the version to which it has led', () => {
     const instance = new Case([JOB]);
-    const processInstanceKey = keyFromText(instance.key);
     for (const retries of [4, 5]) {
-      instance.deploy(modelOf([`${JOB} retries=${retries}`]));
-      const targetProcessDefinitionKey = instance.engine.state.latestProcess('p', '<default>').value
-        .processDefinitionKey;
-      const migration = { processInstanceKey, targetProcessDefinitionKey, mapsEqualIds: true };
-      instance.send('PROCESS_INSTANCE_MIGRATION', 'MIGRATE', processInstanceKey, migration, 'ada');
+      const plan = instance.planFor(modelOf([`${JOB} retries=${retries}`]));
+      instance.command('PROCESS_INSTANCE_MIGRATION', 'MIGRATE', plan);
     }
     expect(instance.lines()).toEqual([
       'ada migrated the instance to p v2',

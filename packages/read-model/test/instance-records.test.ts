@@ -1,5 +1,5 @@
 // What the read model keeps of an instance makes the same test as the records that a server exports.
-import { type AnyRecord, FULL_ACCESS, recordToJson } from '@grevy/protocol';
+import { type AnyRecord, FULL_ACCESS, NO_KEY, recordToJson } from '@grevy/protocol';
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { modelToXml } from '@grevy/test-support/models/model-language';
 import { TestEngine } from '../../testing/src/index.js';
@@ -7,6 +7,7 @@ import { replay } from '../../testing/src/replay/index.js';
 import { Projection } from '../src/projection/projection.js';
 import { instanceRecords } from '../src/queries/instance-records.js';
 import { openDatabase } from '../src/storage/open-database.js';
+import { Case, JOB, WAIT } from './support/case.js';
 
 let engine: TestEngine;
 beforeEach(async () => {
@@ -248,6 +249,49 @@ process order
     await engine.jobAt('ship').throwError({ errorCode: 'LOST', errorMessage: 'at sea' });
 
     expect(sameTest(order.key)).toMatch(/updateRetries\(7\).*updateRetries\(4\).*at sea/s);
+  });
+});
+
+describe('the records of a running instance', { tags: 'long' }, () => {
+  const recordsOf = (instance: Case) =>
+    instance.ask('instance-records', { processInstanceKey: instance.key });
+  const valuesOf = (instance: Case, type: string) =>
+    recordsOf(instance)
+      .records.filter(({ valueType }) => valueType === type)
+      .map(({ value }) => value);
+
+  it('have a business ID from the moment of its assignment', () => {
+    const instance = new Case([JOB]).command('PROCESS_INSTANCE_BUSINESS_ID', 'ASSIGN', { businessId: 'B-1' });
+    expect(valuesOf(instance, 'PROCESS_INSTANCE_CREATION')).toMatchObject([{ businessId: '' }]);
+    expect(valuesOf(instance, 'PROCESS_INSTANCE_BUSINESS_ID')).toMatchObject([{ businessId: 'B-1' }]);
+  });
+
+  it('have no event for a met condition, or for a signal that has not come', () => {
+    const instance = new Case([
+      'intermediateCatchEvent condition="=true"',
+      'intermediateCatchEvent signal=go',
+    ]);
+    expect([recordsOf(instance).gap, valuesOf(instance, 'SIGNAL')]).toEqual([null, []]);
+  });
+
+  it('have the timer of a boundary event at its own task, which it has not interrupted', () => {
+    const timer = 'late: boundaryEvent attachedTo=b timeDuration=PT1H cancelActivity=false';
+    const instance = new Case([`parallelGateway`, `${WAIT}; ${timer}; w: ${JOB}; g: a -> w`]);
+    instance.engine.advance(3_600_000);
+    const { elementInstanceKey, dueDate } = instance.engine.records.find(
+      ({ valueType }) => valueType === 'TIMER',
+    ).value;
+    expect(valuesOf(instance, 'TIMER')).toMatchObject(Array(2).fill({ elementInstanceKey, dueDate }));
+  });
+
+  it('make no test if a condition has started it, or if it is older than the history', () => {
+    const instance = new Case([`${JOB}; process q; s: startEvent condition="=x > 1"; w: ${WAIT}; g: s -> w`]);
+    instance.send('CONDITIONAL_EVALUATION', 'EVALUATE', NO_KEY, { variables: { x: 2 } });
+    instance.key = instance.search('process-instances').items[1].processInstanceKey;
+    expect(recordsOf(instance).gap).toMatch(/^A conditional start event has started it/);
+    expect(recordsOf(instance.edit('UPDATE processInstances SET since = 0')).gap).toBe(
+      'It began before the history that is kept.',
+    );
   });
 });
 

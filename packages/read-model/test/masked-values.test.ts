@@ -60,6 +60,14 @@ it.each([
     '{"errors":{"DE0212":"closed"},"n":1}',
     '{"errors":"(hidden)","n":1}',
   ],
+  ['no name that only begins like it', '"DE0212"', '{"DE09":1}', '{"DE09":1}'],
+  ['no empty list', '[]', '{"a":[]}', '{"a":[]}'],
+  [
+    'a flag beside the part of an object',
+    '{"key":"sesame","ill":false}',
+    '["sesame",false,""]',
+    '["(hidden)","(hidden)","(hidden)"]',
+  ],
   ['no name that equals it by chance', '"code"', '{"code":1}', '{"code":1}'],
   [
     'a copy of a whole object',

@@ -10,18 +10,13 @@ import { processArbitrary } from '@grevy/test-support/models/random-block';
 import { RandomClient, type Roll } from '@grevy/test-support/engine/random-client';
 import { TestCluster } from '@grevy/test-support/engine/test-cluster';
 import { ENTITIES } from '../src/entities/entities.js';
-import { MergedReadModel } from '../src/merging/merged-read-model.js';
-import type { Shard } from '../src/merging/shards.js';
 import { Projection } from '../src/projection/projection.js';
 import type { EntityKind, Page, PageRequest, Row, SortField } from '../src/query.js';
 import type { ReadModel } from '../src/read-model.js';
-import { RequestingReadModel } from '../src/requests/requesting-read-model.js';
-import type { Request } from '../src/requests/request.js';
 import { openDatabase } from '../src/storage/open-database.js';
 import { keepOnlyPartition } from '../src/restoring/partition-copy.js';
-import { RequestHandler } from '../src/thread/request-handler.js';
-import { decodeResult } from '../src/thread/decode-result.js';
 import { EVERYTHING, field } from '@grevy/test-support/read-model/scenario';
+import { mergedOf, StoredReadModel } from './support/stored-read-model.js';
 
 const PARTITIONS = [1, 2, 3];
 const RUNS = Number(process.env['GREVY_RANDOM_RUNS'] ?? 4);
@@ -37,22 +32,6 @@ let runs = 0;
 afterAll(() => {
   rmSync(directory, { recursive: true });
 });
-
-class StoredReadModel extends RequestingReadModel {
-  readonly #handler: RequestHandler;
-  constructor(file: string) {
-    super();
-    this.#handler = new RequestHandler(file);
-  }
-  reached = () => Promise.resolve(true);
-  onChange = () => () => undefined;
-  close = () => Promise.resolve();
-  protected request(request: Request): Promise<unknown> {
-    return new Promise((resolve) => {
-      resolve(decodeResult(request, this.#handler.to(request)));
-    });
-  }
-}
 
 /** What some partitions have written. */
 function readModelOf(
@@ -80,13 +59,6 @@ function both(cluster: TestCluster): { readonly whole: ReadModel; readonly merge
     isDivided ? readModelOf(cluster, PARTITIONS, id) : readModelOf(cluster, [id]),
   );
   return { whole: readModelOf(cluster, PARTITIONS), merged: mergedOf(ofEach) };
-}
-
-/** @param readModels one for each partition, in their order */
-function mergedOf(readModels: readonly StoredReadModel[]): ReadModel {
-  const shards = readModels.map((readModel, index): Shard => ({ partitionIds: [index + 1], readModel }));
-  const source = { shards: () => shards, onChange: () => () => undefined, close: () => Promise.resolve() };
-  return new MergedReadModel(source);
 }
 
 async function afterRandomWork(check: (models: ReturnType<typeof both>, roll: Roll) => Promise<void>) {

@@ -10,7 +10,7 @@ import { inMemoryFilter } from '../src/search/in-memory-filter.js';
 import { copyInto } from '../src/storage/copy.js';
 import { CHECK_INTERRUPTION, interruptibly } from '../src/storage/interruption.js';
 import { LongSearch, Scan } from '../src/storage/long-search.js';
-import { openForReading } from '../src/storage/open-database.js';
+import { openForReading, ReadModelError } from '../src/storage/open-database.js';
 import { connect } from '../src/storage/sqlite.js';
 import { sharedClockMs } from '../src/thread/messages.js';
 import { QueryThread } from '../src/thread/query-thread.js';
@@ -233,4 +233,25 @@ it('reuses a statement that was interrupted', () => {
 
 it('rejects a filter that would block the thread of the gateway', { tags: 'long' }, () => {
   expect(() => inMemoryFilter(isLike(SLOW_PATTERN))({ value: 'a'.repeat(60_000) })).toThrow('too many steps');
+});
+
+it('says why it cannot answer, and goes on until it is closed', { tags: 'long' }, async () => {
+  const thread = closing(new QueryThread());
+  await expect(thread.ask(file, QUICK, Infinity, AbortSignal.abort())).rejects.toMatchObject({
+    status: 'CANCELLED',
+  });
+  await expect(thread.ask(file, { kind: 'measure-log' })).rejects.toEqual(
+    new ReadModelError('The read model could not execute the query: The image is closed.'),
+  );
+  expect(await thread.ask(file, QUICK)).toMatchObject({ totalItems: 3 });
+  await thread.close();
+  await expect(thread.ask(file, QUICK)).rejects.toThrow('The read model is closed.');
+});
+
+it('counts on a thread of its own', { tags: 'long' }, async () => {
+  const threads = closing(new QueryThreadPool(1).open(file));
+  const count = { kind: 'count', entity: 'variables', filter: isLike('*c"'), access: FULL_ACCESS };
+  expect([await threads.count(count), threads.isRunning()]).toEqual([1, false]);
+  await threads.ask(QUICK);
+  expect(threads.isRunning()).toBe(true);
 });

@@ -5,6 +5,7 @@ import { Scenario } from '@grevy/test-support/read-model/scenario';
 import { MAX_STEPS_OF_REQUEST, MAX_SUBMITTED_LENGTH } from '../src/limits.js';
 import { requestRows } from '../src/queries/requests.js';
 import { removeExpired } from '../src/retention/remove-expired.js';
+import { Case, JOB } from './support/case.js';
 
 const OF_ANA = { startedBy: 'ana', processInstanceKeys: undefined, after: undefined, limit: 10 };
 
@@ -88,3 +89,15 @@ it.each([
 
   expect(scenario.database.prepare('SELECT * FROM instanceStarters').all()).toEqual([]);
 });
+
+it(
+  'says that a suspended request is delayed, and claims no end that the history has missed',
+  { tags: 'long' },
+  () => {
+    const instance = new Case([JOB]).command('PROCESS_INSTANCE_SUSPENSION', 'SUSPEND');
+    const request = () => instance.ask('requests', { processInstanceKeys: [instance.key], limit: 1 })[0];
+    expect(request().state).toBe('DELAYED');
+    instance.command('PROCESS_INSTANCE', 'CANCEL').edit('UPDATE processInstances SET isOutcomeUnknown = 1');
+    expect(request()).toMatchObject({ state: 'ENDED', endDate: null, outcome: null });
+  },
+);

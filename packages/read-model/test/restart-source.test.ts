@@ -2,7 +2,8 @@
 import { keyFromText } from '@grevy/protocol';
 import { modelToXml } from '@grevy/test-support/models/model-language';
 import { Scenario } from '@grevy/test-support/read-model/scenario';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
+import { Case, modelOf } from './support/case.js';
 
 it.each([
   ['UPDATE processInstances SET since = 0', 'It was imported'],
@@ -134,4 +135,73 @@ it.each([
 
 it('reads no elements for a restart from the beginning', () => {
   expect(sourceOf(JOB, undefined, 'BEGINNING')).toMatchObject({ gap: null, elements: [], position: 0 });
+});
+
+describe('a source', { tags: 'long' }, () => {
+  const canceled = (instance: Case) => instance.command('PROCESS_INSTANCE', 'CANCEL');
+  const read = (instance: Case) =>
+    instance.ask('restart-source', { processInstanceKey: instance.key, from: 'CANCELLATION' })[0];
+
+  it.each([
+    ['since - 2', 'since - 1', false],
+    ['since - 2', 'since', true],
+    ['until', 'until + 2', true],
+    ['until + 1', 'until + 2', false],
+  ])('is affected by a gap from %s to %s: %s', (from, until, isAffected) => {
+    const instance = canceled(new Case([JOB])).edit(
+      `INSERT INTO historyGaps SELECT 1, ${from}, 0, ${until}, 0, 0, 1 FROM processInstances`,
+    );
+    expect(read(instance).gap).toBe(isAffected ? 'The history has a gap in the time in which it ran.' : null);
+  });
+
+  it('is missing if the history lacks it', () => {
+    expect(read(canceled(new Case([JOB])).edit('DELETE FROM processInstances'))).toBeUndefined();
+  });
+
+  it('leaves its tokens unknown if an older release has canceled it', () => {
+    const { elements } = read(canceled(new Case([JOB])).edit('DELETE FROM terminatingElements'));
+    expect(elements).toMatchObject(Array(2).fill({ sequenceFlowIds: null, wasTerminating: null }));
+  });
+
+  it('was migrated if it has run an element of another version, also without an audit entry', () => {
+    const instance = new Case([JOB]);
+    instance.command(
+      'PROCESS_INSTANCE_MIGRATION',
+      'MIGRATE',
+      instance.planFor(modelOf([`${JOB} retries=9`])),
+    );
+    expect(read(canceled(instance).edit('DELETE FROM auditLog')).isMigrated).toBe(true);
+  });
+
+  it.each([
+    ['', 'USER_TASK'],
+    ['loop.inputCollection="=[1]"', 'MULTI_INSTANCE_BODY'],
+  ])('says that a timer was already interrupting a task %s', (loop, type) => {
+    const task = `userTask native=true taskListeners=canceling:pay ${loop}; late: boundaryEvent attachedTo=a timeDuration=PT1S`;
+    const instance = new Case([task]);
+    instance.engine.advance(1_000);
+    expect(read(canceled(instance).work('COMPLETE')).elements).toMatchObject([
+      { wasTerminating: false },
+      { type, wasTerminating: true },
+    ]);
+  });
+
+  it.each([
+    ['a whole value', ['DE0212'], 'For DE0212', ['"DE0212"']],
+    [
+      'the repeated parts of a value, each once',
+      [1, 2].map((n) => ({ n, all: [4711, 815], iban: 'DE0212' })),
+      'DE0212 or 4711',
+      ['[{"all":[4711]},{"iban":"DE0212"}]'],
+    ],
+    ['an object that was copied whole', [{ n: 1 }], { n: 1 }, ['{"n":1}']],
+    ['nothing that no copy repeats', ['DE0212'], 'other', []],
+  ])('keeps %s of an overwritten variable, so that masks still know the copy', (_, formers, note, values) => {
+    const instance = new Case([JOB]);
+    for (const secret of formers) instance.set({ secret });
+    const { repeatedValues } = read(canceled(instance.set({ secret: null, note })));
+    expect(JSON.parse(repeatedValues)).toEqual(
+      values.map((value) => ({ name: 'secret', value, origin: 'restart', isInitial: 0 })),
+    );
+  });
 });

@@ -86,11 +86,12 @@ export class Scenario {
     return find(this.database, ENTITIES[kind], key, FULL_ACCESS);
   }
 
-  ask<Name extends keyof Queries>(name: Name, query: Queries[Name]['query']): Queries[Name]['result'] {
+  ask<Name extends keyof Queries>(
+    name: Name,
+    query: Queries[Name]['query'],
+    access = FULL_ACCESS,
+  ): Queries[Name]['result'] {
     this.catchUp();
-    return decodeQueryResult(
-      name,
-      runQuery(this.database, name, query, FULL_ACCESS),
-    ) as Queries[Name]['result'];
+    return decodeQueryResult(name, runQuery(this.database, name, query, access)) as Queries[Name]['result'];
   }
 }
