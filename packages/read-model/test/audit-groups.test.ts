@@ -1,4 +1,5 @@
 // Equal changes are counted as one group, also across pages and partitions, and a result says where reading has stopped.
+// @module-tag long
 import { FULL_ACCESS } from '@grevy/protocol';
 import { expect, it } from 'vitest';
 import { GROUPED_CHANGES_PER_READ, MAX_GROUPED_CHANGES } from '../src/limits.js';
@@ -44,11 +45,11 @@ it('joins the changes of several partitions, and is complete only as far as each
 it.each([
   [2 * GROUPED_CHANGES_PER_READ + 1, 2 * GROUPED_CHANGES_PER_READ + 1, null],
   [MAX_GROUPED_CHANGES + 1, MAX_GROUPED_CHANGES, 7],
-])('counts %i changes of the same moment as %i', { tags: 'long' }, async (count, counted, unreadMs) => {
+])('counts %i changes of the same moment as %i', async (count, counted, unreadMs) => {
   expect(await groupsOf(canceledAt(1, Array(count).fill(7)), 1)).toEqual([[[counted, 7, 7, 1]], unreadMs]);
 });
 
-it('masks the reason of a rejection with the values of its instance', { tags: 'long' }, async () => {
+it('masks the reason of a rejection with the values of its instance', async () => {
   const instance = new Case([JOB], { iban: 'DE0212' }).command('PROCESS_INSTANCE', 'CANCEL');
   instance.edit(
     "UPDATE commands SET rejectionType = 'INVALID_STATE', rejectionReason = 'Not for DE0212' WHERE instance IS NOT NULL",

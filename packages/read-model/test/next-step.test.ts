@@ -1,4 +1,5 @@
 // The step that an instance has come to, as far as the caller may know it (ADR 316).
+// @module-tag long
 import { FULL_ACCESS, listedTenants } from '@grevy/protocol';
 import { expect, it } from 'vitest';
 import { MAX_ITEMS_OF_STEP } from '../src/limits.js';
@@ -28,7 +29,7 @@ it('tells a caller of a named task only what the permissions allow', () => {
   expect(named('a', ofAllTasks).step.status).toBe('USER_TASK');
 });
 
-it('takes variables from a called instance only while that runs', { tags: 'long' }, () => {
+it('takes variables from a called instance only while that runs', () => {
   const child = `process child; begin: startEvent out.x="=2"; pay: ${JOB}; h: begin -> pay`;
   const instance = new Case([JOB, `callActivity calls=child out.x="=3"`, `${WAIT}; ${child}`]);
   instance.work('COMPLETE');
@@ -39,7 +40,7 @@ it('takes variables from a called instance only while that runs', { tags: 'long'
   expect(valueOfX()).toBe('3');
 });
 
-it('does not claim an outcome that the history has missed', { tags: 'long' }, () => {
+it('does not claim an outcome that the history has missed', () => {
   const instance = new Case([JOB]).command('PROCESS_INSTANCE', 'CANCEL');
   expect(stepOf(instance).step.status).toBe('TERMINATED');
   expect(stepOf(instance.edit('UPDATE processInstances SET isOutcomeUnknown = 1')).step.status).toBe('ENDED');
@@ -48,7 +49,7 @@ it('does not claim an outcome that the history has missed', { tags: 'long' }, ()
 it.each([
   [MAX_ITEMS_OF_STEP, false],
   [MAX_ITEMS_OF_STEP + 1, true],
-])('says whether %i open tasks are more than it lists', { tags: 'long' }, (count, hasMoreItems) => {
+])('says whether %i open tasks are more than it lists', (count, hasMoreItems) => {
   const loop = `userTask native=true loop.inputCollection="=for i in 1..${count} return i"`;
   const { step, mayGrow } = stepOf(new Case([loop]));
   expect(step.userTasks).toHaveLength(MAX_ITEMS_OF_STEP);

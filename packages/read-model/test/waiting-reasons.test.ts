@@ -1,6 +1,6 @@
 // What an instance waits for, the most important first.
+// @module-tag long
 import { keyFromText, NO_KEY } from '@grevy/protocol';
-import { tableTest } from '@grevy/test-support/cases/quick-and-long';
 import { expect, it } from 'vitest';
 import { MAX_EXPLAINED_CALLS } from '../src/limits.js';
 import { Case, JOB, WAIT } from './support/case.js';
@@ -24,7 +24,7 @@ it('has the priority, the policies and the backoff of a job', () => {
   expect(reason).toMatchObject({ failures: 1, priority: 7, policies: [{ paused: true }] });
 });
 
-tableTest([
+it.each([
   ['', ['create', 'update']],
   ['variableEvents=update', ['update']],
 ])('has the condition of an event %s', (filter, variableEvents) => {
@@ -32,13 +32,13 @@ tableTest([
   expect(reason).toEqual({ kind: 'CONDITION', targetElementId: 'a', condition: '=x > 1', variableEvents });
 });
 
-it('begins with the ban of an instance', { tags: 'long' }, () => {
+it('begins with the ban of an instance', () => {
   const instance = new Case([JOB]);
   instance.engine.ban(keyFromText(instance.key));
   expect(placesOf(instance)).toEqual(['p BANNED', 'a JOB']);
 });
 
-it('lists the events behind a gateway before boundary events', { tags: 'long' }, () => {
+it('lists the events behind a gateway before boundary events', () => {
   const instance = new Case([
     `parallelGateway; w: ${WAIT}; late: boundaryEvent attachedTo=w timeDuration=PT1H; g1: a -> w`,
     'eventBasedGateway; x: intermediateCatchEvent signal=x; y: intermediateCatchEvent signal=y; g2: b -> x; g3: b -> y',
@@ -46,7 +46,7 @@ it('lists the events behind a gateway before boundary events', { tags: 'long' },
   expect(placesOf(instance)).toEqual(['w JOB', 'b SIGNAL', 'b SIGNAL', 'w TIMER']);
 });
 
-it('lists a call with an incident first, also if that is not readable', { tags: 'long' }, () => {
+it('lists a call with an incident first, also if that is not readable', () => {
   const fork = `parallelGateway; w: ${WAIT}; g: a -> w`;
   const instance = new Case([fork, `callActivity calls=child; ${CHILD}`]);
   expect(placesOf(instance)).toEqual(['w JOB', 'b CALLED_PROCESS']);
@@ -60,7 +60,7 @@ it('lists a call with an incident first, also if that is not readable', { tags: 
   expect([call.missingPermission, call.reason.incident]).toEqual(['READ_PROCESS_INSTANCE', undefined]);
 });
 
-it('lists a deadlocked join first, and no join without a token', { tags: 'long' }, () => {
+it('lists a deadlocked join first, and no join without a token', () => {
   const joins = `join: parallelGateway; later: parallelGateway; x: exclusiveGateway default=no; stop: endEvent
     quick: a -> join; g1: a -> x; no: x -> stop; slow: x -> join if "=false"; g2: join -> later; g3: b -> later`;
   const [first, ...others] = reasonsOf(new Case([`parallelGateway; ${joins}`, WAIT]));
@@ -69,7 +69,7 @@ it('lists a deadlocked join first, and no join without a token', { tags: 'long' 
   expect(others.map(({ elementId }) => elementId)).toEqual(['b']);
 });
 
-it('says for the first calls what the innermost instance waits for', { tags: 'long' }, () => {
+it('says for the first calls what the innermost instance waits for', () => {
   const middle = 'process middle; first: startEvent; call: callActivity calls=child; i: first -> call';
   const loop = `callActivity calls=middle loop.inputCollection="=for i in 0..${MAX_EXPLAINED_CALLS} return i"`;
   const [, ...calls] = reasonsOf(new Case([`${loop}; ${middle}; ${CHILD}`])).toReversed();
