@@ -3,7 +3,7 @@ import { masksWith, NO_KEY } from '@grevy/protocol';
 import { discountDecision } from '@grevy/test-support/models/discount-decision';
 import { EVERYTHING, field } from '@grevy/test-support/read-model/scenario';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { MAX_CHAINED_CONDITIONS, MAX_PLAIN_VALUE_ROWS } from '../src/limits.js';
+import { MAX_CHAINED_CONDITIONS, MAX_INLINE_VALUE_LENGTH, MAX_PLAIN_VALUE_ROWS } from '../src/limits.js';
 import { InstanceMasks } from '../src/masking/instance-masks.js';
 import { MaskedNames } from '../src/masking/masked-names.js';
 import { keyOf } from '../src/queries/result-rows.js';
@@ -38,6 +38,25 @@ it.each([
 ])('gives no cursor with a hidden part: %s by %s', async (name, by, value, hasCursors) => {
   const { items, startCursor, endCursor } = await search('variables', field('name', name), [by]);
   expect([items[0].value, !!startCursor, !!endCursor]).toEqual([value, hasCursors, hasCursors]);
+});
+
+it('gives no cursor if any row has a hidden or a truncated part', { tags: 'long' }, async () => {
+  const scenario = new Case([JOB], { iban: 'DE0212', note: 'To DE0212' });
+  scenario.create('p', '{"note":"None"}');
+  for (const [name, text] of Object.entries({ short: 'x', long: 'x'.repeat(MAX_INLINE_VALUE_LENGTH) }))
+    scenario.send('CLUSTER_VARIABLE', 'CREATE', NO_KEY, { name, value: `"${text}"` }).catchUp();
+  const model = new StoredReadModel(scenario.database);
+  const pageOf = (kind, name) => search(kind, field('name', name), ['name', 'value'], model);
+
+  expect(await pageOf('variables', 'note')).toMatchObject({ totalItems: 2, endCursor: null });
+  expect(await pageOf('cluster-variables', 'long')).toMatchObject({ totalItems: 1, endCursor: null });
+  expect((await pageOf('cluster-variables', 'short')).endCursor).not.toBeNull();
+});
+
+it('masks a row that is read by its key', async () => {
+  const [{ variableKey }] = (await search('variables', field('name', 'note'))).items;
+  expect((await readModel.find('variables', variableKey, IBAN)).value).toBe('"To (hidden)"');
+  expect(await readModel.find('variables', '1', IBAN)).toBeUndefined();
 });
 
 it('rejects a sort by a text that may repeat a masked value', async () => {
