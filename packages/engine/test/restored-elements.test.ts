@@ -2,6 +2,7 @@
 import { NO_KEY, NO_RESTART, restoredElement } from '@grevy/protocol';
 import { InstanceScene } from '@grevy/test-support/engine/instance-scene';
 import { expect, it } from 'vitest';
+import { secretPlacesOfJob } from '../src/behaviours/jobs/jobs.js';
 import { visibleVariables } from '../src/state/variable-scopes.js';
 
 const SOURCE_KEY = 7;
@@ -90,7 +91,10 @@ it.each([
 });
 
 it('waits with the correlation key of the source, although its variable has changed', () => {
-  const subscriptions = [{ elementId: 'e', messageName: 'paid', correlationKey: 'k' }];
+  const subscriptions = [
+    { elementId: 'other', messageName: 'other', correlationKey: 'x' },
+    { elementId: 'e', messageName: 'paid', correlationKey: 'k' },
+  ];
   const { scene } = restarted(`e: receiveTask message=paid correlationKey="=total"; ${NEXT}`, [
     {},
     { elementId: 'e', subscriptions },
@@ -126,12 +130,73 @@ it.each([
     [{}, { elementId: 'e', variables: '{"url":"2camunda.secrets.KEY"}' }],
     'no longer evaluates',
   ],
+  [
+    'an input with a secret that has become null',
+    'e: serviceTask type=work in.url="=removed + camunda.secrets.KEY"',
+    [{}, { elementId: 'e', variables: '{"url":"2camunda.secrets.KEY"}' }],
+    'no longer evaluates',
+  ],
+  [
+    'a field that no longer chooses its secret',
+    'e: serviceTask type=work in.o.key="=if total > 1 then camunda.secrets.KEY else string(total)"',
+    [{}, { elementId: 'e', variables: '{"o":{"key":"camunda.secrets.KEY"}}' }],
+    'no longer evaluates',
+  ],
+  [
+    'an input that fails beside a secret',
+    `${SECRET} in.x="=assert(total, total > 1)"`,
+    [{}, { elementId: 'e', variables: '{"url":"1camunda.secrets.KEY","x":2}' }],
+    'no longer evaluates',
+  ],
 ])('is rejected as a whole for %s, also in a dry run', (_, model, elements, text) => {
   for (const intent of ['CHECK', 'CREATE']) {
     const { scene, reason } = restarted(model, elements, {}, intent);
     expect(reason).toContain(text);
     scene.assertNothingIsLeft();
   }
+});
+
+it.each([
+  ['keeps the secret of an input', { url: '1camunda.secrets.KEY', x: 2 }, [['url']]],
+  [
+    'takes no other variable for a secret',
+    { url: '1camunda.secrets.KEY', note: 'camunda.secrets.KEY' },
+    [['url']],
+  ],
+  ['keeps a value that has replaced a secret', { url: 'corrected', x: 2 }, []],
+])('%s', (_, variables, paths) => {
+  const { scene, inputs } = restarted(`${SECRET} in.x="=total"`, [
+    {},
+    { elementId: 'e', variables: JSON.stringify(variables) },
+  ]);
+
+  expect(inputs).toEqual([{ total: 1, coupon: 2, ...variables }]);
+  expect(secretPlacesOfJob(scene.state, scene.rows('jobs')[0], []).map(({ path }) => path)).toEqual(paths);
+});
+
+it('keeps a scope interrupted, so that it ends with its event sub-process and starts no other', () => {
+  const handler = (id: string) => `${id}: subProcess triggeredByEvent=true {
+    ${id}Start: startEvent onMessage=${id} correlationKey='="k"'; ${id}Job: serviceTask type=${id}; ${id}Flow: ${id}Start -> ${id}Job; }`;
+  const { scene } = restarted(`e: task; ${handler('undo')}; ${handler('other')}`, [
+    { interruptingElementId: 'undo' },
+    { elementId: 'undo', phase: 'RUNNING_CHILDREN' },
+    { elementId: 'undoJob', scopeIndex: 1 },
+  ]);
+
+  scene.publish('other');
+  expect(scene.rows('jobs')).toMatchObject([{ type: 'undo' }]);
+
+  scene.send('JOB', 'COMPLETE', scene.rows('jobs')[0].key, {});
+  scene.assertNothingIsLeft();
+});
+
+it('creates no job in a scope that an earlier element has interrupted', () => {
+  const model = `e: endEvent error=E; work: serviceTask type=work; g: start -> work
+    handler: subProcess triggeredByEvent=true {; caught: startEvent error=E; undo: serviceTask type=undo; h: caught -> undo; }`;
+
+  const { scene } = restarted(model, [{}, { elementId: 'e', phase: 'BEFORE_INPUTS' }, { elementId: 'work' }]);
+
+  expect(scene.written('CREATED').flatMap(({ type }) => type ?? [])).toEqual(['undo']);
 });
 
 it('creates nothing in a dry run that succeeds', () => {

@@ -6,11 +6,14 @@
 import type { ExecutableProcess } from '@grevy/bpmn';
 import { CAMUNDA_VARIABLE } from '@grevy/feel';
 import {
+  documentEntries,
+  documentFromEntries,
   JSON_NULL,
   NO_KEY,
-  secretReferenceOf,
-  stringAt,
+  replaceStrings,
+  SECRET_REFERENCE_PREFIX,
   VALUE_TYPES,
+  type JsonDocument,
   type RestartInstruction,
   type RestoredElement,
   type SecretPlace,
@@ -109,23 +112,36 @@ function secretPlacesOf(context: Restored): readonly SecretPlace[] | undefined {
   const mappings = isFlowNode(context) ? context.element.inputMappings : undefined;
   const getsJob = phase === 'START_LISTENERS' || phase === 'WAITING';
   if (!getsJob || mappings?.compiled.freeNames.includes(CAMUNDA_VARIABLE) !== true) return undefined;
-  const reference = secretReferenceOf('');
-  if (!variables.includes(reference)) return undefined;
+  if (!variables.includes(SECRET_REFERENCE_PREFIX)) return undefined;
   const inputs = evaluateInputMappings(
     context,
     mappings,
     evaluationContextOf(context.processing, context.key),
   );
-  const isOtherText = ({ path, text }: SecretPlace): boolean => {
-    const copy = stringAt(variables, path);
-    return copy !== text && copy?.includes(reference) === true;
-  };
-  if (isFailure(inputs) || inputs.places?.some(isOtherText) === true) {
+  if (isFailure(inputs) || hasStaleReference(variables, inputs.document)) {
     throw new InexactRestartError(
       `Expected to copy the inputs of '${context.element.id}', but an input with a secret no longer evaluates to the same text`,
     );
   }
   return inputs.places;
+}
+
+/** Whether a copied input has a reference that its mapping no longer gives. The worker would get that text instead of the secret. */
+function hasStaleReference(copies: JsonDocument, inputs: JsonDocument): boolean {
+  const names = new Set(documentEntries(inputs).map(([name]) => name));
+  const copiedInputs = documentFromEntries(documentEntries(copies).filter(([name]) => names.has(name)));
+  const evaluated = new Set(referencesIn(inputs));
+  return referencesIn(copiedInputs).some((copy) => !evaluated.has(copy));
+}
+
+/** The path and the text of each string that has a reference. */
+function referencesIn(document: JsonDocument): readonly string[] {
+  const found: string[] = [];
+  replaceStrings(document, SECRET_REFERENCE_PREFIX, (text, path) => {
+    found.push(JSON.stringify([path, text]));
+    return text;
+  });
+  return found;
 }
 
 /** Each token asks for the activation of its join, as it did in the source, and the guard lets it wait. */
