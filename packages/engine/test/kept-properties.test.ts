@@ -6,11 +6,8 @@ import { describe, expect, it } from 'vitest';
 import { variablesOfJob } from '../src/behaviours/jobs/jobs.js';
 import { isSameDeclaration } from '../src/commands/process-instance-migration/same-declaration.js';
 import { listenerResult } from '@grevy/protocol';
-import { MigrationScene } from './support/migration-scene.js';
+import { JOB, LOOP, modelOf, RECREATE, sceneOf, TASK, UPDATE, VARIABLES } from './support/changed-element.js';
 
-const VARIABLES = { a: 'A', b: 'B', n: 1, items: ['i', 'j'], others: ['k'] };
-const RECREATE = { recreatedJobIds: ['e'] };
-const UPDATE = { updatedTaskIds: ['e'] };
 const REQUESTS = {
   RECREATE_JOB: RECREATE,
   UPDATE_TASK: UPDATE,
@@ -26,51 +23,7 @@ const MOVE = {
   useSourceParentKeyAsAncestorScopeKey: false,
 };
 
-const modelOf = (element: string) => `process p\n start: startEvent\n e: ${element}\n f: start -> e`;
-
-function sceneOf(source: string, target: string) {
-  const scene = new MigrationScene();
-  const partition = scene.cluster.partition(1);
-  const { state } = partition;
-  scene.deploy(
-    ...['c', 'd'].map(
-      (id) => `process ${id}\n s: startEvent\n w: receiveTask message=never correlationKey="=1"\n f: s -> w`,
-    ),
-  );
-  scene.deploy(modelOf(source));
-  const key = scene.create('p', VARIABLES);
-  while (scene.jobs()[0]?.[1].value.type === 'first') scene.completeJob('e');
-  scene.deploy(modelOf(target));
-  const migrate = (fields = {}, intent = 'MIGRATE') => {
-    const { record, reason } = scene.migrate(key, 'p', { reportsKeptProperties: true, ...fields }, intent);
-    return reason ?? record.value.keptProperties;
-  };
-  return {
-    scene,
-    partition,
-    key,
-    migrate,
-    findings: (fields = {}, intent?: string) =>
-      migrate(fields, intent).map(({ property, name, remedy }) =>
-        [property, name, remedy].filter(Boolean).join(' '),
-      ),
-    jobVariables: () => scene.jobs().map(([, { value }]) => JSON.parse(variablesOfJob(state, value, []))),
-    correct: (variables: object) => {
-      const value = {
-        scopeKey: scene.active('e')[0],
-        updateSemantics: 'LOCAL',
-        variables: JSON.stringify(variables),
-      };
-      expect(partition.send('VARIABLE_DOCUMENT', 'UPDATE', NO_KEY, value).reason).toBeUndefined();
-    },
-    task: () => [...state.userTasks.native.entries()][0][1].value,
-  };
-}
-
-const JOB = 'serviceTask type=t';
-const TASK = 'userTask native=true';
 const DATE = '2030-01-01T00:00:00Z';
-const LOOP = 'loop.inputCollection="=items" loop.inputElement';
 
 it.each([
   [JOB, 'serviceTask type="=b"', 'JOB_TYPE RECREATE_JOB'],

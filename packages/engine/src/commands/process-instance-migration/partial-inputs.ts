@@ -118,7 +118,9 @@ export class PartialInputs {
     if (fresh === undefined) return fromJson(stored);
     if (resultText(this.context, fresh, 'IO_MAPPING_ERROR') === stored) return fresh;
     const literal = isTemporal(fresh) ? readExpression(`@${stored}`) : undefined;
-    return literal?.ok === true && literal.node.kind === 'literal' ? literal.node.value : fromJson(stored);
+    const value = literal?.ok === true && literal.node.kind === 'literal' ? literal.node.value : null;
+    // A correction may have stored a string that is no date. Its literal is null.
+    return value ?? fromJson(stored);
   }
 
   /** Fields that a correction has added to the stored value, or removed from it, stay as they are. */
