@@ -190,3 +190,39 @@ describe('a retained business ID', () => {
     expect(start(unkeyed('')).kind).toBe('accepted');
   });
 });
+
+it('starts an instance for each tenant that uses a key', () => {
+  const { driver, start } = orders();
+  const resources = [
+    { resourceName: 'order.bpmn', resource: Buffer.from(modelToXml('process order\n start: startEvent')) },
+  ];
+  driver.send('DEPLOYMENT', 'CREATE', NO_KEY, { resources, tenantId: 'north' }, ['north']);
+  const first = start().record.value;
+
+  const second = driver.send('PROCESS_INSTANCE_CREATION', 'CREATE', NO_KEY, { ...KEYED, tenantId: 'north' }, [
+    'north',
+  ]);
+
+  expect(second.record.value.tenantId).toBe('north');
+  expect(second.record.value.processInstanceKey).toBeGreaterThan(first.processInstanceKey);
+});
+
+it('repeats the start of a requester, although that version is no longer the latest', () => {
+  const { driver, deploy, start } = orders();
+  const grants = { PROCESS_DEFINITION: { CREATE_PROCESS_INSTANCE: { resourceIds: ['*'], properties: [] } } };
+  const asRequester = (fields = {}) => {
+    driver.sender = {
+      kind: 'user',
+      name: 'ann',
+      permissions: { kind: 'granted', grants, groups: [], taskList: { grants } },
+    };
+    const response = start({ version: 1, ...fields });
+    driver.sender = undefined;
+    return response;
+  };
+  const { processInstanceKey } = asRequester().record.value;
+  deploy('ship');
+
+  expect(asRequester().record.value).toMatchObject({ processInstanceKey });
+  expect(asRequester({ idempotencyHash: 'other' }).reason).toContain('it is not the latest version');
+});

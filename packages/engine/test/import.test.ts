@@ -9,6 +9,7 @@ import {
   subscriptionPartition,
 } from '@grevy/protocol';
 import { describe, expect, it } from 'vitest';
+import { InstanceScene } from '@grevy/test-support/engine/instance-scene';
 import { exportedState, importState, importSteps, sendImport } from '@grevy/test-support/engine/moved-state';
 import { TestCluster } from '@grevy/test-support/engine/test-cluster';
 import { modelToXml } from '@grevy/test-support/models/model-language';
@@ -354,4 +355,19 @@ describe('what Camunda 8.10 adds', () => {
 
     expect(sendImport(source, 1, 'HOLD').outcome).toContain('is draining');
   });
+});
+
+it('takes back a job that was on its way to a worker when the hold of an export began, and pushes it to nobody', () => {
+  const stream = { streamId: 1, worker: 'w', timeoutMs: 1_000, fetchVariables: [] };
+  const scene = new InstanceScene(['process p\n start: startEvent\n e: serviceTask type=t\n f: start -> e'], {
+    environment: { jobStreams: { streamFor: () => stream } },
+  });
+  scene.start('p');
+  const [{ key, ...job }] = scene.rows('jobs');
+  expect(scene.send('IMPORT', 'HOLD', NO_KEY, {}).reason).toBeUndefined();
+
+  expect(scene.send('JOB', 'COMPLETE', key, {}).rejectionType).toBe('INVALID_STATE');
+  scene.send('JOB', 'YIELD', key, job);
+
+  expect(scene.state.jobs.get(key).state).toBe('ACTIVATABLE');
 });

@@ -1,5 +1,7 @@
 // What a migration says about tokens that do not fit its target, and the fingerprint of its dry run.
+import { tableTest } from '@grevy/test-support/cases/quick-and-long';
 import { describe, expect, it } from 'vitest';
+import { TOKEN_CONFLICT_REPORT } from '../src/limits.js';
 import { MigrationScene } from './support/migration-scene.js';
 
 const GATEWAYS = { and: 'parallel', xor: 'exclusive', or: 'inclusive' };
@@ -234,6 +236,26 @@ it('says that a process with too many parallel branches was not checked', { tags
   const wide = (count: number) => scope(`start a and1, ${branches(count)}`);
   expect(conflictsOf(scope('start a'), '', wide(200))).toEqual([]);
   expect(conflictsOf(scope('start a'), '', wide(300))).toEqual(['TOO_LARGE p']);
+  expect(conflictsOf(wide(600), '', scope('start a'))).toEqual(['TOO_LARGE p']);
+});
+
+it('says that it has left out conflicts', { tags: 'long' }, () => {
+  const { conflicts } = TOKEN_CONFLICT_REPORT;
+  const ids = Array.from({ length: conflicts + 2 }, (_, index) => `t_${index}`);
+  const skipping = (count: number) => {
+    const steps = ids.slice(0, count).join(' ');
+    return conflictsOf(scope(`start a ${steps}`), '', scope(`start ${steps} a`));
+  };
+  const listed = ids.slice(0, conflicts).map((id) => `SKIPPED_STEP ${id}`);
+
+  expect(skipping(conflicts)).toEqual(listed);
+  expect(skipping(conflicts + 2)).toEqual([...listed, 'TOO_LARGE p']);
+});
+
+it('names tokens that an earlier migration has put in a row', () => {
+  const { scene, key, check } = sceneOf(scope(TWO), '', scope('start a b pay'));
+  scene.migrate(key, 'p');
+  expect(check().tokenConflicts).toMatchObject([{ kind: 'UNJOINED_TOKENS', terminateIds: ['b'] }]);
 });
 
 describe('a fingerprint', () => {
@@ -322,5 +344,73 @@ it.each([
     ['SKIPPED_STEP b'],
   ],
 ])('judges %s', (_, source, actions, target, conflicts) => {
+  expect(conflictsOf(source, actions, target)).toEqual(conflicts);
+});
+
+const starting = (outer: string, inner: string) => scope(outer, sub(inner, 'listeners=start:l'));
+const ending = (outer: string, inner: string) => scope(outer, sub(inner, 'listeners=end:l'));
+const handled = (outer: string, inner: string, interrupting: boolean) =>
+  scope(
+    outer,
+    `handler: subProcess triggeredByEvent=true {
+      ${scope(inner, `on: startEvent onMessage=remind correlationKey="=id" interrupting=${interrupting}`)}
+    }`,
+  );
+
+tableTest([
+  ['REPEATED_STEP a', starting('start a sub', 'start2 b'), 'a', starting('start sub', 'start2 b a')],
+  ['SKIPPED_STEP a', starting('start sub', 'start2 a b'), '', starting('start a sub', 'start2 b')],
+  ['REPEATED_STEP a', ending('start sub', 'start2 a'), 'a', ending('start sub a', 'start2 b')],
+  ['SKIPPED_STEP b', ending('start sub b', 'start2 a'), 'a', ending('start sub', 'start2 a b')],
+  ['REPEATED_STEP a', scope('start a b'), 'a', handled('start b', 'on a', true)],
+  ['REPEATED_STEP b', handled('start a', 'on b', false), '', scope('start a b')],
+  ['', handled('start a', 'on b', true), '', scope('start a b')],
+])(
+  'finds "%s" if a step moves into or out of a scope without tokens (%#)',
+  (found, source, actions, target) => {
+    expect(conflictsOf(source, actions, target).join()).toBe(found);
+  },
+);
+
+const RACE = [
+  'race: eventBasedGateway',
+  'told: intermediateCatchEvent onMessage=remind correlationKey="=id"',
+  'late: intermediateCatchEvent timeDuration=P1D',
+];
+const RACING = scope(`${TWO}, and1 race told xor2 and2, race late xor2`, ...RACE);
+const NESTED_FORK = scope(`${TWO}, and1 and3 c and4 e and2, and3 d and4`);
+const JOINS = 'start and1 a and2 and3 pay, and1 b and2, and1 e and3';
+const after = (steps: string, ...declared: string[]) =>
+  scope(TWO.replace('start', `start ${steps}`), ...declared);
+
+tableTest([
+  ['a fork', scope(TWO), '', NESTED_FORK, ['STUCK_JOIN and2 e +and3']],
+  ['a join behind steps that have run', after('c d'), 'c d', NESTED_FORK, ['STUCK_JOIN and2 e +e']],
+  ['an event-based gateway', scope(TWO), '', RACING, ['STUCK_JOIN and2 xor2 +race']],
+  ['a passed event', after('told', RACE[1]), 'remind', RACING, ['STUCK_JOIN and2 xor2 +xor2']],
+  ['a second join behind it', scope(JOINS), '', scope(`${JOINS}, and1 c and2`), ['STUCK_JOIN and2 c +c']],
+  ['a repeated step', after('e'), 'e', scope(`${THREE}, pay e`), ['STUCK_JOIN and2 d', 'REPEATED_STEP e']],
+])('finds the start of a new branch with %s', (_, source, actions, target, conflicts) => {
+  expect(conflictsOf(source, actions, target)).toEqual(conflicts);
+});
+
+const MERGED = scope('start and1 a xor2 c pay, and1 b xor2, and1 d xor2');
+const MERGED_AT_JOIN = scope('start and1 a xor2 and2 pay, and1 b xor2, and1 c and2');
+const ROW_AT_JOIN = scope('start and1 b a xor2 and2 pay, and1 c and2');
+
+tableTest([
+  ['on one element', MERGED, 'a b d', scope('start a b d c pay'), ['UNJOINED_TOKENS c c c,pay']],
+  ['on one element of an unchanged merge', MERGED, 'a b d', `${MERGED}\n new: task`, []],
+  ['on one flow', MERGED_AT_JOIN, 'a b', ROW_AT_JOIN, ['UNJOINED_TOKENS xor2_and2 xor2_and2 pay']],
+  ['before and at a join', MERGED_AT_JOIN, 'b', ROW_AT_JOIN, ['UNJOINED_TOKENS a xor2_and2 pay']],
+  [
+    'behind an event-based gateway',
+    scope(TWO),
+    '',
+    scope('start race told a xor2 pay, race late b xor2', ...RACE),
+    ['UNJOINED_TOKENS a b pay'],
+  ],
+  ['of which the first has no incoming flow', scope('start and1 a, and1 b'), '', scope('start b c, a'), []],
+])('judges tokens %s', (_, source, actions, target, conflicts) => {
   expect(conflictsOf(source, actions, target)).toEqual(conflicts);
 });

@@ -1,6 +1,6 @@
 // Migrations and modifications that need several batches (ADR 271). `large-repairs.system.test.ts` has the large sizes.
 // @module-tag long
-import { VALUE_TYPES } from '@grevy/protocol';
+import { FEATURE_LEVELS, NO_KEY, VALUE_TYPES } from '@grevy/protocol';
 import { expect, test } from 'vitest';
 import { InstanceScene } from '@grevy/test-support/engine/instance-scene';
 
@@ -13,8 +13,9 @@ const MAILING = `process mailing
   }
   f3: start -> each`;
 
-function migrate(scene, processInstanceKey) {
-  const target = scene.deployModel(MAILING.replace('=sent', '=posted').replace('type=send', 'type=post'));
+const TARGET = MAILING.replace('=sent', '=posted').replace('type=send', 'type=post');
+
+function migrate(scene, processInstanceKey, target = scene.deployModel(TARGET)) {
   const plan = { targetProcessDefinitionKey: target, mapsEqualIds: true, recreatedJobIds: ['send'] };
   return scene.send('PROCESS_INSTANCE_MIGRATION', 'MIGRATE', processInstanceKey, {
     ...plan,
@@ -67,4 +68,70 @@ test.each([
 
   const result = scene.send('PROCESS_INSTANCE_MODIFICATION', 'MODIFY', processInstanceKey, move);
   expect(result).toMatchObject(expected);
+});
+
+function mailing(count = 400, options = {}) {
+  const [source, target] = [MAILING, TARGET].map((model) => model.replace('400', String(count)));
+  const scene = new InstanceScene([source], { limits: { maxBatchBytes: 4_000 }, ...options });
+  return { scene, key: scene.start('mailing'), target: scene.deployModel(target) };
+}
+
+const jobsOf = ({ state }) => [
+  ...new Set([...state.jobs.entries()].map(([, job]) => `${job.value.type} ${job.state}`)),
+];
+
+test('a suspended instance stays suspended after a migration in parts', () => {
+  const { scene, key, target } = mailing();
+  scene.send('PROCESS_INSTANCE_SUSPENSION', 'SUSPEND', key, {});
+
+  expect(migrate(scene, key, target).kind).toBe('accepted');
+
+  expect([jobsOf(scene), scene.written('SUSPENDED').length]).toEqual([['post SUSPENDED'], 1]);
+});
+
+test('between the parts, neither a second migration nor the deletion of the target is accepted', () => {
+  const { scene, key, target } = mailing();
+  const earlier = scene.responses.length;
+  scene.pause();
+  migrate(scene, key, target);
+  migrate(scene, key, target);
+  scene.send('RESOURCE_DELETION', 'DELETE', NO_KEY, { resourceKey: target });
+
+  scene.resume();
+
+  expect(scene.responses.slice(earlier)).toMatchObject([
+    { reason: expect.stringContaining('an earlier migration or modification has not finished') },
+    { reason: expect.stringContaining('running instances') },
+    { record: { intent: 'MIGRATED' } },
+  ]);
+  expect(jobsOf(scene)).toEqual(['post ACTIVATABLE']);
+});
+
+test('a large dry run has the answer of the migration, before and after a rolling upgrade', () => {
+  const { scene, key, target } = mailing(1_200, { featureLevel: FEATURE_LEVELS.ENGINE_OF_8_10 });
+  const plan = { processInstanceKey: NO_KEY, targetProcessDefinitionKey: target, mapsEqualIds: true };
+  const check = (fields = {}) =>
+    scene.send('PROCESS_INSTANCE_MIGRATION', 'CHECK', key, { ...plan, ...fields });
+  expect(check().reason).toContain('the size exceeds the maximum batch size');
+
+  scene.finishUpgrade();
+
+  expect(check({ reportsChangedJobs: true }).record).toMatchObject({
+    intent: 'CHECKED',
+    value: { changedJobs: [{ elementId: 'send', kept: 'send', target: 'post' }] },
+  });
+  expect(jobsOf(scene)).toEqual(['send ACTIVATABLE']);
+});
+
+test('a modification in parts that terminates the last token ends the instance', () => {
+  const { scene, key } = mailing(1_200);
+  const terminateInstructions = [{ elementInstanceKey: NO_KEY, elementId: 'send' }];
+
+  const { kind } = scene.send('PROCESS_INSTANCE_MODIFICATION', 'MODIFY', key, {
+    processInstanceKey: key,
+    terminateInstructions,
+  });
+
+  expect([kind, scene.written('SUSPENDED').length]).toEqual(['accepted', 1]);
+  scene.assertNothingIsLeft();
 });

@@ -65,6 +65,20 @@ describe.each(['parallelGateway', 'inclusiveGateway'])('a %s', (gateway) => {
     expectOnePayment(instance.play('complete credit'));
   });
 
+  it('takes the flow of the moved token, although another token can still reach it', () => {
+    const instance = forked().play('complete stock', 'complete credit', 'modify p #fraud>join +fraud');
+
+    expect(flowsOf(instance).slice(-2)).toEqual(['fraudDone', 'f6']);
+    expect(instance.jobs).toEqual(['fraud', 'pay']);
+  });
+
+  it('waits for a sub-process in which the same modification activates an element', () => {
+    const instance = started().play('modify p #receive>join +stock');
+
+    expect(instance.jobs).toEqual(['stock']);
+    expectOnePayment(instance.play('complete stock'));
+  });
+
   it('does not wait for a token that the same modification terminates', () => {
     expectOnePayment(forked().play('complete stock', 'modify p #fraud>join -credit'));
   });

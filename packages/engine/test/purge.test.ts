@@ -4,6 +4,7 @@ import { expect, it } from 'vitest';
 import { EngineDriver } from '@grevy/test-support/engine/engine-driver';
 import { modelToXml } from '@grevy/test-support/models/model-language';
 import { TestCluster } from '@grevy/test-support/engine/test-cluster';
+import { runningPurge } from '../src/commands/purge/purge.js';
 
 const ORDER = `process order
   start: startEvent
@@ -120,4 +121,17 @@ it('ignores a step that arrives again after the purge', () => {
     Array(3).fill('ALREADY_EXISTS'),
   );
   expect(second.state.processDefinitions.size).toBe(1);
+});
+
+it('names the running purge, and completes it also if its client has been lost in a failover', () => {
+  const cluster = new TestCluster(2);
+  const [first] = cluster.partitions;
+  cluster.hold();
+  purge(first);
+  first.restart();
+  expect(runningPurge(first.state).changeId).toBe(1);
+
+  cluster.release();
+
+  expect([runningPurge(first.state).changeId, first.responses]).toEqual([0, []]);
 });

@@ -30,9 +30,28 @@ class Roles extends EngineDriver {
       .toSorted();
   }
 
+  get authorizations() {
+    return [...this.state.identities.changedAfter(NO_KEY)].flatMap(([, { entity }]) =>
+      entity?.type === 'AUTHORIZATION' ? entity.value : [],
+    );
+  }
+
+  /** Changes the authorization for a process by hand. Without permissions, it is deleted. */
+  edit(processId: string, permissionTypes: readonly string[]) {
+    const stored = this.authorizations.find(
+      ({ resourceType, resourceId }) => resourceType === 'PROCESS_DEFINITION' && resourceId === processId,
+    );
+    const intent = permissionTypes.length === 0 ? 'DELETE' : 'UPDATE';
+    const { reason } = this.send('AUTHORIZATION', intent, stored.authorizationKey, {
+      ...stored,
+      ...SAM,
+      permissionTypes,
+    });
+    expect(reason).toBeUndefined();
+  }
+
   get permissions() {
-    return [...this.state.identities.changedAfter(NO_KEY)]
-      .flatMap(([, { entity }]) => (entity?.type === 'AUTHORIZATION' ? entity.value : []))
+    return this.authorizations
       .flatMap(({ resourceType, resourceId, permissionTypes }) =>
         permissionTypes.map((each) => `${resourceType} ${resourceId} ${each}`),
       )
@@ -91,3 +110,37 @@ it('revokes a process that was granted by name beside all processes', () => {
     ['clerk *'],
   ]);
 });
+
+it('revokes a role whose authorizations were edited, and leaves what was added by hand', () => {
+  const roles = granted(['clerk', 'process a', 'process b']);
+  roles.edit('a', []);
+  roles.edit('b', ['READ_PROCESS_DEFINITION', 'CANCEL_PROCESS_INSTANCE']);
+
+  expect(roles.change('REVOKE', 'clerk', ['*'])).toEqual(['process a', 'process b']);
+  expect([roles.assigned, roles.permissions]).toEqual([[], ['PROCESS_DEFINITION b CANCEL_PROCESS_INSTANCE']]);
+});
+
+it.each([
+  ['GRANT', 'process b', 'CREATE'],
+  ['REVOKE', 'process a', 'DELETE'],
+])(
+  'lets a sender %s a role for the %s only with the permission to %s authorizations',
+  (intent, scope, needed) => {
+    const roles = granted(['clerk', 'process a']);
+    const changeWith = (permissions: readonly string[]) => {
+      const AUTHORIZATION = Object.fromEntries(
+        permissions.map((each) => [each, { resourceIds: ['*'], properties: [] }]),
+      );
+      const given = { kind: 'granted', grants: { AUTHORIZATION }, username: 'ann', groups: [] };
+      roles.sender = { kind: 'user', name: 'ann', permissions: given };
+      return roles.change(intent, 'clerk', [scope]);
+    };
+
+    changeWith(['CREATE', 'UPDATE', 'DELETE'].filter((each) => each !== needed));
+    expect([roles.responses.at(-1).rejectionType, roles.assigned]).toEqual([
+      'FORBIDDEN',
+      ['clerk process a'],
+    ]);
+    expect(changeWith([needed])).toEqual([scope]);
+  },
+);

@@ -166,3 +166,22 @@ test('a client that waits for the result is told of the ban', () => {
 
   expect(scene.responses.at(-1).reason).toContain('it is banned');
 });
+
+test('banned callers end also if their termination needs further batches', () => {
+  const caller = (id: string, called: string) =>
+    `process ${id}\n start: startEvent\n call: callActivity calls=${called}\n f: start -> call`;
+  const models = [
+    'process c listeners=cancel:tidy\n start: startEvent\n work: serviceTask type=t\n f: start -> work',
+    caller('b', 'c'),
+    caller('a', 'b'),
+  ];
+  const scene = new InstanceScene(models, { limits: { maxBatchBytes: 8_000 } });
+  const root = scene.start('a');
+  scene.ban(root);
+  scene.cancel(root);
+
+  scene.send('JOB', 'COMPLETE', scene.rows('jobs')[0].key, {});
+
+  expect(scene.written('CONTINUE_TERMINATING_ELEMENT')).toMatchObject([{ bpmnProcessId: 'a' }]);
+  scene.assertNothingIsLeft();
+});
