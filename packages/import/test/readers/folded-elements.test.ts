@@ -1,5 +1,6 @@
 // The element instances and tokens that the reader folds from exported records equal those of the engine that wrote them.
 import { NO_KEY } from '@grevy/protocol';
+import { tableTest } from '@grevy/test-support/cases/quick-and-long';
 import { InstanceScene } from '@grevy/test-support/engine/instance-scene';
 import { expect, test } from 'vitest';
 import { readRecords } from '../../src/index.js';
@@ -7,8 +8,8 @@ import { contentOf } from './readings.js';
 
 const JOB = 'serviceTask type=t';
 const FAILS = 'out.x="=assert(1, false)"';
-const modelOf = (lines: string) =>
-  `process p\n start: startEvent\n f: start -> e\n${lines.replaceAll(';', '\n')}`;
+const modelOf = (lines: string, attributes = '') =>
+  `process p ${attributes}\n start: startEvent\n f: start -> e\n${lines.replaceAll(';', '\n')}`;
 const forked = (type: string) =>
   `e: parallelGateway; a: ${JOB}; b: ${JOB}; join: ${type}Gateway; next: ${JOB}
   f1: e -> a; f2: e -> b; fromA: a -> join; fromB: b -> join; f3: join -> next`;
@@ -32,16 +33,18 @@ const activate = (elementId: string) =>
 const terminateJob = modify((scene) => ({
   terminateInstructions: [{ elementInstanceKey: scene.rows('jobs')[0].elementInstanceKey, elementId: '' }],
 }));
-const migrate = (lines: string, renamed: object) => (scene: InstanceScene, key: number) =>
-  scene.send('PROCESS_INSTANCE_MIGRATION', 'MIGRATE', key, {
-    processInstanceKey: key,
-    targetProcessDefinitionKey: scene.deployModel(modelOf(lines)),
-    mapsEqualIds: true,
-    mappingInstructions: Object.entries(renamed).map(([sourceElementId, targetElementId]) => ({
-      sourceElementId,
-      targetElementId,
-    })),
-  });
+const migrate =
+  (lines: string, renamed: object, attributes = '') =>
+  (scene: InstanceScene, key: number) =>
+    scene.send('PROCESS_INSTANCE_MIGRATION', 'MIGRATE', key, {
+      processInstanceKey: key,
+      targetProcessDefinitionKey: scene.deployModel(modelOf(lines, attributes)),
+      mapsEqualIds: true,
+      mappingInstructions: Object.entries(renamed).map(([sourceElementId, targetElementId]) => ({
+        sourceElementId,
+        targetElementId,
+      })),
+    });
 
 const summaryOf = (instance) => {
   const {
@@ -53,6 +56,7 @@ const summaryOf = (instance) => {
     terminatedChildren,
     activeSequenceFlows,
     interruptingElementId,
+    startedListeners,
   } = instance;
   return {
     key,
@@ -63,8 +67,15 @@ const summaryOf = (instance) => {
     terminatedChildren,
     activeSequenceFlows,
     interruptingElementId,
+    startedListeners,
   };
 };
+
+function expectElementsOfEngine(scene: InstanceScene, content): void {
+  const byKey = (one, other) => one.key - other.key;
+  const stored = [...scene.state.elementInstances.entries()].map(([, instance]) => summaryOf(instance));
+  expect(content.entries('ELEMENT_INSTANCE').map(summaryOf).toSorted(byKey)).toEqual(stored.toSorted(byKey));
+}
 
 const LOOP = `e: ${JOB} loop.inputCollection="=[1,2,3]"`;
 const INTERRUPTED = `${forked('parallel')}; ${handler(true)}`;
@@ -110,9 +121,7 @@ test.each([
 ])('given %s', async (_, lines, steps, tokens) => {
   const { scene, content } = await readAfter(lines, steps);
 
-  const byKey = (one, other) => one.key - other.key;
-  const stored = [...scene.state.elementInstances.entries()].map(([, instance]) => summaryOf(instance));
-  expect(content.entries('ELEMENT_INSTANCE').map(summaryOf).toSorted(byKey)).toEqual(stored.toSorted(byKey));
+  expectElementsOfEngine(scene, content);
   expect(content.entries('WAITING_TOKENS').map(({ sequenceFlowId }) => sequenceFlowId)).toEqual(tokens);
 });
 
@@ -157,11 +166,100 @@ test('given a business ID that was assigned later, then the instance has it', as
   expect(process.value).toMatchObject({ elementId: 'p', businessId: 'A-1' });
 });
 
-async function readAfter(lines: string, steps) {
-  const scene = new InstanceScene([modelOf(lines)]);
-  const key = scene.start('p');
+const startAt = (...ids: string[]) => ({ startInstructions: ids.map((elementId) => ({ elementId })) });
+const cancel = (scene: InstanceScene, key: number) => scene.cancel(key);
+const RACE = `e: parallelGateway; g: e -> race; quick: e -> join; race: eventBasedGateway; join: parallelGateway
+  told: intermediateCatchEvent onMessage=m correlationKey='="k"' ${FAILS}; late: intermediateCatchEvent timeDuration=P1D
+  g1: race -> told; g2: race -> late; slow: told -> join`;
+const NESTED = `e: subProcess {; begin: startEvent; g: begin -> a; a: ${JOB}; b: ${JOB}; }`;
+
+tableTest([
+  ['a start at a join that waits', forked('parallel'), [], startAt('join', 'a'), ['fromB']],
+  ['a start at a join that has fired', forked('parallel'), [complete('a')], startAt('a', 'join'), []],
+  ['a start at a join alone', forked('parallel'), [], startAt('join'), []],
+  [
+    'a token on a renamed flow',
+    forked('parallel'),
+    [complete('a'), migrate(forked('parallel').replace('fromA', 'new'), { fromA: 'new' })],
+    {},
+    ['new'],
+  ],
+  ['an event that has won a race beside a token', RACE, [publish], {}, ['quick']],
+  ['an event sub-process that a client has activated', INTERRUPTED, [activate('handler')], {}, []],
+  ['an element that a client has activated in a sub-process', NESTED, [activate('b')], {}, []],
+])('given %s', async (_, lines, steps, creation, tokens) => {
+  const { scene, content } = await readAfter(lines, steps, creation);
+
+  expectElementsOfEngine(scene, content);
+  expect(content.entries('WAITING_TOKENS').map(({ sequenceFlowId }) => sequenceFlowId)).toEqual(tokens);
+  expect(content.kinds).toEqual([]);
+});
+
+test('given a cancellation during the start listeners, then only the cancel listener counts', async () => {
+  const { content } = await readAfter(
+    `e: ${JOB}`,
+    [complete('p'), cancel],
+    {},
+    'listeners=start:a,start:b,cancel:c',
+  );
+
+  expect(content.entries('ELEMENT_INSTANCE')).toMatchObject([
+    { state: 'ELEMENT_TERMINATING', startedListeners: 1 },
+  ]);
+});
+
+tableTest([[{}], [startAt('a', 'b')]])(
+  'given the creation %j with runtime instructions, then a migration renames them',
+  async (creation) => {
+    const runtimeInstructions = ['next', 'b'].map((afterElementId) => ({
+      type: 'TERMINATE_PROCESS_INSTANCE',
+      afterElementId,
+    }));
+    const renaming = migrate(forked('parallel').replaceAll('next', 'last'), { next: 'last' });
+
+    const { content } = await readAfter(forked('parallel'), [renaming], { ...creation, runtimeInstructions });
+
+    expect(content.entries('ELEMENT_INSTANCE')[0].terminateAfterElementIds).toEqual(['last', 'b']);
+  },
+);
+
+tableTest([
+  ['platform=8.3', 'platform=8.5', LOOP, ['migrated-loop']],
+  ['platform=8.3', 'platform=8.4', LOOP, []],
+  ['platform=8.5', 'platform=8.6', LOOP, []],
+  ['platform=8.3', 'platform=8.5', LOOP.replace('3', '4'), []],
+])(
+  'given a loop that is migrated from %s to %s with %s, then the findings are %j',
+  async (from, to, target, kinds) => {
+    const { content } = await readAfter(LOOP, [migrate(target, {}, to)], {}, from);
+
+    expect(content.kinds).toEqual(kinds);
+  },
+);
+
+test('given a parallel gateway whose activation the records do not explain, then that is a finding', async () => {
+  const { scene } = await readAfter(forked('parallel'), [], startAt('join'));
+
+  const content = await read(
+    scene.records.filter(({ valueType }) => valueType !== 'PROCESS_INSTANCE_CREATION'),
+  );
+
+  expect(content.kinds).toEqual(['unseen-state']);
+});
+
+/** @param attributes those of the process */
+async function readAfter(lines: string, steps, creation = {}, attributes = '') {
+  const scene = new InstanceScene([modelOf(lines, attributes)]);
+  const created = scene.send('PROCESS_INSTANCE_CREATION', 'CREATE', NO_KEY, {
+    bpmnProcessId: 'p',
+    ...creation,
+  });
+  const key = created.record.value.processInstanceKey;
   for (const step of steps) expect(step(scene, key).reason).toBeUndefined();
-  const { records } = scene;
+  return { scene, content: await read(scene.records) };
+}
+
+function read(records) {
   const source = {
     partitions: [{ partitionId: 1, lastPosition: records.at(-1).position }],
     async *read() {
@@ -170,5 +268,5 @@ async function readAfter(lines: string, steps) {
     findings: () => [],
     close: () => undefined,
   };
-  return { scene, content: await contentOf(readRecords(source, {})) };
+  return contentOf(readRecords(source, {}));
 }

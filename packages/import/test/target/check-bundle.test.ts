@@ -5,6 +5,7 @@ import { taskProcess } from '@grevy/test-support/models/task-process';
 import { expect, it } from 'vitest';
 import { checkBundle } from '../../src/target/check/check-bundle.js';
 import { allFindingsOf } from '../../src/target/check/check-report.js';
+import { ServerError } from '../../src/target/server-connection.js';
 import { bundleOf, hierarchy, startLock, statusOf } from './small-import.js';
 
 const ORDER = { bpmnProcessId: 'order', version: 1, processDefinitionKey: makeKey(1, 999) };
@@ -61,13 +62,38 @@ const UNCOUNTED = finding('uncounted-instances', 'derived');
 const EMPTY = { hold: null, bundleId: null, isEmpty: true };
 const OF_TENANT = { lists: { resources: [definition(undefined, 'north')], hierarchies: [] } };
 
-function check({ tenants, lists = {}, source = [], partitions = [EMPTY, EMPTY], ...options }) {
+const member = (memberType: string, memberId: string, containerType: string, containerId: string) => ({
+  type: 'MEMBERSHIP',
+  value: { memberType, memberId, containerType, containerId },
+});
+const withIdentity = (...identity: object[]) => ({ lists: { ...OF_TENANT.lists, identity }, tenants: [] });
+
+function clusterVariable(value: unknown) {
+  return VALUE_TYPES.CLUSTER_VARIABLE.value.create({
+    name: 'limit',
+    scope: 'GLOBAL',
+    value: JSON.stringify(value),
+  });
+}
+
+/** @param found the results of the server's searches, by their paths */
+function check({ tenants, lists = {}, source = [], partitions = [EMPTY, EMPTY], found = {}, ...options }) {
   const bundle = bundleOf({ resources: [definition()], hierarchies: [instance()], ...lists }, source);
-  const security = { checksTenants: tenants !== undefined, ownMemberships: [], username: 'ada', tenants };
+  const security = {
+    checksTenants: tenants !== undefined,
+    ownMemberships: [{ containerType: 'GROUP', containerId: 'staff' }],
+    storesUsers: true,
+    username: 'ada',
+    tenants,
+  };
   const server = {
     json: async (_method: string, path: string) =>
-      path === IMPORT_PATHS.status ? statusOf(...partitions) : security,
-    search: async () => [],
+      path === IMPORT_PATHS.status ? statusOf(...partitions) : { ...security, items: [] },
+    search: async (path: string) => found[path.split('?')[0]] ?? [],
+    async send({ path }) {
+      const missing = path.endsWith('=known') ? "Document with id 'none'" : "Document store with id 'other'";
+      throw new ServerError(`${missing} does not exist`, 404, 'NOT_FOUND');
+    },
   };
   return checkBundle(bundle, server, { nowMs: 0, ...options });
 }
@@ -105,6 +131,31 @@ it.each([
   ['a skipped start lock', [], { lists: { messages: [startLock(7)] }, skip: new Set([makeKey(1, 7)]) }],
   ['a tenant of the caller', [], { ...OF_TENANT, tenants: [{ tenantId: 'north' }] }],
   ['another tenant', ['tenant-access'], { ...OF_TENANT, tenants: [{ tenantId: 'south' }] }],
+  ['a membership of the caller', [], withIdentity(member('USER', 'ada', 'TENANT', 'north'))],
+  ['a membership of somebody else', ['tenant-access'], withIdentity(member('USER', 'bo', 'TENANT', 'north'))],
+  [
+    'a group that is named like the tenant',
+    ['tenant-access'],
+    withIdentity(member('USER', 'ada', 'GROUP', 'north')),
+  ],
+  [
+    "a membership through a role of the caller's group",
+    [],
+    withIdentity(member('ROLE', 'boss', 'TENANT', 'north'), member('GROUP', 'staff', 'ROLE', 'boss')),
+  ],
+  [
+    'only imported administrators',
+    ['no-administrator'],
+    { lists: { identity: [member('USER', 'bo', 'ROLE', 'admin')] } },
+  ],
+  [
+    'an administrator on the server',
+    [],
+    {
+      lists: { identity: [member('USER', 'bo', 'ROLE', 'admin')] },
+      found: { '/roles/search': [{ roleId: 'admin' }], '/roles/admin/users/search': [{ username: 'ada' }] },
+    },
+  ],
   ['a server without tenants', ['multi-tenancy-disabled'], OF_TENANT],
   ['no count of the source', ['uncounted-instances'], { source: [UNCOUNTED] }],
   ['the right count and a gap', ['lost'], { source: [UNCOUNTED, LOST], runningInstances: 1 }],
@@ -129,4 +180,29 @@ it('names each reason and each key to skip once, also without a server', async (
   const findings = allFindingsOf(await checkBundle(bundle, undefined, { nowMs: 0 }));
 
   expect(findings).toMatchObject([{ reasons: [LOST.reason], keys: [keyToText(ROOT_KEY)] }]);
+});
+
+it('says which entry the server has with another value', async () => {
+  const found = { '/cluster-variables/search': [{ ...clusterVariable(2), metadata: {} }] };
+
+  const report = await check({ lists: { clusterVariables: [clusterVariable(1)] }, found });
+
+  expect(allFindingsOf(report)).toMatchObject([
+    {
+      kind: 'cluster-variable',
+      verdict: 'derived',
+      reasons: ["cluster variable 'limit': The server has it with another value."],
+    },
+  ]);
+});
+
+it.each([
+  ['known', []],
+  ['other', ["Document store with id 'other' does not exist."]],
+])('given a document of the store "%s", the check finds %j', async (storeId, reasons) => {
+  const documents = [{ reference: { storeId, documentId: 'd' }, content: Buffer.of() }];
+
+  const report = await check({ lists: { documents } });
+
+  expect(allFindingsOf(report).flatMap((each) => each.reasons)).toEqual(reasons);
 });
