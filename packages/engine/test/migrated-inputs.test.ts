@@ -15,6 +15,8 @@ describe('the jobs of a loop that are created anew', () => {
     [`${EACH} in.x="=a"`, `${EACH} in.x="=b"`, { x: 'B' }, { x: 'B' }],
     [NAMED, `${NAMED} in.x="=i + a"`, { i: 'i', x: 'iA' }, { i: 'j', x: 'jA' }],
     [`${NAMED} in.i="=a"`, NAMED, { i: 'i' }, { i: 'j' }],
+    [`${NAMED} in.i="=a"`, `${NAMED} in.i="=a" in.x="=b"`, { i: 'A', x: 'B' }, { i: 'A', x: 'B' }],
+    [`${EACH} in.x="=i"`, `${NAMED} in.x="=i"`, { i: 'i', x: 'i' }, { i: 'j', x: 'j' }],
     [`${EACH} in.loopCounter="=0"`, EACH, {}, {}],
     [
       `${NAMED} in.loopCounter="=loopCounter + 10"`,

@@ -132,8 +132,8 @@ it.each([
   ],
   [
     'an input with a secret that has become null',
-    'e: serviceTask type=work in.url="=removed + camunda.secrets.KEY"',
-    [{}, { elementId: 'e', variables: '{"url":"2camunda.secrets.KEY"}' }],
+    `${SECRET} in.x="=removed + camunda.secrets.KEY"`,
+    [{}, { elementId: 'e', variables: '{"url":"1camunda.secrets.KEY","x":"2camunda.secrets.KEY"}' }],
     'no longer evaluates',
   ],
   [
@@ -144,8 +144,8 @@ it.each([
   ],
   [
     'an input that fails beside a secret',
-    `${SECRET} in.x="=assert(total, total > 1)"`,
-    [{}, { elementId: 'e', variables: '{"url":"1camunda.secrets.KEY","x":2}' }],
+    `${SECRET} in.x="=assert(total, total > 1)" listeners=start:l`,
+    [{}, { elementId: 'e', phase: 'START_LISTENERS', variables: '{"url":"1camunda.secrets.KEY","x":2}' }],
     'no longer evaluates',
   ],
 ])('is rejected as a whole for %s, also in a dry run', (_, model, elements, text) => {

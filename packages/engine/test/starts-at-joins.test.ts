@@ -73,6 +73,15 @@ describe.each(['parallelGateway', 'inclusiveGateway'])('a %s', (gateway) => {
   });
 });
 
+it('waits in a sub-process for a branch that lies on a loop', () => {
+  const body = `first: startEvent\n f0: first -> fork\n ${branches('inclusiveGateway')}\n${LOOP}`;
+  const { scene, jobTypes } = startedAt(`sub: subProcess {\n${body}\n}`, 'join a');
+  expect(jobTypes()).toEqual(['a']);
+  expect(scene.written('SEQUENCE_FLOW_TAKEN')).toMatchObject([
+    { elementId: 'fromB', flowScopeKey: scene.rows('elementInstances')[1].key },
+  ]);
+});
+
 it('does not wait for another instruction in an ad-hoc sub-process, which runs by itself', () => {
   const { createdIds, jobTypes } = startedAt(
     `tools: adHocSubProcess {\n${branches('parallelGateway')}\n}`,
