@@ -1,6 +1,7 @@
 // The API /v2 in front of three brokers: every gateway knows all partitions, and history survives the loss of a leader.
-import { expect } from 'vitest';
+import { expect, onTestFinished } from 'vitest';
 import { leaderOf, topologyOf } from '@grevy/test-support/cluster/seen-topology';
+import { GatewayCalls } from '@grevy/test-support/gateway/gateway-calls';
 import { chargeProcess } from '@grevy/test-support/models/charge-process';
 import { send } from '@grevy/test-support/rest/rest-calls';
 import type { RunningServer } from '@grevy/test-support/server/running-server';
@@ -19,10 +20,19 @@ async function searchInstances(server: RunningServer, body: object) {
 const operationAt = async (server: RunningServer, key: string) =>
   (await send(server, 'GET', `/batch-operations/${key}`)).body;
 
+function callsTo({ address }: RunningServer): GatewayCalls {
+  const calls = new GatewayCalls(address);
+  onTestFinished(() => calls.close());
+  return calls;
+}
+
 export const history: Feature = {
   name: 'searches, counts, exports and batch operations know the instances of all partitions',
 
-  async before({ cluster, gateway, calls }) {
+  async before({ cluster, startGateway }) {
+    const gateway = await startGateway({});
+    const calls = callsTo(gateway);
+    await expect.poll(async () => (await topologyOf(calls)).leaders.size, EVENTUALLY).toBe(PARTITIONS);
     const content = Buffer.from(chargeProcess('invoices'));
     await calls.call('DeployResource', { resources: [{ name: 'invoices.bpmn', content }] });
     const keys: string[] = [];
@@ -59,15 +69,16 @@ export const history: Feature = {
     const begun = await send(gateway, 'POST', '/process-instances/cancellation', { body: { filter } });
     const { batchOperationKey } = begun.body;
     await expect.poll(() => operationAt(gateway, batchOperationKey), EVENTUALLY).toMatchObject(DONE);
-    return batchOperationKey;
+    return { gateway, batchOperationKey };
   },
 
   /** The other brokers know the cancelled instances, before and after partition 1 has a new leader. */
-  async after({ gateway, survivor, lost, calls }, batchOperationKey) {
+  async after({ survivor, lost }, { gateway, batchOperationKey }) {
     const endedAt = async (server: RunningServer) =>
       (await searchInstances(server, { filter: { ...filter, state: 'TERMINATED' } })).page.totalItems;
     for (const server of [gateway, survivor]) expect(await endedAt(server)).toBe(INSTANCES);
 
+    const calls = callsTo(gateway);
     await expect.poll(async () => leaderOf(await topologyOf(calls), 1), EVENTUALLY).not.toBe(lost);
     for (const server of [gateway, survivor]) {
       expect(await endedAt(server)).toBe(INSTANCES);

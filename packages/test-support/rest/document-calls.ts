@@ -10,11 +10,17 @@ export interface Reference {
   readonly metadata: Record<string, unknown>;
 }
 
-export function upload(server: Server, content: string | Buffer, metadata?: object, query = '') {
+export function upload(
+  server: Server,
+  content: string | Buffer,
+  metadata?: object,
+  query = '',
+  headers = {},
+) {
   const body = new FormData();
   body.append('file', new Blob([content], { type: 'text/plain' }), 'note.txt');
   if (metadata !== undefined) body.append('metadata', JSON.stringify(metadata));
-  return fetch(`http://${server.restAddress}/v2/documents${query}`, { method: 'POST', body });
+  return fetch(`http://${server.restAddress}/v2/documents${query}`, { method: 'POST', body, headers });
 }
 
 export async function uploaded(...given: Parameters<typeof upload>): Promise<Reference> {
@@ -28,8 +34,8 @@ export function pathOf({ documentId, storeId, contentHash }: Reference, below = 
   return `/documents/${encodeURIComponent(documentId)}${below}?storeId=${storeId}&contentHash=${contentHash}`;
 }
 
-export function download(server: Server, reference: Reference): Promise<Response> {
-  return fetch(`http://${server.restAddress}/v2${pathOf(reference)}`);
+export function download(server: Server, reference: Reference, headers = {}): Promise<Response> {
+  return fetch(`http://${server.restAddress}/v2${pathOf(reference)}`, { headers });
 }
 
 /** Compares without printing megabytes. */

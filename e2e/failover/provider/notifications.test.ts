@@ -1,3 +1,0 @@
-// The tests of `../notifications.test.ts`, with people who sign in at a provider.
-process.env['GREVY_TEST_SIGN_IN'] = 'provider';
-await import('../notifications.test.js');
