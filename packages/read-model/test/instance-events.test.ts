@@ -2,7 +2,7 @@
 import { NO_KEY } from '@grevy/protocol';
 import { describe, expect, it } from 'vitest';
 import { MAX_CHANGED_PARTS_OF_LIST, MAX_VARIABLES_OF_EVENT } from '../src/limits.js';
-import { Case, JOB, modelOf, RECEIVE, WAIT } from './support/case.js';
+import { Case, JOB, lineOf, modelOf, RECEIVE, WAIT } from './support/case.js';
 
 describe('a job', () => {
   it('has its result, and its inputs only among all steps', () => {
@@ -71,6 +71,25 @@ it('says which error has ended a called instance, and has its copies among all s
   expect(instance.lines()).toContain('child ended with the error E1');
   expect(instance.lines(true)).toContain('child was started | x=1');
 });
+
+it.each(['error=E1', 'escalation=E1'])(
+  'does not call an end event with %s canceled without its model',
+  (definition) => {
+    const call = `callActivity calls=child; caught: boundaryEvent attachedTo=a ${definition}
+    process child; begin: startEvent; fail: endEvent ${definition}; g: begin -> fail`;
+    const { items } = new Case([call]).edit('DELETE FROM resources').page({ allSteps: true });
+
+    const unknown = items.filter(({ kind }) => kind.endsWith('OUTCOME_UNKNOWN'));
+
+    expect(unknown.map(lineOf)).toEqual([
+      'fail ended in a gap of the history',
+      'child ended in a gap of the history',
+    ]);
+    expect(unknown[0].text).toBe(
+      'The model has been deleted, so it is unknown whether the event has thrown.',
+    );
+  },
+);
 
 describe('people', () => {
   it('are named for what they do to an instance', () => {

@@ -87,7 +87,7 @@ const instanceEvent = object({
   messageName: nullable(text),
   signalName: nullable(text),
   errorCode: nullable(text),
-  /** The first line of an error message, the description in the audit log, or why a message was missed. */
+  /** The first line of an error message, the description in the audit log, or why a message was missed or an outcome is unknown. */
   text: nullable(text),
   /** How often the job had failed by then. */
   failures: nullable(integer),

@@ -57,6 +57,8 @@ const THROW_EVENT = `SELECT definition, elementId FROM elementInstances e CROSS 
     AND NOT EXISTS (SELECT 1 FROM jobs WHERE instance = e.instance AND elementInstance = e.key AND state <> ${JOB_STATES.indexOf('COMPLETED')})
     AND NOT EXISTS (SELECT 1 FROM incidents WHERE instance = e.instance AND elementInstance = e.key AND coalesce(until + 1, e.until) >= e.until)`;
 
+const WITHOUT_MODEL = 'The model has been deleted, so it is unknown whether the event has thrown.';
+
 const LAST_ELEMENT = 'SELECT max(key) AS key FROM elementInstances WHERE instance = ? AND scope IS NULL';
 
 const AWAITED_ELEMENT = `SELECT m.id FROM messageSubscriptions s INDEXED BY messageSubscriptionsByInstance
@@ -202,6 +204,8 @@ export class EventSources implements Record<
     if (found.state !== COMPLETED) {
       // The scope that catches an error or an escalation terminates the event that has thrown it.
       const thrown = this.#thrownAt(elementInstance);
+      if (thrown?.kind === 'unknown')
+        return { kind: 'ELEMENT_OUTCOME_UNKNOWN', elementInstance, text: WITHOUT_MODEL };
       if (thrown?.kind === 'error') return { kind: 'ERROR_THROWN', elementInstance, errorCode: thrown.code };
       return { kind: thrown === undefined ? 'ELEMENT_CANCELED' : 'ESCALATION_THROWN', elementInstance };
     }
@@ -239,6 +243,7 @@ export class EventSources implements Record<
     // An error that leaves a called instance terminates it.
     const elementInstance = parent === null ? null : elementBy(LAST_ELEMENT);
     const thrown = this.#thrownAt(elementInstance);
+    if (thrown?.kind === 'unknown') return { kind: 'INSTANCE_OUTCOME_UNKNOWN', text: WITHOUT_MODEL };
     return thrown?.kind === 'error' ? { ...canceled, elementInstance, errorCode: thrown.code } : canceled;
   }
 

@@ -6,7 +6,10 @@ import { fileOf } from '../definition-resource.js';
 
 export type Thrown =
   /** The code is null if an expression computes it. */
-  { readonly kind: 'error'; readonly code: string | null } | { readonly kind: 'escalation' };
+  | { readonly kind: 'error'; readonly code: string | null }
+  | { readonly kind: 'escalation' }
+  /** The model has been deleted. */
+  | { readonly kind: 'unknown' };
 
 export class ThrownEvents {
   /** By definition. */
@@ -14,13 +17,14 @@ export class ThrownEvents {
 
   constructor(private readonly database: Database) {}
 
-  /** Undefined if the event throws neither an error nor an escalation, or if its model has been deleted. */
+  /** Undefined if the event throws neither an error nor an escalation. */
   of(definition: number, elementId: string): Thrown | undefined {
     let model = this.#models.get(definition);
     if (model === undefined) {
       const file = fileOf(this.database, definition);
-      const parsed = file && parseXml(file);
-      model = new Map(parsed?.ok === true ? thrownIn(parsed.document.root, parsed.document.root) : []);
+      if (file === undefined) return { kind: 'unknown' };
+      const parsed = parseXml(file);
+      model = new Map(parsed.ok ? thrownIn(parsed.document.root, parsed.document.root) : []);
       this.#models.set(definition, model);
     }
     return model.get(elementId);

@@ -91,6 +91,11 @@ function isSupported(event: Item, history: History): boolean {
     signalName === null ||
     (scopes.some(({ value }) => value.elementId === elementId && value.bpmnEventType === 'SIGNAL') &&
       history.eventsOf('SIGNAL').some(({ value }) => value.signalName === signalName));
+  // Only an outcome that is unknown because of a deleted model has a text.
+  if (textIn(event['kind']).endsWith('_OUTCOME_UNKNOWN') && event['text'] !== null)
+    return recordsOf(history, 'PROCESS_INSTANCE', instance).some(
+      ({ intent, value }) => intent === 'ELEMENT_TERMINATED' && history.isDeleted(value.processDefinitionKey),
+    );
   switch (textIn(event['kind'])) {
     case 'INSTANCE_STARTED':
       return hasSignal && at('PROCESS_INSTANCE', 'ELEMENT_ACTIVATING').some(isOwn);
@@ -101,7 +106,7 @@ function isSupported(event: Item, history: History): boolean {
     case 'ELEMENT_COMPLETED':
       return hasSignal && ended('COMPLETED').length > 0;
     case 'ELEMENT_CANCELED':
-      return ended('TERMINATED').some((scope) => !isThrowing(scope) || isModelDeleted(scope, history));
+      return ended('TERMINATED').some((scope) => !isThrowing(scope));
     case 'ESCALATION_THROWN':
       return ended('TERMINATED').some(hasThrown('ESCALATION'));
     case 'ERROR_THROWN':
@@ -155,10 +160,6 @@ function isSupported(event: Item, history: History): boolean {
         ({ recordType, timestamp }) => recordType === 'COMMAND' && dateOf(timestamp) === date,
       );
   }
-}
-
-function isModelDeleted({ value }: Scope, history: History): boolean {
-  return history.isDeleted(value.processDefinitionKey);
 }
 
 function wasSent(
