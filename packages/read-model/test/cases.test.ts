@@ -88,3 +88,12 @@ it('takes the matches of several read models in turns', async () => {
   expect(keysIn(await CASES.merge(queryOf('', { limit: 3 }), shards))).toEqual([['a1', 'b1', 'a2'], false]);
   expect(keysIn(await CASES.merge(queryOf(''), shards))).toEqual([['a1', 'b1', 'a2', 'a3'], true]);
 });
+
+it('finds a case by a name that is stored with escapes', { tags: 'long' }, () => {
+  database.exec(
+    `SAVEPOINT named; UPDATE variables SET value = '"Ren\\u00e9e \\"Bo\\""' WHERE instance = ${makeKey(1, 4)} AND name = 1`,
+  );
+  const found = cases(database, queryOf('renée'), FULL_ACCESS);
+  database.exec('ROLLBACK TO named; RELEASE named');
+  expect(found.items).toMatchObject([{ key: keyOf(0), caseName: 'Renée "Bo"' }]);
+});

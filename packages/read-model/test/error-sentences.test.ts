@@ -130,3 +130,8 @@ it('does not take a string that was cut off for a sentence', () => {
     splitAtSentences('{"body":{"errors":{"iban":"is not DE02', new MaskedNames(['iban'])).sentences,
   ).toEqual([]);
 });
+
+it('hides the sentences of an error in a variable that is masked as a whole', () => {
+  const { values } = maskedWith(errorWith({ errors: { iban: ['is not valid'] } }), ['error', 'iban']);
+  expect(values.hideIn('400: is not valid')).toBe('400: (hidden)');
+});

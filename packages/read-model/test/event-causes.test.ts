@@ -248,3 +248,42 @@ it.each([
   const instance = new Case([`${loop}; process child; begin: startEvent`]);
   expect(instance.page({ limit: 1 }).omissions).toEqual(omissions);
 });
+
+it('gives a value that the start event of a subprocess has mapped to that event, and not to the start of the instance', () => {
+  const instance = new Case([`subProcess {; s: startEvent out.x="=1"; w: ${WAIT}; g: s -> w; }`]);
+  const withValues = instance.page({ allSteps: true }).items.filter(({ variables }) => variables.length > 0);
+  expect(withValues.map(lineOf)).toEqual(['Reached s | x=1']);
+});
+
+it('names the person whose cancellation was accepted, and not the one whose request was rejected', () => {
+  const instance = new Case([JOB]);
+  instance.command('PROCESS_INSTANCE', 'CANCEL', {}, 'ada');
+  instance.engine.sender = { kind: 'user', name: 'eve' };
+  expect(instance.engine.send('PROCESS_INSTANCE', 'CANCEL', keyFromText(instance.key), {}).kind).toBe(
+    'rejected',
+  );
+  expect(instance.lines()).toEqual(['a was canceled', 'ada canceled p']);
+});
+
+it('does not name the target of a modification in a process that the caller may not read', () => {
+  const instance = new Case([WAIT, `${JOB} name=Secret`, WAIT]);
+  const activateInstructions = [{ elementId: 'b', ancestorScopeKey: NO_KEY, variableInstructions: [] }];
+  instance.command('PROCESS_INSTANCE_MODIFICATION', 'MODIFY', { activateInstructions }).work('COMPLETE');
+  instance.command(
+    'PROCESS_INSTANCE_MIGRATION',
+    'MIGRATE',
+    instance.planFor(`process q\n s: startEvent\n a: ${WAIT}\n c: ${WAIT}\n f: s -> a\n g: a -> c`),
+  );
+  const page = instance.page({ allSteps: true }, permitted({ READ_PROCESS_INSTANCE: ['q'] }));
+
+  expect(instance.lines()[0]).toBe('ada moved tokens in q to Secret');
+  expect(JSON.stringify(page)).not.toContain('Secret');
+});
+
+it.each([JOB, 'endEvent messageThrow=sent type=send'])(
+  'still calls a waiting %s canceled after the model has been deleted',
+  (step) => {
+    const instance = new Case([step]).command('PROCESS_INSTANCE', 'CANCEL').edit('DELETE FROM resources');
+    expect(instance.lines(true)).toEqual(expect.arrayContaining(['a was canceled', 'ada canceled p']));
+  },
+);

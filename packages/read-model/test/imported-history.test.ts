@@ -218,3 +218,28 @@ it('shows an instance that was imported in parts as one that came at once', { ta
   expect(imported(2).map(({ length }) => length)).toEqual([1, 3, 2, 3]);
   expect(imported(2)).toEqual(imported());
 });
+
+it(
+  'dates an imported message by its publication, or by the import if that is unknown',
+  { tags: 'long' },
+  () => {
+    const source = new TestCluster(1);
+    source
+      .partition(1)
+      .send('MESSAGE', 'PUBLISH', NO_KEY, { name: 'paid', correlationKey: '1', timeToLive: 2 ** 40 });
+    const state = exportedState(source);
+    const publishedMs = (createdMs: number) => {
+      const messages = state.messages.map(({ type, value }) => ({ type, value: { ...value, createdMs } }));
+      const target = new TestCluster(1);
+      importState(target, { ...state, messages });
+      const scenario = new Scenario();
+      scenario.catchUp(target.journal);
+      const { timestamp } = target.journal.find(({ intent }) => intent === 'MESSAGE_IMPORTED');
+      return [scenario.database.prepare('SELECT publishedMs FROM messages').get().publishedMs, timestamp];
+    };
+
+    expect(publishedMs(5_000)[0]).toBe(5_000);
+    const [ms, importedMs] = publishedMs(0);
+    expect(ms).toBe(importedMs);
+  },
+);

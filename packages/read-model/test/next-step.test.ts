@@ -55,3 +55,18 @@ it.each([
   expect(step.userTasks).toHaveLength(MAX_ITEMS_OF_STEP);
   expect([step.hasMoreItems, mayGrow]).toEqual([hasMoreItems, false]);
 });
+
+it('leaves out a task that the caller may not read, without refusing another named one of theirs', () => {
+  const tasks =
+    'l: userTask native=true assignee=ada; r: userTask native=true assignee=bo; g: a -> l; h: a -> r';
+  const access = permitted(
+    { READ_PROCESS_INSTANCE: ['p'] },
+    { USER_TASK: { READ: { resourceIds: [], properties: ['assignee'] } } },
+  );
+  const { step } = stepOf(
+    new Case([`parallelGateway; ${tasks}`]),
+    { onlyNamed: true, elementIds: ['l', 'r'] },
+    access,
+  );
+  expect(step).toMatchObject({ status: 'USER_TASK', userTasks: [{ elementId: 'l' }] });
+});

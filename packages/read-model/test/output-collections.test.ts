@@ -40,3 +40,26 @@ it('has the whole value after every step, across restarts, and writes one row fo
   completeItems(driver, 3);
   expectInStep();
 });
+
+it('invents no list from an item after a gap in the history has lost the list', { tags: 'long' }, () => {
+  const database = openDatabase(':memory:');
+  onTestFinished(() => database.close());
+  const driver = startLongLoop(130);
+  const project = () => {
+    const projection = new Projection(database, 1);
+    for (const record of driver.records) projection.apply(record);
+    projection.write();
+  };
+  const [, { key }] = [...driver.state.variables.entries()].find(([, { name }]) => name === 'results');
+  completeItems(driver, 100);
+  project();
+  database.exec(`DELETE FROM variables WHERE key = ${key}; DELETE FROM largeValues; DELETE FROM listItems`);
+
+  completeItems(driver, 1);
+  project();
+
+  expect(driver.records.findLast((record) => record.key === key).intent).toBe('ITEM_UPDATED');
+  expect(
+    database.prepare('SELECT 1 FROM variables WHERE key = ? UNION ALL SELECT 1 FROM listItems').all(key),
+  ).toEqual([]);
+});

@@ -3,6 +3,7 @@ import { keyFromText } from '@grevy/protocol';
 import { modelToXml } from '@grevy/test-support/models/model-language';
 import { Scenario } from '@grevy/test-support/read-model/scenario';
 import { describe, expect, it } from 'vitest';
+import { MAX_RESTARTED_ELEMENTS } from '../src/limits.js';
 import { Case, modelOf } from './support/case.js';
 
 it.each([
@@ -204,4 +205,20 @@ describe('a source', { tags: 'long' }, () => {
       values.map((value) => ({ name: 'secret', value, origin: 'restart', isInitial: 0 })),
     );
   });
+});
+
+it.each([
+  [MAX_RESTARTED_ELEMENTS, null],
+  [
+    MAX_RESTARTED_ELEMENTS + 1,
+    `It had more than ${MAX_RESTARTED_ELEMENTS} active elements (MAX_RESTARTED_ELEMENTS).`,
+  ],
+])('says whether %i active elements are too many', { tags: 'long' }, (count, gap) => {
+  const instance = new Case([JOB]).command('PROCESS_INSTANCE', 'CANCEL');
+  // The process and the original of the copied task are elements too.
+  instance.edit(`WITH RECURSIVE copies (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM copies WHERE n < ${count - 2})
+    INSERT INTO elementInstances (key, instance, element, type, startedMs, since, state, until, incidents, cardinality)
+    SELECT key + 100 + n, instance, element, type, startedMs, since, state, until, 0, 0 FROM copies, elementInstances WHERE state = 2`);
+  const [source] = instance.ask('restart-source', { processInstanceKey: instance.key, from: 'CANCELLATION' });
+  expect(source.gap).toBe(gap);
 });

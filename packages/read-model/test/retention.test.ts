@@ -8,6 +8,7 @@ import { Cleanup } from '../src/retention/cleanup.js';
 import { openDatabase } from '../src/storage/open-database.js';
 import { TABLE_RULES } from '../src/entities/table-rules.js';
 import { Scenario } from '@grevy/test-support/read-model/scenario';
+import { Case, JOB } from './support/case.js';
 import { wrongCounters } from './support/stored-truth.js';
 
 const DAY_MS = 86_400_000;
@@ -212,5 +213,20 @@ it.each([
     expect(shown(scenario)).toEqual(['audit']);
     stepAfter(DAY_MS + 1);
     expect(shown(scenario)).toEqual([]);
+  },
+);
+
+it(
+  'keeps the audit entries of a removed instance for good if their retention is unlimited',
+  { tags: 'long' },
+  () => {
+    const instance = new Case([JOB]).command('PROCESS_INSTANCE', 'CANCEL');
+    const entries = () => instance.search('audit-logs').items.map(({ operationType }) => operationType);
+    const before = entries();
+
+    cleanUp(instance, { afterEndMs: DAY_MS, ofProcess: {}, auditMs: null }, 1000 * DAY_MS);
+
+    expect(before).toContain('CANCEL');
+    expect([shown(instance), entries()]).toEqual([[], before]);
   },
 );

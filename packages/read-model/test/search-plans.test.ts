@@ -3,7 +3,7 @@
 import { FULL_ACCESS as access, keyToText, makeKey } from '@grevy/protocol';
 import { compared, field } from '@grevy/test-support/read-model/scenario';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { MAX_COUNTED_ROWS } from '../src/limits.js';
+import { MAX_COUNTED_ROWS, MAX_OPTIONAL_TOTAL } from '../src/limits.js';
 import { openDatabase } from '../src/storage/open-database.js';
 import { RequestHandler } from '../src/thread/request-handler.js';
 import { decodeResult } from '../src/thread/decode-result.js';
@@ -60,6 +60,17 @@ it.each([
   [all(startedBefore(9_000), field('businessId', 'B-7')), (n) => n === 7],
   [all(startedBefore(9_000), compared('businessId', like('B-7??'))), (n) => n >= 700 && n < 800],
   [all(startedBefore(300), valueLike('B-*')), (n) => n < 300],
+  [compared('elementId', { operator: '$notIn', value: ['odd', 'other'] }), (n) => !isOdd(n)],
+  [field('hasElementInstanceIncident', false), () => true],
+  [compared('elementInstanceState', { operator: '$neq', value: 'NO_STATE' }), () => true],
+  [
+    all(startedBefore(300), {
+      kind: 'variable',
+      name: 'status',
+      comparison: { operator: '$neq', value: '"paid-7"' },
+    }),
+    (n) => n < 300 && n !== 7,
+  ],
   [valueLike('*aid-*', 'status'), (n) => n <= PAID],
   [valueLike('*en-29*', 'status'), (n) => n >= 29_000 && n < COUNT],
 ])('finds and counts the instances of filter %#', (filter, matches) => {
@@ -68,6 +79,32 @@ it.each([
     keys: expected.slice(0, 5).map(keyOf),
     totalItems: Math.min(expected.length, MAX_COUNTED_ROWS),
     hasMoreTotalItems: expected.length > MAX_COUNTED_ROWS,
+  });
+});
+
+describe('a total that the caller only shows', () => {
+  const optional = (filter, page = { kind: 'offset', from: 0, limit: 5 }) =>
+    search('process-instances', filter, { isTotalOptional: true, page });
+
+  it('stops early, but not before the end of the page', () => {
+    expect(optional(status('"paid-*'))).toMatchObject({
+      totalItems: MAX_OPTIONAL_TOTAL,
+      hasMoreTotalItems: true,
+    });
+    const late = { kind: 'offset', from: MAX_OPTIONAL_TOTAL, limit: 5 };
+    expect(optional(status('"paid-*'), late).totalItems).toBe(MAX_OPTIONAL_TOTAL + 5);
+  });
+
+  it('is exact after a cursor', () => {
+    const filter = status('"paid-1*');
+    const page = { kind: 'after', cursor: optional(filter).endCursor, limit: 5 };
+    const totalItems = numbers.filter((n) => n <= PAID && String(n).startsWith('1')).length;
+    expect(optional(filter, page)).toMatchObject({ totalItems, hasMoreTotalItems: false });
+  });
+
+  it('is exact for the middle of a value, if the variables are cheap to read', () => {
+    const totalItems = numbers.filter((n) => n <= PAID && String(n).endsWith('77')).length;
+    expect(optional(status('*aid-*77"'))).toMatchObject({ totalItems, hasMoreTotalItems: false });
   });
 });
 
