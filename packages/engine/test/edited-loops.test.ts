@@ -31,8 +31,38 @@ describe('the items of failed jobs', () => {
       { 'v[1]': 'x' },
       ['X', 'B'],
     ],
+    ['values that are computed without "for"', '[count(v), sum(v)]', [2, 5], { 'v[1]': 7 }, [2, 12]],
+    ['a list of positions', 'index of(v, 2)', [2, 1, 2], { 'v[2]': 7 }, [1, 3]],
+    ['a flattened list', 'flatten(v)', [[1, 2], 3], { 'v[2]': [8] }, [1, 2, 8]],
+    ['a list with computed rows', 'concatenate(v, [v[1] + 1])', [1, 7], { 'v[1]': 4 }, [4, 7, 5]],
+    ['a filter of computed rows', '[count(v), sum(v)][item > 0]', [2, 5], { 'v[1]': 7 }, [2, 12]],
+    ['a slice of computed rows', 'sublist([count(v), sum(v)], 1)', [2, 5], { 'v[1]': 7 }, [2, 12]],
+    ['a branch with computed rows', 'if true then [count(v), sum(v)] else v', [2, 5], { 'v[1]': 7 }, [2, 12]],
+    ['a context that reads its own field', '{all: v, rows: all}.rows', [1, 2], { 'v[2]': 5 }, [1, 5]],
   ])('follow an edit of %s', (_, collection, v, edits, items) => {
     expect(itemsIn(new Scene(task(over(collection)), { v }).fail().retry(edits))).toEqual(items);
+  });
+
+  tableTest([
+    ['sort(v, function(a, b) a < b)'],
+    ['reverse(sort(v, function(a, b) a > b))[item > 0]'],
+    ['if v = null then [] else sublist(sort(v, function(a, b) a < b), 1)'],
+    ['get or else(sort(distinct values(v), function(a, b) a < b), [])'],
+  ])('follow a row that moves within %s', (collection) => {
+    const scene = new Scene(task(over(collection)), { v: [3, 1, 2] }).fail();
+    expect(itemsIn(scene.retry({ 'v[2]': 9 }))).toEqual([9, 2, 3]);
+  });
+
+  it('keep their rows only with force if one row takes the place of another', { tags: 'long' }, () => {
+    const scene = new Scene(task(DUE), { items: [row('a'), row('b'), row('c', { due: false })] }).fail();
+    const edits = { 'items[1].due': false, 'items[3].due': true };
+    expect(scene.correct(edits).reason.kind).toBe('OUTDATED_COPIES');
+    expect(itemsIn(scene.retry(edits, { isForced: true }))).toEqual([row('a', { due: false }), row('b')]);
+  });
+
+  it('follow a replaced list whose filter selects the same positions', { tags: 'long' }, () => {
+    const scene = new Scene(task(over('v[item > 0]')), { v: [0, 1, 2] }).fail();
+    expect(itemsIn(scene.retry({ v: [0, 5, 2] }))).toEqual([5, 2]);
   });
 
   it('follow the row at their position, and keep a field that the worker has added', { tags: 'long' }, () => {
@@ -50,6 +80,11 @@ describe('the items of failed jobs', () => {
     ['two rows of a filtered list are equal', 'v[item > 0]', [1, 1], { 'v[1]': 5 }, [5, 1]],
     ['two lists have an equal row', 'concatenate(v.a, v.b)', { a: [1], b: [1] }, { 'v.a[1]': 5 }, [5, 1]],
     ['a longer list no longer has their row', 'v', [1, 2], { v: [5, 2, 3] }, [5, 2]],
+    ['their filter selects another row', 'v.rows[item = v.id]', { rows: [1, 2], id: 1 }, { 'v.id': 2 }, [2]],
+    ['another list is chosen', 'get or else(v.a, v.b)', { a: null, b: [1] }, { 'v.a': [5] }, [5]],
+    ['a slice moves', 'sublist(v.rows, v.at, 2)', { rows: [1, 2, 3], at: 1 }, { 'v.at': 2 }, [2, 3]],
+    ['a sorted list is replaced', 'sort(v, function(a, b) a < b)', [2, 1], { v: [1, 5] }, [1, 5]],
+    ['an appended value equals a row', 'append(v.rows, v.x)', { rows: [2], x: 2 }, { 'v.x': 5 }, [2, 5]],
   ])('take the value at their position only with force if %s', (_, collection, v, edits, items) => {
     const scene = new Scene(task(over(collection)), { v }).fail();
     expect(scene.correct(edits).reason).toMatchObject({
@@ -167,5 +202,33 @@ describe('a sequential loop that filters its list at each step', () => {
   it('goes on with a later row that enters the filter', () => {
     const scene = failedAtB([A, B, LATER]).retry({ 'items[2].price': 5, 'items[3].due': true });
     expect([itemsIn(scene), itemsIn(scene.finish())]).toEqual([[row('b', { price: 5 })], [row('later')]]);
+  });
+});
+
+describe('a sequential loop that has stored its items', () => {
+  const failedAtSecond = (collection: string, v: object) =>
+    new Scene(task(`${over(collection)} ${SEQUENTIAL}`), { v }).finish().fail();
+  const SORTED = 'sort(v, function(a, b) a < b)';
+
+  tableTest([
+    ['a slice', 'sublist(v, 1, 2)', [1, 2, 3], { 'v[1]': UNSET }],
+    ['a sorted list that is replaced', SORTED, [3, 1, 2], { v: [1, 2, 4] }],
+  ])('does not skip a row of %s', (_, collection, v, edits) => {
+    expect(failedAtSecond(collection, v).correct(edits).reason).toEqual(KEPT_ITEM);
+  });
+
+  it('goes on with edited rows that keep their order', { tags: 'long' }, () => {
+    const scene = failedAtSecond(SORTED, [30, 10, 20]).retry({ 'v[3]': 21, 'v[1]': 31 });
+    expect([itemsIn(scene), itemsIn(scene.finish())]).toEqual([[21], [31]]);
+  });
+});
+
+describe('a loop whose mapping replaces the item', () => {
+  const failed = (collection: string) =>
+    new Scene(task(`${over(collection)} in.item="=item * 10"`), { v: [1, 2] }).fail();
+
+  tableTest([['v'], ['v[item > 0]']])('maps the edited row of %s', (collection) => {
+    const scene = failed(collection);
+    expect(itemsIn(scene.retry({ 'v[2]': 5 }))).toEqual([10, 50]);
   });
 });

@@ -39,6 +39,8 @@ export interface Copy {
   readonly whenForced?: (variables: Lookup) => FeelValue | undefined;
   /** Whether these variables give a list with as many items as the loop had at its start. Only loop items have this function. */
   readonly keepsLength?: (variables: Lookup) => boolean;
+  /** Whether these variables give a list that has this item at any position. Only loop items have this function. */
+  readonly isListed?: (variables: Lookup, item: FeelValue) => boolean;
   /** Whether these variables may have another item at the position of this loop item. */
   readonly hasMoved?: (variables: Lookup) => boolean;
   /** Whether a sequential loop may reach an item again that it has already started. Only loop items have this function. */
@@ -176,6 +178,7 @@ function loopItemOf(scope: ElementContext): readonly Copy[] {
       atPosition,
       whenForced,
       keepsLength,
+      isListed: (variables, item) => comparisonOf(collectionIn(variables)).texts.has(textOf(scope, item)),
       hasMoved,
       mayRepeatItems,
     },

@@ -1,8 +1,9 @@
 /** Finds the row of a list from which an instance of a loop has got its item (spec 13 §9.7). */
 import type { LoopCharacteristics } from '@grevy/bpmn';
 import { FeelContext, type FeelList, type FeelValue, isList, type Lookup } from '@grevy/feel';
+import { type ChainStep, type Node, readExpression } from '@grevy/feel/syntax';
 import { groupBy } from '@grevy/protocol/group-by';
-import type { JsonText } from '@grevy/protocol';
+import { type JsonText, memoize } from '@grevy/protocol';
 import type { VariablePath } from '@grevy/protocol/variable-path';
 import type { ElementContext } from '../elements/element.js';
 import { isFlowNode } from '../elements/transitions.js';
@@ -18,10 +19,34 @@ export interface Row {
 /** The items of a loop share the lists around it, whose rows are written once. */
 const POSITIONS = new WeakMap<FeelList, ReadonlyMap<JsonText | undefined, readonly number[]>>();
 
-/** A `for` expression computes its items, so a row that equals one of them need not be its source. */
-function computesItems({ inputCollection: { text } }: LoopCharacteristics): boolean {
-  return /\bfor\b/.test(text) && /\breturn\b/.test(text);
+/** These functions return unchanged rows of their first argument. */
+const SELECTING_FUNCTIONS = new Set(['assert', 'distinct values', 'remove', 'reverse', 'sort', 'sublist']);
+/** These functions return unchanged rows of all their arguments. */
+const JOINING_FUNCTIONS = new Set(['concatenate', 'get or else', 'union']);
+
+/** Whether each item is a row of a variable. Any other expression computes its items, which may equal a row by chance. */
+function selectsRows(node: Node): boolean {
+  if (node.kind === 'variable') return true;
+  if (node.kind === 'list') return node.items.length === 0;
+  if (node.kind === 'if') return selectsRows(node.consequence) && selectsRows(node.alternative);
+  if (node.kind === 'chain') {
+    const firstFilter = node.base.kind === 'variable' ? node.steps.findIndex(isFilter) : 0;
+    return firstFilter < 0 || (selectsRows(node.base) && node.steps.slice(firstFilter).every(isFilter));
+  }
+  if (node.kind !== 'call' || node.arguments.kind !== 'positional') return false;
+  const { values } = node.arguments;
+  if (JOINING_FUNCTIONS.has(node.name)) return values.every(selectsRows);
+  return SELECTING_FUNCTIONS.has(node.name) && values.slice(0, 1).every(selectsRows);
 }
+
+function isFilter({ kind }: ChainStep): boolean {
+  return kind === 'filter';
+}
+
+const linksToRowsOf = memoize(({ inputCollection }: LoopCharacteristics): readonly Link[] => {
+  const tree = readExpression(inputCollection.text);
+  return tree.ok && selectsRows(tree.node) ? linksOfExpression(inputCollection) : [];
+});
 
 export function loopOf(scope: ElementContext): LoopCharacteristics | undefined {
   const body = isFlowNode(scope) ? scope.element.flowScope : undefined;
@@ -35,12 +60,12 @@ export function loopOf(scope: ElementContext): LoopCharacteristics | undefined {
  */
 export function rowOf(scope: ElementContext, variables: Lookup): Row | undefined {
   const loop = loopOf(scope);
-  if (loop?.inputElement === undefined || !isFlowNode(scope) || computesItems(loop)) return undefined;
+  if (loop?.inputElement === undefined || !isFlowNode(scope)) return undefined;
   const { state } = scope.processing;
   const { loopCounter } = state.instanceOf(scope.key);
   const isReplaced = scope.element.inputMappings?.targets.some(({ name }) => name === loop.inputElement);
   const item = isReplaced === true ? undefined : state.localVariable(scope.key, loop.inputElement)?.value;
-  const rows = linksOfExpression(loop.inputCollection).flatMap((link): readonly Row[] => {
+  const rows = linksToRowsOf(loop).flatMap((link): readonly Row[] => {
     const list = link.at.length === 0 ? listAt(link.source, variables) : undefined;
     if (list === undefined) return [];
     const own = { link, position: loopCounter };

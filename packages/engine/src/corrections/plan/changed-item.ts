@@ -54,18 +54,28 @@ export function changedItem(
   const newItem = position === undefined ? undefined : rows?.[position - 1];
 
   const { state } = scope.processing;
-  const keepsItems = state.inputCollections.has(scope.value.flowScopeKey);
+  const keepsLength = (): boolean => item.keepsLength?.(body.after) === true;
   // A loop that has stored its items takes a corrected list only if that has the same length.
-  const repeatsOldItem = isRepeated && keepsItems && item.keepsLength?.(body.after) !== true;
-  const missesChange = repeatsOldItem && parts.length > 0;
-  const readsByPosition = isRepeated ? !repeatsOldItem : !keepsItems && loopOf(scope)?.isSequential === true;
+  const keepsOldItems = (): boolean => state.inputCollections.has(scope.value.flowScopeKey) && !keepsLength();
+  const missesChange = isRepeated && parts.length > 0 && keepsOldItems();
   const hasOtherPosition = (): boolean => {
     if (!isComputed) return position !== state.instanceOf(scope.key).loopCounter;
     const other = item.atPosition?.(body.after);
     // A sequential loop whose list ends before the position takes no further item.
     return (isRepeated || other !== undefined) && textOf(scope, other) !== textOf(scope, newItem);
   };
-  const isShifted = readsByPosition && whole !== undefined && hasOtherPosition();
+  const readsByPosition = isRepeated || loopOf(scope)?.isSequential === true;
+  const isShifted = whole !== undefined && readsByPosition && !keepsOldItems() && hasOtherPosition();
+  // Only edits of single rows say where a row has gone. Otherwise the collection is selected anew for all items alike.
+  const isReselected = ofList === undefined || (ofList.isReplaced && !isResized);
+  // The report names a loop whose list gets another length, but nothing would show that one row has taken the place of another.
+  const isDisplaced = (value: FeelValue): boolean =>
+    keepsLength() && hasOtherPosition() && (isReselected || item.isListed?.(body.after, value) !== true);
+  if (whole !== undefined && isComputed && !isRepeated && newItem !== undefined && isDisplaced(newItem)) {
+    const whenForced = () => (isReselected ? item.atPosition?.(body.after) : newItem);
+    const after = () => (isForced ? whenForced() : undefined);
+    return { influence: whole, isMisplaced: isReordered || isShifted, before: () => oldItem, after };
+  }
   const takesOtherRow = isShifted && isRepeated;
   return {
     influence: takesOtherRow ? whole : ofList && parts[0] && { ...ofList.influence, parts },
