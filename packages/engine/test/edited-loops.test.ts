@@ -34,10 +34,20 @@ describe('the items of failed jobs', () => {
     ['values that are computed without "for"', '[count(v), sum(v)]', [2, 5], { 'v[1]': 7 }, [2, 12]],
     ['a list of positions', 'index of(v, 2)', [2, 1, 2], { 'v[2]': 7 }, [1, 3]],
     ['a flattened list', 'flatten(v)', [[1, 2], 3], { 'v[2]': [8] }, [1, 2, 8]],
-    ['a list with computed rows', 'concatenate(v, [v[1] + 1])', [1, 7], { 'v[1]': 4 }, [4, 7, 5]],
+    ['a list with computed rows', 'concatenate(v, [count(v)])', [2, 7], { 'v[2]': 9 }, [2, 9, 2]],
     ['a filter of computed rows', '[count(v), sum(v)][item > 0]', [2, 5], { 'v[1]': 7 }, [2, 12]],
     ['a slice of computed rows', 'sublist([count(v), sum(v)], 1)', [2, 5], { 'v[1]': 7 }, [2, 12]],
     ['a branch with computed rows', 'if true then [count(v), sum(v)] else v', [2, 5], { 'v[1]': 7 }, [2, 12]],
+    ['another such branch', 'if false then v else [count(v), sum(v)]', [2, 5], { 'v[1]': 7 }, [2, 12]],
+    [
+      'a field of filtered rows',
+      'v.rows[list contains(v.ids, n)].n',
+      { rows: [{ n: 1 }], ids: [1] },
+      { 'v.rows[1].n': 5, 'v.ids[1]': 5 },
+      [5],
+    ],
+    ['a list that gets a new first row', 'v', [1, 2], { v: [5, 1, 2] }, [1, 2]],
+    ['a filtered list that gets a new first row', 'v[item > 0]', [1, 2], { v: [0, 2, 1] }, [1, 2]],
     ['a context that reads its own field', '{all: v, rows: all}.rows', [1, 2], { 'v[2]': 5 }, [1, 5]],
   ])('follow an edit of %s', (_, collection, v, edits, items) => {
     expect(itemsIn(new Scene(task(over(collection)), { v }).fail().retry(edits))).toEqual(items);
@@ -215,6 +225,11 @@ describe('a sequential loop that has stored its items', () => {
     ['a sorted list that is replaced', SORTED, [3, 1, 2], { v: [1, 2, 4] }],
   ])('does not skip a row of %s', (_, collection, v, edits) => {
     expect(failedAtSecond(collection, v).correct(edits).reason).toEqual(KEPT_ITEM);
+  });
+
+  it('keeps its own row if it is forced', { tags: 'long' }, () => {
+    const scene = failedAtSecond(SORTED, [1, 2, 3]).retry({ 'v[2]': 9 }, { isForced: true });
+    expect(itemsIn(scene)).toEqual([9]);
   });
 
   it('goes on with edited rows that keep their order', { tags: 'long' }, () => {

@@ -200,3 +200,22 @@ tableTest([
   expect(scene.inputs.map(({ code }) => code.length)).toEqual([4_000, 4_000, 1, 1]);
   expect(kept).toMatchObject([{ kind: 'COPY', name: 'code', count: 2, isRefreshable: true }]);
 });
+
+it('creates the variable that the mapping of a failed job has missed', { tags: 'long' }, () => {
+  const scene = new Scene(task('in.coupon="=coupon"'), {}).fail().retry({}, whole({ coupon: 'B' }));
+  expect([scene.inputs, scene.case]).toEqual([[{ coupon: 'B' }], { coupon: 'B' }]);
+});
+
+tableTest([
+  ['a list', '[customer.iban]', ['new']],
+  ['an object', '{to: customer.iban}', { to: 'new' }],
+])('rejects a dropped field that would leave null in %s', (_, source, account) => {
+  const scene = new Scene(task(`in.account="=${source}"`)).fail();
+  expect(scene.correct({}, whole({ customer: { name: 'Ann' } })).reason).toEqual({
+    kind: 'DROPPED_FIELD',
+    stepId: 'pay',
+    name: 'account',
+    variable: 'customer',
+  });
+  expect(scene.retry({}, whole({ customer: { iban: 'new' } })).inputs[0].account).toEqual(account);
+});
