@@ -142,6 +142,10 @@ const KINDS = {
     'derived',
     `Accept the finding if the instance was never migrated. Otherwise resolve the incident in the source, or ${OTHER_SOURCE}.`,
   ],
+  'derived-listener': [
+    'derived',
+    'Let the listeners finish in the source, or use `grevy export`. If you accept the finding, a listener may run twice.',
+  ],
   'derived-receipt': [
     'derived',
     'If the process should get the message again, publish it after releasing the import. A state dump and `grevy export` are exact.',

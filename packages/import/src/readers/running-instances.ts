@@ -34,6 +34,12 @@ export interface RunningElement {
   requestedElementIds?: string[];
   /** Of a process instance that is yet to be activated: its runtime instructions. */
   terminateAfterElementIds?: readonly string[];
+  /** Of a process instance: the batch of its creation, while a restart may still be activating elements in it. */
+  restoringBatch?: number;
+  /** Set if a restart may have activated the element. `batch` is removed when the element is known to have gone on. */
+  restored?: { batch?: number; position: number; hasChild: boolean };
+  /** The values that `startedListeners` may have, while the records leave a doubt. */
+  possibleListenerCounts?: readonly number[];
 }
 
 /** Plain data, so that an incremental reading can save it. */

@@ -1,5 +1,5 @@
 // The element instances and tokens that the reader folds from exported records equal those of the engine that wrote them.
-import { NO_KEY } from '@grevy/protocol';
+import { NO_KEY, NO_RESTART, restoredElement } from '@grevy/protocol';
 import { tableTest } from '@grevy/test-support/cases/quick-and-long';
 import { InstanceScene } from '@grevy/test-support/engine/instance-scene';
 import { expect, test } from 'vitest';
@@ -247,6 +247,144 @@ test('given a parallel gateway whose activation the records do not explain, then
   expect(content.kinds).toEqual(['unseen-state']);
 });
 
+/** @param children each has its place in the list as `scopeIndex`, counted from 1 */
+const restartWith = (root: object, ...children: object[]) => ({
+  restart: {
+    ...NO_RESTART,
+    sourceKey: 7,
+    elements: [
+      { elementId: 'p', phase: 'RUNNING_CHILDREN', ...root },
+      ...children.map((child) => ({ scopeIndex: 0, phase: 'WAITING', ...child })),
+    ].map((element) => restoredElement.create(element)),
+  },
+});
+const listeners = (event: string, types: string) =>
+  `listeners='${[...types].map((type, index) => `${event}:${type === '=' ? `=string(${index})` : type}`).join()}'`;
+const after = (completedListeners: number, event: string) => ({
+  phase: `${event.toUpperCase()}_LISTENERS`,
+  completedListeners,
+});
+const DOUBT = ['derived-listener'];
+
+// Each letter is the type of a listener, and `=` is an expression.
+tableTest([
+  ['start', 'abc', 1, 0, []],
+  ['start', 'abc', 0, 0, []],
+  ['end', 'abc', 1, 1, []],
+  ['end', 'a=', 1, 0, []],
+  ['start', 'a=b', 2, 0, DOUBT],
+  ['end', '=a', 1, 0, DOUBT],
+  ['start', '=bac', 2, 0, DOUBT],
+  ['start', '=bac', 2, 1, []],
+  ['start', '===', 1, 1, DOUBT],
+  ['start', '==', 1, 1, []],
+])(
+  'given the %s listeners %s, a restart that skips %i and %i completed jobs, then the findings are %j',
+  async (event, types, skipped, completed, kinds) => {
+    const [own, step] = [listeners(event, types), after(skipped, event)];
+    const stepsOf = (id: string) => Array(completed).fill(complete(id));
+    const ofTask = restartWith({}, { elementId: 'e', ...step });
+
+    for (const { scene, content } of [
+      await readAfter(`e: ${JOB} ${own}`, stepsOf('e'), ofTask),
+      await readAfter(`e: ${JOB}`, stepsOf('p'), restartWith(step), own),
+    ]) {
+      expect(content.kinds).toEqual(kinds);
+      if (kinds.length === 0) expectElementsOfEngine(scene, content);
+    }
+  },
+);
+
+test(
+  'given a doubtful listener whose job a migration creates anew, then the next job settles the count',
+  { tags: 'long' },
+  async () => {
+    const lines = `e: ${JOB} ${listeners('start', '=bac')}`;
+    const recreate = (scene: InstanceScene, key: number) =>
+      scene.send('PROCESS_INSTANCE_MIGRATION', 'MIGRATE', key, {
+        processInstanceKey: key,
+        targetProcessDefinitionKey: scene.deployModel(modelOf(`${lines}; other: task`)),
+        mapsEqualIds: true,
+        recreatedJobIds: ['e'],
+      });
+    const restart = restartWith({}, { elementId: 'e', ...after(2, 'start') });
+
+    const { scene, content } = await readAfter(lines, [recreate, complete('e')], restart);
+
+    expectElementsOfEngine(scene, content);
+    expect(content.kinds).toEqual([]);
+  },
+);
+
+const COMPUTED = 'listeners="start:=string(1),start:=string(2),end:=string(1),end:=string(2)"';
+const SECOND_START = `e: subProcess {; begin: startEvent ${listeners('end', '==')}; }`;
+const BEFORE_INPUTS = restartWith({}, { elementId: 'e', phase: 'BEFORE_INPUTS' });
+const HANDLER = { elementId: 'handler', phase: 'RUNNING_CHILDREN' };
+const UNDO = { elementId: 'undo', scopeIndex: 1 };
+const HELD_HANDLER = `e: ${JOB}; ${handler(true, listeners('end', 'ab'))}`;
+const AT_ITS_START = { elementId: 'on', scopeIndex: 1, ...after(1, 'end') };
+const BY_HANDLER = { interruptingElementId: 'handler' };
+
+tableTest([
+  ['a restored interruption', INTERRUPTED, [], restartWith(BY_HANDLER, HANDLER, UNDO)],
+  [
+    'a restored handler before a sibling',
+    INTERRUPTED,
+    [],
+    restartWith({}, HANDLER, UNDO, { elementId: 'a' }),
+  ],
+  [
+    'a restored handler behind a sibling',
+    INTERRUPTED,
+    [],
+    restartWith({}, { elementId: 'a' }, HANDLER, { ...UNDO, scopeIndex: 2 }),
+  ],
+  [
+    'a restored handler that does not interrupt',
+    `e: ${JOB}; ${handler(false)}`,
+    [],
+    restartWith({}, HANDLER, UNDO),
+  ],
+  ['a restored handler at its start event', HELD_HANDLER, [], restartWith(BY_HANDLER, HANDLER, AT_ITS_START)],
+  [
+    'a restored handler at its start event, with a sibling',
+    HELD_HANDLER,
+    [],
+    restartWith({}, HANDLER, { elementId: 'e' }, AT_ITS_START),
+  ],
+  ['an interruption after a restart', INTERRUPTED, [publish], restartWith({}, { elementId: 'a' })],
+  ['a start inside a handler', INTERRUPTED, [], startAt('undo')],
+  ['computed listeners after an ordinary start', `e: ${JOB} ${COMPUTED}`, [], {}],
+  ['computed listeners of a process', `e: ${JOB}`, [], {}, COMPUTED],
+  ['computed end listeners of a process', 'e: task', [], {}, listeners('end', '==')],
+  ['computed listeners at a start instruction', `e: ${JOB} ${COMPUTED}`, [], startAt('e')],
+  [
+    'computed listeners after a restart from the beginning',
+    `e: ${JOB} ${COMPUTED}`,
+    [],
+    { restart: { ...NO_RESTART, sourceKey: 7 } },
+  ],
+  [
+    'computed end listeners behind a restored job',
+    `e: ${JOB} ${COMPUTED}`,
+    [complete('e')],
+    restartWith({}, { elementId: 'e' }),
+  ],
+  [
+    'computed listeners behind a restored element',
+    `e: task; a: ${JOB} ${COMPUTED}; g: e -> a`,
+    [],
+    BEFORE_INPUTS,
+  ],
+  ['computed listeners of a start event in a restored scope', SECOND_START, [], BEFORE_INPUTS],
+  ['computed listeners in a restored loop', `${LOOP} ${COMPUTED}`, [], BEFORE_INPUTS],
+])('given %s, then the state is certain', async (_, lines, steps, creation, attributes = '') => {
+  const { scene, content } = await readAfter(lines, steps, creation, attributes);
+
+  expectElementsOfEngine(scene, content);
+  expect(content.kinds).toEqual([]);
+});
+
 /** @param attributes those of the process */
 async function readAfter(lines: string, steps, creation = {}, attributes = '') {
   const scene = new InstanceScene([modelOf(lines, attributes)]);
@@ -256,7 +394,8 @@ async function readAfter(lines: string, steps, creation = {}, attributes = '') {
   });
   const key = created.record.value.processInstanceKey;
   for (const step of steps) expect(step(scene, key).reason).toBeUndefined();
-  return { scene, content: await read(scene.records) };
+  const exported = scene.records.filter(({ valueType }) => valueType !== 'PROCESS_INSTANCE_RESTART');
+  return { scene, content: await read(exported) };
 }
 
 function read(records) {

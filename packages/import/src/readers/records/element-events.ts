@@ -102,7 +102,7 @@ function activating(
   if (element.elementType === 'START_EVENT' && element.flowScope.elementType === 'EVENT_SUB_PROCESS') {
     const enclosing = state.instances.element(scope.instance?.value.flowScopeKey ?? NO_KEY);
     // Exporters leave out PROCESS_EVENT by default, so the interruption is also taken from its effect.
-    if (element.interrupting && !isRequested)
+    if (element.interrupting && !isRequested && scope.restored === undefined)
       changeElement(enclosing, { interruptingElementId: element.flowScope.id });
     adoptTrigger(enclosing, running, element.id);
   }

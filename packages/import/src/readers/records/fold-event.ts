@@ -26,6 +26,7 @@ import {
   foldProcess,
   foldResource,
 } from './global-events.js';
+import { foldRestoration, foldRestoredListener } from './restarts.js';
 import {
   foldCompensationSubscription,
   foldConditionalSubscription,
@@ -97,7 +98,10 @@ type Unfolded =
 
 /** A value type that is neither here nor among the unfolded ones does not compile. */
 const FOLDS: { readonly [V in Exclude<ValueType, Unfolded>]: Fold<V> } = {
-  PROCESS_INSTANCE: foldProcessInstance,
+  PROCESS_INSTANCE: (state, event) => {
+    foldProcessInstance(state, event);
+    foldRestoration(state, event);
+  },
   PROCESS_INSTANCE_CREATION: foldCreation,
   PROCESS_INSTANCE_MODIFICATION: foldModification,
   PROCESS_INSTANCE_MIGRATION: foldMigration,
@@ -124,7 +128,10 @@ const FOLDS: { readonly [V in Exclude<ValueType, Unfolded>]: Fold<V> } = {
   },
   VARIABLE: foldVariable,
   VARIABLE_DOCUMENT: foldVariableDocument,
-  JOB: foldJob,
+  JOB: (state, event) => {
+    foldJob(state, event);
+    foldRestoredListener(state, event);
+  },
   JOB_BATCH: foldJobBatch,
   USER_TASK: foldUserTask,
   INCIDENT: foldIncident,

@@ -139,6 +139,7 @@ function* itemsOf(state: FoldedState): Generator<BundleItem, readonly Finding[]>
   yield* instances.items(resources, (instance) => [
     ...sides.join(instance),
     ...restFindings(state, instance),
+    ...listenerFindings(instance),
   ]);
   for (const value of messages.values())
     yield { kind: 'message', entry: { type: 'BUFFERED_MESSAGE', value } };
@@ -171,6 +172,17 @@ function restFindings(
     finding('not-at-rest', `The message subscription ${keyToText(key)} is still being opened.`),
   );
   return [...opening, ...[...elements].flatMap((element) => elementFindings(state, element))];
+}
+
+/** An element that has an incident instead of a job repeats all its listeners, whatever their count. */
+function listenerFindings({ elements }: RunningInstance): readonly Finding[] {
+  return [...elements].flatMap((element) => {
+    const [job] = entriesOfType(element, 'JOB');
+    if (element.possibleListenerCounts === undefined || job === undefined) return [];
+    const name = `'${job.value.elementId}' (${keyToText(element.key)})`;
+    const reason = `${name} was restarted, and the records do not show which of its listeners has the job '${job.value.type}'.`;
+    return [finding('derived-listener', reason)];
+  });
 }
 
 function elementFindings({ resources, global }: FoldedState, running: RunningElement): readonly Finding[] {

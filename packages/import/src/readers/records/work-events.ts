@@ -131,6 +131,7 @@ function incidentResolved(element: RunningElement | undefined, key: Key, jobKey:
   if (jobKey === NO_KEY) {
     // The activation, completion or change is repeated with all its listeners (spec 30 §5.2).
     changeElement(element, { startedListeners: 0 });
+    delete element.possibleListenerCounts;
     return changeTask(element, () => ({ startedListeners: 0 }));
   }
   const job = getEntry(element, 'JOB', jobKey)?.value;

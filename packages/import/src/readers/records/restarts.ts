@@ -1,0 +1,96 @@
+/**
+ * Derives what a restart has given the elements of its new instance: the listeners that they skip, and the interruption of a
+ * scope (spec 30 §7.6). No exporter shows ELEMENT_RESTORED, so a restart is recognized by the order of the other events.
+ */
+import type { Key } from '@grevy/protocol';
+import { changeElement, type RunningElement } from '../running-instances.js';
+import type { EventOf, FoldedState } from './folded-state.js';
+
+type ElementEvent = EventOf<'PROCESS_INSTANCE'>;
+
+/** ELEMENT_RESTORED and RESTARTED lie between the activation of a restored process and the job of its listener. */
+const HIDDEN_RECORDS = 2;
+
+/**
+ * A restart activates all its elements in the batch of the creation, before any token moves and any element ends. Until then,
+ * an ordinary start activates only the process and its start event. Call it after the event has been folded.
+ */
+export function foldRestoration(state: FoldedState, event: ElementEvent): void {
+  const { key, intent, value, position } = event;
+  const root = state.instances.element(value.processInstanceKey);
+  const element = state.instances.element(key);
+  if (root === undefined) return;
+  if (element !== undefined && intent !== 'ELEMENT_MIGRATED') delete element.possibleListenerCounts;
+  if (intent === 'ELEMENT_ACTIVATING') {
+    if (element !== undefined) activating(state, event, root, element);
+  } else if (intent === 'ELEMENT_ACTIVATED') {
+    if (element?.restored !== undefined) element.restored.position = position;
+  } else if (intent === 'ELEMENT_COMPLETING') {
+    // An element that has reached its completion by itself has other records between the two events.
+    if (element?.restored !== undefined && position !== element.restored.position + 1)
+      delete element.restored.batch;
+  } else delete root.restoringBatch;
+}
+
+function activating(
+  state: FoldedState,
+  { key, value, position, partitionId, sourceRecordPosition: batch }: ElementEvent,
+  root: RunningElement,
+  element: RunningElement,
+): void {
+  if (element === root && followsItsCreation(state, partitionId, key)) root.restoringBatch = batch;
+  if (root.restoringBatch !== batch) return;
+  const scope = state.instances.element(value.flowScopeKey);
+  if (scope !== undefined) {
+    const scopeType = scope.instance?.value.bpmnElementType;
+    // A restart runs these two again from their beginning.
+    const isRerun = scopeType === 'MULTI_INSTANCE_BODY' || scopeType === 'AD_HOC_SUB_PROCESS';
+    if (scope.restored === undefined || isRerun) return;
+    // A restart interrupts a scope whose only child is an interrupting event sub-process.
+    const child = state.resources.element(value);
+    const interrupts = child?.elementType === 'EVENT_SUB_PROCESS' && child.startEvent.interrupting;
+    changeElement(scope, { interruptingElementId: interrupts && !scope.restored.hasChild ? child.id : '' });
+    scope.restored.hasChild = true;
+  }
+  element.restored = { batch, position, hasChild: false };
+}
+
+/** With start instructions, the process is activated before the record of its creation. */
+function followsItsCreation({ global }: FoldedState, partitionId: number, key: Key): boolean {
+  return global.evidence.get(partitionId)?.lastCreatedKey === key;
+}
+
+/**
+ * A restored element may begin with any of its listeners, and the types of its jobs tell with which. While several listeners
+ * fit, the earliest one counts. Call it after the event has been folded.
+ */
+export function foldRestoredListener({ instances, resources }: FoldedState, event: EventOf<'JOB'>): void {
+  const { intent, value: job } = event;
+  const element = instances.element(job.elementInstanceKey);
+  if (job.jobKind !== 'EXECUTION_LISTENER' || element?.instance === undefined) return;
+  let counts = element.possibleListenerCounts;
+  if (intent === 'CANCELED' && counts !== undefined)
+    element.possibleListenerCounts = counts.map((count) => count - 1);
+  if (intent !== 'CREATED') return;
+  const phase = job.jobListenerEventType === 'END' ? 'end' : 'start';
+  const listeners = resources.element(element.instance.value)?.listeners[phase] ?? [];
+  if (isFirstJobAfterRestart(element, event)) counts = listeners.map((_, index) => index);
+  delete element.restored?.batch;
+  if (counts === undefined) return;
+  const possible = counts.flatMap((count) => {
+    const type = listeners[count]?.type;
+    return type !== undefined && (type.kind === 'feel' || type.text === job.type) ? [count + 1] : [];
+  });
+  const [startedListeners] = possible;
+  if (startedListeners !== undefined) changeElement(element, { startedListeners });
+  if (possible.length === 1) delete element.possibleListenerCounts;
+  else element.possibleListenerCounts = possible;
+}
+
+function isFirstJobAfterRestart(
+  { key, processInstanceKey, restored }: RunningElement,
+  { value: { jobListenerEventType }, position, sourceRecordPosition }: EventOf<'JOB'>,
+): boolean {
+  if (restored?.batch !== sourceRecordPosition || jobListenerEventType === 'CANCEL') return false;
+  return key !== processInstanceKey || position > restored.position + HIDDEN_RECORDS;
+}
