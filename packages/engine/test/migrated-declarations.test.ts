@@ -2,7 +2,7 @@
 import { tableTest } from '@grevy/test-support/cases/quick-and-long';
 import { expect, it } from 'vitest';
 import { KEPT_PROPERTY_REPORT } from '../src/limits.js';
-import { JOB, modelOf, sceneOf, TASK } from './support/changed-element.js';
+import { JOB, modelOf, RECREATE, sceneOf, TASK } from './support/changed-element.js';
 import { MigrationScene } from './support/migration-scene.js';
 
 const FILES = {
@@ -47,6 +47,26 @@ tableTest([
     `${JOB} in.x="=a + a" in.o.y="=x" in.o.x="=b + b"`,
     'INPUT|o|={x:b + b,y:x} (reads the input o.x)|={y:x,x:b + b} (reads the input x)|RECREATE_JOB',
   ],
+  [
+    'intermediateCatchEvent signal=old',
+    'intermediateCatchEvent signal=new',
+    'SIGNAL_NAME||old|new|RESUBSCRIBE',
+  ],
+  [`${TASK} externalReference=x`, `${TASK} externalReference=y`, 'FORM||x|y|REPLACE_FORM'],
+  [`serviceTask type="=a"`, `serviceTask type="=b"`, 'JOB_TYPE||=a|=b|RECREATE_JOB'],
+  ['task listeners=end:old', 'task listeners=end:new', 'JOB_TYPE||old|new|RECREATE_JOB'],
+  [
+    `${TASK} taskListeners=creating:old`,
+    `${TASK} taskListeners=creating:new`,
+    'JOB_TYPE||old|new|RECREATE_JOB',
+  ],
+  [`${TASK} taskListeners=creating:first`, TASK, 'LISTENERS|creating|first||RESTART'],
+  ['task listeners=start:l', 'task listeners=start:new,start:l', 'LISTENERS|start|l|new|RESTART'],
+  [
+    'task listeners=start:first,start:l',
+    'task listeners=start:l,start:first',
+    'LISTENERS|start|first, l|l, first|RESTART',
+  ],
 ])('from %s to %s, two migrations in a row report %s', (source, target, line) => {
   const { migrate } = sceneOf(source, target, FILES);
 
@@ -60,8 +80,30 @@ tableTest([
   [`callActivity calls='="c"'`, `callActivity calls='= ("c")'`],
   [`${JOB} in.x="=assert(a, false)"`, JOB],
   ['task listeners=start:A', 'task listeners="start:=a"'],
+  ['serviceTask type=A', 'serviceTask type="=a"'],
+  ['userTask assignee=x', `${TASK} assignee=x priority=9`],
+  [`${TASK} assignee=A`, `${TASK} assignee="=a"`],
+  [`${TASK} taskListeners=creating:l`, `${TASK} taskListeners=creating:l,creating:later`],
+  ['task listeners=start:first,start:l', 'task listeners=start:first,start:l,start:later'],
 ])('from %s to %s, nothing is reported', (source, target) => {
   expect(sceneOf(source, target, FILES).migrate()).toEqual([]);
+});
+
+it.each([
+  ['start:l', 'start:new,start:l', 'l'],
+  ['start:first,start:l', 'start:first,start:new', 'new'],
+])('creates the job of a listener anew from %s to %s as %s', { tags: 'long' }, (source, target, type) => {
+  const { scene, migrate } = sceneOf(`task listeners=${source}`, `task listeners=${target}`);
+
+  migrate(RECREATE);
+
+  expect(scene.jobs().map(([, { value }]) => value.type)).toEqual([type]);
+});
+
+it('reports a dropped end listener only once, because nothing can remedy it', { tags: 'long' }, () => {
+  const { migrate } = sceneOf('task listeners=end:l', 'task');
+
+  expect([linesOf(migrate()), linesOf(migrate())]).toEqual([['LISTENERS|end|l||NONE'], []]);
 });
 
 it('compares a cancel listener with the cancel listeners of the target', () => {

@@ -122,6 +122,58 @@ describe('a changed input', () => {
     expect(jobVariables()).toEqual(withLocals({ due: 'soon', both: ['soon', 'B'] }));
   });
 
+  tableTest([
+    [
+      'in.o.p="=a" in.o.q="=a"',
+      'in.o.p="=a" in.o.q="=b"',
+      { o: { p: 1, q: 2, added: 3 } },
+      { o: { p: 1, q: 'B', added: 3 } },
+    ],
+    ['in.o.p="=a" in.o.q="=a"', 'in.o.p="=a" in.o.q="=b"', { o: { q: 2 } }, { o: { q: 'B' } }],
+    ['in.o.p="=a" in.o.q="=a"', 'in.o.p="=a" in.o.q="=b"', { o: 5 }, { o: { p: 'A', q: 'B' } }],
+    ['in.o.p="=a" in.o.q="=a"', 'in.o.p="=a"', { o: { p: 1, q: 2 } }, { o: { p: 1 } }],
+    [
+      'in.x="=a" in.y="=a" in.z="=1"',
+      'in.x="=a" in.y="=a" in.z="=[x, y, b]"',
+      { x: 1, y: 2 },
+      { z: [1, 2, 'B'] },
+    ],
+    [
+      'in.d="=date(2030, 1, 1)" in.y="=1"',
+      'in.d="=date(2030, 1, 1)" in.y="=d.year"',
+      { d: '2031-02-03' },
+      { y: 2031 },
+    ],
+    [
+      'in.o.d="=date(2030, 1, 1)" in.y="=1"',
+      'in.o.d="=date(2030, 1, 1)" in.y="=o.d.year"',
+      { o: { d: '2030-01-01' } },
+      { y: 2030 },
+    ],
+    ['in.d="=a" in.y="=1"', 'in.d="=a" in.y="=d instance of string"', { d: '2031-02-03' }, { y: true }],
+  ])('from %s to %s keeps the correction %j, and gives %j', (source, target, corrected, expected) => {
+    const { migrate, correct, jobVariables } = sceneOf(`${JOB} ${source}`, `${JOB} ${target}`);
+    correct(corrected);
+
+    migrate(RECREATE);
+
+    expect(jobVariables()).toEqual(withLocals({ ...corrected, ...expected }));
+  });
+
+  it.each([
+    ['reads a secret', 'camunda.secrets.KEY'],
+    ['passes on the secret of a kept input', 'key'],
+  ])('that %s gets the place of that secret', { tags: 'long' }, (_, source) => {
+    const inputs = (to: string) => `${JOB} in.key="=camunda.secrets.KEY" in.x="=${to}"`;
+    const { scene, partition, migrate } = sceneOf(inputs('a'), inputs(source));
+
+    migrate(RECREATE);
+
+    expect(partition.state.localVariable(scene.active('e')[0], 'x').secretPlaces).toEqual([
+      { path: ['x'], text: 'camunda.secrets.KEY', references: [{ name: 'KEY', offset: 0 }] },
+    ]);
+  });
+
   it('leaves the secret of another input in its place', () => {
     const inputs = (to: string) => `${JOB} in.key="=camunda.secrets.KEY" in.x="=${to}"`;
     const { scene, partition, migrate } = sceneOf(inputs('a'), inputs('b'));
@@ -164,6 +216,17 @@ describe('a task that is updated', () => {
       "the user task with id 'e' cannot be updated: Expected result of the expression 'who' to be 'ARRAY', but was 'NUMBER'.",
     );
     expect(task().candidateUsersList).toEqual(['A']);
+  });
+
+  it('reports a denied attribute once, also after a second denial', { tags: 'long' }, () => {
+    const { scene, findings } = sceneOf(`${TASK} priority=1`, `${TASK} priority=2 taskListeners=updating:l`);
+
+    for (const _ of [1, 2]) {
+      findings(UPDATE);
+      scene.completeJob('e', { result: listenerResult({ denied: true }) });
+    }
+
+    expect(findings()).toEqual(['TASK_PRIORITY UPDATE_TASK']);
   });
 
   it('still reports its kept form after a listener has denied the update', () => {

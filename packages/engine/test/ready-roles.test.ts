@@ -1,8 +1,10 @@
 // A ready role is a set of authorizations that an owner gets and loses together, for some processes or for all (spec 32 §5).
-import { NO_KEY } from '@grevy/protocol';
+import { FEATURE_LEVELS, NO_KEY } from '@grevy/protocol';
 import { EngineDriver } from '@grevy/test-support/engine/engine-driver';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { allAssignments } from '../src/commands/identity/ready-roles.js';
+import { dueReadyRoleUpgrade } from '../src/index.js';
+import { MAX_IDENTITY_ENTRIES } from '../src/limits.js';
 
 const SAM = { ownerType: 'USER', ownerId: 'sam', isExternal: true };
 
@@ -144,3 +146,41 @@ it.each([
     expect(changeWith([needed])).toEqual([scope]);
   },
 );
+
+it('upgrades older roles once, and restores no authorization that was deleted by hand', () => {
+  const roles = new Roles({ featureLevel: FEATURE_LEVELS.HARDENING });
+  roles.change('GRANT', 'operator', ['process a', 'process b']);
+  roles.edit('a', ['READ_PROCESS_INSTANCE']);
+  roles.edit('b', []);
+  roles.finishUpgrade();
+  const upgrade = dueReadyRoleUpgrade(roles.state);
+  const onProcesses = () => roles.permissions.filter((each) => each.startsWith('PROCESS_DEFINITION'));
+
+  roles.receive([upgrade]);
+  expect(onProcesses()).toEqual([
+    'PROCESS_DEFINITION a READ_PROCESS_INSTANCE',
+    'PROCESS_DEFINITION a SUSPEND_PROCESS_INSTANCE',
+  ]);
+
+  roles.edit('a', ['READ_PROCESS_INSTANCE']);
+  roles.receive([upgrade]);
+  expect(onProcesses()).toEqual(['PROCESS_DEFINITION a READ_PROCESS_INSTANCE']);
+  expect(roles.records.at(-1).rejectionReason).toBe(
+    'Expected to upgrade the ready roles, but they are up to date',
+  );
+});
+
+it('grants a role only if all its entries fit under the limit of identity data', () => {
+  const roles = granted(['clerk', 'process a']);
+  // A further process takes one assignment and one authorization.
+  const grantWithRoomFor = (entries: number) => {
+    vi.spyOn(roles.state.identities, 'size', 'get').mockReturnValue(MAX_IDENTITY_ENTRIES - entries);
+    return roles.change('GRANT', 'clerk', ['process b']);
+  };
+
+  expect(grantWithRoomFor(1)).toBe(
+    'Expected to grant a ready role, but the limit of 250000 entries of identity data is reached',
+  );
+  expect(roles.assigned).toEqual(['clerk process a']);
+  expect(grantWithRoomFor(2)).toEqual(['process b']);
+});

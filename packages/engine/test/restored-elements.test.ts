@@ -209,3 +209,42 @@ it('creates nothing in a dry run that succeeds', () => {
   expect([reason, scene.written('CHECKED')]).toMatchObject([undefined, [{ sourceKey: SOURCE_KEY }]]);
   scene.assertNothingIsLeft();
 });
+
+it('restarts a process that has no none start event, in the name of the person who had started it', () => {
+  const scene = new InstanceScene([
+    'process p\n on: startEvent onMessage=m\n e: serviceTask type=work\n f: on -> e',
+  ]);
+  const restart = { ...NO_RESTART, sourceKey: SOURCE_KEY, startEventId: 'on', startedBy: 'ann' };
+
+  scene.send('PROCESS_INSTANCE_CREATION', 'CREATE', NO_KEY, { bpmnProcessId: 'p', restart });
+
+  const [job] = scene.rows('jobs');
+  expect(scene.state.instanceOf(job.processInstanceKey).value.startedBy).toBe('ann');
+});
+
+it.each(['BEFORE_OUTPUTS', 'END_LISTENERS'])(
+  'leaves an element in the phase %s without doing its work again',
+  (phase) => {
+    const { scene } = restarted(`e: serviceTask type=work listeners=end:l; ${NEXT}`, [
+      {},
+      { elementId: 'e', phase },
+    ]);
+
+    scene.send('JOB', 'COMPLETE', scene.rows('jobs')[0].key, {});
+
+    expect(scene.written('CREATED').flatMap(({ type }) => type ?? [])).toEqual(['l', 'next']);
+    expect(scene.written('ELEMENT_ACTIVATED', 'e')).toHaveLength(1);
+  },
+);
+
+it.each([
+  ['whose work is done', `${SECRET} listeners=end:l`, 'END_LISTENERS', 'l'],
+  ['that reads no secret', 'e: serviceTask type=work in.url="=total"', 'WAITING', 'work'],
+])('copies the text of a reference into an element %s', (_, model, phase, type) => {
+  const variables = '{"url":"2camunda.secrets.KEY"}';
+
+  const { scene, jobTypes } = restarted(model, [{}, { elementId: 'e', phase, variables }]);
+
+  expect(jobTypes).toEqual([type]);
+  expect(secretPlacesOfJob(scene.state, scene.rows('jobs')[0], [])).toEqual([]);
+});

@@ -185,3 +185,40 @@ test('banned callers end also if their termination needs further batches', () =>
   expect(scene.written('CONTINUE_TERMINATING_ELEMENT')).toMatchObject([{ bpmnProcessId: 'a' }]);
   scene.assertNothingIsLeft();
 });
+
+test(
+  'a banned instance without its definition is terminated only after the upgrade',
+  { tags: 'long' },
+  () => {
+    const { scene, parent, child } = hierarchy({ featureLevel: FEATURE_LEVELS.ENGINE_OF_8_10 });
+    scene.ban(child);
+    deleteDefinitionOf(scene, child);
+
+    scene.cancel(parent);
+    expect(scene.state.instanceOf(child).state).toBe('ELEMENT_ACTIVATED');
+
+    scene.finishUpgrade();
+    expect(scene.cancel(parent).reason).toBeUndefined();
+    scene.assertNothingIsLeft();
+  },
+);
+
+test('the steps that were under way when an instance was banned are dropped', { tags: 'long' }, () => {
+  const { scene, child } = hierarchy();
+  const { elementInstanceKey } = scene.rows('jobs')[0];
+  const { value } = scene.state.instanceOf(elementInstanceKey);
+  scene.ban(child);
+  const before = scene.rows('elementInstances');
+
+  scene.receive(
+    ['COMPLETE_ELEMENT', 'TERMINATE_ELEMENT'].map((intent) => ({
+      valueType: 'PROCESS_INSTANCE',
+      intent,
+      key: elementInstanceKey,
+      value,
+    })),
+  );
+
+  expect(scene.rows('elementInstances')).toEqual(before);
+  expect(scene.state.instanceOf(elementInstanceKey).state).toBe('ELEMENT_ACTIVATED');
+});
