@@ -153,6 +153,35 @@ test.each([
   },
 );
 
+const RESULTS = '; v: scriptTask script="=2" result=also; h: w -> v';
+const HELD = (startId: string) =>
+  `e: ${JOB}; ${handler(false)
+    .replace('true {', 'true listeners=start:l {')
+    .replaceAll(/\bon\b/g, startId)}`;
+
+tableTest([
+  ['a call that waits for its end listener', CALL('listeners=end:l') + RESULTS, []],
+  [
+    'a call that takes no variables and waits for its end listener',
+    CALL('propagateAllChildVariables=false listeners=end:l') + RESULTS,
+    [],
+  ],
+  [
+    'an event sub-process whose start event is renamed before it starts',
+    HELD('on'),
+    [publish, migrate(HELD('renamed'), { on: 'renamed' })],
+  ],
+])('given %s, then the triggers are those of the engine', async (_, lines, steps) => {
+  const { scene, content } = await readAfter(lines, steps);
+
+  const summary = ({ targetElementId, variables }) => [targetElementId, variables];
+  const stored = [...scene.state.elementInstances.entries()].flatMap(
+    ([, { eventScope }]) => eventScope.triggers,
+  );
+  expect(stored).toHaveLength(1);
+  expect(content.entries('EVENT_TRIGGER').map(summary)).toEqual(stored.map(summary));
+});
+
 test('given a business ID that was assigned later, then the instance has it', async () => {
   const assign = (scene: InstanceScene, processInstanceKey: number) =>
     scene.send('PROCESS_INSTANCE_BUSINESS_ID', 'ASSIGN', processInstanceKey, {
