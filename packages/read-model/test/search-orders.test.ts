@@ -189,7 +189,7 @@ describe.each(Object.entries(SEARCHES))('%s', (entity, { fields, filters }) => {
 });
 
 it.each([
-  [['startDate DESC', 'businessId ASC']],
+  [['startDate DESC', 'businessId DESC']],
   [['startDate DESC', 'processInstanceKey ASC']],
   [['processInstanceKey DESC', 'startDate ASC']],
 ])('sorts the instances with a frequent value by %j', (sort) => {
