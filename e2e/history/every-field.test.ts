@@ -38,7 +38,6 @@ describe.each(KINDS)('%s', (kind) => {
     ...entity.fields,
     ...entity.hidden,
     ...entity.related,
-    ...entity.constants,
   }).filter((name) => entity.special?.[name] === undefined);
 
   it('can be filtered by every field with every operator', () => {
@@ -75,7 +74,7 @@ describe.each(KINDS)('%s', (kind) => {
   it('is the same list in pages, forwards and backwards, by every field', () => {
     const known = scenario();
     const { items: all } = known.search(kind);
-    const sortable = Object.keys({ ...entity.fields, ...entity.constants });
+    const sortable = Object.keys(entity.fields);
     for (const order of ['ASC', 'DESC'] as const) {
       for (const name of sortable) {
         const sort = [{ field: name, order }];

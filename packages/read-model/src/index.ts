@@ -130,7 +130,7 @@ export type * from './queries/wait-states/wait-states.js';
 export type * from './queries/waiting-reasons.js';
 export { describeProcess } from './entities/process-definitions/model-description.js';
 export { clusterVariableId } from './entities/cluster-variables/fields.js';
-export { constantFields, permissionToRead } from './entities/entities.js';
+export { permissionToRead } from './entities/entities.js';
 export { seesEveryProcess } from './search/permissions.js';
 export { isCauseMasked } from './masking/masked-cause.js';
 export { formValueMask } from './masking/form-value.js';

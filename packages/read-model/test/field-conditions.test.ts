@@ -35,7 +35,7 @@ it.each([
   ['$exists', true, [5, '5', 7]],
   ['$exists', false, [undefined]],
 ])('%s %j is met by the entries %j', (operator, value, expected) => {
-  const entity = { fields: {}, constants: {}, maps: { metadata: 'map' } };
+  const entity = { fields: {}, maps: { metadata: 'map' } };
   const { sql, parameters } = fieldCondition(database, entity, 'metadata.a', { operator, value });
   const query = database.prepare(`SELECT 1 FROM (SELECT ? AS map) WHERE ${sql}`);
   expect([5, '5', 7, undefined].filter((a) => query.get(JSON.stringify({ a }), ...parameters))).toEqual(

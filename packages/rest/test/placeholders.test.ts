@@ -1,7 +1,6 @@
 // No field of a response is a placeholder. A field with the same value in every response needs a reason here.
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { constantFields } from '@grevy/read-model';
 import { expect, it } from 'vitest';
 import { startEmbeddedApi } from '@grevy/test-support/server/embedded-api';
 import { send } from '@grevy/test-support/rest/rest-calls';
@@ -61,10 +60,6 @@ const EMPTY_LITERALS = {
   'sign-in/issuer-sessions.ts': { value: NO_RESPONSE },
   'whole-values.ts': { isTruncated: WHOLE_VALUE },
 };
-
-it('has no entity with a constant field', () => {
-  expect(constantFields()).toEqual([]);
-});
 
 it(
   'has a reason for every field of a response that an operation fills with an empty literal',

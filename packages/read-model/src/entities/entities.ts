@@ -90,10 +90,3 @@ export type UnprojectedType = Exclude<ProjectedType, TypesOf<AnyEntity>>;
 export function permissionToRead(kind: EntityKind): Permission {
   return ENTITIES[kind].permission.name;
 }
-
-/** The fields that have the same value in every row, as `kind.field`. */
-export function constantFields(): string[] {
-  return Object.entries(ENTITIES).flatMap(([kind, { constants }]) =>
-    Object.keys(constants).map((name) => `${kind}.${name}`),
-  );
-}

@@ -223,11 +223,7 @@ function readableRows<Kind extends EntityKind>(
   const sql = `SELECT key FROM ${entity.table} NOT INDEXED WHERE key IN (${candidates}) AND ${readable.sql}
     ORDER BY key LIMIT ${MAX_ITEMS_OF_STEP + 1}`;
   const keys = keysOf(database, sql, [...parameters, ...readable.parameters]);
-  return rowsIn(
-    textOfRows(database, entity, entity.fields, keys),
-    entity,
-    entity.fields,
-  ) as readonly RowOf<Kind>[];
+  return rowsIn(textOfRows(database, entity, entity.fields, keys), entity.fields) as readonly RowOf<Kind>[];
 }
 
 function variablesIn(

@@ -58,10 +58,10 @@ export function resultOfBrokerResponse(request: BrokerReadModelRequest, response
 function withAllFields(request: BrokerReadModelRequest | DataRequest, result: unknown): unknown {
   if ((request.kind !== 'search' && request.kind !== 'find') || result === undefined || result === null)
     return result;
-  const { constants, fields } = ENTITIES[request.entity];
+  const { fields } = ENTITIES[request.entity];
   const newerNames = Object.keys(fields).filter((name) => fields[name]?.isNewer);
   const completed = (row: Row): Row => {
-    const whole: Record<string, Json> = { ...constants, ...row };
+    const whole: Record<string, Json> = { ...row };
     for (const name of newerNames) whole[name] ??= null;
     return whole;
   };

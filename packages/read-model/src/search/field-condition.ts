@@ -24,7 +24,6 @@ export function fieldCondition(
   if (list !== undefined) return listCondition(list, name, comparison);
   const field = entity.fields[name] ?? entity.hidden?.[name];
   if (field !== undefined) return compare(database, field, name, comparison, entity.table);
-  if (name in entity.constants) return compareConstant(entity.constants[name] ?? null, comparison);
   const map = Object.entries(entity.maps ?? {}).find(([prefix]) => name.startsWith(`${prefix}.`));
   if (map !== undefined) return entryCondition(map[1], name.slice(map[0].length + 1), comparison);
   throw new QueryError(`There is no filter field '${name}'.`);
@@ -178,24 +177,19 @@ function mentions(list: string, item: Json): Condition {
 }
 
 export function matchesConstant(constant: Json, comparison: Comparison): boolean {
-  return compareConstant(constant, comparison) === ALWAYS;
-}
-
-/** A constant field has the same value in all rows, so it is compared without SQL. */
-function compareConstant(constant: Json, comparison: Comparison): Condition {
   switch (comparison.operator) {
     case '$exists':
-      return (constant !== null) === comparison.value ? ALWAYS : NEVER;
+      return (constant !== null) === comparison.value;
     case '$eq':
-      return constant === comparison.value ? ALWAYS : NEVER;
+      return constant === comparison.value;
     case '$neq':
-      return constant === comparison.value ? NEVER : ALWAYS;
+      return constant !== comparison.value;
     case '$in':
-      return comparison.value.some((value) => value === constant) ? ALWAYS : NEVER;
+      return comparison.value.some((value) => value === constant);
     case '$notIn':
-      return comparison.value.some((value) => value === constant) ? NEVER : ALWAYS;
+      return comparison.value.every((value) => value !== constant);
     case '$like':
-      return typeof constant === 'string' && like(comparison.value)(constant) ? ALWAYS : NEVER;
+      return typeof constant === 'string' && like(comparison.value)(constant);
     default: {
       const difference = typeof constant === 'number' ? constant - Number(comparison.value) : NaN;
       const holds = {
@@ -204,7 +198,7 @@ function compareConstant(constant: Json, comparison: Comparison): Condition {
         $lt: difference < 0,
         $lte: difference <= 0,
       };
-      return holds[comparison.operator] ? ALWAYS : NEVER;
+      return holds[comparison.operator];
     }
   }
 }

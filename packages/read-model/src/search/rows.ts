@@ -18,7 +18,7 @@ export interface FoundPage extends Omit<Page, 'items'> {
 }
 
 export function decodePage(entity: Searchable, { rows, ...page }: FoundPage): Page {
-  return { items: rowsIn(rows, entity, entity.fields), ...page };
+  return { items: rowsIn(rows, entity.fields), ...page };
 }
 
 /** @param keys values of the table's column `key`; the rows come in the same order */
@@ -39,10 +39,10 @@ export function textOfRows(
   return `[${parts.filter((part) => part !== '').join()}]`;
 }
 
-export function rowsIn(text: string, { constants }: Searchable, fields: Fields): readonly Row[] {
+export function rowsIn(text: string, fields: Fields): readonly Row[] {
   const entries = Object.entries(fields);
   return (JSON.parse(text) as readonly SqlValue[][]).map((values) => {
-    const row: Record<string, Json> = { ...constants };
+    const row: Record<string, Json> = {};
     entries.forEach(([name, field], index) => {
       row[name] = field.toJson(values[index] ?? null);
     });

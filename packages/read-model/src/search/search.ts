@@ -164,7 +164,7 @@ export function find(database: Database, entity: Searchable, key: string, access
     .get(...parameters);
   if (found === undefined) return undefined;
   const fields = { ...entity.fields, ...entity.whole };
-  return rowsIn(textOfRows(database, entity, fields, [found.key]), entity, fields)[0];
+  return rowsIn(textOfRows(database, entity, fields, [found.key]), fields)[0];
 }
 
 function orderOf(
@@ -172,25 +172,19 @@ function orderOf(
   { sort }: Pick<Query, 'sort'>,
   isBackwards: boolean,
 ): readonly Criterion[] {
-  const criteria = sort.flatMap(({ field: name, order }): Criterion[] => {
+  const criteria = sort.map(({ field: name, order }): Criterion => {
     const field = entity.fields[name] ?? entity.hidden?.[name];
-    if (field === undefined) {
-      // All rows have the same value, so the field does not affect the order.
-      if (name in entity.constants) return [];
-      throw new QueryError(`There is no field '${name}' to sort by.`);
-    }
+    if (field === undefined) throw new QueryError(`There is no field '${name}' to sort by.`);
     const ascending = order === 'ASC' ? field.ascending : undefined;
     const value = ascending ?? field.sortedBy ?? valueOf(field.source, entity.table);
-    return [
-      {
-        // Without parentheses, a comparison with the cursor would bind to a part of the condition.
-        value: field.isBoolean === true ? `(${value})` : value,
-        isDescending: (order === 'DESC') !== isBackwards,
-        isRequired: field.isRequired === true || ascending !== undefined,
-        isIndexedWherePresent: field.isIndexedWherePresent === true,
-        ...groupsOf(entity, field),
-      },
-    ];
+    return {
+      // Without parentheses, a comparison with the cursor would bind to a part of the condition.
+      value: field.isBoolean === true ? `(${value})` : value,
+      isDescending: (order === 'DESC') !== isBackwards,
+      isRequired: field.isRequired === true || ascending !== undefined,
+      isIndexedWherePresent: field.isIndexedWherePresent === true,
+      ...groupsOf(entity, field),
+    };
   });
   const isDescending = (criteria.at(-1)?.isDescending ?? false) || (criteria.length === 0 && isBackwards);
   return [...criteria, { value: `${entity.table}.key`, isDescending, isRequired: true }];

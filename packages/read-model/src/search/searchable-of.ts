@@ -8,13 +8,11 @@ import type { Searchable } from './searchable.js';
 /** The names of the fields in these parts of an entity. */
 type NamesIn<E, Part extends keyof Searchable> = Part extends keyof E ? keyof E[Part] : never;
 
-type InEveryRow = 'fields' | 'constants';
-
 type MissingFields<F, E> =
-  | Exclude<ResultFields<F, 'search'>, NamesIn<E, InEveryRow>>
-  | Exclude<ResultFields<F, 'get'>, NamesIn<E, InEveryRow | 'whole'>>
-  | Exclude<FieldsWith<F, { readonly sort: true }>, NamesIn<E, InEveryRow | 'hidden'>>
-  | Exclude<ComparedFields<F>, NamesIn<E, InEveryRow | 'hidden' | 'related' | 'lists' | 'special'>>;
+  | Exclude<ResultFields<F, 'search'>, NamesIn<E, 'fields'>>
+  | Exclude<ResultFields<F, 'get'>, NamesIn<E, 'fields' | 'whole'>>
+  | Exclude<FieldsWith<F, { readonly sort: true }>, NamesIn<E, 'fields' | 'hidden'>>
+  | Exclude<ComparedFields<F>, NamesIn<E, 'fields' | 'hidden' | 'related' | 'lists' | 'special'>>;
 
 /** The compiler's message names the fields in the type of `missingFields`. */
 type Complete<Missing> = [Missing] extends [never] ? unknown : { readonly missingFields: Missing };

@@ -32,8 +32,6 @@ export interface Searchable {
   readonly isReplicated: boolean;
   /** Whether a search counts all matching rows, however many there are, unless its query has a `maxTotal`. */
   readonly hasExactTotal?: true;
-  /** The fields that have the same value in every row. */
-  readonly constants: Readonly<Record<string, Json>>;
   /** The date fields that have an index, so that a search can begin with a period. */
   readonly periodFields?: readonly string[];
   /** The fields that serve only filters and sorting. */

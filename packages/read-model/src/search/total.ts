@@ -164,7 +164,6 @@ function countedTotal(
     tenantId,
     permission: { ...permission, resourceId: counters.fields.processDefinitionId?.source },
     keyField: '',
-    constants: {},
     isReplicated: false,
   };
   const { sql, parameters } = matchingCondition(database, counts, filter, access);

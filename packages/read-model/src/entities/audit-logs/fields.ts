@@ -130,7 +130,6 @@ export const AUDIT_LOG_FIELDS = searchableOf('audit-logs', {
     inboundChannelType: text(ofToolCall("'MCP'")),
     inboundChannelToolName: text(ofToolCall('toolName')),
   },
-  constants: {},
 });
 
 /** The entries of the processes whose instances the caller may read, and those of the user tasks that it may read (spec 32 §4). */

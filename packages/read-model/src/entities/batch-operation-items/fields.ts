@@ -30,5 +30,4 @@ export const BATCH_ITEM_FIELDS = searchableOf('batch-operation-items', {
     processedDate: date('processedMs'),
     errorMessage: text('errorMessage'),
   },
-  constants: {},
 });

@@ -23,5 +23,4 @@ export const BATCH_OPERATION_FIELDS = searchableOf('batch-operations', {
     errors: json('errors', []),
   },
   hidden: { operationType: text('type') },
-  constants: {},
 });

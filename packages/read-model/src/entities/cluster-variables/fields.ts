@@ -40,5 +40,4 @@ export const CLUSTER_VARIABLE_FIELDS = searchableOf('cluster-variables', {
     },
   },
   whole: { value: text('clusterVariables.value') },
-  constants: {},
 });

@@ -41,5 +41,4 @@ export const CORRELATION_FIELDS = searchableOf('correlated-message-subscriptions
     processDefinitionId: text(ofDefinition('definition', PROCESS_ID)),
     tenantId: text(ofDefinition('definition', TENANT_ID)),
   },
-  constants: {},
 });

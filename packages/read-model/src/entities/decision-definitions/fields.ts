@@ -29,5 +29,4 @@ export const DECISION_DEFINITION_FIELDS = searchableOf('decision-definitions', {
       SELECT 1 FROM decisions later WHERE later.decisionId = decisions.decisionId AND
         later.tenantId = decisions.tenantId AND later.version > decisions.version AND later.isDeleted = 0))`),
   },
-  constants: {},
 });

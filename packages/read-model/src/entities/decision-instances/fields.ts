@@ -54,5 +54,4 @@ export const DECISION_INSTANCE_FIELDS = searchableOf('decision-instances', {
   },
   hidden: { decisionRequirementsKey: key('requirements') },
   whole: { evaluatedInputs: json('inputs', []), matchedRules: json('rules', []) },
-  constants: {},
 });

@@ -17,5 +17,4 @@ export const DECISION_REQUIREMENTS_FIELDS = searchableOf('decision-requirements'
     resourceName: text('resourceName'),
     tenantId: text('tenantId'),
   },
-  constants: {},
 });

@@ -46,7 +46,6 @@ export const ELEMENT_INSTANCE_FIELDS = searchableOf('element-instances', {
   },
   lookUps: elementLookUps((filter) => asksOnlyFor(filter, 'hasIncident', (value) => value === 'true')),
   groupedBy: ['element'],
-  constants: {},
   special: {
     /** Direct children of an instance or of an element instance. */
     elementInstanceScopeKey(value) {

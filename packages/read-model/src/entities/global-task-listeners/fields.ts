@@ -18,5 +18,4 @@ export const GLOBAL_LISTENER_FIELDS = searchableOf('global-task-listeners', {
     source: text('source'),
   },
   lists: { eventType: 'eventTypes' },
-  constants: {},
 });

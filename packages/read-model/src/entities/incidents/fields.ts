@@ -47,7 +47,6 @@ export const INCIDENT_FIELDS = searchableOf('incidents', {
         : undefined,
   },
   groupedBy: ['element'],
-  constants: {},
   special: {
     withinProcessInstanceKey: (value) => ({
       sql: `instance IN (${callTree(keyLiteral(value))})`,

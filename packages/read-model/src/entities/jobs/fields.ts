@@ -86,5 +86,4 @@ export const JOB_FIELDS = searchableOf('jobs', {
     ...elementLookUps(asksForOpenJobs),
   },
   groupedBy: ['element'],
-  constants: {},
 });

@@ -67,5 +67,4 @@ export const MESSAGE_SUBSCRIPTION_FIELDS = searchableOf('message-subscriptions',
   },
   /** The state names only the last event. The subscription of a non-interrupting event stays open after it is correlated. */
   hidden: { isOpen: boolean('isOpen = 1') },
-  constants: {},
 });

@@ -31,5 +31,4 @@ export const PROCESS_DEFINITION_FIELDS = searchableOf('process-definitions', {
       SELECT 1 FROM definitions later
       WHERE later.process = definitions.process AND later.version > definitions.version AND later.isDeleted = 0))`),
   },
-  constants: {},
 });

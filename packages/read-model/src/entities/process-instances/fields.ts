@@ -97,7 +97,6 @@ export const PROCESS_INSTANCE_FIELDS = searchableOf('process-instances', {
     businessId: { ...text('businessId'), isIndexedWherePresent: true },
   },
   groupedBy: ['process', 'definition', INSTANCE_STATE.source],
-  constants: {},
   special: { tags: hasTag },
   lookUps: { endDate: endDateCondition, suspendedDate: suspendedDateCondition },
   related: {

@@ -20,5 +20,4 @@ export const RESOURCE_FIELDS = searchableOf('resources', {
   hidden: {
     deploymentKey: key('(SELECT deployment FROM resourceDeployments d WHERE d.key = linkedResources.key)'),
   },
-  constants: {},
 });

@@ -93,7 +93,6 @@ export const USER_TASK_FIELDS = searchableOf('user-tasks', {
     ...elementLookUps((filter) => asksOnlyFor(filter, 'state', isOpenState)),
   },
   special: { tags: instanceHasTag },
-  constants: {},
   variablesOf: { column: 'key', in: 'scopes around a task', instance: 'instance' },
   localVariablesOf: { column: 'elementInstance', in: 'scope', instance: 'instance' },
 });

@@ -151,5 +151,4 @@ export const VARIABLE_FIELDS: Searchable = searchableOf('variables', {
   },
   special: { visibleFrom, effectiveIn: effectiveInItsInstance },
   atEndOf,
-  constants: {},
 });

@@ -65,7 +65,6 @@ const FIELDS: Searchable = {
   permission: { name: READ_INSTANCES, resourceId: PROCESS_ID },
   keyField: 'elementInstanceKey',
   isReplicated: false,
-  constants: {},
   fields: {
     rootProcessInstanceKey: key('root'),
     processInstanceKey: key('instance'),
