@@ -1,4 +1,5 @@
 // How many rows a batch command may select.
+// @module-tag long
 import { expect, it, vi } from 'vitest';
 import { runBatchOperation } from '../src/commands/instances/batch-operation.js';
 import { MAX_SELECTED_ROWS } from '../src/limits.js';
@@ -15,10 +16,10 @@ async function selectedOf(total: number) {
   return preview.mock.calls[0][0].length;
 }
 
-it('selects exactly as many rows as the limit allows', { tags: 'long' }, async () => {
+it('selects exactly as many rows as the limit allows', async () => {
   expect(await selectedOf(MAX_SELECTED_ROWS)).toBe(MAX_SELECTED_ROWS);
 });
 
-it('rejects one row more', { tags: 'long' }, async () => {
+it('rejects one row more', async () => {
   await expect(selectedOf(MAX_SELECTED_ROWS + 1)).rejects.toThrow(/finds more than .* \(MAX_SELECTED_ROWS\)/);
 });

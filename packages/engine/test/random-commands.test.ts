@@ -1,6 +1,7 @@
 // Any command with any key, again and again, while random processes run: every one is accepted or rejected, none breaks
 // the engine; replaying gives the same state; and when all instances have been ended nothing is left of them.
 // GREVY_RANDOM_RUNS sets how many are tried.
+// @module-tag long
 import { isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
@@ -38,7 +39,7 @@ const EXPECTED = [
 const RUNS_THAT_REACH_ALL = 1_000;
 
 describe('random commands', { timeout: 60_000 + RUNS * 1_000 }, () => {
-  it.each([1, 3])('break nothing on %i partitions', { tags: 'long' }, (partitionCount) => {
+  it.each([1, 3])('break nothing on %i partitions', (partitionCount) => {
     const accepted = new Set<string>();
     const rejected = new Set<string>();
     fc.assert(

@@ -1,6 +1,7 @@
 // Over generated models with loops, parallel branches, calls and reused names: after an accepted correction, each retried step reads
 // the corrected value and no unrelated variable has changed. After a rejected one, nothing has changed (spec 13 §9.7).
 // The oracle is a spreadsheet with one cell for each variable. It knows where each value came from, which the engine does not.
+// @module-tag long
 import { deepStrictEqual, ok, strictEqual } from 'node:assert';
 import { InstanceScene } from '@grevy/test-support/engine/instance-scene';
 import fc from 'fast-check';
@@ -233,7 +234,7 @@ function check({ nodes, platform, variables, name, selection, scope }) {
   return incidents.length > 1 ? 'accepted for several' : 'accepted';
 }
 
-it('a correction changes what is meant and its copies, or nothing', { tags: 'long' }, () => {
+it('a correction changes what is meant and its copies, or nothing', () => {
   const outcomes = new Set();
   fc.assert(
     fc.property(scenario, (drawn) => void outcomes.add(check(drawn))),

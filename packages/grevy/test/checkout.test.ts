@@ -1,4 +1,5 @@
 // A checkout with a parallel review, a coupon and a declined payment needs no polling, on three partitions with passwords.
+// @module-tag long
 import { GrevyClient } from '@grevy/client';
 import { keyFromText, partitionOfKey } from '@grevy/protocol';
 import { expect, it, onTestFinished } from 'vitest';
@@ -64,7 +65,7 @@ async function startShop() {
   return shop;
 }
 
-it("shows each customer the new total, and then the worker's error message", { tags: 'long' }, async () => {
+it("shows each customer the new total, and then the worker's error message", async () => {
   const client = await startShop();
   client.openWorker({
     type: 'quote',

@@ -85,13 +85,17 @@ it('ends a running and a waiting query whose caller has gone, and goes on with t
   expect(await thread.ask(file, QUICK)).toMatchObject({ totalItems: 3 });
 });
 
-it('sends a scan away when others wait, however long the time slice of other queries is', async () => {
-  const thread = closing(new QueryThread(Infinity, 0));
+it(
+  'sends a scan away when others wait, however long the time slice of other queries is',
+  { tags: 'long' },
+  async () => {
+    const thread = closing(new QueryThread(Infinity, 0));
 
-  const results = await Promise.allSettled([thread.ask(scannedFile, SLOW), thread.ask(file, QUICK)]);
+    const results = await Promise.allSettled([thread.ask(scannedFile, SLOW), thread.ask(file, QUICK)]);
 
-  expect(results).toMatchObject([{ reason: expect.any(Scan) }, { value: { totalItems: 3 } }]);
-});
+    expect(results).toMatchObject([{ reason: expect.any(Scan) }, { value: { totalItems: 3 } }]);
+  },
+);
 
 it(
   'lets a query that has used up its time slices, as on a cold cache, pass several scans',

@@ -1,5 +1,6 @@
 // After random work, filters by variable find the instances that a naive evaluation of the records finds.
 // GREVY_RANDOM_RUNS sets how many processes are tried.
+// @module-tag long
 import { type AnyRecord, FULL_ACCESS, type Key, keyToText, NO_KEY } from '@grevy/protocol';
 import { expect, it } from 'vitest';
 import type { EngineDriver } from '@grevy/test-support/engine/engine-driver';
@@ -174,7 +175,7 @@ function expectSameInstances(database: Database, records: readonly AnyRecord[], 
 
 it(
   'finds instances by the variables that they have now or had at their end',
-  { tags: 'long', timeout: 60_000 + RUNS * 2_000 },
+  { timeout: 60_000 + RUNS * 2_000 },
   () => {
     fc.assert(
       fc.property(processArbitrary, fc.infiniteStream(fc.nat(999)), (process, dice) => {

@@ -1,4 +1,5 @@
 // The condition with which SQLite rules out values never loses a match of the rule for words.
+// @module-tag long
 import assert from 'node:assert/strict';
 import { wordsIn } from '@grevy/api/search';
 import { it, onTestFinished } from 'vitest';
@@ -8,7 +9,7 @@ import { openDatabase } from '../src/storage/open-database.js';
 const PIECES = ['a', 'aa', 'ä', 'å', 'e', 'ø', 'oe', 'ü', 'ue', 'ß', '1', ' ', '-', '\n', '"', '%'];
 const pairs = PIECES.flatMap((one) => PIECES.map((other) => one + other));
 
-it('finds exactly the strings that have the word', { tags: 'long' }, () => {
+it('finds exactly the strings that have the word', () => {
   const database = openDatabase(':memory:');
   onTestFinished(() => database.close());
   const texts = pairs.flatMap((pair) => [pair, `1${pair}1`]);

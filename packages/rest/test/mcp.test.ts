@@ -297,7 +297,7 @@ describe('an order with an incident, a user task and a message', () => {
     ).toBe('Done.');
   });
 
-  it('previews edits by path with masks, and applies them with every digit', async () => {
+  it('previews edits by path with masks, and applies them with every digit', { tags: 'long' }, async () => {
     const { incidentKey, processInstanceKey } = await orderWithIncident('A-9');
     const edits = [
       { path: 'iban', value: 'DE89370400440532013000', expected: '(hidden)' },
@@ -335,7 +335,7 @@ describe('checkModels', () => {
     },
   );
 
-  it('reports errors with their line, and the workers that a model needs', async () => {
+  it('reports errors with their line, and the workers that a model needs', { tags: 'long' }, async () => {
     const content = modelToXml(ORDER).replace(/encoding="[^"]*"/, 'encoding="UTF-16"');
     const broken = modelToXml(ORDER.replace('process order', 'process broken').replace('=order', '=order +'));
     const files = [

@@ -1,4 +1,5 @@
 // No field of a response is a placeholder. A field with the same value in every response needs a reason here.
+// @module-tag long
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
@@ -61,37 +62,33 @@ const EMPTY_LITERALS = {
   'whole-values.ts': { isTruncated: WHOLE_VALUE },
 };
 
-it(
-  'has a reason for every field of a response that an operation fills with an empty literal',
-  { tags: 'long' },
-  async () => {
-    const api = await startEmbeddedApi({ partitionCount: 1 });
-    const { body: openApi } = await send(api, 'GET', '/openapi.json');
-    await api.stop();
-    const properties = new Set<string>();
-    const visited = new Set<unknown>();
-    const collect = (node): void => {
-      if (typeof node !== 'object' || node === null || visited.has(node)) return;
-      visited.add(node);
-      if (typeof node.$ref === 'string') collect(openApi.components.schemas[node.$ref.split('/').at(-1)]);
-      for (const name of Object.keys(node.properties ?? {})) properties.add(name);
-      Object.values(node).forEach(collect);
-    };
-    for (const methods of Object.values(openApi.paths))
-      for (const { responses } of Object.values(methods)) collect(responses);
-    const source = fileURLToPath(new URL('../src/', import.meta.url));
-    const found = readdirSync(source, { recursive: true, encoding: 'utf8' })
-      .filter((file) => file.endsWith('.ts'))
-      .flatMap((file) =>
-        [...readFileSync(source + file, 'utf8').matchAll(/\b(\w+): (?:null|0|false|''|\[\]|\{\})(?=,| \})/g)]
-          // `from: 0` is the offset of a search's first page.
-          .filter(([, name]) => properties.has(name) && name !== 'from')
-          .map(([, name]) => `${file} ${name}`),
-      );
-
-    const explained = Object.entries(EMPTY_LITERALS).flatMap(([file, fields]) =>
-      Object.keys(fields).flatMap((names) => names.split(' ').map((name) => `${file} ${name}`)),
+it('has a reason for every field of a response that an operation fills with an empty literal', async () => {
+  const api = await startEmbeddedApi({ partitionCount: 1 });
+  const { body: openApi } = await send(api, 'GET', '/openapi.json');
+  await api.stop();
+  const properties = new Set<string>();
+  const visited = new Set<unknown>();
+  const collect = (node): void => {
+    if (typeof node !== 'object' || node === null || visited.has(node)) return;
+    visited.add(node);
+    if (typeof node.$ref === 'string') collect(openApi.components.schemas[node.$ref.split('/').at(-1)]);
+    for (const name of Object.keys(node.properties ?? {})) properties.add(name);
+    Object.values(node).forEach(collect);
+  };
+  for (const methods of Object.values(openApi.paths))
+    for (const { responses } of Object.values(methods)) collect(responses);
+  const source = fileURLToPath(new URL('../src/', import.meta.url));
+  const found = readdirSync(source, { recursive: true, encoding: 'utf8' })
+    .filter((file) => file.endsWith('.ts'))
+    .flatMap((file) =>
+      [...readFileSync(source + file, 'utf8').matchAll(/\b(\w+): (?:null|0|false|''|\[\]|\{\})(?=,| \})/g)]
+        // `from: 0` is the offset of a search's first page.
+        .filter(([, name]) => properties.has(name) && name !== 'from')
+        .map(([, name]) => `${file} ${name}`),
     );
-    expect([...new Set(found)].sort()).toEqual(explained.sort());
-  },
-);
+
+  const explained = Object.entries(EMPTY_LITERALS).flatMap(([file, fields]) =>
+    Object.keys(fields).flatMap((names) => names.split(' ').map((name) => `${file} ${name}`)),
+  );
+  expect([...new Set(found)].sort()).toEqual(explained.sort());
+});

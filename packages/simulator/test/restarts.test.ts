@@ -1,4 +1,5 @@
 // Restarts where they meet settings, time, failovers and secrets (spec 30 §7.6).
+// @module-tag long
 import { keyFromText, partitionOfKey } from '@grevy/protocol';
 import { modelToXml } from '@grevy/test-support/models/model-language';
 import { expect, onTestFinished, test } from 'vitest';
@@ -6,7 +7,6 @@ import { ADMINISTRATOR } from '../src/explorer/product.js';
 import { startProduct } from '../src/explorer/product/start-product.js';
 
 const DAY_MS = 86_400_000;
-const LONG = { tags: 'long' };
 
 async function installed(lines: string, installation = {}) {
   const product = await startProduct(
@@ -39,29 +39,24 @@ async function installed(lines: string, installation = {}) {
   };
 }
 
-test(
-  'a restart is not repeated after a failover, an added partition and the expiry of its key',
-  LONG,
-  async () => {
-    const { product, start, cancel, restart } = await installed('pay: serviceTask type=pay', { brokers: 3 });
-    const source = await start();
-    await cancel(source);
-    const { processInstanceKey } = await restart(source);
+test('a restart is not repeated after a failover, an added partition and the expiry of its key', async () => {
+  const { product, start, cancel, restart } = await installed('pay: serviceTask type=pay', { brokers: 3 });
+  const source = await start();
+  await cancel(source);
+  const { processInstanceKey } = await restart(source);
 
-    await product.disturb({ kind: 'failover', partitionId: partitionOfKey(keyFromText(processInstanceKey)) });
-    await product.disturb({ kind: 'add-partition' });
-    await product.advance(3 * DAY_MS);
+  await product.disturb({ kind: 'failover', partitionId: partitionOfKey(keyFromText(processInstanceKey)) });
+  await product.disturb({ kind: 'add-partition' });
+  await product.advance(3 * DAY_MS);
 
-    expect(await restart(source)).toMatchObject({ processInstanceKey, isRepeated: true });
-  },
-);
+  expect(await restart(source)).toMatchObject({ processInstanceKey, isRepeated: true });
+});
 
 test.each([
   ['unique', { CAMUNDA_PROCESSINSTANCECREATION_BUSINESSIDUNIQUENESSENABLED: 'true' }, 0],
   ['retained', { GREVY_STARTS_BUSINESSIDRETENTION: '1d' }, 2 * DAY_MS],
 ])(
   'a %s business ID is taken over from the source, but not from another instance',
-  LONG,
   async (_kind, environment, waitMs) => {
     const { product, start, cancel, restart } = await installed('pay: serviceTask type=pay', { environment });
     const source = await start({ businessId: 'A-1' });
@@ -79,7 +74,7 @@ test.each([
   },
 );
 
-test('a reminder and a condition that have fired do not fire again', LONG, async () => {
+test('a reminder and a condition that have fired do not fire again', async () => {
   const { product, start, cancel, restart, events } = await installed(`pay: serviceTask type=pay
     remind: boundaryEvent attachedTo=pay cancelActivity=false timeDuration=P1D
     urgent: boundaryEvent attachedTo=pay cancelActivity=false condition="=isUrgent"`);
@@ -94,7 +89,7 @@ test('a reminder and a condition that have fired do not fire again', LONG, async
   expect(events('CONDITIONAL_SUBSCRIPTION', 'TRIGGERED')).toHaveLength(1);
 });
 
-test('an input keeps its secret, and a text that only looks like one gets none', LONG, async () => {
+test('an input keeps its secret, and a text that only looks like one gets none', async () => {
   const { start, cancel, restart, events } = await installed(
     'pay: serviceTask type=pay in.token="=camunda.secrets.BANK" in.note="=text" in.attempt="=uuid()"',
   );

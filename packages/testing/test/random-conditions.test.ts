@@ -1,4 +1,5 @@
 // The law of overlapping conditions: each example is real, silence means that no values overlap, and a suggestion changes only overlaps.
+// @module-tag long
 import assert from 'node:assert';
 import { compile, fromJson } from '@grevy/feel';
 import { InstanceScene } from '@grevy/test-support/engine/instance-scene';
@@ -125,7 +126,7 @@ function checkGateway(flows): void {
 
 it(
   'reports exactly the gateways whose random conditions overlap, with real examples and safe suggestions',
-  { tags: 'long', timeout: 300_000 },
+  { timeout: 300_000 },
   () => {
     fc.assert(fc.property(gateway, checkGateway), { numRuns: RUNS });
   },

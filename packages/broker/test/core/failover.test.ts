@@ -1,5 +1,6 @@
 // Followers have the leader's state at every position, and go on from there when the leader is lost: random processes, whose
 // leaders are lost again and again, all end. GREVY_RANDOM_RUNS sets how many are tried.
+// @module-tag long
 import { DEFAULT_LIMITS } from '@grevy/engine';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
@@ -19,7 +20,6 @@ it.each([
   ['with postponed commands', POSTPONING],
 ])(
   'given leaders that are lost at any moment, then followers take over and every instance ends: %s',
-  { tags: 'long' },
   (_name, settings) => {
     let failovers = 0;
     let notSent = 0;

@@ -206,7 +206,7 @@ it('names the override in a rejection that guesses', async () => {
   expect((await correct({ variables, force: true })).status).toBe(204);
 });
 
-it('says which running step keeps an old value, and refreshes it on request', async () => {
+it('says which running step keeps an old value, and refreshes it on request', { tags: 'long' }, async () => {
   const path = `/grevy/element-instances/${await start('payout')}/variable-edits`;
   const edits = [{ path: 'customer.iban', value: NEW }];
   expect((await post(`${path}/dry-run`, { edits })).body).toMatchObject({

@@ -1,4 +1,5 @@
 /** The oracle of stuck instances serves each kind of wait, and then expects the deadlock behind them in the list of problems. */
+// @module-tag long
 import { expect, test } from 'vitest';
 import { runScenario } from '../../src/explorer/exploration.js';
 
@@ -25,7 +26,7 @@ const MODEL = `process hiring
   f10: fork -> join
 `;
 
-test('an instance whose branch has left a parallel join is listed', { tags: 'long' }, async () => {
+test('an instance whose branch has left a parallel join is listed', async () => {
   const caller = 'administrator';
   const creation = {
     api: 'rest',

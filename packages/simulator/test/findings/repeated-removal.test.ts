@@ -1,4 +1,5 @@
 /** A finding of the explorer. */
+// @module-tag long
 import { expect, test } from 'vitest';
 import { runScenario } from '../../src/explorer/exploration.js';
 
@@ -15,7 +16,7 @@ const call = (id: number, operation: string, parts: object) => ({
   request: { api: 'rest', operation, ...parts },
 });
 
-test('a removal that is sent twice leaves the outer variable of that name', { tags: 'long' }, async () => {
+test('a removal that is sent twice leaves the outer variable of that name', async () => {
   const files = [{ name: 'order.bpmn', text: MODEL }];
   const run = runScenario({
     seed: 68485651,
