@@ -205,6 +205,23 @@ describe('a sequential loop that filters its list at each step', () => {
     expect(scene.correct({ items: [C, B, A] }).reason).toEqual(KEPT_ITEM);
   });
 
+  it('accepts edits that give a later row the former value of its own', { tags: 'long' }, () => {
+    const items = [1, 2].map((n) => ({ phone: `0${n}`, price: 10 * n }));
+    const scene = new Scene(task(`${over('items[price > 0]')} ${SEQUENTIAL}`), { items }, '8.3.0').fail();
+    scene.retry({ 'items[1].phone': '09', 'items[2].phone': '01' });
+    expect([...itemsIn(scene), ...itemsIn(scene.finish())]).toEqual([
+      { phone: '09', price: 10 },
+      { phone: '01', price: 20 },
+    ]);
+  });
+
+  it('rejects edits that swap a finished row with a later one', { tags: 'long' }, () => {
+    const loop = `${over('sort(items, function(a, b) a.price < b.price)')} ${SEQUENTIAL}`;
+    const items = [A, B, C].map((each, index) => ({ ...each, price: index + 1 }));
+    const scene = new Scene(task(loop), { items }, '8.3.0').finish().fail();
+    expect(scene.correct({ 'items[1].price': 9, 'items[3].price': 0 }).reason).toEqual(KEPT_ITEM);
+  });
+
   it('ends with its last row, even if that leaves the filter', () => {
     failedAtB([A, B]).retry({ 'items[2].due': false }).finish().assertNothingIsLeft();
   });

@@ -41,6 +41,8 @@ export interface Copy {
   readonly keepsLength?: (variables: Lookup) => boolean;
   /** Whether these variables give a list that has this item at any position. Only loop items have this function. */
   readonly isListed?: (variables: Lookup, item: FeelValue) => boolean;
+  /** The items that these variables give up to the position of this one. Only loop items have this function. */
+  readonly itemsSoFar?: (variables: Lookup) => readonly FeelValue[];
   /** Whether these variables may have another item at the position of this loop item. */
   readonly hasMoved?: (variables: Lookup) => boolean;
   /** Whether a sequential loop may reach an item again that it has already started. Only loop items have this function. */
@@ -179,6 +181,10 @@ function loopItemOf(scope: ElementContext): readonly Copy[] {
       whenForced,
       keepsLength,
       isListed: (variables, item) => comparisonOf(collectionIn(variables)).texts.has(textOf(scope, item)),
+      itemsSoFar(variables) {
+        const { list } = collectionIn(variables);
+        return list !== undefined && isList(list) ? list.slice(0, index + 1) : [];
+      },
       hasMoved,
       mayRepeatItems,
     },

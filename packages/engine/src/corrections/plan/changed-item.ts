@@ -33,10 +33,10 @@ export function changedItem(
   const isRepeated = repeatsActivation(scope);
   // Only a computed collection can move rows without an edit saying so.
   const isComputed = row?.link.passes !== true;
-  const isReordered = whole !== undefined && isComputed && item.mayRepeatItems?.(body.after) === true;
+  const looksReordered = whole !== undefined && isComputed && item.mayRepeatItems?.(body.after) === true;
   if (row === undefined) {
     const after = () => (isForced ? item.whenForced?.(body.after) : item.compute(body.after));
-    const isMisplaced = isReordered || (whole !== undefined && isRepeated && after() === undefined);
+    const isMisplaced = looksReordered || (whole !== undefined && isRepeated && after() === undefined);
     return { influence: whole, isMisplaced, before: () => item.atPosition?.(body.before), after };
   }
 
@@ -52,6 +52,7 @@ export function changedItem(
         }
       : followRow(row, ofList);
   const newItem = position === undefined ? undefined : rows?.[position - 1];
+  const isReordered = looksReordered && !keepsStartedRows(scope, item, body, row, ofList);
 
   const { state } = scope.processing;
   const keepsLength = (): boolean => item.keepsLength?.(body.after) === true;
@@ -112,6 +113,32 @@ function changeOf(links: readonly Link[], body: ChangedView): ListChange | undef
   };
   known.set(links, change);
   return change;
+}
+
+/**
+ * Whether each row that a sequential loop has started is still at its position in the collection. Edits of single rows prove
+ * that, even if a value has gone from one row to another, which looks like a move.
+ */
+function keepsStartedRows(
+  scope: ElementContext,
+  item: Copy,
+  body: ChangedView,
+  { link }: Row,
+  change: ListChange | undefined,
+): boolean {
+  const [oldRows, rows] = [body.before, body.after].map((view) => listAt(link.source, view));
+  if (change?.isReplaced !== false || oldRows === undefined || rows === undefined) return false;
+  const [started = [], edited = []] = [body.before, body.after].map((view) => item.itemsSoFar?.(view));
+  const onlyPositionIn = (list: FeelList, value: FeelValue | undefined): number | undefined => {
+    const positions = positionsIn(scope, list).get(textOf(scope, value));
+    return positions?.length === 1 ? positions[0] : undefined;
+  };
+  return started.every((value, index) => {
+    const [from, to] = [onlyPositionIn(oldRows, value), onlyPositionIn(rows, edited[index])];
+    return (
+      from !== undefined && to !== undefined && followRow({ link, position: from }, change).position === to
+    );
+  });
 }
 
 /** In a list of another length, only an unchanged row is recognized. */
