@@ -265,6 +265,7 @@ describe('an order with an incident, a user task and a message', () => {
     'explains why it waits during a hold, and without the permission for messages',
     { tags: 'long' },
     async () => {
+      const { processInstanceKey: key } = await orderWithIncident('H-1');
       const reader = await connect(
         server,
         caller('rolf', { 'PROCESS_DEFINITION.READ_PROCESS_INSTANCE': ['*'] }),
@@ -273,7 +274,7 @@ describe('an order with an incident, a user task and a message', () => {
       onTestFinished(() => post(IMPORT_PATHS.lift));
 
       await expect
-        .poll(() => reader.json('getWaitingReasons', { processInstanceKey }), { timeout: 20_000 })
+        .poll(() => reader.json('getWaitingReasons', { processInstanceKey: key }), { timeout: 20_000 })
         .toMatchObject({
           hold: expect.stringContaining('for an export'),
           missingPermissionForNearMisses: 'MESSAGE.READ',
