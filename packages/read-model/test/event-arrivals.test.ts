@@ -29,6 +29,22 @@ describe('a signal', () => {
     ]);
   });
 
+  it('has its own sender at each event subprocess that has waited for a listener', () => {
+    const start = 'on: startEvent signal=go interrupting=false';
+    const instance = new Case([
+      `${WAIT}; handler: subProcess triggeredByEvent=true listeners=start:l {; ${start}; }`,
+    ]);
+    for (const sender of ['ada', 'bo', 'cy'])
+      instance.send('SIGNAL', 'BROADCAST', NO_KEY, { signalName: 'go' }, sender);
+
+    const [, ofAda, ofBo] = [...instance.engine.state.jobs.entries()].map(([key]) => key);
+    instance.send('JOB', 'COMPLETE', ofBo).send('JOB', 'COMPLETE', ofAda);
+
+    expect(arrivals(instance)).toEqual(
+      ['bo', 'ada'].map((name) => `The signal go arrived at on, sent by ${name}`),
+    );
+  });
+
   it('has no sender if a process has thrown it in the batch of a person’s signal', () => {
     const other = 'process q; s: startEvent; w: intermediateCatchEvent signal=next; g: s -> w';
     const instance = new Case([CATCH, `intermediateThrowEvent signal=next; ${other}`]);

@@ -23,8 +23,12 @@ const ARRIVALS = `
   UNION ALL SELECT NULL, since, notedMs, elementInstance, elementIds ->> 0, name, subject
   FROM instanceNotes WHERE instance = ?1 AND kind = ${NoteKind.SIGNAL} ORDER BY position`;
 
-const RECEIVERS = `SELECT key, since, (SELECT elementId FROM elements WHERE id = element) AS elementId FROM elementInstances
-  WHERE instance = ? AND ${isType('START_EVENT', 'BOUNDARY_EVENT', 'INTERMEDIATE_CATCH_EVENT', 'RECEIVE_TASK')} ORDER BY since`;
+/** The start event of an event subprocess counts from the beginning of that subprocess, whose listeners may delay the event. */
+const RECEIVERS = `SELECT key, (SELECT elementId FROM elements WHERE id = element) AS elementId,
+    coalesce(iif(${isType('START_EVENT')},
+      (SELECT since FROM elementInstances WHERE key = e.scope AND ${isType('EVENT_SUB_PROCESS')}), NULL), since) AS since
+  FROM elementInstances e
+  WHERE instance = ? AND ${isType('START_EVENT', 'BOUNDARY_EVENT', 'INTERMEDIATE_CATCH_EVENT', 'RECEIVE_TASK')} ORDER BY 3`;
 
 interface OfInstance {
   readonly all: readonly Arrival[];
