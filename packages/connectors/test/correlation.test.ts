@@ -405,6 +405,8 @@ describe('sharing a listener', () => {
 it.each([
   ['http-polling', { url: 'https://ana:pw@shop.test/a?key=1' }, 'https://shop.test/a'],
   ['http-polling', { url: 'https://shop.test?user=ana@example.com&key=1' }, 'https://shop.test'],
+  ['http-polling', { url: 'https://shop.test:8443?user=ana@example.com' }, 'https://shop.test:8443'],
+  ['http-polling', { url: 'https://ana:open?sesame@shop.test/a' }, 'https://shop.test/a'],
   ['http-polling', { authenticationConfiguration: '=camunda.vars.env.erp' }, '=camunda.vars.env.erp'],
   ['slack-webhook', { 'inbound.context': '/paid' }, 'https://hooks.test/inbound/paid'],
   ['connector-kafka-inbound', { 'topic.topicName': 't', 'topic.bootstrapServers': 'k:1' }, 't at k:1'],

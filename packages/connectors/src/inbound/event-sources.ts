@@ -16,18 +16,20 @@ const WEBHOOK: EventSource = {
   address: (setting, webhookUrl) => `${webhookUrl}/inbound/${setting('inbound.context').replace(/^\/+/, '')}`,
 };
 
+/** Both may hold credentials. A question mark begins the query unless it stands in a password, which is no port number. */
+const QUERY_OR_LOGIN = /\?.*|(?<=\/\/)(?:[^/?:]*:(?!\d+\?)[^/]*|[^/?]*)@/gs;
+
 const MAIL_HOST = 'data.imapConfig.imapHost';
 const MAIL_FOLDER = 'data.folderToListen';
 
 const SOURCES = new Map<string, EventSource>([
   ['io.camunda:webhook:1', WEBHOOK],
   ['io.camunda:slack-webhook:1', WEBHOOK],
-  // A query and a user name may hold credentials.
   [
     'io.camunda:http-polling:1',
     {
       address: (setting) =>
-        (setting('url') || setting('authenticationConfiguration')).replace(/\?.*|(?<=\/\/)[^/?]*@/gs, ''),
+        (setting('url') || setting('authenticationConfiguration')).replace(QUERY_OR_LOGIN, ''),
     },
   ],
   [
