@@ -136,6 +136,7 @@ function merged(
   compute: () => { readonly before: JsonText | undefined; readonly after: JsonText | undefined } | undefined,
 ): ReachedVariable {
   const variable = { scope, name, previous, parts, isRepeated, stale };
+  // Asking marks the name as used. A copy whose mapping fails would otherwise be rejected as unknown instead of outdated.
   const isNamed = mayUpdate(scope) && request.isNamed(name, true);
   const texts = mayUpdate(scope) ? compute() : undefined;
   const unrefreshable = { ...variable, value: previous, stale: { ...stale, isRefreshable: false } };
