@@ -4,7 +4,7 @@ import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-export const LATEST_RELEASE = 'f3b1d216';
+export const LATEST_RELEASE = '6c1325e7';
 const root = fileURLToPath(new URL('../../', import.meta.url));
 
 function run(command, args, options) {

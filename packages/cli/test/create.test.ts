@@ -37,7 +37,7 @@ it.each([
     { processInstanceKey: '1', businessId: 'A1' },
     'Process instance 1 has the business id A1',
   ],
-  ['status', 'topology', undefined, containing('Grevy 1.6.0 at 127.0.0.1:')],
+  ['status', 'topology', undefined, containing('Grevy 1.7.0 at 127.0.0.1:')],
 ])('grevy %s calls %s', async (line, method, request, text) => {
   const instance = { processInstanceKey: '1', bpmnProcessId: 'order', version: 2, variables: '{"a":1}' };
   const {
@@ -45,7 +45,7 @@ it.each([
   } = stub(GrevyClient.prototype, method, async () => ({
     ...instance,
     brokers: [],
-    grevyVersion: '1.6.0',
+    grevyVersion: '1.7.0',
   }));
   const { output } = await grevy(`${line} --requestTimeout 1m`);
   expect([calls.map(([sent]) => sent), output.at(-1)]).toEqual([[request], text]);

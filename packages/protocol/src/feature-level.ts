@@ -29,12 +29,14 @@ export const FEATURE_LEVELS = {
   GREVY_1_4: 9,
   /** Adds the records and fields that are marked with `STORED_ONLY_SINCE_1_5`. */
   GREVY_1_5: 10,
-  /** Adds the records and fields that are marked with `STORED_ONLY_SINCE_1_6`. The levels before this one are released, and frozen. */
+  /** Adds the records and fields that are marked with `STORED_ONLY_SINCE_1_6`. */
   GREVY_1_6: 11,
+  /** Adds the records and fields that are marked with `STORED_ONLY_SINCE_1_7`. The levels before this one are released, and frozen. */
+  GREVY_1_7: 12,
 } as const;
 
 /** The highest level that this version can read and write. */
 export const LATEST_FEATURE_LEVEL: number = Math.max(...Object.values(FEATURE_LEVELS));
 
 /** The minor version before this one. Its level is frozen, and a rolling upgrade can start from no older version (ADR 107). */
-export const PREVIOUS_RELEASE = { version: '1.5.0', featureLevel: FEATURE_LEVELS.GREVY_1_5 } as const;
+export const PREVIOUS_RELEASE = { version: '1.6.0', featureLevel: FEATURE_LEVELS.GREVY_1_6 } as const;

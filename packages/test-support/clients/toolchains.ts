@@ -11,8 +11,8 @@ import type { Program } from './driver-process.js';
 
 const DRIVERS = fileURLToPath(new URL('./drivers/', import.meta.url));
 const REPOSITORY = fileURLToPath(new URL('../../../', import.meta.url));
-/** Version 1.5.0, from which a rolling upgrade starts (ADR 107). */
-const RELEASED_COMMIT = 'f3b1d216';
+/** Version 1.6.0, from which a rolling upgrade starts (ADR 107). */
+const RELEASED_COMMIT = '6c1325e7';
 
 /** Checks no types, which would take several times as long. */
 const RELEASE_BUILD = [

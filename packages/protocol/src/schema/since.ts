@@ -95,6 +95,10 @@ export const STORED_ONLY_SINCE_1_6: Since = {
   featureLevel: FEATURE_LEVELS.GREVY_1_6,
   recordFormat: undefined,
 };
+export const STORED_ONLY_SINCE_1_7: Since = {
+  featureLevel: FEATURE_LEVELS.GREVY_1_7,
+  recordFormat: undefined,
+};
 
 export function isShownIn(format: RecordFormat, { recordFormat }: Since): boolean {
   return recordFormat !== undefined && RECORD_FORMATS.indexOf(recordFormat) <= RECORD_FORMATS.indexOf(format);
