@@ -27,6 +27,6 @@ console.log(`An order of coffee was ${await outcomeOf(orderOf('coffee'))}.`);
 const unpaid = orderOf('tea');
 await client.createProcessInstance({ bpmnProcessId: 'order', variables: { ...unpaid } });
 console.log('A third order waits three days for its payment. To pay it:');
-console.log(`npx grevy publish message payment-received --correlationKey ${unpaid.orderId}`);
+console.log(`npx grevy publish message payment-received --correlation-key ${unpaid.orderId}`);
 
 await client.close();

@@ -2,17 +2,12 @@
  * The program `grevy`: its commands, and beside them those of zbctl. What a command needs is loaded when it runs, so
  * that the small ones start fast.
  */
-import { Command, CommanderError, Option } from 'commander';
+import { CommanderError, Option, type Command } from 'commander';
 import { isInteger } from './terminal/key-argument.js';
 import { ExitCode, reportOf, UsageFailure } from './terminal/failure.js';
-import { FlagFailure, FlagValues, withBareValues } from './terminal/flag-options.js';
-import type { Flag } from './terminal/flag.js';
-import {
-  GATEWAY_FLAGS,
-  GREVY_CLIENT,
-  gatewayOptions,
-  type GatewayOptions,
-} from './terminal/gateway-options.js';
+import { FlagFailure, FlagValues } from './terminal/flag-options.js';
+import { GrevyCommand } from './terminal/flag-spelling.js';
+import { GREVY_CLIENT, gatewayOptions, type GatewayOptions } from './terminal/gateway-options.js';
 import { addGatewayFlags, addServerFlags, formatHelp } from './terminal/help-layout.js';
 import { printFailure, type OutputOptions } from './terminal/output.js';
 import type { ContractOptions } from './commands/models/contract.js';
@@ -51,10 +46,9 @@ import { ArgumentFailure, SilentFailure, ZbctlFailure } from './zbctl/zbctl-comm
 
 /** Runs grevy; returns its exit code. */
 export async function runGrevy(args: readonly string[]): Promise<number> {
-  const flags: readonly Flag[] = [...GATEWAY_FLAGS, ...GROUPED_COMMANDS.flatMap((command) => command.flags)];
   const isJson = args.includes('--json');
   try {
-    await buildProgram(isJson, args[0]).parseAsync(withBareValues(args, flags), { from: 'user' });
+    await buildProgram(isJson, args[0]).parseAsync(args, { from: 'user' });
     return ExitCode.OK;
   } catch (error) {
     if (error instanceof SilentFailure) return ExitCode.FAILURE;
@@ -68,7 +62,7 @@ export async function runGrevy(args: readonly string[]): Promise<number> {
 }
 
 function buildProgram(isJson: boolean, commandName: string | undefined): Command {
-  const program = new Command('grevy')
+  const program = new GrevyCommand('grevy')
     .description('A BPMN workflow engine. Run "grevy demo" to try it, or "grevy start" to start a server.')
     .version(buildVersion(), '-V, --version')
     .enablePositionalOptions()

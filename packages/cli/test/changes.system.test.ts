@@ -136,7 +136,7 @@ describe('grevy business-id', () => {
       stderr: '',
     });
     expect((await scene.grevy('instances', 'businessId:A-1')).stdout).toContain(key);
-    const completion = ['complete', 'job', await scene.jobOf(key), '--businessId', 'A-2'];
+    const completion = ['complete', 'job', await scene.jobOf(key), '--business-id', 'A-2'];
     expect(await scene.grevy(...completion)).toMatchObject({
       exitCode: 1,
       stderr: expect.stringContaining('it has another one already') as string,

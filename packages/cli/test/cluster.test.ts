@@ -34,7 +34,7 @@ it('grevy status adds the running transfers, and succeeds if it may not read the
   );
   await once(rest.listen(0, '127.0.0.1'), 'listening');
   const args =
-    `status --port ${server.gatewayAddress.port} --restAddress http://127.0.0.1:${rest.address().port}`.split(
+    `status --port ${server.gatewayAddress.port} --rest-address http://127.0.0.1:${rest.address().port}`.split(
       ' ',
     );
   const [allowed, denied] = [await run('grevy', args), await run('grevy', args)];

@@ -11,7 +11,7 @@ describe('completion', () => {
     ['zbctl', ['create', ''], ['instance', 'worker']],
     ['zbctl', ['status', '--output', ''], ['human', 'json']],
     ['zbctl', ['completion', ''], ['bash', 'fish', 'powershell', 'zsh']],
-    ['grevy', ['create', 'worker', 'work', '--str'], ['--streamEnabled']],
+    ['grevy', ['create', 'worker', 'work', '--str'], ['--stream-enabled']],
     ['zbctl', ['status', '--sc'], ['--scope']],
   ] as const)('%s %j', async (program, words, candidates) => {
     const { stdout } = await run(program, ['__complete', '--', ...words]);

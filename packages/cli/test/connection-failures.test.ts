@@ -29,7 +29,7 @@ it.each([
   [
     'DEADLINE_EXCEEDED',
     'Deadline exceeded after 1s',
-    '--requestTimeout',
+    '--request-timeout',
     'DeadlineExceeded desc = context deadline exceeded',
   ],
   ['DEADLINE_EXCEEDED', 'No result', 'timed out: No result', 'desc = No result'],
@@ -70,7 +70,7 @@ it.each([
 });
 
 it.each([
-  [{ code: 'DEADLINE_EXCEEDED' }, '--requestTimeout'],
+  [{ code: 'DEADLINE_EXCEEDED' }, '--request-timeout'],
   [{ code: 'OUT_OF_RANGE' }, 'fewer rows with --limit'],
   [{ cause: Object.assign(new Error('Closed'), { code: 'ECONNRESET' }) }, 'at /v2 (ECONNRESET)'],
   [{ cause: new Error('Closed') }, 'at /v2 (Closed)'],

@@ -58,7 +58,10 @@ it.each([
   ['--webhook-tenant a=b --webhook-tenant c=d', { webhookTenants: { a: 'b', c: 'd' } }],
   ['--tenant a,b --tenant c --secrets .', { tenantIds: ['a', 'b', 'c'], secretsDirectory: '.' }],
   ['--concurrency 2 --webhook-port 65535', { concurrency: 2, webhookPort: 65_535 }],
-  ['--address a --restAddress b --insecure=false', { client: { address: 'a', restAddress: 'b', tls: true } }],
+  [
+    '--address a --rest-address b --insecure=false',
+    { client: { address: 'a', restAddress: 'b', tls: true } },
+  ],
 ])('passes on %s', async (flags, options) => {
   await grevy(`${flags} --json`);
   expect(startConnectors.mock.calls).toMatchObject([[options]]);

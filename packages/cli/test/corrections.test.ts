@@ -135,7 +135,7 @@ it.each([
   'create payout',
   'create instance payout',
   'complete job 1',
-  'publish message m --correlationKey k',
+  'publish message m --correlation-key k',
 ])('grevy %s rejects the placeholder', async (command) => {
   expect((await grevy(`${command} --variables {"iban":"(hidden)"}`)).stderr).toContain('cannot be stored');
 });

@@ -47,7 +47,7 @@ it.each([
     brokers: [],
     grevyVersion: '1.7.0',
   }));
-  const { output } = await grevy(`${line} --requestTimeout 1m`);
+  const { output } = await grevy(`${line} --request-timeout 1m`);
   expect([calls.map(([sent]) => sent), output.at(-1)]).toEqual([[request], text]);
 });
 
@@ -74,7 +74,7 @@ describe('a result that does not come in time', () => {
       'GET /grevy/job-types': pageOf([]),
     });
     expect(output).toEqual([
-      '! grevy: No result within 10 s (--requestTimeout). Process instance 1 is still running.',
+      '! grevy: No result within 10 s (--request-timeout). Process instance 1 is still running.',
       containing('! It waits at undo for the compensation'),
       '! Inspect it with: grevy instance 1',
     ]);

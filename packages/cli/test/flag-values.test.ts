@@ -1,6 +1,7 @@
 // How the text of a flag or an argument becomes its value.
 import { expect, it } from 'vitest';
-import { withBareValues } from '../src/terminal/flag-options.js';
+import { addFlags } from '../src/terminal/flag-options.js';
+import { GrevyCommand } from '../src/terminal/flag-spelling.js';
 import { parseFlagValue } from '../src/terminal/flag.js';
 import { jsonObjectArgument } from '../src/terminal/json-argument.js';
 
@@ -26,13 +27,19 @@ it.each([
 });
 
 it.each([
-  ['--a x --b', '--a=true x --b'],
-  ['--a -- --a', '--a=true -- --a'],
-  ['-- --a', '-- --a'],
-])('writes out the bare flags of %s', (line, expected) => {
-  expect(withBareValues(line.split(' '), [{ name: 'a', bare: 'true' }, { name: 'b' }]).join(' ')).toBe(
-    expected,
-  );
+  ['--is-on x --my-name y', { isOn: true, myName: 'y' }, ['x']],
+  ['--isOn x --myName y', { isOn: true, myName: 'y' }, ['x']],
+  ['--isOn=false --myName=--isOn', { isOn: false, myName: '--isOn' }, []],
+  ['--my-name --isOn', { myName: '--isOn' }, []],
+  ['-- --isOn', {}, ['--isOn']],
+])('reads both spellings of the flags in %s', (line, options, args) => {
+  const command = new GrevyCommand().argument('[words...]');
+  addFlags(command, [
+    { name: 'isOn', type: 'bool', bare: 'true', description: '' },
+    { name: 'myName', type: 'string', description: '' },
+  ]);
+  command.parse(line.split(' '), { from: 'user' });
+  expect([command.opts(), command.args]).toEqual([options, args]);
 });
 
 it.each([

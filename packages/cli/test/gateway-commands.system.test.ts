@@ -43,7 +43,7 @@ describe('commands against a running server', () => {
       input: '{"total": 12345678901234567890}',
     });
     expect(created.stdout).toMatch(/^\d+ \(order, version 1\)\n$/);
-    const jobs = await grevy(['activate', 'jobs', 'work', '--maxJobsToActivate', '100']);
+    const jobs = await grevy(['activate', 'jobs', 'work', '--max-jobs-to-activate', '100']);
     expect(jobs.stdout).toContain('"variables": "{\\"total\\":12345678901234567890}"');
   });
 
@@ -56,7 +56,7 @@ describe('commands against a running server', () => {
       '--with-result',
       '--fetch-variables',
       'a',
-      '--requestTimeout',
+      '--request-timeout',
       '60s',
     ];
     const client = new GrevyClient({ address: server.gatewayAddress });
@@ -73,7 +73,7 @@ describe('commands against a running server', () => {
   });
 
   it('create instance, as zbctl has it, takes its own flags beside those of create', async () => {
-    const args = ['create', 'instance', 'order', '--variables', '{"c":3}', '--requestTimeout', '3s'];
+    const args = ['create', 'instance', 'order', '--variables', '{"c":3}', '--request-timeout', '3s'];
     const first = await grevy([...args, '--version', '1']);
     expect(JSON.parse(first.stdout)).toMatchObject({ version: 1 });
     const { stderr, exitCode } = await grevy([...args, '--version', '7']);
@@ -168,7 +168,7 @@ describe('commands against a running server', () => {
     const { stderr, exitCode } = await grevy(['status', '--insecure=false']);
     expect(stderr).toBe('grevy: The gateway does not use TLS: pass --insecure.\n');
     expect(exitCode).toBe(1);
-    const withCertificates = await grevy(['status', '--certPath', 'none.pem']);
+    const withCertificates = await grevy(['status', '--cert-path', 'none.pem']);
     expect(withCertificates.stderr).toMatch(/no such file at 'none\.pem'/);
   });
 

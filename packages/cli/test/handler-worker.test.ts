@@ -95,7 +95,7 @@ it('kills a handler that writes too much', async () => {
   ]);
 });
 
-it('runs the handler without a shell, for at most --maxJobsHandle jobs', async () => {
+it('runs the handler without a shell, for at most --max-jobs-handle jobs', async () => {
   const { handle, close, child } = await open({ maxJobsHandle: 2 });
   for (const isClosed of [false, true, true]) {
     await handle();

@@ -102,7 +102,7 @@ it.each([
   ['old\rnew\r', 'exit 1 Nothing was changed'],
 ])('asks twice for a new password, and does not echo %j', async (typed, outcome) => {
   giveInput(typed, true);
-  await grevy('password --requestTimeout 1m');
+  await grevy('password --request-timeout 1m');
   expectTranscript(`! Current password:\n! New password:\n! Repeat it:\n${outcome}`);
 });
 
@@ -118,7 +118,7 @@ it('asks at a terminal for the password of a user, and before the own role admin
 
 it('adds to and takes from the stored authorization', async () => {
   for (const line of ['grant group a delete,', 'revoke GROUP a READ', 'revoke GROUP a'])
-    await grevy(`authorization ${line} --user ann --requestTimeout 1m`);
+    await grevy(`authorization ${line} --user ann --request-timeout 1m`);
   expectTranscript(`
     > PUT /authorizations/2251799813685249 {…"permissionTypes":["READ","UPDATE","DELETE"]}
     Granted to the user 'ann' on group 'a': delete.

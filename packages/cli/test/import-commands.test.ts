@@ -103,7 +103,7 @@ describe('the steps of an import', () => {
   });
 
   it.each([
-    ['import status', 401, '1 No (CODE) Pass --clientId…'],
+    ['import status', 401, '1 No (CODE) Pass --client-id…'],
     ['import status', 'UNAVAILABLE', '1 The REST API is not reachable…'],
     [`import read a --out out --tasklist ${API}`, 'UNAVAILABLE', '2 Bad certificate. …with --source-ca.'],
     [`import read a --out out --tasklist ${API}`, 'INTERNAL', '1 …Bad certificate'],

@@ -7,7 +7,7 @@ import { run } from '@grevy/test-support/processes/run-in-process';
 let api: EmbeddedApi;
 
 const incidents = async (...args: string[]) =>
-  (await run('grevy', ['incidents', ...args, '--restAddress', api.restAddress])).stdout;
+  (await run('grevy', ['incidents', ...args, '--rest-address', api.restAddress])).stdout;
 
 beforeAll(async () => {
   api = await startEmbeddedApi({ partitionCount: 1 });

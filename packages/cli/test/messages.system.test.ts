@@ -37,7 +37,7 @@ describe('grevy', () => {
     const { stdout } = await run('grevy', ['create', '--help']);
     expect(stdout.indexOf('\nCommands:')).toBeGreaterThan(0);
     expect(stdout.indexOf('\nConnection:')).toBeGreaterThan(stdout.indexOf('\nCommands:'));
-    expect(stdout.indexOf('--certPath')).toBeGreaterThan(stdout.indexOf('\nConnection:'));
+    expect(stdout.indexOf('--cert-path')).toBeGreaterThan(stdout.indexOf('\nConnection:'));
   });
 });
 
@@ -105,7 +105,7 @@ describe('a result that does not come', () => {
       'create',
       'order',
       '--with-result',
-      '--requestTimeout',
+      '--request-timeout',
       '2s',
     );
     const [, key] = /Process instance (\d+) is still running\.\n/.exec(stderr) ?? [];
@@ -129,7 +129,7 @@ describe('a worker whose handler fails', () => {
       handler,
       '--concurrency',
       '1',
-      '--maxJobsHandle',
+      '--max-jobs-handle',
       '3',
     ];
     const { stderr } = await scene.grevy(...worker);

@@ -86,7 +86,7 @@ describe('the command line shows', () => {
     [['jobs', 'retries:few'], 2, /retries: needs a number/],
     [['incidents', '--limit', '0'], 2, /--limit needs a number from 1 to 10000/],
     [['instance', '2251799813685248'], 1, /\(NOT_FOUND\)\n$/],
-    [['incidents', '--restAddress', 'http://['], 2, /--restAddress needs an address/],
+    [['incidents', '--rest-address', 'http://['], 2, /--rest-address needs an address/],
   ])('what is wrong with %j', async (args, code, message) => {
     const { exitCode, stderr, stdout } = await scene.grevy(...args);
     expect(stderr).toMatch(message);
@@ -94,7 +94,7 @@ describe('the command line shows', () => {
   });
 
   it('that another port is no API of Grevy', async () => {
-    const { stderr } = await scene.grevy('processes', '--restAddress', scene.server.managementAddress);
-    expect(stderr).toMatch(/is not a Grevy server\.\nStart a server .* --restAddress/);
+    const { stderr } = await scene.grevy('processes', '--rest-address', scene.server.managementAddress);
+    expect(stderr).toMatch(/is not a Grevy server\.\nStart a server .* --rest-address/);
   });
 });

@@ -7,7 +7,7 @@ import { type EmbeddedApi, type ServedApi, startEmbeddedApi } from '@grevy/test-
 
 let server: EmbeddedApi;
 
-const problems = ({ restAddress }: ServedApi) => run('grevy', ['problems', '--restAddress', restAddress]);
+const problems = ({ restAddress }: ServedApi) => run('grevy', ['problems', '--rest-address', restAddress]);
 
 beforeAll(async () => {
   server = await startEmbeddedApi({ partitionCount: 3 });

@@ -48,14 +48,14 @@ describe.skipIf(!existsSync('/usr/bin/script'))('on a terminal', () => {
   });
 
   it('what waits for a result says so', async () => {
-    const waiting = onTerminal('create', 'order', '--with-result', '--requestTimeout', '3s');
+    const waiting = onTerminal('create', 'order', '--with-result', '--request-timeout', '3s');
     expect(await waiting).toContain(`${CLEARED}Waiting for the result (1 s)`);
   });
 
   it('a worker shows what it has done, below its log', async () => {
     await run('grevy', ['create', 'order', '--variables', '{"n":1}', '--address', server.address]);
     const shown = await onTerminal(
-      ...['create', 'worker', 'work', '--handler', 'cat', '--maxJobsHandle', '1', '--streamEnabled'],
+      ...['create', 'worker', 'work', '--handler', 'cat', '--max-jobs-handle', '1', '--stream-enabled'],
     );
     expect(shown).toMatch(/\d active, 1 completed, 0 failed/);
     const lines = shown.split(/\r\n|\r/).map((line) => stripVTControlCharacters(line));
@@ -81,7 +81,7 @@ it('a streaming worker of zbctl is pushed jobs, and takes those from before', as
   await create(2);
   const worker = startProgram(
     'zbctl',
-    ['create', 'worker', 'work', '--handler', 'cat', '--streamEnabled', '--maxJobsHandle', '2'],
+    ['create', 'worker', 'work', '--handler', 'cat', '--stream-enabled', '--max-jobs-handle', '2'],
     { ZEEBE_ADDRESS: server.address, ZEEBE_INSECURE_CONNECTION: 'true' },
   );
   let log = '';

@@ -156,7 +156,7 @@ it('reports the check of an import for each process, with advice only for the fi
     processes: [exact, { ...exact, tenantId: 'acme', skipped: 1, findings }],
   };
 
-  expect(formatVerdict(clean)).toBe('All instances are exact. To check the server too, add --restAddress.');
+  expect(formatVerdict(clean)).toBe('All instances are exact. To check the server too, add --rest-address.');
   expect(formatVerdict({ ...clean, server: [], processes: [exact, { ...exact, skipped: 1 }] })).toBe(
     'Everything is exact, accepted or skipped.',
   );

@@ -14,7 +14,7 @@ const response = (text: string, status = 200) => ({
 const lost = (code: string, cause?: Error) => new GatewayError('call', code, 'Lost', [], false, { cause });
 
 it.each([
-  [lost('DEADLINE_EXCEEDED'), 'Lost.\nAllow more time with --requestTimeout'],
+  [lost('DEADLINE_EXCEEDED'), 'Lost.\nAllow more time with --request-timeout'],
   [lost('OUT_OF_RANGE'), 'Lost; request fewer rows with --limit.'],
   [lost('UNAVAILABLE', Object.assign(new Error('Reset'), { code: 'ECONNRESET' })), 'at here (ECONNRESET).'],
   [lost('UNAVAILABLE', new Error('Reset')), 'not reachable at here (Reset).'],
@@ -136,7 +136,7 @@ describe('grevy history export', () => {
   ])('shows no progress with -o %s, and tells people of gaps', async (flags, stdout, stderr) => {
     onTerminal();
     serve(['"\\""\n2\n'], 'application/x-ndjson', { missingHistory: [{}] });
-    expect(await grevy(`history export event-log -o ${flags} --requestTimeout 1m`)).toMatchObject({
+    expect(await grevy(`history export event-log -o ${flags} --request-timeout 1m`)).toMatchObject({
       exitCode: 0,
       stdout,
       stderr,

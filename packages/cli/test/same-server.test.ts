@@ -32,8 +32,8 @@ const grevy = (line: string, env = {}) =>
 const LINES = [
   ['cancel claim --yes', '--address'],
   ['suspend KEY', '--address'],
-  ['cancel KEY', '--restAddress'],
-  ['create claim', '--restAddress'],
+  ['cancel KEY', '--rest-address'],
+  ['create claim', '--rest-address'],
 ];
 const addressOf = (server: ServedApi, flag: string) =>
   flag === '--address' ? server.gatewayAddress : server.restAddress;
@@ -41,7 +41,7 @@ const addressOf = (server: ServedApi, flag: string) =>
 tableTest(LINES)('"%s" changes nothing if %s names another server', async (line, flag) => {
   const key = await start();
   const before = await instances();
-  const missing = flag === '--address' ? '--restAddress' : '--address';
+  const missing = flag === '--address' ? '--rest-address' : '--address';
 
   const { exitCode, stderr } = await grevy(`${line.replace('KEY', key)} ${flag} ${addressOf(other, flag)}`);
 
@@ -57,7 +57,7 @@ it.each(LINES)('"%s" runs if %s names another gateway of the same server', async
 });
 
 it('changes nothing if the named address does not respond as a server', async () => {
-  expect(await grevy(`cancel ${await start()} --restAddress ${other.managementAddress}`)).toMatchObject({
+  expect(await grevy(`cancel ${await start()} --rest-address ${other.managementAddress}`)).toMatchObject({
     exitCode: 2,
     stderr: expect.stringContaining('could not be asked'),
   });

@@ -74,7 +74,7 @@ it('changes nothing if the named REST address is unreachable or no address', asy
     /^Nothing was changed.*same server: The REST API is not reachable at \S+ \(Refused\)\.\nAdd --address/,
   );
   expect(await refusalOf({ restAddress: 'http://' }, clientOf(CLUSTER), 'gRPC')).toMatch(
-    /^--restAddress needs an address/,
+    /^--rest-address needs an address/,
   );
 });
 

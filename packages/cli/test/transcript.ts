@@ -1,7 +1,8 @@
 // Records what a command prints and requests, as one transcript: `!` marks the error output, `>` a request,
 // and `|` the gap between two cells.
-import { Command } from 'commander';
+import type { Command } from 'commander';
 import { expect } from 'vitest';
+import { GrevyCommand } from '../src/terminal/flag-spelling.js';
 
 const transcript: string[] = [];
 
@@ -34,7 +35,7 @@ export function recordFailure({ exitCode = 1, message }): void {
 
 /** Runs command lines with a part of the program, which is much quicker to build than the whole. */
 export const programWith = (addCommands: (program: Command) => void) => async (line: string) => {
-  const program = new Command('grevy').enablePositionalOptions().exitOverride();
+  const program = new GrevyCommand('grevy').enablePositionalOptions().exitOverride();
   addCommands(program);
   await program.parseAsync(line.split(' '), { from: 'user' }).catch(recordFailure);
 };

@@ -11,7 +11,7 @@ it('fails at its timeout if the server never responds', async () => {
   await once(server.listen(0, '127.0.0.1'), 'listening');
   onTestFinished(() => void server.close());
 
-  const line = `wait 1 --timeout 2s --restAddress 127.0.0.1:${server.address().port}`;
+  const line = `wait 1 --timeout 2s --rest-address 127.0.0.1:${server.address().port}`;
   const child = spawn(process.execPath, [ENTRIES.grevy, ...line.split(' ')]);
   const [stderr, [exitCode]] = await Promise.all([text(child.stderr), once(child, 'close')]);
 

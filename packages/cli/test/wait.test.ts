@@ -19,7 +19,7 @@ it('prints the step with exact variables, or fails with what the instance waits 
   const body = '{"processDefinitionId":"order","variables":{"id":9007199254740993}}';
   const key = (await send(api, 'POST', '/process-instances', { body })).body.processInstanceKey;
   const wait = (flags) =>
-    run('grevy', ['wait', key, ...flags.split(' '), '--restAddress', `http://${api.restAddress}`]);
+    run('grevy', ['wait', key, ...flags.split(' '), '--rest-address', `http://${api.restAddress}`]);
 
   expect((await wait('--element pay --variable id')).stdout).toMatch(
     /reached an element\nElement \d+: pay\nVariables: {"id":9007199254740993}\n$/,
@@ -48,7 +48,7 @@ it('repeats short requests after a timeout, a proxy error and a lost connection'
   await once(server.listen(0, '127.0.0.1'), 'listening');
   onTestFinished(() => void server.close());
 
-  const line = `wait 1 --element pay --only-named --timeout 2h --restAddress 127.0.0.1:${server.address().port}`;
+  const line = `wait 1 --element pay --only-named --timeout 2h --rest-address 127.0.0.1:${server.address().port}`;
   expect(await run('grevy', line.split(' '))).toMatchObject({
     exitCode: 0,
     stderr: expect.stringContaining('Retrying'),

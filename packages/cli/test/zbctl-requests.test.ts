@@ -46,6 +46,11 @@ it.each([
       requestTimeout: 9_000,
     },
   ],
+  [
+    'create instance --with-result 7',
+    'createProcessInstanceWithResult',
+    { processDefinitionKey: '7', variables: '{}', fetchVariables: [], requestTimeout: 9_000 },
+  ],
   ['--scope a evaluate decision 7', 'evaluateDecision', { decisionKey: '7', variables: '{}' }],
   [`evaluate decision risk --variables ${variables}`, 'evaluateDecision', { decisionId: 'risk', variables }],
   [

@@ -3,6 +3,7 @@
  * the shells (completion-script.ts) ask for them with the hidden command `__complete`.
  */
 import type { Command, Option } from 'commander';
+import { dashed } from '../terminal/flag-spelling.js';
 import { SHELLS } from './completion-script.js';
 
 export interface Candidate {
@@ -63,8 +64,10 @@ function commandCandidates(command: Command): readonly Candidate[] {
 }
 
 function optionOf(command: Command, word: string): Option | undefined {
-  const name = word.split('=', 1)[0];
-  return optionsOf(command).find((option) => option.long === name || option.short === name);
+  const name = word.split('=', 1)[0] ?? '';
+  return optionsOf(command).find(
+    (option) => dashed(option.long ?? '') === dashed(name) || option.short === name,
+  );
 }
 
 /** Those of the command and of all above it. */

@@ -52,7 +52,7 @@ export function formatVerdict(report: CheckReport): string {
   const findings = allFindingsOf(report);
   if (!report.canBeApplied) return `The bundle cannot be applied as it is.\n${formatWaysOn(findings)}`;
   const isExact = findings.length === 0 && report.processes.every(({ skipped }) => skipped === 0);
-  const server = report.server === undefined ? ' To check the server too, add --restAddress.' : '';
+  const server = report.server === undefined ? ' To check the server too, add --rest-address.' : '';
   return `${isExact ? 'All instances are exact.' : 'Everything is exact, accepted or skipped.'}${server}`;
 }
 

@@ -28,7 +28,7 @@ export async function releaseWarnings(
 ): Promise<readonly string[]> {
   const timeout = AbortSignal.timeout(RELEASE_WARNINGS_TIMEOUT_MS);
   const connect = (): RunningServer => {
-    if (!knowsRestAddress(flags, settings)) throw new Error('Name the REST API with --restAddress.');
+    if (!knowsRestAddress(flags, settings)) throw new Error('Name the REST API with --rest-address.');
     const transport = restTransport(flags, {
       ...settings,
       requestTimeoutMs: RELEASE_WARNINGS_TIMEOUT_MS / 2,

@@ -42,7 +42,7 @@ export function restTransportOf(
     return new RestTransport({ ...settings, restAddress, tls }, keepAlive);
   } catch {
     throw new UsageFailure(
-      `--restAddress needs an address such as http://localhost:8080, but got "${restAddress}"`,
+      `--rest-address needs an address such as http://localhost:8080, but got "${restAddress}"`,
     );
   }
 }

@@ -137,7 +137,7 @@ export function failureWithoutResponse(
   const warning = mayHaveChanged ? `\n${LOST_RESPONSE_ADVICE}` : '';
   if (code === 'DEADLINE_EXCEEDED')
     return new CommandFailure(
-      `${description}.${warning}\nAllow more time with --requestTimeout, for example 1m.`,
+      `${description}.${warning}\nAllow more time with --request-timeout, for example 1m.`,
     );
   if (code === 'OUT_OF_RANGE') return new CommandFailure(`${description}; request fewer rows with --limit.`);
   const reason =
@@ -159,7 +159,7 @@ export function failureOfResponse(root: string, status: number, answer: unknown)
 }
 
 const ADDRESS_ADVICE =
-  'Start a server with "grevy start"; its log shows the address of the REST API. Pass it with --restAddress (or ZEEBE_REST_ADDRESS).';
+  'Start a server with "grevy start"; its log shows the address of the REST API. Pass it with --rest-address (or ZEEBE_REST_ADDRESS).';
 
 /** Undefined for a text that is not JSON. */
 export function parsed(text: string): unknown {

@@ -2,5 +2,5 @@
 export function credentialsAdvice(message: string): string {
   return message.includes('password')
     ? 'Set CAMUNDA_BASIC_AUTH_USERNAME and CAMUNDA_BASIC_AUTH_PASSWORD.'
-    : 'Pass --clientId and --clientSecret (or ZEEBE_CLIENT_ID and ZEEBE_CLIENT_SECRET).';
+    : 'Pass --client-id and --client-secret (or ZEEBE_CLIENT_ID and ZEEBE_CLIENT_SECRET).';
 }

@@ -78,7 +78,7 @@ function gatewayText(error: GatewayError): string {
     case 'UNAVAILABLE':
       return unavailableText(description);
     case 'DEADLINE_EXCEEDED':
-      return `The request timed out: ${description}\nAllow more time with --requestTimeout, for example 1m.`;
+      return `The request timed out: ${description}\nAllow more time with --request-timeout, for example 1m.`;
     case 'UNAUTHENTICATED':
       return `Authentication failed: ${description}\n${credentialsAdvice(description)}`;
     default:
@@ -96,7 +96,7 @@ function unavailableText(description: string): string {
   if (certificate !== undefined) {
     return (
       `The certificate of the gateway is not trusted: ${certificate}\n` +
-      'Pass the CA certificates with --certPath (or ZEEBE_CA_CERTIFICATE_PATH), or the host name in the certificate with --authority.'
+      'Pass the CA certificates with --cert-path (or ZEEBE_CA_CERTIFICATE_PATH), or the host name in the certificate with --authority.'
     );
   }
   if (description.startsWith('Name resolution failed')) {

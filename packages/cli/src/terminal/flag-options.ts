@@ -1,12 +1,7 @@
-/**
- * Flags on commander's commands.
- *
- * Commander gives every flag that may stand alone either no value at all or the argument behind it. Here such a flag
- * takes a value only as `--flag=value`, so the arguments are rewritten before commander reads them: a bare flag gets
- * its value written out.
- */
+/** Flags on commander's commands, and their values. */
 import { Option, type Command } from 'commander';
 import { durationText } from './duration.js';
+import { BareOption, spellingIn } from './flag-spelling.js';
 import { parseFlagValue, type Flag, type FlagValue } from './flag.js';
 
 /** A flag whose value cannot be read. */
@@ -17,15 +12,17 @@ export class FlagFailure extends Error {
 /** @param group heading of the help text below which they stand */
 export function addFlags(command: Command, flags: readonly Flag[], group?: string): void {
   for (const flag of flags) {
-    const option = optionOf(flag);
+    const option = optionOf({ ...flag, name: spellingIn(command, flag.name) });
     command.addOption(group === undefined ? option : option.helpGroup(group));
   }
 }
 
 function optionOf(flag: Flag): Option {
   const short = flag.short === undefined ? '' : `-${flag.short}, `;
-  const value = flag.bare === undefined ? `<${flag.type}>` : `[${flag.type}]`;
-  const option = new Option(`${short}--${flag.name} ${value}`, flag.description);
+  const option =
+    flag.bare === undefined
+      ? new Option(`${short}--${flag.name} <${flag.type}>`, flag.description)
+      : new BareOption(`${short}--${flag.name} [${flag.type}]`, flag.description, flag.bare);
   // Commander takes the first part of names such as `no-descriptions` for the opposite of another flag.
   option.negate = false;
   option.argParser((text: string, previous: unknown): FlagValue => {
@@ -56,18 +53,6 @@ export function flagValueOf(flag: Flag, text: string): FlagValue {
       `invalid argument ${JSON.stringify(text)} for ${JSON.stringify(shown)} flag: ${error.message}`,
     );
   }
-}
-
-/** The arguments with the values of bare flags written out. */
-export function withBareValues(args: readonly string[], flags: readonly Flag[]): string[] {
-  const bareValues = new Map<string, string>(
-    flags.flatMap(({ name, bare }) => (bare === undefined ? [] : [[`--${name}`, bare] as const])),
-  );
-  const end = args.indexOf('--');
-  return args.map((argument, index) => {
-    const bare = end >= 0 && index >= end ? undefined : bareValues.get(argument);
-    return bare === undefined ? argument : `${argument}=${bare}`;
-  });
 }
 
 /** The values of a command's flags, defaults included. */

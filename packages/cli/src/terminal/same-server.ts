@@ -54,7 +54,7 @@ export async function checkSameServer(
   };
   throw new UsageFailure(
     `${UNCHANGED} The command line names ${place[named]}, but this command would use ${place[used]}. ${doubt}\n` +
-      `Add ${used === 'gRPC' ? '--address' : '--restAddress'} with the ${used} address of the server that you mean.`,
+      `Add ${used === 'gRPC' ? '--address' : '--rest-address'} with the ${used} address of the server that you mean.`,
   );
 }
 

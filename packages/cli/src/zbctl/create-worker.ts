@@ -51,7 +51,7 @@ export const createWorker: ZbctlCommand = {
       name: 'pollThreshold',
       type: 'float',
       default: 0.3,
-      description: 'The worker polls when it has at most this share of maxJobsActive',
+      description: 'The worker polls when it has at most this share of its maximum of active jobs',
     },
     {
       name: 'streamEnabled',

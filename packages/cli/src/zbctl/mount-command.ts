@@ -1,6 +1,7 @@
 /** Puts commands of zbctl on a commander program. */
 import type { Command } from 'commander';
 import { FlagValues, addFlags } from '../terminal/flag-options.js';
+import { spellingIn } from '../terminal/flag-spelling.js';
 import { gatewayOptions, withClient, type ClientDefaults } from '../terminal/gateway-options.js';
 import { ProgressLine } from '../terminal/progress-line.js';
 import { GROUP_SUMMARIES } from './commands.js';
@@ -29,7 +30,7 @@ export async function runCommand(
 ): Promise<void> {
   const flags = FlagValues.of(command);
   const run = definition.prepare(args);
-  checkRequired(definition, flags);
+  checkRequired(command, definition, flags);
   const progress = new ProgressLine(defaults.showsProgress);
   await withClient(gatewayOptions(flags), defaults, (client) => {
     const invocation = { client, flags, requestTimeoutMs: client.settings.requestTimeoutMs, progress };
@@ -58,9 +59,9 @@ export function groupOf(program: Command, name: string): Command {
   return group;
 }
 
-function checkRequired({ required = [] }: ZbctlCommand, flags: FlagValues): void {
+function checkRequired(command: Command, { required = [] }: ZbctlCommand, flags: FlagValues): void {
   const missing = required.filter((name) => !flags.isGiven(name)).sort();
   if (missing.length === 0) return;
-  const names = missing.map((name) => JSON.stringify(name)).join(', ');
+  const names = missing.map((name) => JSON.stringify(spellingIn(command, name))).join(', ');
   throw new ZbctlFailure(`required flag(s) ${names} not set`);
 }

@@ -1,5 +1,5 @@
 /**
- * The files of a deployment and their names: the path as given, unless `--resourceNames` has another one at its place.
+ * The files of a deployment and their names: the path as given, unless `--resource-names` has another one at its place.
  */
 import type { Resource } from '@grevy/client';
 import { readFile } from 'node:fs/promises';

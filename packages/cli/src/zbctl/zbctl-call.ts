@@ -4,6 +4,7 @@
  */
 import type { Command } from 'commander';
 import { FlagFailure, flagValueOf } from '../terminal/flag-options.js';
+import { dashed } from '../terminal/flag-spelling.js';
 import type { Flag } from '../terminal/flag.js';
 import { ZbctlFailure } from './zbctl-command.js';
 import { suggestionsFor } from './suggestions.js';
@@ -97,7 +98,9 @@ function argumentPositions(words: readonly string[], flags: readonly Flag[]): re
 /** An unknown flag is believed to take a value. */
 function takesNext(word: string, flags: readonly Flag[]): boolean {
   if (word.includes('=') || (!word.startsWith('--') && word.length > 2)) return false;
-  const flag = flags.find(({ name, short }) => word === `--${name}` || word === `-${short ?? ''}`);
+  const flag = flags.find(
+    ({ name, short }) => dashed(word) === `--${dashed(name)}` || word === `-${short ?? ''}`,
+  );
   return flag?.bare === undefined;
 }
 
@@ -138,7 +141,7 @@ function readFlags(
   const readLong = (word: string): void => {
     const [, name = '', text] = /^--([^=]*)(?:=([^]*))?$/.exec(word) ?? [];
     if (name === '' || name.startsWith('-')) fail(`bad flag syntax: ${word}`);
-    const flag = flags.find((each) => each.name === name);
+    const flag = flags.find((each) => dashed(each.name) === dashed(name));
     if (flag === undefined) return fail(`unknown flag: --${name}`);
     take(flag, text ?? flag.bare ?? waiting.shift() ?? fail(`flag needs an argument: --${name}`));
   };

@@ -62,9 +62,9 @@ export function PublishMessage({
           'publish',
           'message',
           name,
-          '--correlationKey',
+          '--correlation-key',
           key,
-          ...(businessId === '' ? [] : ['--businessId', businessId]),
+          ...(businessId === '' ? [] : ['--business-id', businessId]),
           '--variables',
           jsonOf(body.variables),
         )}

@@ -103,7 +103,7 @@ export function FailJob({ jobKey, elementName, isLeased }: JobDialogProps) {
         command={
           isLeased
             ? undefined
-            : commandLine('fail', 'job', jobKey, '--retries', String(body.retries), '--errorMessage', reason)
+            : commandLine('fail', 'job', jobKey, '--retries', String(body.retries), '--error-message', reason)
         }
         call={callText('POST', path, jsonOf(body))}
       />
@@ -139,9 +139,9 @@ export function ThrowError({ jobKey, elementName, isLeased }: JobDialogProps) {
                 'throwError',
                 'job',
                 jobKey,
-                '--errorCode',
+                '--error-code',
                 errorCode || 'CODE',
-                ...(errorMessage === '' ? [] : ['--errorMessage', errorMessage]),
+                ...(errorMessage === '' ? [] : ['--error-message', errorMessage]),
               )
         }
         call={callText('POST', path, jsonOf(body))}

@@ -36,7 +36,7 @@ export async function deployDryRun(
   await withRest(flags, async (rest, { settings }) => {
     if (!knowsRestAddress(flags, settings))
       throw new CommandFailure(
-        `${UNCHECKED} Name the REST API of ${settings.address} with --restAddress or ZEEBE_REST_ADDRESS.`,
+        `${UNCHECKED} Name the REST API of ${settings.address} with --rest-address or ZEEBE_REST_ADDRESS.`,
       );
     const server = runningServerAt(rest, tenantId ?? settings.tenantId);
     const versions = await server.versions().catch((error: unknown) => {

@@ -110,7 +110,7 @@ async function explained(
     throw error;
   });
   const seconds = Math.round((Date.now() - startedMs) / 1_000);
-  throw new NoResult(`No result within ${seconds} s (--requestTimeout). ${explanation}`);
+  throw new NoResult(`No result within ${seconds} s (--request-timeout). ${explanation}`);
 }
 
 function listOf(commaSeparated = ''): readonly string[] {

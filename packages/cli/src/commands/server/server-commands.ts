@@ -2,9 +2,8 @@
 import type { Command } from 'commander';
 import { addConnectorOptions, addManagementOptions } from '../../connectors/connector-options.js';
 import type { DevOptions } from '../../dev/dev-options.js';
-import { REST_ADDRESS_FLAG } from '../../terminal/gateway-options.js';
-import { addFlags, FlagValues } from '../../terminal/flag-options.js';
-import { addGatewayFlags } from '../../terminal/help-layout.js';
+import { FlagValues } from '../../terminal/flag-options.js';
+import { addServerFlags } from '../../terminal/help-layout.js';
 import type { AcceptLossCommandOptions } from '../cluster/accept-loss.js';
 import { addBackupCommands } from '../backups/backup-commands.js';
 import { addClusterCommands } from '../cluster/cluster-commands.js';
@@ -192,14 +191,11 @@ function addConnectorsCommand(program: Command): void {
     .description(
       'Run the connectors that models call, such as REST, against a gateway until Ctrl-C. Several may run side by side. Secrets come from the variables SECRET_NAME.',
     )
-    .option('--rest-address <url>', REST_ADDRESS_FLAG.description)
     .option('--json', 'write the log as lines of JSON')
     .action(async (options: ConnectorsCommandOptions) => {
       const { connectors } = await import('./connectors.js');
       await connectors(options, FlagValues.of(command));
     });
   addConnectorOptions(addManagementOptions(command));
-  // The spelling of the commands that follow zbctl works here too.
-  addFlags(command, [{ ...REST_ADDRESS_FLAG, hidden: true }]);
-  addGatewayFlags(command);
+  addServerFlags(command);
 }

@@ -33,7 +33,7 @@ export function findingsOfState(
     reject(
       'other-hold',
       'The server is on hold for an export, so it may be the source.',
-      'Check --restAddress.',
+      'Check --rest-address.',
     );
   } else if (phase === 'importing' && !isSameBundle) {
     reject('other-import', 'The server is importing another bundle.', ABORT);

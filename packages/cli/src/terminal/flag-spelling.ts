@@ -1,0 +1,51 @@
+/**
+ * The two spellings of a flag. `grevy` shows the dashed one, such as `--rest-address`, and `zbctl` shows the camel case of
+ * the tool that it replaces. Both programs accept both spellings.
+ */
+import { Command, Option, type ParseOptionsResult } from 'commander';
+
+export function dashed(name: string): string {
+  return name.replace(/(?<=[a-z])[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
+}
+
+/** The name of a flag as the program of this command shows it. */
+export function spellingIn(command: Command, name: string): string {
+  if (command.parent !== null) return spellingIn(command.parent, name);
+  return command.name() === 'zbctl' ? name : dashed(name);
+}
+
+/**
+ * A flag that takes a value only as `--flag=value`. Commander would take the next argument for its value, so a bare flag
+ * gets its value written out before commander reads it.
+ */
+export class BareOption extends Option {
+  constructor(
+    flags: string,
+    description: string,
+    readonly bareValue: string,
+  ) {
+    super(flags, description);
+  }
+}
+
+/** A command of `grevy`, whose options are defined with dashes. */
+export class GrevyCommand extends Command {
+  override createCommand(name?: string): Command {
+    return new GrevyCommand(name);
+  }
+
+  override parseOptions(args: string[]): ParseOptionsResult {
+    const end = args.includes('--') ? args.indexOf('--') : args.length;
+    const spelled = [...args];
+    for (let index = 0; index < end; index++) {
+      const [, name = '', value] = /^([^=]*)(=[^]*)?$/.exec(args[index] ?? '') ?? [];
+      const option = this.options.find(({ long, short }) => long === dashed(name) || short === name);
+      if (option === undefined) continue;
+      const bareValue = option instanceof BareOption ? `=${option.bareValue}` : '';
+      if (name !== option.short) spelled[index] = `${dashed(name)}${value ?? bareValue}`;
+      // The value of a flag stays as it is, even if it looks like a flag.
+      if (option.required && value === undefined) index++;
+    }
+    return super.parseOptions(spelled);
+  }
+}
