@@ -7,14 +7,12 @@ import type { RunningServer } from '@grevy/test-support/server/running-server';
 
 const EVENTUALLY = { timeout: 60_000, interval: 250 };
 const INSTANCES = 3;
-/** The previous release rejects a new field as unknown, and an unfinished upgrade rejects its command. */
-const NEW_FIELD_STATUSES = { released: 400, upgrading: 409, upgraded: 204 };
 
 /** @param name tells what this call creates from what others have. @returns how many instances it has ended and not erased */
 export async function useFeatures(
   server: RunningServer,
   name: string,
-  stage: keyof typeof NEW_FIELD_STATUSES = 'upgraded',
+  stage: 'released' | 'upgrading' | 'upgraded' = 'upgraded',
 ): Promise<number> {
   /** A partition may be without a leader for a moment, or not have a deployment yet. */
   const call = async (method: string, path: string, body?: object) => {
@@ -77,7 +75,6 @@ export async function useFeatures(
   for (let count = 0; count <= INSTANCES; count += 1) {
     await call('POST', '/process-instances', { processDefinitionId: name, variables: { count } });
   }
-  // The previous release ignores the key, so only an upgraded cluster knows a repetition.
   const startWithKey = () =>
     fetch(`http://${server.restAddress}/v2/process-instances`, {
       method: 'POST',
@@ -85,11 +82,8 @@ export async function useFeatures(
       body: JSON.stringify({ processDefinitionId: `${name}-packing` }),
     }).then(async (response) => ({ status: response.status, body: await response.json() }));
   let keyed;
-  await expect
-    .poll(async () => (keyed = await startWithKey()).status, EVENTUALLY)
-    .toBe(stage === 'upgrading' ? NEW_FIELD_STATUSES.upgrading : 200);
-  if (stage === 'upgrading') expect(keyed.body.detail).toContain('An Idempotency-Key cannot be used');
-  if (stage === 'upgraded') await expect.poll(startWithKey, EVENTUALLY).toEqual(keyed);
+  await expect.poll(async () => (keyed = await startWithKey()).status, EVENTUALLY).toBe(200);
+  await expect.poll(startWithKey, EVENTUALLY).toEqual(keyed);
   const byTag = { processDefinitionId: name, processDefinitionVersionTag: 'unused' };
   const startByTag = () => send(server, 'POST', '/process-instances', { body: byTag });
   await expect.poll(async () => (await startByTag()).status, EVENTUALLY).toBe(404);
@@ -221,11 +215,9 @@ export async function useFeatures(
     targetProcessDefinitionKey: (await target.json()).deployments[0].processDefinition.processDefinitionKey,
   });
 
-  // The previous release has neither these fields nor these routes. The last request writes VARIABLE DELETED.
+  // The last request writes VARIABLE DELETED.
   const edits = [{ path: 'note', value: name }];
-  await expect
-    .poll(async () => (await correct({ edits, force: true })).status, EVENTUALLY)
-    .toBe({ ...NEW_FIELD_STATUSES, upgraded: 404 }[stage]);
+  await expect.poll(async () => (await correct({ edits, force: true })).status, EVENTUALLY).toBe(404);
   for (const [route, body] of [
     ['variable-edits/dry-run', { edits }],
     ['variable-edits', { edits, ifMissing: true, refreshCopies: true }],
@@ -233,16 +225,13 @@ export async function useFeatures(
   ] as const) {
     const edit = () =>
       send(server, 'POST', `/grevy/element-instances/${moved.processInstanceKey}/${route}`, { body });
-    await expect
-      .poll(async () => (await edit()).status, EVENTUALLY)
-      .toBe({ ...NEW_FIELD_STATUSES, released: 404, upgraded: 200 }[stage]);
+    await expect.poll(async () => (await edit()).status, EVENTUALLY).toBe(200);
   }
 
-  // The previous release has no such route, and a restart needs level 11.
   await call('POST', `/process-instances/${moved.processInstanceKey}/cancellation`);
   const restart = async () =>
     (await send(server, 'POST', `/grevy/process-instances/${moved.processInstanceKey}/restart`)).status;
-  await expect.poll(restart, EVENTUALLY).toBe({ ...NEW_FIELD_STATUSES, released: 404, upgraded: 200 }[stage]);
+  await expect.poll(restart, EVENTUALLY).toBe(200);
 
   for (const change of ['suspension', 'resumption', 'suspension']) {
     await call('POST', `/process-instances/${waiting.processInstanceKey}/${change}`, {});

@@ -60,7 +60,7 @@ it('lets the ready role support repair its own processes, and nothing more', () 
   expect(allNeeds.map((needs) => deniedText(user, needs) === undefined)).toEqual([true, false, false]);
 });
 
-it('offers repairs by the permission alone if a gateway of 1.5 does not name the repaired processes', () => {
+it('offers repairs by the permission alone if the user has no role that names repaired processes', () => {
   expect(deniedText(userWith([on('UPDATE')]), NEEDS.repairInstance('order'))).toBeUndefined();
 });
 

@@ -56,8 +56,7 @@ export function narrowedToTenant(access: Access, tenantId: string): Access {
 const BY_NAME_ONLY = ' by name only: ';
 
 /**
- * The list for `maskedVariables`. An entry that hides by name only is in it twice: as itself, and with a mark. A broker of 1.5 takes
- * the marked entry for an odd name, and so hides more and never less.
+ * The list for `maskedVariables`. An entry that hides by name only is in it twice: as itself, and with a mark.
  * @param byNameOnly entries of `names`
  */
 export function masksWith(names: readonly string[], byNameOnly: readonly string[]): readonly string[] {

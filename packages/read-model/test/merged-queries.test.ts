@@ -81,10 +81,6 @@ describe('the events of an instance', () => {
     expect([linesOf(found), found.omissions]).toEqual([OWN, ['PARTITION_UNAVAILABLE']]);
   });
 
-  it('are those of its own partition for a gateway of 1.5', async () => {
-    expect(linesOf(await ask('instance-events', { ...query(), nowMs: undefined }))).toEqual(OWN);
-  });
-
   it('give no correlation key to a caller with masks, also not through the query for missed messages', async () => {
     const { awaited } = await ask('instance-events', query());
     expect(await ask('missed-messages', awaited)).toMatchObject([{ sender: { kind: 'USER', name: 'bo' } }]);

@@ -9,7 +9,7 @@ const load = (masked: string, byNameOnly: string) =>
     environment: { GREVY_REST_MASKEDVARIABLES: masked, GREVY_REST_MASKEDBYNAMEONLY: byNameOnly },
   }).server;
 
-it('gives both APIs a list in which a broker of 1.5 finds each name', () => {
+it('gives both APIs a list that has each name', () => {
   const { rest, gateway } = load('iban, *Amount', '*amount');
 
   expect(gateway.settings.hiddenNames).toEqual(rest.maskedVariables);

@@ -41,8 +41,8 @@ export const serverHealth = object({
   missingHistory: optional(listOf(missingHistory)),
   disk: nullable(object({ freeBytes: int64, neededBytes: int64 })),
   isReadOnly: flag,
-  /** Whether the monitor offers Play. A gateway of 1.5 does not say. */
-  hasPlay: optional(flag),
+  /** Whether the monitor offers Play. */
+  hasPlay: flag,
   /** Whether variables are masked. If not, `(hidden)` is ordinary text. */
   hasMasks: flag,
   /** Null where nobody needs to sign in. `groups` has ids and names, since a task may name a group by either. */

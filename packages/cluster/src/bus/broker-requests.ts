@@ -5,7 +5,7 @@
  *     question.<broker>.<asker>.<number>     answered with the end of the answer, behind the number of its other pieces
  *     piece.<asker>.<number>                 the pieces before it, in order: an answer may be larger than a message
  *     pending.<broker>.<asker>.<number>      answered with whether the broker is still handling that request
- *     cancel.<broker>.<asker>.<number>       the asker no longer waits; a broker of 1.5 does not listen, and goes on
+ *     cancel.<broker>.<asker>.<number>       the asker no longer waits
  *     news                                   to whoever listens
  *     workers, workers.<asker>               a survey of the workers of all gateways, and its responses
  */

@@ -5,9 +5,8 @@ import { mayHaveHiddenPart } from '@grevy/protocol/masked-placeholder';
 /** Until the server has answered, a placeholder must not be stored. */
 let serverHasMasks = true;
 
-/** @param hasMasks undefined from a gateway of 1.5 */
-export function noteMasks(hasMasks: boolean | undefined): void {
-  serverHasMasks = hasMasks !== false;
+export function noteMasks(hasMasks: boolean): void {
+  serverHasMasks = hasMasks;
 }
 
 export function hasMasks(): boolean {

@@ -20,7 +20,7 @@ export interface InstanceMask {
   readonly values: readonly string[];
   /** The texts that contain a masked value without being a copy of it. */
   readonly independentTexts?: readonly string[];
-  /** The sentences that the errors of connectors have under masked names. A broker of 1.5 has none, so they stay hidden. */
+  /** The sentences that the errors of connectors have under masked names. */
   readonly sentences?: readonly ShownSentence[];
   readonly isTooLarge?: true;
 }

@@ -1,4 +1,4 @@
--- The schema of a new read model of 1.5.0, from `sqlite_master`. docs/contributing/stored-formats.md says when to replace it.
+-- The schema of a new read model of 1.6.0, from `sqlite_master`. docs/contributing/stored-formats.md says when to replace it.
 CREATE TABLE partitions (id INTEGER PRIMARY KEY, position INTEGER NOT NULL, recordTimeMs INTEGER NOT NULL, completeSinceMs INTEGER, isRestoring INTEGER NOT NULL , startsBackMs INTEGER NOT NULL DEFAULT 0, purgeId INTEGER NOT NULL DEFAULT 0, deadlocksPosition INTEGER NOT NULL DEFAULT 0);
 CREATE TABLE processes (id INTEGER PRIMARY KEY, processId TEXT NOT NULL, tenantId TEXT NOT NULL, UNIQUE (processId, tenantId));
 CREATE TABLE definitions (key INTEGER PRIMARY KEY, process INTEGER NOT NULL, version INTEGER NOT NULL, name TEXT, versionTag TEXT, resourceName TEXT NOT NULL, startFormId TEXT, isDeleted INTEGER NOT NULL);
@@ -34,10 +34,10 @@ CREATE TABLE bannedInstances (key INTEGER PRIMARY KEY, position INTEGER NOT NULL
 CREATE TABLE elementInstances (key INTEGER PRIMARY KEY, instance INTEGER NOT NULL, scope INTEGER, element INTEGER NOT NULL, type INTEGER NOT NULL, startedMs INTEGER NOT NULL, since INTEGER NOT NULL, state INTEGER NOT NULL, endedMs INTEGER, until INTEGER, incidents INTEGER NOT NULL, incident INTEGER, called INTEGER, cardinality INTEGER NOT NULL, tokens TEXT , isOutcomeUnknown INTEGER NOT NULL DEFAULT 0);
 CREATE INDEX elementInstancesWithIncident ON elementInstances (element) WHERE incidents > 0;
 CREATE TABLE takenFlows (instance INTEGER NOT NULL, element INTEGER NOT NULL, taken INTEGER NOT NULL, since INTEGER NOT NULL, PRIMARY KEY (instance, element)) WITHOUT ROWID;
-CREATE TABLE variables (key INTEGER PRIMARY KEY, instance INTEGER NOT NULL, scope INTEGER, name INTEGER NOT NULL, value TEXT NOT NULL, isTruncated INTEGER NOT NULL, changedMs INTEGER NOT NULL, since INTEGER NOT NULL , actor INTEGER, job INTEGER, valueBlock INTEGER NOT NULL DEFAULT 0);
+CREATE TABLE variables (key INTEGER PRIMARY KEY, instance INTEGER NOT NULL, scope INTEGER, name INTEGER NOT NULL, value TEXT NOT NULL, isTruncated INTEGER NOT NULL, changedMs INTEGER NOT NULL, since INTEGER NOT NULL , actor INTEGER, job INTEGER, valueBlock INTEGER NOT NULL DEFAULT 0, writer INTEGER);
 CREATE INDEX variablesByInstance ON variables (instance);
 CREATE TABLE largeValues (key INTEGER PRIMARY KEY, value TEXT NOT NULL);
-CREATE TABLE formerValues (variable INTEGER NOT NULL, since INTEGER NOT NULL, changedMs INTEGER NOT NULL, value TEXT NOT NULL, isTruncated INTEGER NOT NULL, actor INTEGER, job INTEGER, PRIMARY KEY (variable, since)) WITHOUT ROWID;
+CREATE TABLE formerValues (variable INTEGER NOT NULL, since INTEGER NOT NULL, changedMs INTEGER NOT NULL, value TEXT NOT NULL, isTruncated INTEGER NOT NULL, actor INTEGER, job INTEGER, writer INTEGER, PRIMARY KEY (variable, since)) WITHOUT ROWID;
 CREATE TABLE causes (id INTEGER PRIMARY KEY, definition INTEGER NOT NULL, element INTEGER NOT NULL, errorType INTEGER NOT NULL, cause TEXT NOT NULL, causeId TEXT, UNIQUE (definition, element, errorType, cause));
 CREATE TABLE incidents (key INTEGER PRIMARY KEY, instance INTEGER NOT NULL, elementInstance INTEGER, element INTEGER NOT NULL, job INTEGER, errorType INTEGER NOT NULL, message TEXT NOT NULL, messageHash INTEGER NOT NULL, cause INTEGER NOT NULL, createdMs INTEGER NOT NULL, since INTEGER NOT NULL, state INTEGER NOT NULL, until INTEGER);
 CREATE INDEX incidentsByInstance ON incidents (instance);
@@ -138,7 +138,7 @@ CREATE INDEX endedUserTasks ON userTasks (endedMs) WHERE endedMs IS NOT NULL;
 CREATE INDEX userTasksByAssignee ON userTasks (assignee, endedMs, state, priority, dueMs) WHERE assignee IS NOT NULL;
 CREATE INDEX openUserTasksByPriority ON userTasks (priority, key, state, endedMs, assignee, candidateGroups, candidateUsers, followUpMs, element, dueMs) WHERE endedMs IS NULL;
 CREATE INDEX openUserTasksByDueDate ON userTasks (coalesce(dueMs, 9007199254740991), key, state, endedMs, assignee, candidateGroups, candidateUsers, followUpMs, element, dueMs) WHERE endedMs IS NULL;
-CREATE TABLE messages (key INTEGER PRIMARY KEY, messageName TEXT NOT NULL, correlationKey TEXT NOT NULL, messageId TEXT NOT NULL, tenantId TEXT NOT NULL, publishedMs INTEGER NOT NULL, expiryMs INTEGER NOT NULL, rejection TEXT, receivers TEXT);
+CREATE TABLE messages (key INTEGER PRIMARY KEY, messageName TEXT NOT NULL, correlationKey TEXT NOT NULL, messageId TEXT NOT NULL, tenantId TEXT NOT NULL, publishedMs INTEGER NOT NULL, expiryMs INTEGER NOT NULL, rejection TEXT, receivers TEXT , publisher TEXT);
 CREATE INDEX messagesByTime ON messages (publishedMs, tenantId);
 CREATE INDEX messagesByName ON messages (messageName, publishedMs, tenantId);
 CREATE INDEX messagesByLooseKey ON messages (ltrim(replace(lower(replace(replace(trim(correlationKey, char(9, 10, 13, 32, 34, 39, 160, 8203, 65279)), ' ', ''), char(160), '')) || ' ', '.0 ', ' '), '0'), publishedMs);
@@ -160,6 +160,9 @@ CREATE TABLE jobPolicies (jobType TEXT, partition INTEGER, tenantId TEXT, bpmnPr
 CREATE TABLE rateWindows (limitKey INTEGER PRIMARY KEY, activations TEXT NOT NULL);
 CREATE TABLE jobTimeouts (job INTEGER PRIMARY KEY, count INTEGER NOT NULL, firstMs INTEGER NOT NULL);
 CREATE INDEX jobTimeoutsByTime ON jobTimeouts (firstMs);
+CREATE TABLE instanceNotes (instance INTEGER, since INTEGER, kind INTEGER NOT NULL, notedMs INTEGER NOT NULL, definition INTEGER NOT NULL, elementInstance INTEGER, subject INTEGER, name TEXT NOT NULL, elementIds TEXT NOT NULL, PRIMARY KEY (instance, since)) WITHOUT ROWID;
+CREATE TABLE signalSenders (signal INTEGER PRIMARY KEY, sentMs INTEGER NOT NULL, sender TEXT NOT NULL);
+CREATE INDEX signalSendersByTime ON signalSenders (sentMs);
 CREATE INDEX runnableJobs ON jobs (phase, type, element, createdMs, instance) WHERE phase <= 1;
 CREATE INDEX retriedJobs ON jobs (type, element, createdMs, phase, instance) WHERE (phase = 2 OR phase < 2 AND (state IN (4, 6) OR errorMessage IS NOT NULL AND NOT state IN (5, 3)));
 CREATE INDEX abortedJobs ON jobs (type, updatedMs, element) WHERE phase > 2 AND state <> 1;
@@ -191,10 +194,14 @@ CREATE INDEX removedCallersByParent ON removedCallers (parent);
 CREATE INDEX removedCallersByRoot ON removedCallers (root);
 CREATE TABLE trimmedInstances (instance INTEGER PRIMARY KEY, writtenValues TEXT NOT NULL);
 CREATE TABLE sweepMarks (tableName TEXT, marked INTEGER, PRIMARY KEY (tableName, marked)) WITHOUT ROWID;
+CREATE TABLE sweepReferences (tableName TEXT, marked INTEGER, referringTable TEXT NOT NULL, referringKey TEXT NOT NULL, PRIMARY KEY (tableName, marked)) WITHOUT ROWID;
 CREATE TABLE resourceDeletions (key INTEGER PRIMARY KEY, deletedMs INTEGER NOT NULL);
 CREATE TABLE largeFormerValues (variable INTEGER NOT NULL, since INTEGER NOT NULL, value TEXT NOT NULL, PRIMARY KEY (variable, since));
 CREATE TABLE droppedInputs (variable INTEGER PRIMARY KEY, instance INTEGER NOT NULL, since INTEGER NOT NULL);
 CREATE INDEX droppedInputsByInstance ON droppedInputs (instance);
+CREATE TABLE instanceRestarts (instance INTEGER PRIMARY KEY, source INTEGER NOT NULL, point INTEGER NOT NULL, since INTEGER NOT NULL, hasFirstVariables INTEGER NOT NULL, writtenValues TEXT NOT NULL);
+CREATE INDEX restartsBySource ON instanceRestarts (source);
+CREATE TABLE terminatingElements (key INTEGER NOT NULL, instance INTEGER NOT NULL, since INTEGER NOT NULL, tokens TEXT, PRIMARY KEY (instance, key)) WITHOUT ROWID;
 CREATE INDEX formerValuesByValue ON formerValues (substr(value, 1, 64));
 CREATE TABLE flowsAfterGaps (instance INTEGER NOT NULL, element INTEGER NOT NULL, taken INTEGER NOT NULL, since INTEGER NOT NULL, PRIMARY KEY (instance, element, since)) WITHOUT ROWID;
 CREATE TABLE documentReferences (holder INTEGER NOT NULL, document TEXT NOT NULL, proof TEXT NOT NULL, tenantId TEXT NOT NULL, isMessage INTEGER NOT NULL, writtenMs INTEGER NOT NULL, releasedMs INTEGER, isErased INTEGER NOT NULL DEFAULT 0, PRIMARY KEY (holder, document, proof)) WITHOUT ROWID;

@@ -11,7 +11,7 @@ export async function withOutcomes<List extends Items<ListedInstance>>(
     .map(({ processInstanceKey }) => processInstanceKey);
   if (processInstanceKeys.length === 0) return list;
   const readModel = await call.readModel();
-  // A broker of the previous release lacks the query, and the list is of use without the outcomes.
+  // The list is still useful without the outcomes, so a failure of this query does not fail the search.
   const found = await readModel
     .ask('instance-outcomes', { processInstanceKeys }, call.access)
     .catch(() => []);

@@ -2,7 +2,7 @@
 import { type Configuration, ConfigurationError, SETTINGS } from '@grevy/configuration';
 import { masksWith } from '@grevy/protocol';
 
-/** @throws ConfigurationError if an entry hides by name only, but would show its values on a broker of 1.5 */
+/** @throws ConfigurationError if an entry hides by name only, but is not among the masked variables */
 export function maskedVariablesOf(configuration: Configuration): readonly string[] {
   const names = configuration.value(SETTINGS['grevy.rest.maskedVariables']);
   const byNameOnly = configuration.value(SETTINGS['grevy.rest.maskedByNameOnly']).map((entry) => {

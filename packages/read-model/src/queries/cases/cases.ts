@@ -30,7 +30,7 @@ export interface CasesQuery {
   /** Searches the words in all values of process instances, in the order of `casesByValue`, and does not name the cases. */
   readonly isInValues?: boolean;
   readonly limit: number;
-  /** Rows that are read at the most, if that is below `MAX_SEARCHED_CASES`. A broker of 1.5 ignores it. */
+  /** Rows that are read at the most, if that is below `MAX_SEARCHED_CASES`. */
   readonly maxSearched?: number | undefined;
   /** Neither these variables nor copies of their values name a case. */
   readonly maskedVariables?: readonly string[];

@@ -12,7 +12,7 @@ type Path = readonly PathStep[];
 export interface FoundVariable extends EventVariable {
   /**
    * The parts in which an overwritten object or list differs. They are found before masking, which makes two hidden values look
-   * equal. A broker of 1.5 leaves them out.
+   * equal.
    */
   readonly changedPaths?: readonly Path[];
 }

@@ -29,8 +29,8 @@ export interface InstanceEventsQuery {
   readonly limit: number;
   /** Whether script tasks, gateways and other routine steps are listed too. */
   readonly allSteps: boolean;
-  /** Decides which messages have expired. A gateway of 1.5 leaves it out, and gets no missed messages. */
-  readonly nowMs?: number;
+  /** Decides which messages have expired. */
+  readonly nowMs: number;
   /** Those of all shards. By default, a shard finds its own. */
   readonly misses?: readonly MissedMessage[];
 }
@@ -62,8 +62,8 @@ function instanceEvents(
   const arrivals = new Arrivals(database);
   const owners = new VariableOwners(database, tree, arrivals);
   if (allSteps) for (const instance of tree.instances.values()) owners.read(instance);
-  const awaited = nowMs === undefined ? undefined : missedMessagesQuery(database, tree, nowMs, access);
-  const misses = givenMisses ?? (awaited === undefined ? [] : missedMessages(database, awaited));
+  const awaited = missedMessagesQuery(database, tree, nowMs, access);
+  const misses = givenMisses ?? missedMessages(database, awaited);
   const given = { variables: owners.separate, misses };
   const rows = latestEventRows(database, tree, { before, limit: count + 1, allSteps }, given);
   const oldest = rows.length > count ? rows[count - 1] : undefined;
