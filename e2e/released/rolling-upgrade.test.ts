@@ -23,10 +23,10 @@ describe.skipIf(RELEASE === undefined || NATS_SERVER === undefined)(
   () => {
     test('lets a broker be rolled back with its history, until the last one is upgraded', async () => {
       const { cluster, deliveries, notes } = await clusterUnderLoad(RELEASE, LIGHT_LOAD_PAUSE_MS);
-      let ended = await useFeatures(cluster.broker(0), 'before', 'released');
+      let ended = await useFeatures(cluster.broker(0), 'before');
       await restart(cluster, 1);
       // It leads partition 1, which also has the deployments and the identity data.
-      ended += await useFeatures(await restart(cluster, 0), 'upgraded', 'upgrading');
+      ended += await useFeatures(await restart(cluster, 0), 'upgraded');
       await expect.poll(() => endedInstancesOn(cluster, 0), EVENTUALLY).toBe(ended);
       expectAllReadable(cluster);
 
@@ -36,7 +36,7 @@ describe.skipIf(RELEASE === undefined || NATS_SERVER === undefined)(
       expect(endedInstancesOn(cluster, 0)).toBe(ended);
       // Each broker has announced the new feature level by now, but never all at the same time.
       const waiting = await restart(cluster, 2);
-      ended += await useFeatures(rolledBack, 'rolled-back', 'released');
+      ended += await useFeatures(rolledBack, 'rolled-back');
       await expect.poll(() => endedInstancesOn(cluster, 0), EVENTUALLY).toBe(ended);
       await expect
         .poll(async () => (await managementOf(rolledBack).get('/health')).status, EVENTUALLY)

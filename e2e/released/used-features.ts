@@ -9,11 +9,7 @@ const EVENTUALLY = { timeout: 60_000, interval: 250 };
 const INSTANCES = 3;
 
 /** @param name tells what this call creates from what others have. @returns how many instances it has ended and not erased */
-export async function useFeatures(
-  server: RunningServer,
-  name: string,
-  stage: 'released' | 'upgrading' | 'upgraded' = 'upgraded',
-): Promise<number> {
+export async function useFeatures(server: RunningServer, name: string): Promise<number> {
   /** A partition may be without a leader for a moment, or not have a deployment yet. */
   const call = async (method: string, path: string, body?: object) => {
     let reply;
