@@ -95,9 +95,18 @@ class Programs {
     const flags: Record<string, readonly string[]> = {};
     for (const command of COMMANDS) {
       const [program, ...words] = command.split(' ');
-      const { stdout } = await this.#run(program === 'grevy' ? 'grevy' : 'zbctl', [...words, '--help']);
+      // Since 1.7, grevy names all its flags only in the full help, and with dashes. `help.test.ts` tries both spellings.
+      const full = program === 'grevy' ? await this.#run('grevy', [...words, '--help-all']) : undefined;
+      const { stdout } =
+        full?.exitCode === 0
+          ? full
+          : await this.#run(program === 'grevy' ? 'grevy' : 'zbctl', [...words, '--help']);
       flags[command] = [...stdout.matchAll(/^\s+(?:(-\w), )?(--[\w-]+)/gm)]
-        .flatMap(([, short, long]) => [short, long])
+        .flatMap(([, short, long]) => [
+          short,
+          long,
+          ...(full?.exitCode === 0 ? [long?.replace(/\b-(\w)/g, (_, letter) => letter.toUpperCase())] : []),
+        ])
         .filter((flag) => flag !== undefined)
         .sort();
     }

@@ -8,7 +8,8 @@ import { ExitCode, reportOf, UsageFailure } from './terminal/failure.js';
 import { FlagFailure, FlagValues } from './terminal/flag-options.js';
 import { GrevyCommand } from './terminal/flag-spelling.js';
 import { GREVY_CLIENT, gatewayOptions, type GatewayOptions } from './terminal/gateway-options.js';
-import { addGatewayFlags, addServerFlags, formatHelp } from './terminal/help-layout.js';
+import { addGatewayFlags, addServerFlags } from './terminal/help-layout.js';
+import { addHelp } from './help/format-help.js';
 import { printFailure, type OutputOptions } from './terminal/output.js';
 import type { ContractOptions } from './commands/models/contract.js';
 import type { TypesOptions } from './commands/models/types.js';
@@ -61,30 +62,33 @@ export async function runGrevy(args: readonly string[]): Promise<number> {
   }
 }
 
-function buildProgram(isJson: boolean, commandName: string | undefined): Command {
+export function buildProgram(isJson: boolean, commandName?: string): Command {
   const program = new GrevyCommand('grevy')
     .description('A BPMN workflow engine. Run "grevy demo" to try it, or "grevy start" to start a server.')
     .version(buildVersion(), '-V, --version')
     .enablePositionalOptions()
-    .configureHelp({ subcommandTerm: (command) => command.name(), formatHelp })
     .exitOverride()
     .showHelpAfterError('Run it with --help to see how it is used.');
   if (isJson) program.configureOutput({ writeErr: () => undefined });
-  addServerCommands(program.commandsGroup('Server:'));
+  addServerCommands(program);
   // Defining the other commands would delay the start of a server.
-  if (commandName === 'start') return program;
-  addGatewayCommands(program.commandsGroup('Processes:'));
-  addMonitoringCommands(program.commandsGroup('Inspect and repair:'));
+  if (commandName !== 'start') addOtherCommands(program);
+  addHelp(program);
+  return program;
+}
+
+function addOtherCommands(program: Command): void {
+  addGatewayCommands(program);
+  addMonitoringCommands(program);
   addJobPolicyCommands(program);
   addTimerCommands(program);
   addScheduleCommands(program);
   addDocumentCommands(program);
   addCopyCommands(program);
-  addIdentityCommands(program.commandsGroup('Users and permissions:'));
-  addImportCommands(program.commandsGroup('Moving to Grevy:'));
-  addLanguageCommands(program.commandsGroup('Expressions and decisions:'));
-  addTestCommands(program.commandsGroup('Tests:'));
-  program.commandsGroup('Compatible with zbctl:');
+  addIdentityCommands(program);
+  addImportCommands(program);
+  addLanguageCommands(program);
+  addTestCommands(program);
   const own = new Set(program.commands);
   for (const definition of GROUPED_COMMANDS) {
     const command = mountCommand(program, definition, GREVY_CLIENT);
@@ -93,7 +97,7 @@ function buildProgram(isJson: boolean, commandName: string | undefined): Command
     else addGatewayFlags(command);
   }
   for (const command of program.commands) if (!own.has(command)) refuseUnknown(command);
-  addCompletionCommand(program.commandsGroup('More:'));
+  addCompletionCommand(program);
   program
     .command('version')
     .description('Print the version of grevy')
@@ -101,7 +105,6 @@ function buildProgram(isJson: boolean, commandName: string | undefined): Command
   program.helpCommand('help [command]', 'Show help for a command');
   program.on('command:*', ([name = '']: readonly string[]) => refuseCommand(name, program));
   addCompleteCommand(program);
-  return program;
 }
 
 /** A user who types the beginning of a name most likely means that name, even if another one differs less. */
@@ -110,7 +113,7 @@ function refuseCommand(name: string, program: Command): never {
   const begun = names.filter((each) => each.startsWith(name));
   const meant = begun.length > 0 ? begun : suggestionsFor(name, names);
   const hint =
-    meant.length === 0 ? '"grevy --help" lists the commands.' : `Did you mean ${meant.join(' or ')}?`;
+    meant.length === 0 ? '"grevy --help-all" lists the commands.' : `Did you mean ${meant.join(' or ')}?`;
   throw new UsageFailure(`unknown command '${name}'\n${hint}`);
 }
 

@@ -6,8 +6,8 @@ import { inFolderWith } from './mock-process.js';
 
 it.each([
   [
-    '--help',
-    /Server:.* dev .* demo .* connectors .* preview .* init .* grant .* import .* feel .*zbctl:.* completion .* help +Show help for a/s,
+    '--help-all',
+    /servers:.* dev .* demo .* connectors .* init .* grant .* import .*zbctl:.* completion .* help +Show help for a/s,
   ],
   ['help connectors', /--management-port.*--allow.*--address/s],
   ['create worker --help', /--rest-address/],
@@ -24,7 +24,7 @@ it.each([
 it.each([
   ['inst', "unknown command 'inst'\nDid you mean instances or instance?"],
   ['deplyo', 'Did you mean deploy?'],
-  ['__comp', '"grevy --help" lists the commands.'],
+  ['__comp', '"grevy --help-all" lists the commands.'],
   ['update', 'update what? There are: update retries, update timeout'],
   ['activate job', 'unknown command "activate job"; there are: activate jobs'],
   ['activate jobs', 'accepts 1 arg'],

@@ -34,7 +34,7 @@ describe('grevy', () => {
   });
 
   it('names the commands of a group before the flags for the connection', async () => {
-    const { stdout } = await run('grevy', ['create', '--help']);
+    const { stdout } = await run('grevy', ['create', '--help-all']);
     expect(stdout.indexOf('\nCommands:')).toBeGreaterThan(0);
     expect(stdout.indexOf('\nConnection:')).toBeGreaterThan(stdout.indexOf('\nCommands:'));
     expect(stdout.indexOf('--cert-path')).toBeGreaterThan(stdout.indexOf('\nConnection:'));

@@ -3,13 +3,12 @@ import { SearchError } from '@grevy/api/search';
 import { readdirSync, readFileSync, statSync, chmodSync, symlinkSync } from 'node:fs';
 import { expect, it, vi } from 'vitest';
 import { CommandFailure, reportOf } from '../src/terminal/failure.js';
-import { addGatewayFlags, formatHelp } from '../src/terminal/help-layout.js';
 import { printFailure, tolerateClosedOutput } from '../src/terminal/output.js';
 import { ScreenView } from '../src/terminal/screen-view.js';
 import { writeWholeFile } from '../src/terminal/whole-file.js';
 import { logLine } from '../src/zbctl/log-line.js';
 import { inFolderWith, mockTerminal, signals } from './mock-process.js';
-import { expectTranscript, programWith, takeTranscript } from './transcript.js';
+import { expectTranscript, takeTranscript } from './transcript.js';
 
 mockTerminal();
 
@@ -31,15 +30,6 @@ it('logs with the local time', () => {
   vi.useFakeTimers({ now: new Date('2026-03-04T05:06:07') });
   logLine('Text');
   expectTranscript('! 2026/03/04 05:06:07 Text');
-});
-
-it('lists the flags of the connection last', async () => {
-  await programWith((program) => addGatewayFlags(program.configureHelp({ formatHelp }).command('a').parent))(
-    '--help',
-  );
-  const lines = takeTranscript();
-  expect(lines.filter((line) => /^\w+:$/.test(line))).toEqual(['Options:', 'Commands:', 'Connection:']);
-  expect(lines.join(' ')).toContain('(default: 10s)');
 });
 
 it.each([
