@@ -79,6 +79,9 @@ export const UNREADABLE_MODEL_BACKOFF_MS = 10_000;
 export const SEARCH_PAGE_ITEMS = 500;
 /** Places with secrets in the value of one expression. Mappings that repeat each other could double them at each step. */
 export const MAX_SECRET_PLACES = 1_000;
+/** Alternatives, and characters of each, that are traced for the URL of a task with a stored credential. Others count as not written. */
+export const MAX_TRACED_TEXTS = 250;
+export const MAX_TRACED_CHARACTERS = 500;
 
 /** How often the deployed inbound elements, and the instances that wait at a polling element, are read. */
 export const DEFAULT_DISCOVERY_INTERVAL_MS = 2_000;

@@ -253,6 +253,20 @@ describe('with a stored credential', () => {
     expect(services.credentials.mock.calls).toEqual(Array(2).fill([{ scope: 'env', name: 'erp' }, 'shop']));
   });
 
+  it.each([
+    [{ url: '=base + "/a"' }, 'https://erp.test', 2],
+    [{ url: '=base + "/a"' }, 'https://other.test', 0],
+    [{ url: '="https://shop.test" + base' }, '/a', 2],
+    [{ url: '="https://shop.test" + base' }, '.other.test', 0],
+    [{ url: '', headers: '={Host: base}' }, 'other.test', 0],
+  ])('with %j and the variable %j, sends it %i times', async (own, base, count) => {
+    services.credentials = async () => stored('token', 'https://erp.test/stored');
+    const { requests, problem } = await polled({ ...CHOSEN, ...own }, { variables: { base } });
+    expect(requests).toHaveLength(count);
+    expect(problem ?? '').toMatch(count > 0 ? /^$/ : /The credential 'erp' was not sent to the address/);
+    expect(problem ?? '').not.toContain('other.test');
+  });
+
   it("needs no URL beside the element's, and its secret stays out of the message", async () => {
     services.credentials = async () => ({
       ...stored('camunda.secrets.ERP'),

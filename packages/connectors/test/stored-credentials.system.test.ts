@@ -1,5 +1,5 @@
 // Stored credentials on a protected server, and what the role `support` may change in the inputs of a call (spec 34 §3.5, ADR 157).
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
@@ -11,7 +11,12 @@ import { basic, startConfiguredApi } from '@grevy/test-support/server/configured
 import { startConnectors } from '../src/index.js';
 
 const INITIAL = 'CAMUNDA_SECURITY_INITIALIZATION';
-const SECRETS = { KEY: 'the-first-s3cret', NEXT: 'the-second-s3cret', BOUND: 'the-third-s3cret' };
+const SECRETS = {
+  KEY: 'the-first-s3cret',
+  NEXT: 'the-second-s3cret',
+  BOUND: 'the-third-s3cret',
+  LOCAL: 'the-fourth-s3cret',
+};
 const directory = mkdtempSync(join(tmpdir(), 'grevy-secrets-'));
 const lines: string[] = [];
 
@@ -45,10 +50,14 @@ async function start(id: string, xml: string, variables = {}): Promise<string> {
     .processInstanceKey;
 }
 
-async function failedTask(id: string, inputs: Record<string, string>, variables = {}) {
+function startTask(id: string, inputs: Record<string, string>, variables = {}) {
   const elements = `<bpmn:startEvent id="start"/><bpmn:sequenceFlow id="f" sourceRef="start" targetRef="call"/>
     <bpmn:serviceTask id="call">${taskExtensions({ type: 'io.camunda:http-json:1', inputs })}</bpmn:serviceTask>`;
-  const processInstanceKey = await start(id, processXml(id, elements), variables);
+  return start(id, processXml(id, elements), variables);
+}
+
+async function failedTask(id: string, inputs: Record<string, string>, variables = {}) {
+  const processInstanceKey = await startTask(id, inputs, variables);
   return eventually(async () => {
     const { items } = (await call('ann', 'POST', '/incidents/search', { filter: { processInstanceKey } }))
       .body;
@@ -83,9 +92,10 @@ beforeAll(async () => {
     GREVY_SECURITY_READYROLES_0_ROLE: 'support',
     GREVY_SECURITY_READYROLES_0_USERS: 'sam',
   });
-  erp = await startTarget(({ url, headers }, response) =>
-    url.includes('wrong') ? response.writeHead(404).end(`No ${headers.authorization}`) : headers,
-  );
+  erp = await startTarget(({ url, headers }, response) => {
+    if (url.startsWith('/away')) return response.writeHead(302, { Location: other.url + url }).end();
+    return url.includes('wrong') ? response.writeHead(404).end(`No ${headers.authorization}`) : headers;
+  });
   other = await startTarget(() => ({}));
   unlisted = await startTarget(() => ({}));
   const note = (line: string) => lines.push(line);
@@ -94,7 +104,7 @@ beforeAll(async () => {
     client: { address: api.gatewayAddress, restAddress: api.restAddress, environment: {}, basicAuth },
     allow: [erp, other].map(({ port }) => `127.0.0.1:${port}`),
     environment: { SECRET_OWN: 'a-connector-s3cret' },
-    secretHosts: { BOUND: ['elsewhere.test'] },
+    secretHosts: { BOUND: ['elsewhere.test'], LOCAL: ['127.0.0.1'] },
     resolve: loopbackResolver,
     webhookPort: 0,
     discoveryIntervalMs: 20,
@@ -256,4 +266,67 @@ describe('the role support', () => {
       204,
     );
   });
+});
+
+describe('another origin than that of the credential', () => {
+  const chosen = (name: string) => ({ authenticationConfiguration: `=camunda.vars.env.${name}` });
+  const received = (path: string) => other.requests.filter(({ url }) => url.startsWith(path));
+
+  it('gets it from a variable only if one of its own secrets is bound to that host', async () => {
+    await createCredential('free', bearer('KEY', erp.url));
+    await createCredential('local', bearer('LOCAL', erp.url));
+    const [inputs, variables] = [{ url: '=to', body: '=camunda.secrets.LOCAL' }, { to: `${other.url}/to` }];
+
+    const { errorMessage } = await failedTask('free', { ...chosen('free'), ...inputs }, variables);
+    expect(errorMessage).toContain(`The credential 'free' was not sent to ${other.url}, because a variable`);
+    await completionOf(await startTask('local', { ...chosen('local'), ...inputs }, variables));
+
+    expect(received('/to')).toMatchObject([{ headers: { authorization: `Bearer ${SECRETS.LOCAL}` } }]);
+  });
+
+  it('does not get it through a redirect', async () => {
+    const authentication = { type: 'apiKey', name: 'key', value: 'camunda.secrets.KEY' };
+    const url = `${erp.url}/away`;
+    await createCredential('header', { authentication, url });
+    await createCredential('query', { authentication: { ...authentication, apiKeyLocation: 'Query' }, url });
+
+    await completionOf(await startTask('header', { ...chosen('header'), followRedirects: '=true' }));
+    const { errorMessage } = await failedTask('query', { ...chosen('query'), followRedirects: '=true' });
+
+    expect(errorMessage).toContain('because a redirect');
+    expect(received('/away')).toHaveLength(1);
+    expect(JSON.stringify(received('/away'))).not.toContain('s3cret');
+  });
+
+  it('does not get it after an operator has edited the input', async () => {
+    await createCredential('kept', bearer('KEY', `${erp.url}/wrong`));
+    const incident = await failedTask('kept', { ...chosen('kept'), url: '' });
+    const { elementInstanceKey, processInstanceKey } = incident;
+    const variables = { url: `${other.url}/edited` };
+    await call('ann', 'PUT', `/element-instances/${elementInstanceKey}/variables`, {
+      variables,
+      local: true,
+    });
+    await retry(incident);
+    const filter = { processInstanceKey, state: 'ACTIVE' };
+    await eventually(async () =>
+      expect((await call('ann', 'POST', '/incidents/search', { filter })).body.items).toMatchObject([
+        { errorMessage: expect.stringContaining('was not sent') },
+      ]),
+    );
+    expect(received('/edited')).toEqual([]);
+  });
+});
+
+it('lets the Modeler find the credential of the manual', async () => {
+  const guide = readFileSync(new URL('../../../docs/guides/connectors.md', import.meta.url), 'utf8');
+  const [, example] = /### Stored credentials.*?```json(.*?)```/s.exec(guide);
+  expect((await call('ann', 'POST', '/cluster-variables/global', JSON.parse(example))).status).toBe(200);
+  const configurationTemplate = { $eq: 'io.camunda.connectors:rest-authentication:1' };
+  const filter = { metadata: { kind: { $eq: 'CREDENTIAL' }, configurationTemplate } };
+  await eventually(async () =>
+    expect((await call('ann', 'POST', '/cluster-variables/search', { filter })).body.items).toMatchObject([
+      { name: 'erp', metadata: { configurationTemplateVersion: 1 } },
+    ]),
+  );
 });

@@ -28,7 +28,12 @@ function credentialFor(found, options = {}) {
     valueOf: (name) => loaded.get(name),
   };
   const chosen = { target: 'authenticationConfiguration', source: `=camunda.vars.${scope}.erp` };
-  const job = { job: { type, tenantId: 'acme' }, element: { inputs: [chosen, ...inputs] }, variables };
+  const job = {
+    job: { type, tenantId: 'acme' },
+    element: { inputs: [chosen, ...inputs] },
+    variables,
+    headers: {},
+  };
   return credentialOfJob(job, credentialsOfServer(rest, secrets), new UsedSecrets({}, 'acme', vi.fn()));
 }
 
@@ -65,7 +70,7 @@ it('takes a value for masked only if it has the placeholder and the server has m
 it('accepts a secret whose value looks like a placeholder', async () => {
   const variable = { value: JSON.stringify(bearer('camunda.secrets.ERP')), secretOf: () => '{{secrets.A}}' };
   const credential = await readCredential({ name: 'erp' }, variable, new UsedSecrets({}, 'acme', vi.fn()));
-  expect(credential).toEqual(bearer('{{secrets.A}}'));
+  expect(credential).toEqual({ ...bearer('{{secrets.A}}'), secretNames: ['ERP'] });
 });
 
 it('prefers the copy that the input mapping has made, unless that is unusable', async () => {

@@ -1,5 +1,5 @@
 // The stored credentials of Camunda 8.10, with the real REST and GraphQL connectors (spec 34 §3.5).
-import { expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { processXml, taskExtensions } from '@grevy/test-support/connectors/connector-models';
 import { TestEngine } from '../src/index.js';
 import '../src/vitest.js';
@@ -12,7 +12,11 @@ const CLIENT = { oauthTokenEndpoint: 'https://login.example.com/token', clientId
 const GRAPHQL = 'io.camunda:connector-graphql:1';
 const REFERENCE = { kind: 'SECRET_REFERENCE' } as const;
 
-async function scene(credential, inputs = {}, { type = 'io.camunda:http-json:1', ...options } = {}) {
+async function scene(
+  credential,
+  inputs = {},
+  { type = 'io.camunda:http-json:1', around = (task: string) => task, ...options } = {},
+) {
   const engine = await TestEngine.start({ secrets: { KEY: SECRET, OTHER: 'another-s3cret' }, ...options });
   onTestFinished(() => engine.close());
   const extensions = taskExtensions({
@@ -25,7 +29,7 @@ async function scene(credential, inputs = {}, { type = 'io.camunda:http-json:1',
   });
   const elements = `<bpmn:startEvent id="start"/><bpmn:sequenceFlow id="f" sourceRef="start" targetRef="call"/>
     <bpmn:serviceTask id="call">${extensions}</bpmn:serviceTask>`;
-  const model = { name: 'order.bpmn', content: processXml('order', elements) };
+  const model = { name: 'order.bpmn', content: processXml('order', around(elements)) };
   await engine.deploy(model);
   if (credential !== undefined) await engine.setClusterVariable('erp', credential, REFERENCE);
   const api = engine
@@ -178,4 +182,96 @@ it('lets no process variable pose as a credential', async () => {
   expect(problemOf(await mapped.engine.start('order', { erp: posing }))).toContain(
     'one whole cluster variable',
   );
+});
+
+describe('a credential with a URL', () => {
+  const OWN = 'https://own.example.com';
+  const secrets = { KEY: SECRET, BASE: OWN, HOST: 'own.example.com' };
+
+  it.each([
+    [{ url: '=v' }, 'https://other.example.com/api'],
+    [{ url: '=v' }, 'http://erp.example.com/api'],
+    [{ url: '=v' }, 'https://erp.example.com:8443/api'],
+    [{ url: '=v' }, 'https://erp.example.com@other.example.com/'],
+    [{ url: '=v' }, ' HTTPS:\\\\other.example.com'],
+    [{ url: '="https://erp.example.com" + v' }, '.other.example.com/'],
+    [{ url: `="${OWN}" + v + "/a"` }, '@other.example.com'],
+    [{ url: `="${OWN}:" + v` }, '8443'],
+    [{ url: '="https://" + v + ".example.com/a"' }, 'other'],
+    [{ url: '="https://" + v + "/other.example.com"' }, ''],
+    [{ url: '=v + "://own.example.com"' }, 'http'],
+    [{ url: '=camunda.vars.env.erp.url + v' }, '.other.example.com'],
+    [{ url: '="{{secrets.BASE}}" + v' }, '.other.example.com'],
+    [{ url: '=camunda.secrets.BASE + v' }, '.other.example.com'],
+    [{ url: `=if v = "${OWN}" then v else null` }, OWN],
+    [{ url: `=get or else(v, "${OWN}")` }, 'https://other.example.com'],
+    [{ base: '=v', url: '=base + "/a"' }, 'https://other.example.com'],
+    [{ body: OWN, url: '=v' }, OWN],
+    [{ url: `={link: "${OWN}", to: v}.to` }, OWN],
+    [{ headers: '={host: v}' }, 'other.example.com'],
+    [{ url: OWN, headers: '=v' }, { Host: 'other.example.com' }],
+    [{ 'graphql.url': '=v', 'graphql.query': '{ a }', url: OWN }, OWN],
+    [{ graphql: '=v' }, { url: OWN, query: '{ a }' }],
+  ])('is not sent by %j with %j, and no error expression hides that', async (inputs, v) => {
+    const type = /graphql/.test(Object.keys(inputs).join()) ? GRAPHQL : undefined;
+    const { engine, api } = await scene({ ...BEARER, url: 'https://erp.example.com' }, inputs, {
+      type,
+      secrets,
+    });
+    expect(problemOf(await engine.start('order', { v }))).toMatch(
+      /^The credential 'erp' was not sent to .*a variable.*--secret-host/,
+    );
+    expect(api.requests).toEqual([]);
+  });
+
+  it.each([
+    [{ url: '=v' }, 'https://ERP.example.com:443/other'],
+    [{ url: '=camunda.vars.env.erp.url + v' }, '/orders'],
+    [{ url: `="${OWN}" + v` }, '/a'],
+    [{ url: `="${OWN}/a/" + string(v)` }, 7],
+    [{ url: `=if v then "${OWN}" else "https://test.example.com"` }, true],
+    [{ url: `=get value({eu: "${OWN}", us: "https://us.example.com"}, v) + "/a"` }, 'eu'],
+    [{ url: `=replace("${OWN}/ID", "ID", v)` }, 'a'],
+    [{ url: `={base: "${OWN}", to: base + v}.to` }, '/a'],
+    [{ url: '{{secrets.BASE}}/a' }, ''],
+    [{ url: '="https://{{secrets.HOST}}/" + v' }, 'a'],
+    [{ url: '="https://" + camunda.secrets.HOST + v' }, '/a'],
+    [{ host: 'own.example.com', url: '="https://" + host + v' }, '/a'],
+    [{ headers: '={Host: "own.example.com", Other: v}' }, 'a'],
+    [{ 'graphql.url': `="${OWN}" + v`, 'graphql.query': '{ a }' }, '/a'],
+    [{ graphql: `={url: "${OWN}", query: v}` }, '{ a }'],
+  ])('is sent by %j with %j', async (inputs, v) => {
+    const type = /graphql/.test(Object.keys(inputs).join()) ? GRAPHQL : undefined;
+    const { engine, api } = await scene(BEARER, inputs, { type, secrets });
+    expect(problemOf(await engine.start('order', { v }))).toBeUndefined();
+    expect(api.requests).toMatchObject([{ headers: { authorization: `Bearer ${SECRET}` } }]);
+  });
+
+  it('follows a host that an enclosing scope has written, unless a variable has replaced it', async () => {
+    const around = (
+      task: string,
+    ) => `<bpmn:startEvent id="s"/><bpmn:sequenceFlow id="g" sourceRef="s" targetRef="sub"/>
+      <bpmn:subProcess id="sub"><bpmn:extensionElements><zeebe:ioMapping>
+        <zeebe:input source='=get or else(v, "${OWN}")' target="url"/>
+      </zeebe:ioMapping></bpmn:extensionElements>${task}</bpmn:subProcess>`;
+    const { engine, api } = await scene(BEARER, { url: '=url' }, { around });
+    expect(await engine.start('order')).toHaveCompleted();
+    expect(problemOf(await engine.start('order', { v: 'https://other.example.com' }))).toContain('not sent');
+    expect(api.requests).toHaveLength(1);
+  });
+
+  it('fetches no token for another origin, and takes no URL from a second mapping', async () => {
+    const authentication = { type: 'oauth-refresh-token', ...CLIENT, refreshToken: KEY };
+    const { engine } = await scene({ authentication, url: ERP }, { url: '=v' });
+    const login = engine.http('POST', CLIENT.oauthTokenEndpoint).respond(() => ({ body: {} }));
+    expect(problemOf(await engine.start('order', { v: OWN }))).toContain('not sent');
+    const second = await scene(BEARER, { 'authenticationConfiguration.url': '=v' });
+    expect(problemOf(await second.engine.start('order', { v: OWN }))).toContain('one whole cluster variable');
+    expect([login.requests, second.api.requests]).toEqual([[], []]);
+  });
+
+  it('differs from one without a URL, which goes to any allowed host', async () => {
+    const { engine } = await scene({ authentication: BEARER.authentication }, { url: '=v' });
+    expect(await engine.start('order', { v: OWN })).toHaveCompleted();
+  });
 });

@@ -9,7 +9,10 @@ import {
 import { ConnectorInputError } from '../errors.js';
 import type { DeployedElement } from '../gateway/deployed-model.js';
 import { isJsonObject } from '../json.js';
+import { mappingsAround } from '../secrets/process-secrets.js';
+import { injectedSecretsOf } from '../secrets/server-secrets.js';
 import type { UsedSecrets } from '../secrets/used-secrets.js';
+import { confineCredential, type Destination } from './credential-origin.js';
 import type { CredentialSource } from './credential-source.js';
 import {
   credentialOf,
@@ -18,18 +21,22 @@ import {
   unusableCredential,
   urlWith,
 } from './stored-credential.js';
+import { writtenTextsOf } from './written-texts.js';
 
 export interface JobCredential {
   /** The job's variables without the fields that the credential replaces, which are neither validated nor given secrets. */
   readonly variables: JsonObject;
   /** Puts the credential into an input. It follows the replacement of connector secrets, which only the model may name. */
   applyTo(name: string, value: JsonValue): JsonValue;
+  /** @throws ForeignOriginError if the inputs, as the connector has read them, would take the credential to another origin */
+  confine(inputs: Readonly<Record<string, unknown>>): void;
 }
 
 interface Job {
   readonly job: { readonly type: string; readonly tenantId: string };
   readonly element: DeployedElement;
   readonly variables: JsonObject;
+  readonly headers: Readonly<Record<string, string>>;
 }
 
 /**
@@ -37,7 +44,7 @@ interface Job {
  * @throws ConnectorInputError
  */
 export async function credentialOfJob(
-  { job, element, variables }: Job,
+  { job, element, variables, headers }: Job,
   source: CredentialSource,
   secrets: UsedSecrets,
 ): Promise<JobCredential | undefined> {
@@ -53,7 +60,7 @@ export async function credentialOfJob(
     );
   }
   const credential =
-    usableCopy(variables, secrets) ??
+    usableCopy(variables[CREDENTIAL_INPUT] ?? null, headers, secrets) ??
     (await readCredential(reference, source(reference, job.tenantId), secrets));
   const withUrl = (own: JsonValue = null) => urlWith(credential, own, sourceOf(urlPath.join('.')));
   const { graphql } = variables;
@@ -68,6 +75,13 @@ export async function credentialOfJob(
       if (name === 'url') return withUrl(value);
       return name === 'graphql' && isJsonObject(value) ? { ...value, url: withUrl(value.url) } : value;
     },
+    confine(inputs) {
+      const parent = urlPath.slice(0, -1);
+      const request = (parent[0] === undefined ? inputs : inputs[parent[0]]) as Destination;
+      confineCredential(reference, credential, request, secrets, (input) =>
+        writtenTextsOf(mappingsAround(element.xml), [...parent, ...input]),
+      );
+    },
   };
 }
 
@@ -75,9 +89,14 @@ export async function credentialOfJob(
  * The copy that the input mapping made when the task began. Without a usable one, the caller asks the server, so that a retry
  * succeeds once the credential has been created or corrected.
  */
-function usableCopy(variables: JsonObject, secrets: UsedSecrets): StoredCredential | undefined {
+function usableCopy(
+  copy: JsonValue,
+  headers: Job['headers'],
+  secrets: UsedSecrets,
+): StoredCredential | undefined {
+  const secretNames = injectedSecretsOf(headers, { [CREDENTIAL_INPUT]: copy }).map(([name]) => name);
   try {
-    return credentialOf(variables[CREDENTIAL_INPUT] ?? null, secrets);
+    return credentialOf(copy, secretNames, secrets);
   } catch (error) {
     if (error instanceof ConnectorInputError) return undefined;
     throw error;

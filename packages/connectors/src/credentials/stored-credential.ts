@@ -1,6 +1,6 @@
 /** A stored credential of Camunda 8.10: a cluster variable with an authentication, and perhaps a URL (spec 34 §3.5). */
 import type { JsonObject, JsonValue } from '@grevy/client';
-import { replaceSecretReferences } from '@grevy/protocol';
+import { replaceSecretReferences, secretNamesIn } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
 import type { CredentialReference } from '@grevy/protocol/stored-credentials';
 import { ConnectorInputError } from '../errors.js';
@@ -13,6 +13,8 @@ import { type CredentialVariable, INVALID_CREDENTIAL } from './credential-source
 export interface StoredCredential {
   readonly authentication: JsonObject;
   readonly url: string | undefined;
+  /** The names of the secrets in it. */
+  readonly secretNames: readonly string[];
 }
 
 const PLACEHOLDERS = /\bcamunda\.secrets\.[\w-]+|\{\{\s*secrets\.[^\s{}]+\s*\}\}/g;
@@ -27,7 +29,7 @@ export async function readCredential(
     const { value, secretOf } = await variable;
     const json =
       secretOf && replaceSecretReferences(value, (secret) => secrets.note(secret, secretOf(secret)));
-    return credentialOf(parseJson(json ?? value), secrets);
+    return credentialOf(parseJson(json ?? value), secretOf ? secretNamesIn(value) : [], secrets);
   } catch (error) {
     throw unusableCredential(reference, messageOf(error));
   }
@@ -42,7 +44,11 @@ export function unusableCredential({ name }: CredentialReference, reason: string
  * @param value with the values of its secrets
  * @throws ConnectorInputError
  */
-export function credentialOf(value: JsonValue, secrets: UsedSecrets): StoredCredential {
+export function credentialOf(
+  value: JsonValue,
+  secretNames: readonly string[],
+  secrets: UsedSecrets,
+): StoredCredential {
   if (!isJsonObject(value) || !isJsonObject(value.authentication))
     throw new ConnectorInputError("Expected its value to be a context with the context 'authentication'.");
   // The credential's template has the fields of a refresh token one level deeper than the element's template has.
@@ -56,7 +62,7 @@ export function credentialOf(value: JsonValue, secrets: UsedSecrets): StoredCred
   const left = jsonText(used)
     .match(PLACEHOLDERS)
     ?.find((placeholder) => !secrets.isPartOfValue(placeholder));
-  if (left === undefined) return { authentication, url: used.url };
+  if (left === undefined) return { authentication, url: used.url, secretNames };
   throw new ConnectorInputError(
     `It still has the placeholder ${left}. Write camunda.secrets.NAME, in a cluster variable of the kind SECRET_REFERENCE.`,
   );

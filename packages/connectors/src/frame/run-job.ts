@@ -5,6 +5,7 @@ import type { LackingInput } from '@grevy/api/lacking-connector-inputs';
 import { errorMessageOf } from '@grevy/protocol/error-text';
 import { messageOf } from '@grevy/protocol/message-of';
 import type { Connector, ConnectorContext } from '../connector.js';
+import { ForeignOriginError } from '../credentials/credential-origin.js';
 import type { CredentialSource } from '../credentials/credential-source.js';
 import { credentialOfJob, type JobCredential } from '../credentials/job-credential.js';
 import { ConnectorError, ConnectorInputError } from '../errors.js';
@@ -89,6 +90,7 @@ export async function runJob(
       },
     );
   } catch (error) {
+    if (error instanceof ForeignOriginError) return reporter.ofInvalidModel(error);
     return reporter.ofFailure(error, !given.isBuiltIn);
   }
   return reporter.ofSuccess(outcome, given.isBuiltIn);
@@ -142,6 +144,7 @@ async function readInputs(
       throw new ConnectorInputError(`The input '${name}' is not valid: ${errorMessageOf(error)}`);
     }
   }
+  credential?.confine(inputs);
   return inputs;
 }
 

@@ -1,5 +1,6 @@
 /** What has become of the last events of a listener. Nothing of an event's content is kept (ADR 160). */
 import { GatewayError } from '@grevy/client';
+import { ForeignOriginError } from '../credentials/credential-origin.js';
 import { INVALID_CREDENTIAL } from '../credentials/credential-source.js';
 import { ConnectorError } from '../errors.js';
 import { MASKED_VARIABLE } from '../frame/masked-values.js';
@@ -79,6 +80,7 @@ export function reasonOf(error: unknown): string {
       ? 'Nothing in the engine waits for the event.'
       : `The engine has not taken the event (${error.code}).`;
   }
+  if (error instanceof ForeignOriginError) return error.messageWithoutOrigin;
   if (error instanceof ConnectorError && [MASKED_VARIABLE, INVALID_CREDENTIAL].includes(error.code ?? ''))
     return error.message;
   const code = error instanceof ConnectorError ? (error.code ?? '') : '';

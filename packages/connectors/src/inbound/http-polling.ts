@@ -4,8 +4,10 @@ import { GatewayError, type JsonObject } from '@grevy/client';
 import { mayHaveHiddenPart } from '@grevy/protocol/masked-placeholder';
 import { messageOf } from '@grevy/protocol/message-of';
 import { CREDENTIAL_INPUT, credentialReferenceOf } from '@grevy/protocol/stored-credentials';
+import { confineCredential } from '../credentials/credential-origin.js';
 import type { CredentialVariable } from '../credentials/credential-source.js';
 import { readCredential, unusableCredential, urlWith } from '../credentials/stored-credential.js';
+import { writtenTextsOf } from '../credentials/written-texts.js';
 import { ConnectorError, ConnectorInputError } from '../errors.js';
 import { hasMasks, markMasked } from '../frame/masked-values.js';
 import type { RestGateway } from '../gateway/rest-gateway.js';
@@ -14,6 +16,7 @@ import { type Input, input } from '../input.js';
 import { parseJson } from '../json.js';
 import { DEFAULT_POLLING_INTERVAL_MS, LASTING_POLLING_FAILURE, MAX_CONCURRENT_POLLS } from '../limits.js';
 import { callRest, REST_CREDENTIALS, REST_INPUTS, type RestInputs } from '../outbound/rest.js';
+import { mappingsAround } from '../secrets/process-secrets.js';
 import { UsedSecrets } from '../secrets/used-secrets.js';
 import { loggedError } from '../services.js';
 import { deliver } from './correlation.js';
@@ -212,7 +215,12 @@ class Poller {
       throw unusableCredential(reference, 'It has no URL, and neither has the element.');
     const url: Input<string> = (own, path) => input.text(urlWith(credential, own, urlSource), path);
     const authentication = readAuthentication(credential.authentication, 'authentication');
-    return { ...properties.inputs({ ...fields, url }, variables), authentication };
+    const inputs = { ...properties.inputs({ ...fields, url }, variables), authentication };
+    const own = Object.entries(element.properties).map(([target, text = '']) => ({ target, source: text }));
+    confineCredential(reference, credential, inputs, secrets, (name) =>
+      writtenTextsOf([...own, ...mappingsAround(element.xml)], name),
+    );
+    return inputs;
   }
 }
 

@@ -24,6 +24,7 @@ export interface InboundElement {
   readonly properties: Settings;
   /** The engine knows the element by it (ADR 160). */
   readonly fingerprint: string;
+  readonly xml: XmlElement;
 }
 
 export const TYPE_PROPERTY = 'inbound.type';
@@ -54,6 +55,7 @@ export function inboundElementsOf(
         messageName,
         properties,
         fingerprint,
+        xml,
       },
     ];
   });

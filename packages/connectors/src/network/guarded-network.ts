@@ -16,6 +16,7 @@ export interface NetworkScope {
   readonly secrets?: {
     /** Throws for an endpoint that must not get the secrets which are in use. */
     checkDestination(endpoint: Endpoint): void;
+    readonly checkRedirect?: ((target: URL) => void) | undefined;
     readonly credentials: { inRequest(url: URL, headers: Iterable<readonly [string, string]>): void };
   };
 }
@@ -85,7 +86,10 @@ export class GuardedNetwork {
     const url = checkedUrlOf(request, scope);
     const { signal, secrets } = scope;
     const client = await this.#client();
-    return client.send(url, request, signal, (target) => secrets?.checkDestination(endpointOf(target)));
+    return client.send(url, request, signal, (target) => {
+      secrets?.checkDestination(endpointOf(target));
+      if (target.origin !== url.origin) secrets?.checkRedirect?.(target);
+    });
   }
 }
 

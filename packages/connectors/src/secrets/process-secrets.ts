@@ -19,8 +19,7 @@ interface Definition {
 
 /** What the input mappings of this element see. */
 export function scopeAround(element: XmlElement): Scope {
-  const process = ancestorsOf(element).find(({ localName }) => localName === 'process');
-  const definitions = process === undefined ? [] : [...descendantsOf(process)].flatMap(definitionsOf);
+  const definitions = definitionsAround(element);
   if (!definitions.some(({ mappings }) => mappings.some(({ source }) => source.includes('secrets.'))))
     return () => [];
   const byVariable = new Map<string, Set<Definition>>();
@@ -58,6 +57,19 @@ export function scopeAround(element: XmlElement): Scope {
         .reduce(inEither, []);
 
   return scopeIn(element.parent, element);
+}
+
+/** The mappings and scripts that can give a value to a variable that this element sees, including its own input mappings. */
+export function mappingsAround(element: XmlElement): readonly InputMapping[] {
+  const ancestors = ancestorsOf(element);
+  return definitionsAround(element)
+    .filter(({ localTo }) => localTo === undefined || ancestors.includes(localTo))
+    .flatMap(({ mappings }) => mappings);
+}
+
+function definitionsAround(element: XmlElement): readonly Definition[] {
+  const process = ancestorsOf(element).find(({ localName }) => localName === 'process');
+  return process === undefined ? [] : [...descendantsOf(process)].flatMap(definitionsOf);
 }
 
 /** Anybody may have changed the variable since, so only the model's very text counts. */

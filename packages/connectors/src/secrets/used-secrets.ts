@@ -20,7 +20,9 @@ export class UsedSecrets {
   /** For results, events and documents. */
   readonly resultMask: CredentialMask;
   readonly credentials: CredentialFinder;
-  readonly #names = new Set<string>();
+  /** Set by a stored credential that travels in the URL. It throws for a redirect that must not be followed. */
+  checkRedirect: ((target: URL) => void) | undefined;
+  readonly #byName = new Map<string, string>();
   readonly #values = new Set<string>();
   readonly #maskedInErrors = new Set<string>();
 
@@ -68,7 +70,7 @@ export class UsedSecrets {
 
   /** From now on the value is masked, and binds the calls to the hosts of its secret. Returns it. */
   note(name: string, value: string): string {
-    this.#names.add(name);
+    this.#byName.set(name, value);
     if (value.trim() !== '') this.#values.add(value);
     this.#maskInErrors(value);
     this.credentials.inSecret(name, value);
@@ -90,10 +92,24 @@ export class UsedSecrets {
     return [...this.#values].some((value) => value.includes(text));
   }
 
+  /** Replaces only the secrets that are in use already, so it binds the calls to no further hosts. */
+  withUsedValues(modelText: string): string {
+    return modelText.replace(
+      PLACEHOLDER,
+      (placeholder, braced: string | undefined, bare: string | undefined) =>
+        this.#byName.get(braced ?? bare ?? '') ?? placeholder,
+    );
+  }
+
+  /** Whether `--secret-host` names this endpoint for the secret. */
+  isBoundTo(name: string, endpoint: Endpoint): boolean {
+    return this.store.hostsOf(name)?.some((pattern) => matchesHost(pattern, endpoint)) === true;
+  }
+
   /** @throws ConnectorInputError if a secret in use is bound to other hosts */
   checkDestination(endpoint: Endpoint): void {
-    for (const name of this.#names) {
-      if (this.store.hostsOf(name)?.some((pattern) => matchesHost(pattern, endpoint)) !== false) continue;
+    for (const name of this.#byName.keys()) {
+      if (this.store.hostsOf(name) === undefined || this.isBoundTo(name, endpoint)) continue;
       throw new ConnectorInputError(
         `The secret '${name}' is bound to other hosts than ${formatEndpoint(endpoint)} (--secret-host).`,
         { code: ADDRESS_NOT_ALLOWED },

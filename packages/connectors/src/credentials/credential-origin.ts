@@ -1,0 +1,74 @@
+/** A stored credential that has a URL goes to no other origin that a variable has chosen (spec 34 §3.5). */
+import { unescape } from 'node:querystring';
+import type { JsonObject } from '@grevy/client';
+import type { CredentialReference } from '@grevy/protocol/stored-credentials';
+import { endpointOf } from '@grevy/runtime/outgoing/host-pattern';
+import { ConnectorInputError } from '../errors.js';
+import { plainText } from '../json.js';
+import { ADDRESS_NOT_ALLOWED } from '../network/address-guard.js';
+import { httpUrl } from '../network/guarded-network.js';
+import { readAuthenticationType } from '../outbound/rest-authentication.js';
+import type { UsedSecrets } from '../secrets/used-secrets.js';
+import type { StoredCredential } from './stored-credential.js';
+
+/** The inputs of a request that decide who receives it. */
+export interface Destination {
+  readonly url: string;
+  readonly headers: JsonObject;
+}
+
+export class ForeignOriginError extends ConnectorInputError {
+  /** For the monitor's page of a listener, which must not show what comes from variables. */
+  readonly messageWithoutOrigin: string;
+
+  constructor(name: string, origin: string, chooser: string) {
+    const messageFor = (target: string) =>
+      `The credential '${name}' was not sent to ${target}, because ${chooser} has chosen that origin, and the credential's URL has another. ` +
+      'Correct the address, write its host into the model, or bind a secret of the credential to that host with --secret-host.';
+    super(messageFor(origin), { code: ADDRESS_NOT_ALLOWED });
+    this.messageWithoutOrigin = messageFor('the address');
+  }
+}
+
+/**
+ * Checks the request before anything is sent, and installs the check of its redirects.
+ * @param writtenAt the texts that the model itself writes into an input of the request
+ * @throws ForeignOriginError
+ */
+export function confineCredential(
+  { name }: CredentialReference,
+  credential: StoredCredential,
+  request: Destination,
+  secrets: UsedSecrets,
+  writtenAt: (input: readonly string[]) => readonly string[],
+): void {
+  const own = credential.url;
+  if (own === undefined) return;
+  const hasOrigin = (text: string, { origin }: URL) => URL.canParse(text) && new URL(text).origin === origin;
+  const isAllowed = (target: URL) =>
+    hasOrigin(own, target) ||
+    credential.secretNames.some((secret) => secrets.isBoundTo(secret, endpointOf(target)));
+  const isWritten = (target: URL, input: readonly string[], prefix = '') =>
+    writtenAt(input).some((text) => hasOrigin(prefix + secrets.withUsedValues(text), target));
+
+  const url = httpUrl(request.url);
+  if (!isAllowed(url) && !isWritten(url, ['url']))
+    throw new ForeignOriginError(name, url.origin, 'a variable');
+  // A proxy or a server with several sites chooses the receiver by this header.
+  for (const [header, value] of Object.entries(request.headers)) {
+    if (header.toLowerCase() !== 'host' || value === null) continue;
+    const scheme = `${url.protocol}//`;
+    const site = httpUrl(scheme + plainText(value));
+    if (site.origin !== url.origin && !isAllowed(site) && !isWritten(site, ['headers', header], scheme))
+      throw new ForeignOriginError(name, site.origin, "a variable in the header 'Host'");
+  }
+  // A redirect takes no headers to another origin, but its address may repeat a key from the query.
+  const authentication = readAuthenticationType(credential.authentication, 'authentication');
+  if (authentication.type !== 'apiKey' || authentication.apiKeyLocation !== 'query') return;
+  secrets.checkRedirect = (target) => {
+    const hasKey = [unescape(target.href), ...target.searchParams.values()].some((text) =>
+      text.includes(authentication.value),
+    );
+    if (hasKey && !isAllowed(target)) throw new ForeignOriginError(name, target.origin, 'a redirect');
+  };
+}

@@ -1,0 +1,104 @@
+/**
+ * The texts that a model itself writes into an input, whatever its variables are (ADR 157). A job has only the value of a
+ * mapping, so the mapping is traced through the mappings and scripts that define the names in it:
+ *
+ *   ="https://erp.example/orders/" + id     https://erp.example/orders/?
+ *   =if isTest then "http://test" else url  http://test, and ?
+ */
+import { type Node, readExpression } from '@grevy/feel/syntax';
+import type { InputMapping } from '../gateway/deployed-model.js';
+import { MAX_TRACED_CHARACTERS, MAX_TRACED_TEXTS } from '../limits.js';
+
+type Path = readonly string[];
+
+/** Gives the texts at a path that begins with the name of a variable. */
+type Scope = (path: Path) => readonly string[];
+
+/** Stands for text from a variable. A question mark ends the host of a URL, so the text after it cannot become a host. */
+const UNKNOWN = ['?'];
+
+/** A mapping, or an entry of a context. */
+interface Definition {
+  readonly target: Path;
+  readonly textsAt: (below: Path) => readonly string[];
+}
+
+/** A secret of the server appears in the texts as `{{secrets.NAME}}`, like a connector secret. */
+export function writtenTextsOf(mappings: readonly InputMapping[], input: Path): readonly string[] {
+  const definitions = mappings.map(({ source, target }): Definition => ({
+    target: target.split('.').map((name) => name.trim()),
+    textsAt: once((below) => inSource(source, below, scope)),
+  }));
+  const scope = scopeOf(definitions, ([root, kind, name]) =>
+    root === 'camunda' && kind === 'secrets' ? [`{{secrets.${name}}}`] : UNKNOWN,
+  );
+  return scope(input);
+}
+
+function scopeOf(definitions: readonly Definition[], outer: Scope): Scope {
+  return (path) => {
+    const found = definitions.filter(({ target }) => target.every((name, at) => name === (path[at] ?? name)));
+    if (found.length === 0) return outer(path);
+    return union(found.flatMap(({ target, textsAt }) => textsAt(path.slice(target.length))));
+  };
+}
+
+/** Traces each path once. Mappings may also read each other in a circle, as `url` to `url` does. */
+function once(trace: Definition['textsAt']): Definition['textsAt'] {
+  const traced = new Map<string, readonly string[]>();
+  let isActive = false;
+  return (below) => {
+    if (isActive) return UNKNOWN;
+    isActive = true;
+    const texts = traced.get(String(below)) ?? trace(below);
+    isActive = false;
+    traced.set(String(below), texts);
+    return texts;
+  };
+}
+
+function inSource(source: string, path: Path, scope: Scope): readonly string[] {
+  if (!source.startsWith('=')) return [source.replace(/^\s*camunda\.(secrets\.\S+)\s*$/, '{{$1}}')];
+  const parsed = readExpression(`${source.slice(1)}\n`);
+  return parsed.ok ? inNode(parsed.node, path, scope) : UNKNOWN;
+}
+
+function inNode(node: Node, path: Path, scope: Scope): readonly string[] {
+  if (node.kind === 'literal') return typeof node.value === 'string' ? [node.value] : UNKNOWN;
+  if (node.kind === 'variable') return scope([node.name, ...path]);
+  if (node.kind === 'if')
+    return union([node.consequence, node.alternative].flatMap((branch) => inNode(branch, path, scope)));
+  if (node.kind === 'list') return union(node.items.flatMap((item) => inNode(item, path, scope)));
+  if (node.kind === 'chain') {
+    const names = node.steps.flatMap((step) => (step.kind === 'path' ? [step.name] : []));
+    return inNode(node.base, [...names, ...path], scope);
+  }
+  if (node.kind === 'arithmetic') {
+    const ends = node.rest.map(({ operand }) => inNode(operand, [], scope));
+    return ends.reduce(concatenated, inNode(node.first, [], scope));
+  }
+  if (node.kind !== 'context') return union(inParts(node, scope));
+  // An entry of a context sees the entries before it.
+  const entries: Definition[] = [];
+  for (const { key, value } of node.entries) {
+    const before = scopeOf([...entries], scope);
+    entries.push({ target: [key], textsAt: once((below) => inNode(value, below, before)) });
+  }
+  return scopeOf(entries, () => UNKNOWN)(path);
+}
+
+/** A function may return any text of its arguments, as `get value` does from a table of hosts. */
+function inParts(parent: object, scope: Scope): readonly string[] {
+  return Object.values(parent).flatMap((part: unknown) => {
+    if (typeof part !== 'object' || part === null) return [];
+    return 'kind' in part ? inNode(part as Node, [], scope) : inParts(part, scope);
+  });
+}
+
+function concatenated(starts: readonly string[], ends: readonly string[]): readonly string[] {
+  return union(starts.flatMap((start) => ends.map((end) => (start + end).slice(0, MAX_TRACED_CHARACTERS))));
+}
+
+function union(texts: readonly string[]): readonly string[] {
+  return texts.length === 0 ? UNKNOWN : [...new Set(texts)].slice(0, MAX_TRACED_TEXTS);
+}
