@@ -268,6 +268,16 @@ describe('a fingerprint', () => {
     expect(scene.migrate(key, 'p', { fingerprint: check().fingerprint }).reason).toBeUndefined();
   });
 
+  it('changes when a token arrives at a join, although the same elements stay active', () => {
+    const model = scope('start and1 a and2 pay, and1 xor2 a, and1 b and2');
+    const { scene, check } = sceneOf(model, '', `${model}\nunused: task`);
+    const { fingerprint, tokenConflicts } = check();
+    scene.completeJob('a');
+
+    expect(check().tokenConflicts).toEqual(tokenConflicts);
+    expect(check().fingerprint).not.toBe(fingerprint);
+  });
+
   it('stays while the items of a loop complete', () => {
     const items = 'a: serviceTask type=work loop.inputCollection="=[1,2,3]"';
     const { scene, check } = sceneOf(scope('start a', items), '', scope('start a b', items));
