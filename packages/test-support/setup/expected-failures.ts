@@ -49,6 +49,11 @@ const EXPECTED_FAILURES: readonly ExpectedFailure[] = [
     fault: 'The sender does not wait, so it ends before its message returns from another partition.',
   },
   {
+    file: 'packages/simulator/test/findings/erasure-of-a-kept-message.test.ts',
+    test: 'a kept message is erased with the next case that awaited it, on 3 brokers',
+    fault: 'The partition of a message does not learn that its receiver on another partition was erased.',
+  },
+  {
     file: 'packages/engine/test/corrections.test.ts',
     test: 'changes nothing more when it is repeated, although a worker’s variable hides a diverged copy',
     fault: 'A correction that repeats the present value also gives that value to a diverged copy.',

@@ -1,5 +1,5 @@
 /** Which instances, messages and documents an erasure takes (docs/guides/erasure.md, "What belongs to a case"). */
-import { type AnyRecord, type Key, keyToText, makeKey, partitionOfKey } from '@grevy/protocol';
+import { type AnyRecord, type Key, keyToText, makeKey } from '@grevy/protocol';
 import { DOCUMENT_REFERENCE } from '../../models/names.js';
 import type { Exchange } from '../../oracle.js';
 import { ADMINISTRATOR, type Json, type Product } from '../../product.js';
@@ -23,17 +23,9 @@ interface Message {
   readonly mayBeBuffered: boolean;
   readonly isWaiting: boolean;
   readonly wasReceived: boolean;
-  /** In a cluster, the partition of a message does not learn that a receiver on another partition was erased (ADR 125). */
-  readonly hadRemoteReceiver: boolean;
   /** The instances that have received the message, and still exist. */
   readonly receivers: readonly string[];
   readonly variables: string;
-}
-
-interface Receipts {
-  readonly receivers: readonly string[];
-  readonly hasLeftHistory: boolean;
-  readonly hasCrossedPartitions: boolean;
 }
 
 interface Parts {
@@ -138,11 +130,8 @@ function partsOf(
   const received = all.filter(({ receivers }) => receivers.some(isOwn));
   const repeatsReceived = (id: string) => id !== '' && received.some(({ messageId }) => messageId === id);
   const missed = all.filter(
-    ({ wasReceived, hadRemoteReceiver, address, correlationKey, messageId }) =>
-      !wasReceived &&
-      !hadRemoteReceiver &&
-      addresses.includes(address) &&
-      (correlationKey !== '' || repeatsReceived(messageId)),
+    ({ wasReceived, address, correlationKey, messageId }) =>
+      !wasReceived && addresses.includes(address) && (correlationKey !== '' || repeatsReceived(messageId)),
   );
   const shared = received.filter(({ receivers }) => !receivers.every(isOwn));
   const own = [...received, ...missed].filter((each) => !shared.includes(each));
@@ -176,23 +165,25 @@ function mayBeNeeded(
 }
 
 /** A message leaves the history with its last receiver, unless that receiver is erased while the message is buffered. */
-function receiptsOf(history: History, messageKey: Key, deadline: number): Receipts {
+function receiptsOf(
+  history: History,
+  messageKey: Key,
+  deadline: number,
+): { readonly receivers: readonly string[]; readonly hasLeftHistory: boolean } {
   const receivers = new Set<Key>();
-  let [hasLeftHistory, hasCrossedPartitions] = [false, false];
+  let hasLeftHistory = false;
   for (const { valueType, intent, value, timestamp } of history.events) {
     if (valueType === 'PROCESS_MESSAGE_SUBSCRIPTION' || valueType === 'MESSAGE_START_EVENT_SUBSCRIPTION') {
-      if (intent !== 'CORRELATED' || value.messageKey !== messageKey) continue;
-      receivers.add(value.processInstanceKey);
-      hasCrossedPartitions ||= partitionOfKey(value.processInstanceKey) !== partitionOfKey(messageKey);
+      if (intent === 'CORRELATED' && value.messageKey === messageKey) receivers.add(value.processInstanceKey);
     } else if (valueType === 'HISTORY_DELETION' && value.resourceType === 'PROCESS_INSTANCE') {
       if (receivers.delete(value.resourceKey) && receivers.size === 0)
         hasLeftHistory ||= !value.isErasure || deadline <= timestamp;
     }
   }
-  return { receivers: [...receivers].map(keyToText), hasLeftHistory, hasCrossedPartitions };
+  return { receivers: [...receivers].map(keyToText), hasLeftHistory };
 }
 
-function messagesOf(history: History, { nowMs, installation }: Product): readonly Message[] {
+function messagesOf(history: History, { nowMs }: Product): readonly Message[] {
   const deleted = deletedIds(history);
   return history.records.flatMap((record) => {
     if (record.valueType !== 'MESSAGE' && record.valueType !== 'MESSAGE_CORRELATION') return [];
@@ -205,8 +196,8 @@ function messagesOf(history: History, { nowMs, installation }: Product): readonl
     const { tenantId, name, correlationKey } = record.value;
     const variants = record.valueType === 'MESSAGE' ? record.value.inbound.variants : [];
     const { messageId = '', deadline = 0 } = record.valueType === 'MESSAGE' ? record.value : {};
-    const { receivers, hasLeftHistory, hasCrossedPartitions } = isRejected
-      ? { receivers: [], hasLeftHistory: false, hasCrossedPartitions: false }
+    const { receivers, hasLeftHistory } = isRejected
+      ? { receivers: [], hasLeftHistory: false }
       : receiptsOf(history, record.key, deadline);
     const wasReceived = hasLeftHistory || receivers.length > 0;
     return {
@@ -218,7 +209,6 @@ function messagesOf(history: History, { nowMs, installation }: Product): readonl
       mayBeBuffered: !isRejected && (hasLeftHistory || deadline > nowMs),
       isWaiting: !isRejected && !wasReceived && deadline > nowMs,
       wasReceived,
-      hadRemoteReceiver: hasCrossedPartitions && installation.brokers > 1,
       receivers,
       variables: isRejected ? '' : [record.value, ...variants].map(({ variables }) => variables).join(),
     };

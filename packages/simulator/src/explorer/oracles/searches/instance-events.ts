@@ -91,12 +91,21 @@ function isSupported(event: Item, history: History): boolean {
     signalName === null ||
     (scopes.some(({ value }) => value.elementId === elementId && value.bpmnEventType === 'SIGNAL') &&
       history.eventsOf('SIGNAL').some(({ value }) => value.signalName === signalName));
-  // Only an outcome that is unknown because of a deleted model has a text.
-  if (textIn(event['kind']).endsWith('_OUTCOME_UNKNOWN') && event['text'] !== null)
-    return recordsOf(history, 'PROCESS_INSTANCE', instance).some(
-      ({ intent, value }) => intent === 'ELEMENT_TERMINATED' && history.isDeleted(value.processDefinitionKey),
-    );
+  // The explorer leaves no gap in the history. Only a deleted model can hide whether a terminated event has thrown.
+  const mayHaveThrown = (scope: Scope) =>
+    scope.state === 'TERMINATED' &&
+    /END_EVENT|THROW_EVENT/.test(scope.value.bpmnElementType) &&
+    history.isDeleted(scope.value.processDefinitionKey);
   switch (textIn(event['kind'])) {
+    case 'ELEMENT_OUTCOME_UNKNOWN':
+      return ended('TERMINATED').some(mayHaveThrown);
+    case 'INSTANCE_OUTCOME_UNKNOWN': {
+      const last = scopes.findLast(({ value }) => keyToText(value.flowScopeKey) === instance);
+      const isTerminated = at('PROCESS_INSTANCE', 'ELEMENT_TERMINATED').some(isOwn);
+      return (
+        isTerminated && last !== undefined && last.value.parentProcessInstanceKey > 0 && mayHaveThrown(last)
+      );
+    }
     case 'INSTANCE_STARTED':
       return hasSignal && at('PROCESS_INSTANCE', 'ELEMENT_ACTIVATING').some(isOwn);
     case 'INSTANCE_COMPLETED':
