@@ -52,7 +52,7 @@ export function stepsOf(installation) {
       request('application', '/process-instances', {
         processDefinitionId: 'claim',
         variables: claim,
-        tags: ['portal', 'household'],
+        tags: ['portal', 'household', `policy:${claim.policyNo}`],
       }),
 
     startAt(elementId, claim = randomClaim()) {

@@ -6,6 +6,7 @@ import { SEARCHES } from './history-searches.mjs';
 import { startInstallation } from './installation.mjs';
 import { OPERATIONS } from './operations.mjs';
 import { historyFileOf, LONG_RETENTION } from './past.mjs';
+import { RARE_THINGS } from './rare-things.mjs';
 
 /** The first scrub begins a minute after a start, and its reads would be taken for those of an operation. */
 const RESTART_AFTER_MS = 45_000;
@@ -24,13 +25,15 @@ export const HISTORY_OPERATIONS = {
       await sleep(BACKGROUND_MS);
     },
   },
+  ...RARE_THINGS,
 };
 
 /**
  * @param operations entries of `HISTORY_OPERATIONS`
+ * @param depthShare see `firstDepth`
  * @returns the `costs` by name, each with the `total` of a search or with a `failure`, and the most memory that the server has held
  */
-export async function measureReads({ data, services, meter, operations, report }) {
+export async function measureReads({ data, services, meter, operations, report, depthShare = 1 }) {
   const env = { ...LONG_RETENTION, ...meter.env };
   let startedMs = performance.now();
   let installation = await startInstallation({ data, services, env });
@@ -38,15 +41,17 @@ export async function measureReads({ data, services, meter, operations, report }
     const samples = {
       ...(await samplesOf(installation)),
       nextRelease: releaseFolder(services, 3),
+      depthShare,
     };
     const pastSamples = { ...samples, ...(await pastSamplesOf(installation)) };
     const costs = {};
     let peakMb = 0;
-    for (const [name, { perform }] of operations) {
-      if (performance.now() - startedMs > RESTART_AFTER_MS) {
+    let currentEnv;
+    for (const [name, { perform, env: ownEnv }] of operations) {
+      if (ownEnv !== currentEnv || performance.now() - startedMs > RESTART_AFTER_MS) {
         await installation.stop();
-        startedMs = performance.now();
-        installation = await startInstallation({ data, services, env });
+        [startedMs, currentEnv] = [performance.now(), ownEnv];
+        installation = await startInstallation({ data, services, env: { ...env, ...ownEnv } });
       }
       let result;
       const work = async () =>

@@ -1,20 +1,22 @@
 // Every kind of search term, alone and within one day. `{name}` in a line stands for a sample of `pastSamplesOf`.
 import { INCIDENT_TERMS, INSTANCE_TERMS, instanceSearchOf, JOB_TERMS, termsOf } from '@grevy/api/search';
+import { firstDepth } from './rare-things.mjs';
 
-/** The searches that have to read every value or every tag. Within one day, they are no exception. */
+/** The searches that have to read every value. Within one day, they are no exception. */
 const READING_EVERYTHING = [
   'contains:{partOfClaimNo}',
   'anywhere:{email}',
   'var.customer.email={email}',
   'var.claimNo=*{partOfClaimNo}*',
   'case:{customerName}',
-  // No index finds a tag, and a value on its own may be one. A frequent value or tag fills the page early.
-  'find:{claimNo}',
-  'tag:urgent',
 ];
+
+/** No index finds a tag, and a value on its own may be one. A frequent value or tag fills the page early. */
+const READING_TAGS = ['find:{claimNo}', 'tag:urgent'];
 
 const OF_INSTANCES = [
   ...READING_EVERYTHING,
+  ...READING_TAGS,
   'find:water',
   'var.claimNo={claimNo}',
   'var.claimNo={startOfClaimNo}*',
@@ -89,13 +91,13 @@ function requireEveryTerm(lines, terms) {
   return lines;
 }
 
-/** As the monitor's list sends it. */
-const ofInstances = (line) => ({
+/** The request of the monitor's list. It follows the first step with one for all tags if that step has left some out. */
+const ofInstances = (line, { hasAllTags } = {}) => ({
   readsEverything: READING_EVERYTHING.includes(line),
   perform: (installation, samples) =>
     installation.request(
       'oli',
-      '/grevy/process-instances/search',
+      `/grevy/process-instances/search${hasAllTags ? '' : `?searchDepth=${firstDepth('taggedInstances', samples)}`}`,
       {
         ...instanceSearchOf([filled(line, samples)]),
         sort: [{ field: 'startDate', order: 'DESC' }],
@@ -114,6 +116,7 @@ export const SEARCHES = Object.fromEntries([
   ...requireEveryTerm(OF_INSTANCES, INSTANCE_TERMS)
     .flatMap((line) => (line.endsWith('{day}') ? [line] : [line, `${line} started:{day}`]))
     .map((line) => [`Search: ${line}`, ofInstances(line)]),
+  ...READING_TAGS.map((line) => [`Search among all tags: ${line}`, ofInstances(line, { hasAllTags: true })]),
   ...requireEveryTerm(OF_INCIDENTS, INCIDENT_TERMS)
     .flatMap((line) => (line.endsWith('{day}') ? [line] : [line, `${line} created:{day}`]))
     .map((line) => [`grevy incidents ${line}`, ofCommand('incidents', line)]),

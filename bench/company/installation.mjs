@@ -11,7 +11,7 @@ import { POLICY_TOKEN } from './services.mjs';
 
 const EVERYTHING = fileURLToPath(new URL('everything.yaml', import.meta.url));
 /** The password is fixed, because a data directory may be kept for a later run. The server listens only on this machine. */
-const PASSWORD = 'the-password-of-a-benchmark';
+export const PASSWORD = 'the-password-of-a-benchmark';
 
 const WORKERS = {
   'send-mail': () => ({}),
@@ -64,13 +64,25 @@ class Installation {
       ...(!isBare && { basicAuth: { username: 'application', password: PASSWORD } }),
     });
     this.#workers = Object.entries(WORKERS).map(([type, work]) =>
-      this.application.openWorker({ type, autoComplete: true, handler: (_job, context) => work(context) }),
+      this.application.openWorker({
+        type,
+        tenantIds: ['<default>'],
+        autoComplete: true,
+        handler: (_job, context) => work(context),
+      }),
     );
   }
 
   /** A request below `/v2`. Without a body it is a GET. */
-  async request(username, path, body, headers) {
-    const method = body === undefined ? 'GET' : 'POST';
+  request(username, path, body, headers) {
+    return this.#send(body === undefined ? 'GET' : 'POST', username, path, body, headers);
+  }
+
+  put(username, path) {
+    return this.#send('PUT', username, path);
+  }
+
+  async #send(method, username, path, body, headers) {
     const isForm = body instanceof FormData;
     const response = await fetch(`http://${this.server.restAddress}/v2${path}`, {
       method,

@@ -15,8 +15,7 @@ const LISTS = [
   'schedules',
 ];
 
-/** A value on its own may be a tag, which no index finds. */
-const PAGES_READING_EVERYTHING = ['instances by a value', 'instances by part of a value'];
+const PAGES_READING_EVERYTHING = ['instances by part of a value'];
 
 const page = (username, requestsOf) => ({
   perform: (installation, samples) =>

@@ -1,13 +1,14 @@
 // The requests that each web page sends when it opens, as `[path]` for a GET or `[path, body]` for a POST, and who opens it.
 import { URLSearchParams } from 'node:url';
+import { firstDepth } from './rare-things.mjs';
 
 const newest = (field) => [{ field, order: 'DESC' }];
 const PROCESSES = ['/process-definitions/statistics/process-instances', { page: { limit: 1_000 } }];
 const VERSIONS = ['/process-definitions/search', { filter: { processDefinitionId: 'claim' } }];
 const RUNNING = { endDate: { $exists: false } };
 
-const instances = (filter, more) => [
-  '/grevy/process-instances/search',
+const instances = (filter, more, samples) => [
+  `/grevy/process-instances/search?searchDepth=${firstDepth('taggedInstances', samples)}`,
   { filter, sort: newest('startDate'), page: { limit: 100 }, ...more },
 ];
 const inbox = (username, groups, more) => ['/grevy/inbox/search', { username, groups, limit: 50, ...more }];
@@ -28,7 +29,7 @@ export const MONITOR_PAGES = {
     [`/grevy/waiting-reasons?processInstanceKeys=${newestKeys.join()}`],
   ],
   'instances by error message': () => [instances({ errorMessage: { $like: '*Bad Request*' } })],
-  'instances by a value': ({ claimNo }) => [instances({ values: [{ value: claimNo }] })],
+  'instances by a value': (samples) => [instances({ values: [{ value: samples.claimNo }] }, {}, samples)],
   'instances by case name': () => [instances(RUNNING, { caseName: 'claim of' })],
   'instances by part of a value': () => [instances({}, { contains: 'claim of' })],
   'search suggestions': () => [PROCESSES, ['/grevy/incidents/groups']],
@@ -67,9 +68,12 @@ export const MONITOR_PAGES = {
   ],
   jobs: () => [['/grevy/job-types'], ['/grevy/job-activity'], ['/grevy/job-policies']],
   messages: () => [['/grevy/messages/search', {}]],
-  decisions: () => [
+  decisions: (samples) => [
     ['/decision-definitions/search', { filter: { isLatestVersion: true } }],
-    ['/decision-instances/search', { sort: newest('evaluationDate'), page: { limit: 100 } }],
+    [
+      `/decision-instances/search?searchDepth=${firstDepth('decisions', samples)}`,
+      { sort: newest('evaluationDate'), page: { limit: 100 } },
+    ],
   ],
   operations: () => [
     ['/batch-operations/search', { sort: newest('startDate') }],

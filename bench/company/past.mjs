@@ -7,6 +7,7 @@ import { temporaryDirectory } from '../harness/temporary-directory.mjs';
 import { repeat } from '../harness/workload.mjs';
 import { addCases, randomClaim, releaseFolder, stepsOf, untilJobsAreDone } from './cases.mjs';
 import { startInstallation } from './installation.mjs';
+import { addRareThings } from './rare-things.mjs';
 import { UNKNOWN_COUNTRY } from './services.mjs';
 
 const BACKUP_ID = '1';
@@ -30,16 +31,16 @@ async function deployAndSkipKeys(data, services) {
   await runGrevy(['restore', '--backup-id', BACKUP_ID, '--yes', '--data', data], env);
 }
 
-/** Takes a case the whole way. Of every ten, five have tags, one is rejected, and one is canceled after an incident. */
+/** Takes a case the whole way. Of every ten, one is rejected, and one is canceled after an incident. */
 async function finishCase(installation, index) {
-  const { report, reportWithTags, sendReceipts } = stepsOf(installation);
+  const { reportWithTags, sendReceipts } = stepsOf(installation);
   const request = (path, body) => installation.request('admin', path, body);
   const hasIncident = index % 10 === 1;
   const claim = {
     ...randomClaim(hasIncident ? UNKNOWN_COUNTRY : 'DE'),
     cause: 'water',
   };
-  const { processInstanceKey } = await (index % 2 === 0 ? reportWithTags : report)(claim);
+  const { processInstanceKey } = await reportWithTags(claim);
   await sendReceipts(claim, {
     account: randomNote(),
     appraisal: randomNote(),
@@ -73,4 +74,5 @@ export async function seedCompany({ data, services, openCases, finishedCases }) 
   await addCases(installation, openCases);
   await untilJobsAreDone(installation);
   await installation.stop();
+  await addRareThings({ data, services });
 }

@@ -12,6 +12,8 @@ import { temporaryDirectory } from '../../bench/harness/temporary-directory.mjs'
 
 const CASES_PER_DAY = 300;
 const DAYS = 10;
+/** The first step of a search has to be shorter than the short history. */
+const DEPTH_SHARE = 0.1;
 /** The trees are deeper, and the server's periodic queries may run during an operation. */
 const TOLERANCE = { factor: 1.25, bytes: 250_000 };
 /** A total is part of the result, so each further row that it counts may cost an entry of an index. */
@@ -38,7 +40,8 @@ describe.runIf(meter !== undefined)('a history that is four times as long adds n
       const data = temporaryDirectory();
       cpSync(seed, data, { recursive: true });
       multiplyHistory(historyFileOf(data), { cases: days * CASES_PER_DAY, days });
-      return async (operations) => (await measureReads({ data, services, meter, operations })).costs;
+      return async (operations) =>
+        (await measureReads({ data, services, meter, operations, depthShare: DEPTH_SHARE })).costs;
     };
     const [measureShort, measureLong] = [historyOf(DAYS), historyOf(4 * DAYS)];
     short = await measureShort(operations);

@@ -39,6 +39,9 @@ export const MAX_LISTED_ROWS = 10_000;
 /** `grevy audit` counts up to this many entries, or as many as it lists. Each may cost a request to the disk. */
 export const MAX_COUNTED_ENTRIES = 1_000;
 
+/** `grevy audit` searches this many of the newest entries for each row of `--limit`, because no index finds those of a tenant. */
+export const AUDIT_ENTRIES_PER_ROW = 1_000;
+
 /** The largest response of a management endpoint that is read, in bytes. */
 export const MAX_MANAGEMENT_RESPONSE_BYTES = 256 * 1024 * 1024;
 

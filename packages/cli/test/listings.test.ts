@@ -326,15 +326,16 @@ describe('messages', () => {
 });
 
 it.each([
-  ['', {}],
+  ['', {}, '&searchDepth=100000'],
   [
     ' --actor ana --failed --process order --instance 1',
     { actorId: 'ana', result: 'FAIL', processDefinitionId: 'order', processInstanceKey: '1' },
+    '',
   ],
-])('filters the audit log by "%s"', async (flags, filter) => {
+])('filters the audit log by "%s"', async (flags, filter, depth) => {
   const entry = { timestamp: DATE, operationType: 'DELETE', entityType: 'USER', entityKey: 'ben' };
   const { output, requests } = await grevy(`audit${flags}`, {
-    'POST /audit-logs/search?maxTotal=1000': pageOf([
+    [`POST /audit-logs/search?maxTotal=1000${depth}`]: pageOf([
       entry,
       { ...entry, actorId: 'ana', tenantId: 'acme', result: 'FAIL' },
     ]),
@@ -344,4 +345,19 @@ it.each([
     `${PRINTED_DATE}|Delete user ben|done`,
     `${PRINTED_DATE}|ana|Delete user ben|acme|failed`,
   ]);
+});
+
+it('says since when it has searched the audit log, in place of saying that there are no entries', async () => {
+  const { output } = await grevy('audit --limit 5', {
+    'POST /audit-logs/search?maxTotal=1000&searchDepth=5000': { ...pageOf([]), searchedSince: DATE },
+  });
+  expect(output).toEqual([containing(`! Only the audit log entries since ${PRINTED_DATE} were searched.`)]);
+});
+
+it('lists the audit log of a server that rejects the bounds of the search', async () => {
+  const { output, exitCode } = await grevy('audit', {
+    'POST /audit-logs/search?maxTotal=1000&searchDepth=100000': rejected(400),
+    'POST /audit-logs/search': pageOf([]),
+  });
+  expect([exitCode, output]).toEqual([0, ['! No audit log entries.']]);
 });

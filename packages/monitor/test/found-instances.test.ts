@@ -84,11 +84,25 @@ it('aborts the round of a search that is replaced or left, and begins the next s
   expect(requests.at(-1).signal.aborted).toBe(true);
 });
 
-it('searches in one round on a server that does not know the others', async () => {
-  serve((_path, body) => ('maxSearchedInstances' in body ? rejected(400) : responseTo(body)));
-  const { shown, rounds } = await searchFor('contains:souza');
-  await rounds(4);
-  expect(shown()).toEqual({ keys: ['1', '900', '25000'], isWiderPending: false });
+it.each([
+  [['1'], { keys: ['1'], exact: 1 }],
+  [[], {}],
+])('shows the matches %j among the newest tags while it searches all tags', async (recent, first) => {
+  serve((path) =>
+    path.includes('?searchDepth=')
+      ? listOf(recent, { searchedSince: '2026-06-01T00:00:00Z' })
+      : delayed(ROUND_MS, listOf([...recent, '2'])),
+  );
+  const { shown, rounds } = await searchFor('tag:urgent');
+  expect(shown()).toEqual({ ...first, isWiderPending: false });
+  await rounds(2);
+  expect(shown()).toEqual({ keys: [...recent, '2'], exact: recent.length + 1, isWiderPending: false });
+});
+
+it('searches all tags at once on a gateway of 1.6, which knows no depth', async () => {
+  serve((path) => (path.includes('?searchDepth=') ? rejected(400) : listOf(['1'])));
+  const { shown } = await searchFor('tag:urgent');
+  expect(shown()).toEqual({ keys: ['1'], exact: 1, isWiderPending: false });
 });
 
 it('needs no further round if the first one has searched all instances that there are', async () => {

@@ -111,6 +111,20 @@ describe('the inbox', () => {
     expect(state.current.inbox).toBeUndefined();
   });
 
+  it('searches completed tasks in steps, and begins another search with the first step', async () => {
+    const requests = serve(() => ({ items: [TASK] }));
+    const done = { ...list, view: 'done' };
+    const state = await renderHook(useInbox, done, ANA);
+    for (let step = 0; step < 3; step += 1) {
+      state.current.searchOlder();
+      await state.rerender(done, ANA);
+    }
+    expect(state.current.searchOlder).toBeUndefined();
+    await state.rerender({ ...done, search: 'c' }, ANA);
+    await state.rerender({ ...done, search: '' }, ANA);
+    expect(requests.map(({ line }) => line.split('=')[1] ?? 'all').join()).toBe('300,3000,30000,all,300,all');
+  });
+
   it.each([
     [1, [TASK], 'groups'],
     [0, [TASK], 'all'],

@@ -22,6 +22,8 @@ export interface Query {
    * history for it stops when its page is full.
    */
   readonly isTotalOptional?: true;
+  /** Reads only this many of the newest rows, if the entity has `newestFirst`. A broker of 1.6 searches all rows. */
+  readonly searchDepth?: number | undefined;
   /** The caller needs only the rows of the instances that this other search finds. A read model may return others too. */
   readonly neededFor?: { readonly kind: EntityKind; readonly filter: Filter };
   /** Searches the variables as they were at the end of this user task. */
@@ -38,6 +40,8 @@ export interface Page<Item = Row> {
   readonly endCursor: string | null;
   /** If the query asks for them. */
   readonly places?: Places;
+  /** The time of the newest row that the query's `searchDepth` has left out. Older matches may be missing. */
+  readonly unsearchedMs?: number;
 }
 
 /** Where the items of a page stand. */

@@ -59,6 +59,16 @@ beforeAll(() => {
 const ask = (name, query, access = FULL_ACCESS) => merged.ask(name, query, access);
 const keysOf = (items) => items.map(({ processInstanceKey }) => processInstanceKey);
 
+it('is complete only since the latest time before which a broker has left out rows', async () => {
+  const query = { ...FIRST_PAGE, searchDepth: 1 };
+  const [merge, ...parts] = await Promise.all(
+    [merged, ...shards].map((readModel) => readModel.search('audit-logs', query, FULL_ACCESS)),
+  );
+  const times = parts.map(({ unsearchedMs }) => unsearchedMs);
+  expect(new Set(times).size).toBe(2);
+  expect(merge).toMatchObject({ unsearchedMs: Math.max(...times), hasMoreTotalItems: true });
+});
+
 describe('the events of an instance', () => {
   const query = () => ({ processInstanceKey: completed, limit: 10, allSteps: false, nowMs: 2 ** 42 });
   const linesOf = ({ items }) => items.slice(1).map(lineOf);

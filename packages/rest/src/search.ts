@@ -1,5 +1,14 @@
 /** Searches: all alike but for what is searched, its filter and its order. */
-import { type Filter, pageOf, RESOURCES, type RowOf, type SearchPage, type SearchRequest } from '@grevy/api';
+import {
+  type Filter,
+  integer,
+  optional,
+  pageOf,
+  RESOURCES,
+  type RowOf,
+  type SearchPage,
+  type SearchRequest,
+} from '@grevy/api';
 import { type EntityKind, type Page, permissionToRead, type Query } from '@grevy/read-model';
 import { perResource } from '@grevy/protocol';
 import { ok } from './response.js';
@@ -7,6 +16,7 @@ import type { Call } from './call.js';
 import { optionalJsonBody } from './http/request-body.js';
 import { entity } from './entity.js';
 import { type Operation, operation } from './operation.js';
+import { badRequest } from './problem.js';
 
 interface Search {
   readonly path: string;
@@ -34,7 +44,7 @@ export function search({ path, summary, kind, narrow }: Search): Operation {
 
 export async function found<Kind extends EntityKind>(
   kind: Kind,
-  request: SearchRequest,
+  request: SearchRequest & Pick<Query, 'searchDepth'>,
   call: Call,
 ): Promise<SearchPage<RowOf<Kind>>> {
   const readModel = await call.readModel();
@@ -59,6 +69,16 @@ export function get(path: string, summary: string, kind: EntityKind): Operation 
   });
 }
 
-export function searchResult<Item>({ items, ...page }: Page<Item>): SearchPage<Item> {
-  return { items, page };
+export function searchResult<Item>({ items, unsearchedMs, ...page }: Page<Item>): SearchPage<Item> {
+  if (unsearchedMs === undefined) return { items, page };
+  return { items, page, searchedSince: new Date(unsearchedMs).toISOString() };
+}
+
+/** The query parameter that limits a search without an index to its newest rows. */
+export const SEARCH_DEPTH = { searchDepth: optional(integer) };
+
+/** @throws Problem if the depth would leave out every row */
+export function searchDepthOf({ searchDepth }: Pick<Query, 'searchDepth'>): number | undefined {
+  if (searchDepth === undefined || searchDepth >= 1) return searchDepth;
+  throw badRequest(`searchDepth must be at least 1, but is ${searchDepth}.`);
 }

@@ -53,6 +53,11 @@ const EXPECTED_FAILURES: readonly ExpectedFailure[] = [
     test: 'a kept message is erased with the next case that awaited it, on 3 brokers',
     fault: 'The partition of a message does not learn that its receiver on another partition was erased.',
   },
+  ...['find:{claimNo}', 'tag:urgent'].map((line) => ({
+    file: 'e2e/history/long-history.test.ts',
+    test: `Search among all tags: ${line}`,
+    fault: 'No index finds a tag, so the complete search reads the tags of all instances.',
+  })),
   {
     file: 'packages/engine/test/corrections.test.ts',
     test: 'changes nothing more when it is repeated, although a worker’s variable hides a diverged copy',

@@ -2,7 +2,7 @@
 import { listOf, object } from './composites.js';
 import type { Result } from './result.js';
 import { flag, int64, text } from './scalars.js';
-import { named, nullable, type Schema } from './schema.js';
+import { named, nullable, optional, type Schema } from './schema.js';
 
 export const searchQueryPageResponse = named(
   'SearchQueryPageResponse',
@@ -17,6 +17,8 @@ export const searchQueryPageResponse = named(
 /** The response to a search. */
 export interface SearchPage<Item> extends Items<Item> {
   readonly page: Result<typeof searchQueryPageResponse>;
+  /** Only if the request's `searchDepth` has left out older rows. All matches after this time are included. */
+  readonly searchedSince?: string;
 }
 
 /** A response that is a list without pages. */
@@ -26,4 +28,9 @@ export interface Items<Item> {
 
 export function pageOf(item: Schema<unknown>): Schema<unknown> {
   return object({ items: listOf(item), page: searchQueryPageResponse });
+}
+
+/** The response to a search that takes a `searchDepth`. */
+export function recentPageOf(item: Schema<unknown>): Schema<unknown> {
+  return object({ items: listOf(item), page: searchQueryPageResponse, searchedSince: optional(text) });
 }

@@ -8,6 +8,7 @@ export * from './instance-terms.js';
 export * from './job-terms.js';
 export * from './previewed-cases.js';
 export * from './process-spelling.js';
+export * from './search-depth.js';
 export * from './search-error.js';
 export * from './search-line.js';
 export * from './search-words.js';

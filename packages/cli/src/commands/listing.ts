@@ -1,9 +1,10 @@
 /** The parts that all listings share: one search, a table that fits the terminal, and a note on the rows that are not shown. */
 import type { Items, SearchPage } from '@grevy/api';
 import type { Filter } from '@grevy/api/search';
-import type { RestClient } from '../rest/rest-client.js';
+import { type RestClient, RestFailure } from '../rest/rest-client.js';
 import { DEFAULT_LISTED_ROWS, MAX_LISTED_ROWS } from '../limits.js';
 import { UsageFailure } from '../terminal/failure.js';
+import { formatDate } from '../terminal/format-date.js';
 import { lineWidth, printResult, type OutputOptions } from '../terminal/output.js';
 import { tableText, type Column } from '../terminal/table.js';
 import { noteProcessSpelling } from './process-hint.js';
@@ -15,6 +16,8 @@ export interface ListingOptions extends OutputOptions {
 export interface Listing<Row> {
   /** The path of the search, below `/v2`. */
   readonly path: string;
+  /** Query parameters that only save the server work. An older server that rejects them is asked without. */
+  readonly bounds?: string;
   readonly filter: Filter;
   readonly sort: readonly { readonly field: string; readonly order: 'ASC' | 'DESC' }[];
   /** The plural noun for the rows, such as `incidents`. */
@@ -26,11 +29,15 @@ export interface Listing<Row> {
 
 export async function printListing<Row>(
   rest: RestClient,
-  { path, filter, sort, plural, columns, format }: Listing<Row>,
+  { path, bounds, filter, sort, plural, columns, format }: Listing<Row>,
   options: ListingOptions,
 ): Promise<void> {
   const page = { limit: limitOf(options.limit) };
-  const found = await rest.send<SearchPage<Row>>('POST', path, { filter, sort, page });
+  const search = (query = '') => rest.send<SearchPage<Row>>('POST', path + query, { filter, sort, page });
+  const found = await search(bounds && `?${bounds}`).catch((error: unknown) => {
+    if (bounds !== undefined && error instanceof RestFailure && error.status === 400) return search();
+    throw error;
+  });
   printRows(found, plural, columns, options, format);
   if (found.items.length === 0 && options.json !== true) await noteProcessSpelling(rest, filter);
 }
@@ -48,7 +55,12 @@ export function printRows<Row>(
   }
   if (options.json === true) return;
   // Programs that read the table do not get this.
-  if (items.length === 0) process.stderr.write(`No ${plural}.\n`);
+  if (found.searchedSince !== undefined && found.page.totalItems <= items.length) {
+    const since = formatDate(found.searchedSince);
+    process.stderr.write(
+      `Only the ${plural} since ${since} were searched. A higher --limit searches older ones too.\n`,
+    );
+  } else if (items.length === 0) process.stderr.write(`No ${plural}.\n`);
   else if (isCut(found)) {
     process.stderr.write(`${items.length} of ${formatTotal(found)} ${plural}; --limit shows more.\n`);
   }

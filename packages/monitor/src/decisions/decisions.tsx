@@ -1,5 +1,6 @@
 /** The evaluations of decisions, the newest first, below the rules of the decision that is chosen. */
 import type { DecisionDefinition, DecisionInstance, SearchPage } from '@grevy/api';
+import { FIRST_SEARCH_DEPTHS } from '@grevy/api/search';
 import { useState } from 'preact/hooks';
 import { DEFAULT_TENANT, setQuery, toDecision, toInstance } from '../address.js';
 import { CaseName, CaseNames } from '../parts/case-names.js';
@@ -8,6 +9,7 @@ import { LoadingOf } from '../parts/loading.js';
 import { Permitted } from '../parts/permitted.js';
 import { Time } from '../parts/time.js';
 import { post } from '../server/request.js';
+import { searchToDepth, useSearchDepth } from '../server/search-depth.js';
 import { anyChange, useQuery } from '../server/use-query.js';
 import { counted, numberText } from '../format/numbers.js';
 import { useDeniedText } from '../sign-in/denial.js';
@@ -42,8 +44,12 @@ export function Decisions({ query }: { query: URLSearchParams }) {
     ...(query.get('failed') === 'true' && { state: 'FAILED' }),
   };
   const [limit, setLimit] = useState(ROWS_PER_PAGE);
-  const queryKey = JSON.stringify([filter, limit]);
-  const { value, rejection } = useQuery(queryKey, (signal) => evaluations(filter, limit, signal), anyChange);
+  const { depth, deepen } = useSearchDepth(JSON.stringify(filter), FIRST_SEARCH_DEPTHS.decisions);
+  const { value, rejection } = useQuery(
+    JSON.stringify([filter, limit, depth]),
+    (signal) => evaluations(filter, limit, depth, signal),
+    anyChange,
+  );
   const toRead = NEEDS.readEvaluations(id === '' ? undefined : id);
   const mayRead = useDeniedText(toRead) === undefined;
   const total = value?.page.totalItems ?? 0;
@@ -114,7 +120,17 @@ export function Decisions({ query }: { query: URLSearchParams }) {
             </tbody>
           </table>
           <LoadingOf value={value} rejection={rejection} />
-          {value?.items.length === 0 && <p class="nothing">No evaluations found.</p>}
+          {value?.items.length === 0 && value.searchedSince === undefined && (
+            <p class="nothing">No evaluations found.</p>
+          )}
+          {value?.searchedSince !== undefined && total <= value.items.length && (
+            <p class="nothing">
+              Only the evaluations since <Time date={value.searchedSince} /> were searched.{' '}
+              <button type="button" class="link" onClick={deepen}>
+                Search older evaluations
+              </button>
+            </p>
+          )}
           {value !== undefined && total > value.items.length && (
             <p class="nothing">
               <button type="button" class="link" onClick={() => setLimit(limit + ROWS_PER_PAGE)}>
@@ -158,10 +174,11 @@ function DecisionRow({ decision }: { decision: DecisionInstance }) {
 function evaluations(
   filter: object,
   limit: number,
+  depth: number,
   signal: AbortSignal,
 ): Promise<SearchPage<DecisionInstance>> {
   const sort = [{ field: 'evaluationDate', order: 'DESC' }];
-  return post('/decision-instances/search', { filter, sort, page: { limit } }, signal);
+  return searchToDepth('/decision-instances/search', depth, { filter, sort, page: { limit } }, signal);
 }
 
 function latestDefinitions(signal: AbortSignal): Promise<SearchPage<DecisionDefinition>> {

@@ -21,7 +21,7 @@ import {
   termsOf,
   widerSearch,
 } from '@grevy/api/search';
-import { post } from '../server/request.js';
+import { searchToDepth } from '../server/search-depth.js';
 import type { Selection } from './selection.js';
 
 export interface InstanceQuery {
@@ -36,6 +36,8 @@ export interface InstanceQuery {
   readonly reasonsOf: number;
   /** Stops a search for parts of values early. */
   readonly maxSearchedInstances?: number | undefined;
+  /** Searches the tags of only this many instances, the newest first. */
+  readonly searchDepth?: number | undefined;
 }
 
 export interface InstanceList {
@@ -51,18 +53,21 @@ export interface InstanceList {
   readonly valueSearch: ValueSearch | null;
   /** The matches that are not listed, because another instance of their case is. */
   readonly omittedInstances: number;
+  /** Only if the tags of older instances were not searched. */
+  readonly searchedSince?: string;
 }
 
 export async function findInstances(
-  { line, within, limit, order, columns, reasonsOf, maxSearchedInstances }: InstanceQuery,
+  { line, within, limit, order, columns, reasonsOf, maxSearchedInstances, searchDepth }: InstanceQuery,
   signal: AbortSignal,
 ): Promise<InstanceList> {
   const { filter, ...words } = instanceSearchOf([line]);
   const request = { ...words, filter: both(filter, within), sort: [order], page: { limit }, reasonsOf };
-  const { items, page, ...found } = await post<
+  const { items, page, ...found } = await searchToDepth<
     SearchPage<ListedInstance> & Omit<InstanceList, 'rows' | 'total' | 'isTotalExact'>
   >(
     '/grevy/process-instances/search',
+    searchDepth,
     {
       ...request,
       variableNames: columns,
@@ -71,7 +76,10 @@ export async function findInstances(
     },
     signal,
   );
-  const counted = { total: page.totalItems, isTotalExact: !page.hasMoreTotalItems };
+  const counted = {
+    total: page.totalItems,
+    isTotalExact: !page.hasMoreTotalItems && found.searchedSince === undefined,
+  };
   return { ...found, ...counted, rows: items };
 }
 

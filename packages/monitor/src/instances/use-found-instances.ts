@@ -1,6 +1,6 @@
 /** The instances that a filter line finds: the exact matches, followed by those that only contain its words. */
 import type { ListedInstance } from '@grevy/api';
-import { instanceSearchOf, type SearchWord, wordsIn } from '@grevy/api/search';
+import { FIRST_SEARCH_DEPTHS, instanceSearchOf, type SearchWord, wordsIn } from '@grevy/api/search';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { SEARCHED_INSTANCES_BY_ROUND } from '../limits.js';
 import { type Concerns, useQuery } from '../server/use-query.js';
@@ -33,7 +33,7 @@ export interface FoundInstances {
 /** @param query undefined asks nothing */
 export function useFoundInstances(query: InstanceQuery | undefined, concerns: Concerns): FoundInstances {
   const exactQuery = query === undefined || isOnlyWider(query.line) ? undefined : query;
-  const exact = useInstanceList(exactQuery, concerns);
+  const exact = useExactList(exactQuery, concerns);
   const widerLine = query && widerLineOf(query.line, exact.list);
   const widerQuery =
     query === undefined || widerLine === undefined ? undefined : { ...query, line: widerLine };
@@ -77,6 +77,19 @@ function repeatedKeys(
   return new Set([...roots, ...[...exact, ...wider].filter((row) => roots.has(rootOf(row))).map(keyOf)]);
 }
 
+/** No index finds a tag. So the matches among the newest tags are shown first, and a second request then searches all tags. */
+function useExactList(query: InstanceQuery | undefined, concerns: Concerns) {
+  const search = searchOf(query);
+  const [deepSearch, setDeepSearch] = useState<string>();
+  const searchDepth = deepSearch === search ? undefined : FIRST_SEARCH_DEPTHS.taggedInstances;
+  const { list, rejection } = useInstanceList(query && { ...query, searchDepth }, concerns);
+  const isPartial = list?.searchedSince !== undefined;
+  useEffect(() => {
+    if (isPartial) setDeepSearch(search);
+  }, [search, isPartial]);
+  return { list: isPartial && list.rows.length === 0 ? undefined : list, rejection };
+}
+
 /** Searches more instances in each round, so that the recent matches of a long history are shown before the old ones are read. */
 function useWiderList(query: InstanceQuery | undefined, concerns: Concerns) {
   const search = searchOf(query);
@@ -86,17 +99,15 @@ function useWiderList(query: InstanceQuery | undefined, concerns: Concerns) {
   const { list, latest, rejection } = useInstanceList(query && { ...query, maxSearchedInstances }, concerns);
   const isCutShort =
     maxSearchedInstances !== undefined &&
-    // During a rolling upgrade, an older server rejects the field.
-    (rejection?.status === 400 ||
-      (latest?.caseSearch?.isComplete === false &&
-        (latest.valueSearch?.searchedInstances ?? 0) >= maxSearchedInstances));
+    latest?.caseSearch?.isComplete === false &&
+    (latest.valueSearch?.searchedInstances ?? 0) >= maxSearchedInstances;
   useEffect(() => {
     if (isCutShort || reached.search !== search) setReached({ search, round: round + Number(isCutShort) });
   }, [search, round, isCutShort]);
   const finished = useRef<string>(undefined);
   if (isCutShort || query === undefined) finished.current = undefined;
   else if (latest !== undefined || rejection !== undefined) finished.current = search;
-  return { list, isPending: finished.current !== search, rejection: isCutShort ? undefined : rejection };
+  return { list, isPending: finished.current !== search, rejection };
 }
 
 function searchOf(query: InstanceQuery | undefined): string | undefined {
@@ -107,7 +118,8 @@ function searchOf(query: InstanceQuery | undefined): string | undefined {
 function useInstanceList(query: InstanceQuery | undefined, concerns: Concerns) {
   const search = searchOf(query);
   const { value, rejection } = useQuery(
-    query && JSON.stringify([search, query.limit, query.columns, query.maxSearchedInstances]),
+    query &&
+      JSON.stringify([search, query.limit, query.columns, query.maxSearchedInstances, query.searchDepth]),
     async (signal) => query && findInstances(query, signal),
     concerns,
   );

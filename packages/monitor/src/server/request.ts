@@ -28,7 +28,7 @@ export class Unreachable extends Error {}
 export const LOST_RESPONSE_ADVICE = 'The change may have been made all the same. Check before you repeat it.';
 
 const ROOT = `${BASE_PATH}/v2`;
-const SEARCH = /\/(search|count|next-step)$|\/statistics\/|^\/grevy\/answers$/;
+const SEARCH = /\/(search|count|next-step)(\?|$)|\/statistics\/|^\/grevy\/answers$/;
 /** For this long after a command of this page, the event that reports its effect may still be missing. */
 const FOLLOW_MS = 2_000;
 

@@ -58,7 +58,12 @@ interface ListProps {
   readonly taskKey: string | undefined;
 }
 
-function List({ person, list, state: { inbox, counts, rejection, listId }, taskKey }: ListProps) {
+function List({
+  person,
+  list,
+  state: { inbox, counts, rejection, listId, searchOlder },
+  taskKey,
+}: ListProps) {
   const countsByView: Partial<Record<InboxView, InboxCount>> = counts ?? {};
   // The workload links to the view "All" also for those who may read only the tasks of their groups.
   const views = VIEWS.filter(
@@ -99,7 +104,7 @@ function List({ person, list, state: { inbox, counts, rejection, listId }, taskK
           openKey={taskKey}
           whenEmpty={<EmptyList list={list} waiting={inbox.counts.groups} />}
         >
-          {!inbox.isSearchComplete && <p class="nothing">{texts.inbox.partlySearched}</p>}
+          {!inbox.isSearchComplete && <PartlySearched searchOlder={searchOlder} />}
           {list.view === 'mine' &&
             !isNarrowed(list) &&
             Object.values(inbox.counts).every(({ totalItems }) => totalItems === 0) && <RequestInvitation />}
@@ -107,6 +112,18 @@ function List({ person, list, state: { inbox, counts, rejection, listId }, taskK
         </TaskList>
       )}
     </>
+  );
+}
+
+function PartlySearched({ searchOlder }: Pick<InboxState, 'searchOlder'>) {
+  if (searchOlder === undefined) return <p class="nothing">{texts.inbox.partlySearched}</p>;
+  return (
+    <p class="nothing">
+      {texts.inbox.recentlySearched}{' '}
+      <button type="button" class="link" onClick={searchOlder}>
+        {texts.inbox.searchOlder}
+      </button>
+    </p>
   );
 }
 

@@ -1,7 +1,9 @@
 /** The view that opens if the address names none, and the tasks of one page of a view. */
 import type { Inbox, InboxView } from '@grevy/api';
+import { FIRST_SEARCH_DEPTHS } from '@grevy/api/search';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { post, type Rejection } from '../server/request.js';
+import type { Rejection } from '../server/request.js';
+import { searchToDepth, useSearchDepth } from '../server/search-depth.js';
 import { useQuery } from '../server/use-query.js';
 import { type ListState, requestFilterOf } from './list-address.js';
 import { mayReadAllTasks } from './permissions.js';
@@ -10,9 +12,16 @@ import type { Person } from './person.js';
 export const PAGE_SIZE = 50;
 /** No event tells that a snooze has ended or a task has become overdue. */
 const REFRESH_MS = 60_000;
+/** The server searches no more tasks than this, whatever depth a request names. */
+const MAX_SEARCHED_TASKS = 100_000;
 
-function searchInbox({ username, groups }: Person, request: object, signal?: AbortSignal): Promise<Inbox> {
-  return post<Inbox>('/grevy/inbox/search', { username, groups, ...request }, signal);
+function searchInbox(
+  { username, groups }: Person,
+  request: object,
+  depth?: number,
+  signal?: AbortSignal,
+): Promise<Inbox> {
+  return searchToDepth('/grevy/inbox/search', depth, { username, groups, ...request }, signal);
 }
 
 /** The first view with tasks is found once, so the list does not jump when its last task is done. Undefined until then. */
@@ -45,22 +54,30 @@ export interface InboxState {
   readonly rejection: Rejection | undefined;
   /** Tells one list from another. */
   readonly listId: string;
+  /** Extends the search to older tasks. Undefined if no further step would find more. */
+  readonly searchOlder: (() => void) | undefined;
 }
 
 export function useInbox(list: ListState | undefined, person: Person): InboxState {
   const listId = JSON.stringify([person.username, list]);
-  const { value, rejection, reload } = useQuery(list && listId, async (signal) => {
+  // The pages of one search share its depth.
+  const searchId = JSON.stringify([person.username, { ...list, page: 1 }]);
+  const steps = useSearchDepth(searchId, FIRST_SEARCH_DEPTHS.doneTasks);
+  const isInSteps = list?.view === 'done' && list.search !== '' && steps.depth < MAX_SEARCHED_TASKS;
+  const depth = isInSteps ? steps.depth : undefined;
+  const { value, rejection, reload } = useQuery(list && `${listId} ${depth}`, async (signal) => {
     if (list === undefined) return undefined;
     const { view, search, filters, sort, page } = list;
     const request = { view, search, filter: requestFilterOf(filters), ...(sort !== undefined && { sort }) };
-    return searchInbox(person, { ...request, from: (page - 1) * PAGE_SIZE, limit: PAGE_SIZE }, signal);
+    return searchInbox(person, { ...request, from: (page - 1) * PAGE_SIZE, limit: PAGE_SIZE }, depth, signal);
   });
   useRefresh(reload);
   // A query that fails later leaves the rows.
   const last = useRef<{ readonly listId: string; readonly inbox: Inbox } | undefined>(undefined);
   if (value !== undefined) last.current = { listId, inbox: value };
   const inbox = last.current?.listId === listId ? last.current.inbox : undefined;
-  return { inbox, counts: last.current?.inbox.counts, rejection, listId };
+  const searchOlder = isInSteps ? steps.deepen : undefined;
+  return { inbox, counts: last.current?.inbox.counts, rejection, listId, searchOlder };
 }
 
 export function useRefresh(reload: () => void): void {

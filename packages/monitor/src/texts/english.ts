@@ -148,6 +148,8 @@ export const ENGLISH = {
     total: (count: number, shown: string) => (count === 1 ? '1 task' : `${shown} tasks`),
     waitingForGroups: (count: number, shown: string) =>
       `${count === 1 ? '1 task is' : `${shown} tasks are`} waiting for your groups.`,
+    recentlySearched: 'Only your most recent tasks were searched.',
+    searchOlder: 'Search older tasks',
     partlySearched: 'Only the first tasks of this list were searched. Add a filter or another word.',
     pages: 'Pages',
     previous: 'Previous',

@@ -216,6 +216,8 @@ export const GERMAN: Texts = {
     total: (count, shown) => (count === 1 ? '1 Aufgabe' : `${shown} Aufgaben`),
     waitingForGroups: (count, shown) =>
       `${count === 1 ? '1 Aufgabe wartet' : `${shown} Aufgaben warten`} auf Ihre Gruppen.`,
+    recentlySearched: 'Nur Ihre letzten Aufgaben wurden durchsucht.',
+    searchOlder: 'Ältere Aufgaben durchsuchen',
     partlySearched:
       'Nur die ersten Aufgaben dieser Liste wurden durchsucht. Ergänzen Sie einen Filter oder ein Wort.',
     pages: 'Blättern',

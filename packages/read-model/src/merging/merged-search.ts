@@ -39,7 +39,9 @@ export async function mergedSearch(
   }
   if (isBackwards) found.reverse();
   const cursorOf = (row: PlacedRow | undefined) => (row === undefined ? null : order.toCursor(row.place));
+  const unsearched = totals.flatMap(({ unsearchedMs }) => unsearchedMs ?? []);
   return {
+    ...(unsearched.length > 0 && { unsearchedMs: Math.max(...unsearched) }),
     items: found.map(({ row }) => row),
     totalItems: totals.reduce((sum, { totalItems }) => sum + totalItems, 0),
     hasMoreTotalItems: totals.some(({ hasMoreTotalItems }) => hasMoreTotalItems),

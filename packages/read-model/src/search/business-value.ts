@@ -15,7 +15,9 @@ import type { Database } from '../storage/sqlite.js';
 import { inAnyBlock } from '../storage/value-blocks.js';
 import type { Condition } from './field.js';
 import { mayContain, patternCondition } from './pattern.js';
+import type { Searchable } from './searchable.js';
 import { ALWAYS, isAmong, join, NEVER } from './sql-conditions.js';
+import { isTagged } from './tags.js';
 import { equalDates, type ValueMatch, withExactNumber } from './value-match.js';
 import { NUMBER, storedText } from './value-spellings.js';
 import {
@@ -80,7 +82,10 @@ export function variablesOfPath(path: string): readonly { name: string; fields: 
 }
 
 /** Conditions on the business id and on the tags of a row of `processInstances`; `NEVER` where they cannot match. */
-export function labelsWithValue({ path, comparison }: ValueFilter): {
+export function labelsWithValue(
+  { path, comparison }: ValueFilter,
+  { tagsOnlyOf }: Searchable,
+): {
   readonly businessId: Condition;
   readonly tags: Condition;
 } {
@@ -100,7 +105,7 @@ export function labelsWithValue({ path, comparison }: ValueFilter): {
         )
       : isAmong('businessId', texts);
   const tags = join([mentions('tags', comparison), hasValue('tags', { fields: [], comparison })], 'AND');
-  return { businessId, tags: join([{ sql: 'tags IS NOT NULL', parameters: [] }, tags], 'AND') };
+  return { businessId, tags: join([{ sql: isTagged(tagsOnlyOf), parameters: [] }, tags], 'AND') };
 }
 
 function equalTexts(comparison: Comparison): readonly string[] | undefined {

@@ -19,6 +19,7 @@ import { keysByPartialIndex, keysOf, type SortedKey } from './keys.js';
 import { refuseLimit } from './limit.js';
 import { matchingCondition } from './matching.js';
 import { type FoundPage, rowsIn, textOfRows } from './rows.js';
+import { withinDepth } from './search-depth.js';
 import type { Condition, Searchable } from './searchable.js';
 import { soleValue } from './sole-value.js';
 import {
@@ -36,8 +37,9 @@ import {
  * @throws {LongSearch} if the search reads more rows than `readingAtMost` allows
  */
 export function search(database: Database, current: Searchable, query: Query, access: Access): FoundPage {
-  const entity = query.atEndOf === undefined ? current : { ...current, ...current.atEndOf?.(query.atEndOf) };
+  const whole = query.atEndOf === undefined ? current : { ...current, ...current.atEndOf?.(query.atEndOf) };
   refuseLimit(query.page.limit);
+  const { entity, unsearchedMs } = withinDepth(database, whole, query);
   const { found, order, counted } = keysOfPage(database, entity, query, access);
   const keys = found.map((row) => row.key);
   const placeOf = (row: SortedKey) => cursorText(order.map((_, index) => row[`s${index}`] ?? null));
@@ -45,6 +47,7 @@ export function search(database: Database, current: Searchable, query: Query, ac
   return {
     rows: textOfRows(database, entity, entity.fields, keys),
     ...counted(),
+    ...(unsearchedMs !== undefined && { unsearchedMs, hasMoreTotalItems: true }),
     startCursor: first === undefined ? null : placeOf(first),
     endCursor: last === undefined ? null : placeOf(last),
     ...(query.hasPlaces === true

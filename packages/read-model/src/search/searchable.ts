@@ -34,6 +34,10 @@ export interface Searchable {
   readonly hasExactTotal?: true;
   /** The date fields that have an index, so that a search can begin with a period. */
   readonly periodFields?: readonly string[];
+  /** How a query's `searchDepth` finds the newest `rows` by their `time`, and whether it limits the whole search or only its tags. */
+  readonly newestFirst?: { readonly rows: string; readonly time: string; readonly limits: 'rows' | 'tags' };
+  /** A condition for the process instances whose tags are searched, if those are not all. */
+  readonly tagsOnlyOf?: string;
   /** The fields that serve only filters and sorting. */
   readonly hidden?: Readonly<Record<string, Field>>;
   /** The fields of the rows that belong to a row. The comparisons of one table hold for one and the same related row. */

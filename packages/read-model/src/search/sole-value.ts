@@ -42,11 +42,11 @@ export function soleValue(
   if (entity.table !== 'processInstances' || only === undefined || other !== undefined) return undefined;
   const sole = withProcessWords(database, only, access);
   if (sole.kind === 'value') {
-    const owners = ownersOfValue(database, sole);
-    return listed(database, entity, access, maxListed, owners, () => triedValue(database, sole));
+    const owners = ownersOfValue(database, entity, sole);
+    return listed(database, entity, access, maxListed, owners, () => triedValue(database, entity, sole));
   }
   if (sole.kind !== 'field' || sole.field !== 'tags' || sole.comparison.operator !== '$eq') return undefined;
-  const isTagged = hasTag(sole.comparison.value);
+  const isTagged = hasTag(sole.comparison.value, entity.tagsOnlyOf);
   return listed(database, entity, access, maxListed, labeled(TAGGED, isTagged), () => isTagged);
 }
 
@@ -64,8 +64,12 @@ function labeled(from: string, { sql, parameters }: Condition): readonly Conditi
 }
 
 /** One query for each of the places where matching instances are found. Undefined for a place that has too many rows to read. */
-function* ownersOfValue(database: Database, filter: ValueFilter): Generator<Condition | undefined> {
-  const { businessId, tags } = labelsWithValue(filter);
+function* ownersOfValue(
+  database: Database,
+  entity: Searchable,
+  filter: ValueFilter,
+): Generator<Condition | undefined> {
+  const { businessId, tags } = labelsWithValue(filter, entity);
   yield* labeled('processInstances INDEXED BY instancesByBusinessId', businessId);
   for (const each of variablesWithValue(database, filter)) {
     if (each.isBroad === true) yield* ownersOfBroad(database, each);

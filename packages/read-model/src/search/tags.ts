@@ -2,10 +2,18 @@
 import type { Json } from '../query.js';
 import type { Condition } from './field.js';
 
-/** The first part lets the index of tagged instances be used, and the second rules out most lists without parsing them. */
-export function hasTag(tag: Json): Condition {
+/**
+ * Lets SQLite use the index of tagged instances.
+ * @param onlyOf see `tagsOnlyOf` of `Searchable`
+ */
+export function isTagged(onlyOf?: string): string {
+  return onlyOf === undefined ? 'tags IS NOT NULL' : `tags IS NOT NULL AND ${onlyOf}`;
+}
+
+/** The call of `instr` rules out most lists without parsing them. */
+export function hasTag(tag: Json, onlyOf?: string): Condition {
   return {
-    sql: '(tags IS NOT NULL AND instr(tags, ?) > 0 AND EXISTS (SELECT 1 FROM json_each(tags) WHERE value = ?))',
+    sql: `(${isTagged(onlyOf)} AND instr(tags, ?) > 0 AND EXISTS (SELECT 1 FROM json_each(tags) WHERE value = ?))`,
     parameters: [JSON.stringify(String(tag)), String(tag)],
   };
 }

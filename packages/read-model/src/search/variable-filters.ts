@@ -90,12 +90,13 @@ export function ownersOfFound({ sql, parameters }: Condition): Condition {
 /** Each of the places where an instance may have the value is either looked up or tried, as a variable is. */
 export function businessValueCondition(
   database: Database,
-  { table }: Searchable,
+  entity: Searchable,
   filter: ValueFilter,
   plan: Plan,
 ): Condition {
+  const { table } = entity;
   if (table !== 'processInstances') throw new QueryError('There is no filter by values here.');
-  const { businessId, tags } = labelsWithValue(filter);
+  const { businessId, tags } = labelsWithValue(filter, entity);
   const variables = variablesWithValue(database, filter).filter(isPossible);
   const found = variables.map((each) => lookedUpVariables(database, each, plan, 'key'));
   const owners = found.flatMap((each) =>
@@ -139,7 +140,7 @@ function paysToLookUpLabels(database: Database, businessId: Condition, tags: Con
 }
 
 /** Tries each process instance for a business value. */
-export function triedValue(database: Database, filter: ValueFilter): Condition {
-  const { businessId, tags } = labelsWithValue(filter);
+export function triedValue(database: Database, entity: Searchable, filter: ValueFilter): Condition {
+  const { businessId, tags } = labelsWithValue(filter, entity);
   return join([businessId, tags, hasCurrentVariable(join(variablesWithValue(database, filter), 'OR'))], 'OR');
 }

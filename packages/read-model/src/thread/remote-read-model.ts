@@ -134,7 +134,8 @@ export class RemoteReadModel extends RequestingReadModel implements ReadModel {
     signal?: AbortSignal,
   ): Promise<Page> {
     const page = await super.searchUnmasked(entity, query, access, signal);
-    const wantsExactTotal = query.maxTotal === undefined && query.isTotalOptional !== true;
+    const wantsExactTotal =
+      query.maxTotal === undefined && query.isTotalOptional !== true && page.unsearchedMs === undefined;
     return wantsExactTotal ? this.#totals.complete(entity, query.filter, access, page) : page;
   }
 

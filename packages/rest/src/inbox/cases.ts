@@ -41,7 +41,7 @@ export async function withCases(
  */
 export async function textFilter(
   text: string,
-  within: Pick<CasesQuery, 'filter' | 'sort'>,
+  within: Pick<CasesQuery, 'filter' | 'sort' | 'maxSearched'>,
   searchCases: SearchCases,
 ): Promise<{ readonly filter: Filter; readonly isComplete: boolean }> {
   const { items, isComplete } = await searchCases({

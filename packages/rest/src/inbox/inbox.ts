@@ -6,12 +6,12 @@ import { indexedOrderOf, tasksInOrder } from './order.js';
 import { allOf, conditionsOf, viewFilters } from './views.js';
 
 export async function readInbox(
-  request: InboxRequest,
+  request: InboxRequest & { readonly searchDepth: number | undefined },
   now: string,
   search: Search,
   searchCases: SearchCases,
 ): Promise<Inbox> {
-  const { view, from, limit } = request;
+  const { view, from, limit, searchDepth: maxSearched } = request;
   const views = viewFilters(request, now);
   const count = async (counted: InboxView, filter = views[counted]): Promise<InboxCount> => {
     const page = await search('user-tasks', filter, 1, indexedOrderOf(counted), MAX_INBOX_COUNT);
@@ -25,7 +25,7 @@ export async function readInbox(
   const matching =
     text === ''
       ? undefined
-      : await textFilter(text, { filter: filtered, sort: indexedOrderOf(view) }, searchCases);
+      : await textFilter(text, { filter: filtered, sort: indexedOrderOf(view), maxSearched }, searchCases);
   const searched = matching === undefined ? filtered : allOf(filtered, matching.filter);
   const [found, mine, groups, later] = await Promise.all([
     list(searched),

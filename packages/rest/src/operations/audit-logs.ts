@@ -1,11 +1,11 @@
 /** The audit log: who has changed what, and with which result. */
-import { auditLogResource, integer, optional, pageOf } from '@grevy/api';
+import { auditLogResource, integer, optional, recentPageOf } from '@grevy/api';
 import { perResource } from '@grevy/protocol';
 import { optionalJsonBody } from '../http/request-body.js';
 import { operation } from '../operation.js';
 import { badRequest } from '../problem.js';
 import { ok } from '../response.js';
-import { found, get } from '../search.js';
+import { found, get, SEARCH_DEPTH, searchDepthOf } from '../search.js';
 
 const NEWEST_FIRST = [{ field: 'timestamp', order: 'DESC' }] as const;
 
@@ -16,16 +16,21 @@ export const AUDIT_LOG_OPERATIONS = [
     summary: 'Search who has changed what; the newest first unless sorted',
     writes: false,
     permission: perResource('AUDIT_LOG.READ'),
-    query: { maxTotal: optional(integer) },
+    query: { maxTotal: optional(integer), ...SEARCH_DEPTH },
     body: optionalJsonBody(auditLogResource.searchRequest),
-    response: ok(pageOf(auditLogResource.searchResult)),
-    handle: async ({ body, query: { maxTotal } }, call) => {
+    response: ok(recentPageOf(auditLogResource.searchResult)),
+    handle: async ({ body, query }, call) => {
+      const [{ maxTotal }, searchDepth] = [query, searchDepthOf(query)];
       if (maxTotal !== undefined && maxTotal < 0)
         throw badRequest(`maxTotal must not be negative, but is ${maxTotal}.`);
       // A refusal returns no position, and whoever looks for its entry is rarely the client that was refused.
       await call.catchUp();
       const sort = body.sort.length === 0 ? NEWEST_FIRST : body.sort;
-      return found('audit-logs', { ...body, sort, ...(maxTotal !== undefined && { maxTotal }) }, call);
+      return found(
+        'audit-logs',
+        { ...body, sort, searchDepth, ...(maxTotal !== undefined && { maxTotal }) },
+        call,
+      );
     },
   }),
   get('/audit-logs/{auditLogKey}', 'An entry of the audit log', 'audit-logs'),

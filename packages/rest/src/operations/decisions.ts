@@ -7,6 +7,8 @@ import {
   MAX_PAGE_ITEMS,
   operationReferenceRequest,
   text,
+  recentPageOf,
+  RESOURCES,
 } from '@grevy/api';
 import { givenKey } from '@grevy/gateway';
 import { deleteDecisionEvaluationHistory } from '@grevy/gateway/commands/delete-history';
@@ -20,7 +22,7 @@ import { noSuch } from '../entity.js';
 import { jsonBody, optionalJsonBody } from '../http/request-body.js';
 import { POSITION_TIMEOUT_MS } from '../limits.js';
 import { type Operation, operation } from '../operation.js';
-import { get, search } from '../search.js';
+import { found, get, search, SEARCH_DEPTH, searchDepthOf } from '../search.js';
 import { xmlOf } from './process-definitions.js';
 
 export const DECISION_OPERATIONS = [
@@ -52,10 +54,18 @@ export const DECISION_OPERATIONS = [
     'decision-requirements',
   ),
   xml('/decision-requirements/{decisionRequirementsKey}/xml', 'decision-requirements'),
-  search({
+  operation({
+    method: 'POST',
     path: '/decision-instances/search',
     summary: 'Search evaluations of decisions',
-    kind: 'decision-instances',
+    writes: false,
+    permission: perResource(permissionToRead('decision-instances')),
+    isShared: true,
+    query: SEARCH_DEPTH,
+    body: optionalJsonBody(RESOURCES['decision-instances'].searchRequest),
+    response: ok(recentPageOf(RESOURCES['decision-instances'].searchResult)),
+    handle: ({ body, query }, call) =>
+      found('decision-instances', { ...body, searchDepth: searchDepthOf(query) }, call),
   }),
   get(
     '/decision-instances/{decisionEvaluationInstanceKey}',

@@ -8,7 +8,7 @@ import type {
   SearchRequest,
   ValueSearch,
 } from '@grevy/api';
-import type { Cases, CasesQuery } from '@grevy/read-model';
+import type { Cases, CasesQuery, Query } from '@grevy/read-model';
 import type { Call } from '../call.js';
 import { MAX_FOUND_CASES } from '../limits.js';
 import { found } from '../search.js';
@@ -31,7 +31,7 @@ interface ListWithCases extends SearchPage<ListedInstance> {
 }
 
 export async function listWithCases(
-  request: SearchRequest,
+  request: SearchRequest & Pick<Query, 'searchDepth'>,
   { isOnePerCase, ...words }: Words & { readonly isOnePerCase: boolean },
   call: Call,
 ): Promise<ListWithCases> {
@@ -57,6 +57,7 @@ export async function listWithCases(
   return {
     items: items.map((item) => ({ ...item, caseName: names.get(item.processInstanceKey) ?? null })),
     page,
+    ...(whole.searchedSince !== undefined && { searchedSince: whole.searchedSince }),
     // The filter would also select the omitted instances, so a change of the listed ones needs their keys.
     caseSearch:
       processInstanceKeys === undefined

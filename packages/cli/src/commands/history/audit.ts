@@ -1,7 +1,7 @@
 /** `grevy audit`: who has changed what, or has tried to. */
 import type { AuditLog } from '@grevy/api';
 import { auditWordsOf } from '@grevy/api/audit-words';
-import { MAX_COUNTED_ENTRIES } from '../../limits.js';
+import { AUDIT_ENTRIES_PER_ROW, MAX_COUNTED_ENTRIES } from '../../limits.js';
 import type { RestClient } from '../../rest/rest-client.js';
 import { formatDate } from '../../terminal/format-date.js';
 import { keyArgument } from '../../terminal/key-argument.js';
@@ -26,18 +26,22 @@ const COLUMNS: readonly Column<AuditLog>[] = [
 
 export function audit(rest: RestClient, options: AuditOptions): Promise<void> {
   const { actor, failed, process, instance } = options;
-  const maxTotal = Math.max(MAX_COUNTED_ENTRIES, limitOf(options.limit));
+  const filter = {
+    ...(actor !== undefined && { actorId: actor }),
+    ...(failed === true && { result: 'FAIL' }),
+    ...(process !== undefined && { processDefinitionId: process }),
+    ...(instance !== undefined && { processInstanceKey: keyArgument(instance) }),
+  };
+  const limit = limitOf(options.limit);
+  // Whoever gives a filter looks for particular entries, however old they are.
+  const depth = Object.keys(filter).length > 0 ? '' : `&searchDepth=${limit * AUDIT_ENTRIES_PER_ROW}`;
   return printListing(
     rest,
     {
-      // An exact total reads the whole audit log. Programs that read the JSON rely on it.
-      path: `/audit-logs/search${options.json === true ? '' : `?maxTotal=${maxTotal}`}`,
-      filter: {
-        ...(actor !== undefined && { actorId: actor }),
-        ...(failed === true && { result: 'FAIL' }),
-        ...(process !== undefined && { processDefinitionId: process }),
-        ...(instance !== undefined && { processInstanceKey: keyArgument(instance) }),
-      },
+      path: '/audit-logs/search',
+      // A complete search may read the whole audit log. Programs that read the JSON rely on it.
+      ...(options.json !== true && { bounds: `maxTotal=${Math.max(MAX_COUNTED_ENTRIES, limit)}${depth}` }),
+      filter,
       sort: [{ field: 'timestamp', order: 'DESC' }],
       plural: 'audit log entries',
       columns: COLUMNS,

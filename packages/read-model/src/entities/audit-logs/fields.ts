@@ -83,6 +83,7 @@ export const AUDIT_LOG_FIELDS = searchableOf('audit-logs', {
   keyField: 'auditLogKey',
   isReplicated: false,
   hasExactTotal: true,
+  newestFirst: { rows: 'auditLog', time: 'timestampMs', limits: 'rows' },
   fields: {
     auditLogKey: { ...key('key'), isRequired: true },
     timestamp: { ...date('timestampMs'), isRequired: true },

@@ -27,6 +27,7 @@ export const DECISION_INSTANCE_FIELDS = searchableOf('decision-instances', {
   permission: { name: 'DECISION_DEFINITION.READ_DECISION_INSTANCE', resourceId: 'decisionId' },
   keyField: 'decisionEvaluationInstanceKey',
   periodFields: ['evaluationDate'],
+  newestFirst: { rows: 'decisionInstances', time: 'evaluatedMs', limits: 'rows' },
   isReplicated: false,
   fields: {
     decisionEvaluationInstanceKey: INSTANCE_KEY,

@@ -98,6 +98,11 @@ export const PROCESS_INSTANCE_FIELDS = searchableOf('process-instances', {
   },
   groupedBy: ['process', 'definition', INSTANCE_STATE.source],
   special: { tags: hasTag },
+  newestFirst: {
+    rows: 'processInstances INDEXED BY taggedInstances WHERE tags IS NOT NULL',
+    time: 'startedMs',
+    limits: 'tags',
+  },
   lookUps: { endDate: endDateCondition, suspendedDate: suspendedDateCondition },
   related: {
     elementId: {

@@ -12,6 +12,7 @@ import { operation } from '../../operation.js';
 import { invalidArgument } from '../../problem.js';
 import { ok } from '../../response.js';
 import { READS_USER_TASKS } from '../../permissions.js';
+import { SEARCH_DEPTH, searchDepthOf } from '../../search.js';
 
 export const INBOX_OPERATIONS = [
   operation({
@@ -20,10 +21,11 @@ export const INBOX_OPERATIONS = [
     summary: 'The user tasks of a person or of their groups, the most urgent first, each with its case',
     writes: false,
     permission: READS_USER_TASKS,
+    query: SEARCH_DEPTH,
     body: jsonBody(inboxRequest),
     response: ok(inbox),
     isShared: true,
-    handle: async ({ body }, call) => {
+    handle: async ({ body, query }, call) => {
       if (body.limit < 1 || body.limit > MAX_INBOX_ITEMS) {
         throw invalidArgument(
           `The value for limit is '${body.limit}' but must be from 1 to ${MAX_INBOX_ITEMS}.`,
@@ -31,9 +33,10 @@ export const INBOX_OPERATIONS = [
       }
       if (body.from < 0)
         throw invalidArgument(`The value for from is '${body.from}' but must not be negative.`);
+      const request = { ...body, searchDepth: searchDepthOf(query) };
       const readModel = await call.readModel();
-      return readInbox(body, nowOf(call), await searchOf(call), (query) =>
-        readModel.ask('cases', query, call.access),
+      return readInbox(request, nowOf(call), await searchOf(call), (cases) =>
+        readModel.ask('cases', cases, call.access),
       );
     },
   }),

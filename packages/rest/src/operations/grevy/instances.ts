@@ -51,6 +51,7 @@ import { withOutcomes } from '../../process-instances/outcomes.js';
 import { badRequest, conflict, forbidden, invalidArgument } from '../../problem.js';
 import { queryItems } from './query-items.js';
 import { READS_INSTANCES } from '../../permissions.js';
+import { SEARCH_DEPTH, searchDepthOf } from '../../search.js';
 
 const RECORD_LINES = 'application/x-ndjson';
 
@@ -85,6 +86,7 @@ export const INSTANCE_OPERATIONS = [
     writes: false,
     permission: READS_INSTANCES,
     isShared: true,
+    query: SEARCH_DEPTH,
     body: jsonBody(
       object(
         {
@@ -114,6 +116,8 @@ export const INSTANCE_OPERATIONS = [
         valueSearch: nullable(valueSearch),
         /** The matches that `isOnePerCase` has left out. */
         omittedInstances: integer,
+        /** Only if `searchDepth` has left out the tags of the instances that started before this time. */
+        searchedSince: optional(text),
         variables: listOf(listedVariable),
       }),
     ),
@@ -128,6 +132,7 @@ export const INSTANCE_OPERATIONS = [
           variableNames,
           ...request
         },
+        query,
       },
       call,
     ) => {
@@ -135,7 +140,7 @@ export const INSTANCE_OPERATIONS = [
       if ((maxSearchedInstances ?? 1) < 1)
         throw invalidArgument('Expected maxSearchedInstances to be at least 1.');
       const cases = await listWithCases(
-        request,
+        { ...request, searchDepth: searchDepthOf(query) },
         { caseName, contains, maxSearchedInstances, isOnePerCase },
         call,
       );

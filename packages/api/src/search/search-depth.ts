@@ -1,0 +1,11 @@
+/** The steps in which the pages search the rows that no index finds, beginning with the newest (ADR 189). */
+
+/** The rows that the first step reads. Each number keeps that step below 3,000 requests to a cold disk. */
+export const FIRST_SEARCH_DEPTHS = {
+  decisions: 10_000,
+  doneTasks: 300,
+  taggedInstances: 20_000,
+} as const;
+
+/** Each further step reads this many times the rows of the step before. */
+export const SEARCH_DEPTH_FACTOR = 10;

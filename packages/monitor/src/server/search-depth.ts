@@ -1,0 +1,28 @@
+/** Searches that read the newest rows first, and older ones in further steps. */
+import { SEARCH_DEPTH_FACTOR } from '@grevy/api/search';
+import { useState } from 'preact/hooks';
+import { post, Rejection } from './request.js';
+
+/** @param search identifies the search; another one begins with the first depth again */
+export function useSearchDepth(search: string | undefined, firstDepth: number) {
+  const [reached, setReached] = useState({ search, depth: firstDepth });
+  const depth = reached.search === search ? reached.depth : firstDepth;
+  return { depth, deepen: () => setReached({ search, depth: depth * SEARCH_DEPTH_FACTOR }) };
+}
+
+/** @param depth undefined searches all rows */
+export async function searchToDepth<Result>(
+  path: string,
+  depth: number | undefined,
+  body: unknown,
+  signal?: AbortSignal,
+): Promise<Result> {
+  if (depth === undefined) return post(path, body, signal);
+  try {
+    return await post(`${path}?searchDepth=${depth}`, body, signal);
+  } catch (error) {
+    // During a rolling upgrade, a gateway of 1.6 rejects the parameter.
+    if (error instanceof Rejection && error.status === 400) return post(path, body, signal);
+    throw error;
+  }
+}
