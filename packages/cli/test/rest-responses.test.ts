@@ -19,7 +19,8 @@ it.each([
   [lost('UNAVAILABLE', Object.assign(new Error('Reset'), { code: 'ECONNRESET' })), 'at here (ECONNRESET).'],
   [lost('UNAVAILABLE', new Error('Reset')), 'not reachable at here (Reset).'],
   [response('<html>'), 'is not a Grevy server'],
-  [response('null', 502), 'is not a Grevy server'],
+  [response('null', 502), 'The proxy at here got no response from Grevy (status 502).'],
+  [response('upstream connect error', 503), /^The proxy at here .*\(status 503\)\.\n.*repeat it\.$/],
   [response('{"title":"NO"}', 400), 'is not a Grevy server'],
   [new RangeError('Unexpected'), /^Unexpected$/],
   [response('{"title":"LOST","detail":"No"}', 502), /^No \(LOST\)\n.*Check before you repeat it\.$/],
@@ -38,6 +39,7 @@ it('warns that a change may have been made when its response is lost', async () 
 
 it.each([
   [502, true],
+  [503, true],
   [504, true],
   [404, false],
 ])(

@@ -174,6 +174,20 @@ it('takes no page of another server for a response', async () => {
 });
 
 it.each([
+  [502, 'UNAVAILABLE'],
+  [503, 'UNAVAILABLE'],
+  [504, 'DEADLINE_EXCEEDED'],
+])('after the status %i of a proxy, repeats no change and warns of its outcome', async (status, code) => {
+  responses.push([status, 'upstream connect error or disconnect/reset before headers']);
+  await expect(userTasks.complete(TASK)).rejects.toMatchObject({
+    code,
+    isUnsent: false,
+    description: expect.stringContaining('may have been executed'),
+  });
+  expect(requests).toHaveLength(1);
+});
+
+it.each([
   [401, true, 200],
   [401, false, 401],
   [403, true, 403],

@@ -13,6 +13,7 @@ const RESPONSES = {
   lost: () => Promise.reject(new TypeError()),
   aborted: () => rejected(502),
   proxy: () => new Response('Unavailable', { status: 503 }),
+  proxyTimeout: () => new Response('upstream request timeout', { status: 504 }),
   busy: () => rejected(503),
   invalid: () => rejected(400),
   changed: () => rejected(400, "but the key has started process instance '7' with another request."),
@@ -51,7 +52,7 @@ it('keeps the key of an unconfirmed start across a reload, for its person and fo
   expect((await keyOf('ana', 'order')).current).toBeUndefined();
 });
 
-it.each(['lost', 'aborted', 'proxy'])(
+it.each(['lost', 'aborted', 'proxy', 'proxyTimeout'])(
   'advises to check a change whose response is missing (%s)',
   async (name) => {
     serve(RESPONSES[name]);

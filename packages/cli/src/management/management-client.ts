@@ -1,8 +1,9 @@
 /** Requests to the management port of a server. */
 import { messageOf } from '@grevy/protocol/message-of';
+import { isProxyFailure } from '@grevy/protocol/proxy-failure';
 import { ConnectionPool, fetchWithin, HttpFailure } from '@grevy/runtime/outgoing';
 import { MANAGEMENT_TIMEOUT_MS, MAX_MANAGEMENT_RESPONSE_BYTES } from '../limits.js';
-import { CommandFailure, UsageFailure } from '../terminal/failure.js';
+import { CommandFailure, proxyFailure, UsageFailure } from '../terminal/failure.js';
 
 export interface ManagementOptions {
   /** `host`, `host:port` or a URL. */
@@ -41,6 +42,7 @@ export async function managementRequest<Result>(
   if (typeof result === 'object' && result !== null && 'message' in result) {
     throw new CommandFailure(String(result.message));
   }
+  if (isProxyFailure(response.status)) throw proxyFailure(root, response.status);
   const [, , endpoint = ''] = path.split(/[/?]/);
   throw new CommandFailure(
     `${root} does not serve /actuator/${endpoint} (status ${response.status}).\n` +

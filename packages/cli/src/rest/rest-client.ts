@@ -2,10 +2,11 @@
 import { inPlainWords } from '@grevy/api/plain-words';
 import { GatewayError, type RestRequest, type RestResponse, type RestTransport } from '@grevy/client';
 import type { CorrectionReason } from '@grevy/protocol/correction-reason';
+import { isProxyFailure } from '@grevy/protocol/proxy-failure';
 import { isTransient, longPoll, type PollTimes } from '@grevy/runtime/long-poll';
 import { SYSTEM_RUNTIME } from '@grevy/runtime/system-runtime';
 import { credentialsAdvice } from '../terminal/credentials-advice.js';
-import { CommandFailure, LOST_RESPONSE_ADVICE } from '../terminal/failure.js';
+import { CommandFailure, LOST_RESPONSE_ADVICE, proxyFailure } from '../terminal/failure.js';
 
 export type Method = RestRequest['method'];
 
@@ -149,11 +150,12 @@ export function failureWithoutResponse(
 
 export function failureOfResponse(root: string, status: number, answer: unknown): CommandFailure {
   const { title, detail, reason } = problemOf(answer);
-  // A proxy responds with these statuses too, and may have passed the request on.
-  const lost = status === 502 || status === 504 ? `\n${LOST_RESPONSE_ADVICE}` : '';
   if (title === undefined || detail === undefined) {
-    return new CommandFailure(`The server at ${root} is not a Grevy server.${lost}\n${ADDRESS_ADVICE}`);
+    if (isProxyFailure(status)) return proxyFailure(root, status);
+    return new CommandFailure(`The server at ${root} is not a Grevy server.\n${ADDRESS_ADVICE}`);
   }
+  // With these two statuses, the gateway itself does not know what has become of the command.
+  const lost = status === 502 || status === 504 ? `\n${LOST_RESPONSE_ADVICE}` : '';
   const advice = status === 401 ? `\n${credentialsAdvice(detail)}` : lost;
   return new RestFailure(`${inPlainWords(detail)} (${title})${advice}`, status, title, reason);
 }

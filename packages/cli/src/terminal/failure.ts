@@ -51,6 +51,13 @@ export function isGatewayError(error: unknown): error is GatewayError {
 export const LOST_RESPONSE_ADVICE =
   'If the command changes something, that may have happened all the same. Check before you repeat it.';
 
+/** For a response that `isProxyFailure` recognizes. */
+export function proxyFailure(address: string, status: number): CommandFailure {
+  return new CommandFailure(
+    `The proxy at ${address} got no response from Grevy (status ${status}).\n${LOST_RESPONSE_ADVICE}`,
+  );
+}
+
 const LOST_START_ADVICE =
   'The instance may have been started all the same. Check with "grevy instances" before you repeat the command, ' +
   'unless it had an --idempotency-key.';

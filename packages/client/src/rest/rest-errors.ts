@@ -1,4 +1,5 @@
 /** Turns the problems of the REST API (RFC 9457) into the errors that calls over gRPC have. */
+import { isProxyFailure } from '@grevy/protocol/proxy-failure';
 import { GatewayError, type StatusName } from '../gateway-error.js';
 
 const CODES: Readonly<Record<number, StatusName>> = {
@@ -26,7 +27,9 @@ export function errorOfResponse(
 ): GatewayError {
   const { title, detail } = parsedObject(body) ?? {};
   const code = TITLED_CODES.find((each) => each === title) ?? CODES[status] ?? 'UNKNOWN';
-  const foreign = `${origin} responded with status ${status}, but not as the REST API does; check restAddress`;
+  const foreign = isProxyFailure(status)
+    ? `The proxy at ${origin} got no response from Grevy (status ${status}); the request may have been executed all the same`
+    : `${origin} responded with status ${status}, but not as the REST API does; check restAddress`;
   return new GatewayError(call, code, typeof detail === 'string' ? detail : foreign);
 }
 

@@ -3,6 +3,7 @@
 import type { BatchedResponse } from '@grevy/api';
 import type { CorrectionReason } from '@grevy/protocol/correction-reason';
 import { IDEMPOTENCY_HEADER } from '@grevy/protocol/idempotency-header';
+import { isProxyFailure } from '@grevy/protocol/proxy-failure';
 import { PAGE_HEADERS } from '../address.js';
 import { BASE_PATH } from '../base-path.js';
 import { noteSignInOf } from '../sign-in/signed-in.js';
@@ -164,8 +165,9 @@ async function answered(
   noteSignInOf(response);
   if (!response.ok) {
     const { detail, reason } = problemOf(text);
-    // Grevy's own 503 means that nothing was changed. That of a proxy, which has no detail, does not.
-    if (response.status === 503 && detail === undefined && !isQuery) throw new Unreachable(noResponse);
+    // Grevy's own errors have a detail, and those of a proxy have none.
+    if (isProxyFailure(response.status) && detail === undefined && !isQuery)
+      throw new Unreachable(noResponse);
     throw new Rejection(response.status, detail ?? response.statusText, reason);
   }
   const isJson = response.headers.get('content-type')?.startsWith('application/json') === true;
