@@ -43,6 +43,8 @@ upgradeCheck:
 service:
   type: ClusterIP
   annotations: {}
+grpcService:
+  annotations: {}
 ingress:
   http: { host: '', className: '', tlsSecret: '', annotations: {} }
   grpc: { host: '', className: '', tlsSecret: '', annotations: {} }

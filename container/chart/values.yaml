@@ -1,5 +1,5 @@
 image:
-  # There is no published image: load that of a release, or build it, and push it to a registry of yours.
+  # There is no published image: build it (docs/guides/containers.md), and push it to a registry of yours.
   repository: ''
   # Defaults to the appVersion of the chart.
   tag: ''
@@ -77,8 +77,14 @@ upgradeCheck:
   # Added to podAnnotations. A sidecar that keeps running would keep the Job from completing.
   podAnnotations: { sidecar.istio.io/inject: 'false', linkerd.io/inject: disabled }
 
+# The Service of the clients, with the ports of gRPC and REST.
 service:
   type: ClusterIP
+  annotations: {}
+
+# If you give it annotations, gRPC gets a second Service, NAME-grpc, to which ingress.grpc then leads. Traefik needs that, because it
+# takes the protocol of a backend from the annotations of its Service (docs/guides/kubernetes.md).
+grpcService:
   annotations: {}
 
 # Each of these becomes an Ingress if it has a host. tlsSecret names a Secret with the certificate of that host.

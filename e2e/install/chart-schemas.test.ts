@@ -28,6 +28,7 @@ const EVERYTHING = [
   'networkPolicy.enabled=true',
   'serviceAccount.create=true',
   'service.type=LoadBalancer',
+  'grpcService.annotations.a=b',
   'priorityClassName=high',
   'restore.backupId=1',
 ];

@@ -136,6 +136,24 @@ describe.skipIf(helm('version').status !== 0)('the Helm chart', () => {
     expect(pods[0].containers[0].env).toContainEqual({ name: 'ZEEBE_CA_CERTIFICATE_PATH', value });
   });
 
+  it('leads the Ingress of gRPC to a Service of its own only if that has annotations', () => {
+    const released = 'ingress.grpc.host=grpc,ingress.http.host=web,service.annotations.for=both';
+    const backendsOf = ({ ofKind, services }) =>
+      ofKind('Ingress').map(({ spec }) => {
+        const { name } = spec.rules[0].http.paths[0].backend.service;
+        const service = services.find(({ metadata }) => metadata.name === name);
+        return [name, service.metadata.annotations.for, ...service.spec.ports.map(({ port }) => port)];
+      });
+    const both = ['orders', 'both', 26500, 8080];
+
+    expect(backendsOf(render('--set', released))).toEqual([both, both]);
+    expect(backendsOf(render('--set', `${released},grpcService=null`))).toEqual([both, both]);
+    expect(backendsOf(render('--set', `${released},grpcService.annotations.for=grpc`))).toEqual([
+      ['orders-grpc', 'grpc', 26500],
+      both,
+    ]);
+  });
+
   it('passes further settings and variables on', () => {
     const { server, log } = render(
       ...['--set', 'settings.camunda.cluster.partition-count=6'],

@@ -1,6 +1,7 @@
 {{- include "grevy.defaults" . -}}
 {{- $name := include "grevy.name" . -}}
 {{- /* Controllers take the protocol of a backend from annotations, so each port has an Ingress of its own. */ -}}
+{{- $suffixes := dict "http" "" "grpc" (ternary "" "-grpc" (empty (.Values.grpcService).annotations)) "webhooks" "-connectors" -}}
 {{- range $port, $_ := .Values.ingress }}
 {{- if .host }}
 {{- if and (eq $port "webhooks") (not $.Values.connectors.enabled) }}
@@ -29,7 +30,7 @@ spec:
             pathType: Prefix
             backend:
               service:
-                name: {{ $name }}{{ if eq $port "webhooks" }}-connectors{{ end }}
+                name: {{ $name }}{{ get $suffixes $port }}
                 port: { name: {{ $port }} }
 {{- end }}
 {{- end }}

@@ -15,6 +15,21 @@ spec:
   ports:
     - { name: grpc, port: 26500, targetPort: grpc }
     - { name: http, port: 8080, targetPort: http }
+{{- /* The values of an older chart, which --reuse-values brings, lack grpcService. */}}
+{{- with (.Values.grpcService).annotations }}
+---
+# For an ingress controller that takes the protocol of all ports of a Service from its annotations.
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ include "grevy.name" $ }}-grpc
+  labels: {{- include "grevy.labels" $ | nindent 4 }}
+  annotations: {{ toJson . }}
+spec:
+  selector: {{- include "grevy.selector" $ | nindent 4 }}
+  ports:
+    - { name: grpc, port: 26500, targetPort: grpc }
+{{- end }}
 ---
 # Gives each broker a name. Brokers need each other to become ready, so the names exist before that.
 apiVersion: v1
