@@ -1,5 +1,6 @@
 /// <reference lib="dom" />
-// Clients, workers and people reach a server through nginx, with TLS and a path prefix, set up as the manual says.
+// Clients, workers and people reach a server through nginx and HAProxy, with TLS and a path prefix, set up as the manual says.
+import { spawn } from 'node:child_process';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { request } from 'node:https';
 import { tmpdir } from 'node:os';
@@ -11,8 +12,8 @@ import { run } from '@grevy/test-support/processes/run-program';
 import { startServer } from '@grevy/test-support/server/running-server';
 import { hasOpenssl, makeCertificate } from '@grevy/test-support/network/certificates';
 import { CHROMIUM, MonitorBrowser } from '@grevy/test-support/browser/browser';
-import { blockOfGuide, hasNginx, startNginx } from './nginx.js';
 import { button, heading } from './office.js';
+import { blockOfGuide, PROXIES } from './proxies.js';
 import {
   CLIENT_ID,
   CLIENT_SECRET,
@@ -29,6 +30,7 @@ const WITH_PASSWORDS = {
   [`${INITIAL}_USERS_0_PASSWORD`]: 'secret',
   [`${INITIAL}_DEFAULTROLES_ADMIN_USERS_0`]: 'ines',
 };
+const POLLING_WORKER = join(import.meta.dirname, 'polling-worker.mjs');
 const SOON = { timeout: 30_000 };
 
 const model = (id, elements) => ({
@@ -41,9 +43,11 @@ const model = (id, elements) => ({
     </definitions>`,
   ),
 });
-const WORK = model(
-  'work',
-  '<serviceTask id="task"><extensionElements><zeebe:taskDefinition type="work" /></extensionElements></serviceTask>',
+const JOB_MODELS = ['work', 'gRPC', 'REST'].map((type) =>
+  model(
+    type,
+    `<serviceTask id="task"><extensionElements><zeebe:taskDefinition type="${type}" /></extensionElements></serviceTask>`,
+  ),
 );
 const REVIEW = model(
   'review',
@@ -57,8 +61,8 @@ const FORM = {
   components: [{ type: 'textfield', key: 'note', label: 'Verdict' }],
 };
 
-/** A server with the settings of this file of the guide, nginx in front of it, and a browser. */
-async function startSite(settingsFile, environment, issuerUrl = undefined) {
+/** A server with the settings of this file of the guide, the proxy in front of it, and a browser. */
+async function startSite(proxy, settingsFile, environment, issuerUrl = undefined) {
   const directory = await mkdtemp(join(tmpdir(), 'grevy-proxy-'));
   const { cert } = makeCertificate(join(directory, 'tls'), { host: 'DNS:localhost,IP:127.0.0.1' });
   const port = await freePort();
@@ -74,12 +78,12 @@ async function startSite(settingsFile, environment, issuerUrl = undefined) {
     },
   );
   const stripsPrefix = !settings.includes('context-path');
-  const stopNginx = await startNginx(join(directory, 'tls'), port, server, { stripsPrefix });
+  const stopProxy = await proxy.start(join(directory, 'tls'), port, server, { stripsPrefix });
   const url = `https://${address}/grevy`;
   const browser = await MonitorBrowser.start(address, issuerUrl, url);
   const stop = async () => {
     await browser.close();
-    await stopNginx();
+    await stopProxy();
     await server.stop();
     await rm(directory, { recursive: true, force: true });
   };
@@ -87,11 +91,9 @@ async function startSite(settingsFile, environment, issuerUrl = undefined) {
   return { directory, address, url, cert, certificateFile, server, browser, stop };
 }
 
-describe.skipIf(!hasNginx || !hasOpenssl || CHROMIUM === undefined)(
-  'behind nginx',
-  { timeout: 180_000 },
-  () => {
-    describe('with a context path and passwords', () => {
+describe.skipIf(!hasOpenssl || CHROMIUM === undefined)('a server', { timeout: 180_000 }, () => {
+  for (const [name, proxy] of Object.entries(PROXIES))
+    describe.skipIf(!proxy.isInstalled)(`behind ${name}, with a context path and passwords`, () => {
       let site, client;
 
       const connect = () =>
@@ -114,10 +116,10 @@ describe.skipIf(!hasNginx || !hasOpenssl || CHROMIUM === undefined)(
         });
 
       beforeAll(async () => {
-        site = await startSite('behind-proxy.yaml', WITH_PASSWORDS);
+        site = await startSite(proxy, 'behind-proxy.yaml', WITH_PASSWORDS);
         client = connect();
         const form = { name: 'review.form', content: Buffer.from(JSON.stringify(FORM)) };
-        await client.deployResource({ resources: [WORK, REVIEW, form] });
+        await client.deployResource({ resources: [...JOB_MODELS, REVIEW, form] });
       }, 120_000);
       afterEach(() =>
         expect(site.browser.takeProblems().filter((each) => !/status of 401/.test(each))).toEqual([]),
@@ -155,6 +157,53 @@ describe.skipIf(!hasNginx || !hasOpenssl || CHROMIUM === undefined)(
         await createJob();
         await expect.poll(() => pushed.length, SOON).toBeGreaterThan(length);
       });
+
+      it.each(['gRPC', 'REST'])(
+        'gives no job to a worker that was killed during its poll over %s',
+        async (type) => {
+          const poll = {
+            type,
+            worker: 'killed',
+            timeout: 600_000,
+            maxJobsToActivate: 1,
+            requestTimeout: 600_000,
+          };
+          const options = {
+            certificateFile: site.certificateFile,
+            address: site.address,
+            url: site.url,
+            poll,
+          };
+          const worker = spawn(process.execPath, [POLLING_WORKER, JSON.stringify(options)], {
+            stdio: 'inherit',
+          });
+          onTestFinished(() => void worker.kill('SIGKILL'));
+          const openPolls = async () => {
+            const metrics = await (
+              await fetch(`http://${site.server.managementAddress}/actuator/prometheus`)
+            ).text();
+            return Number(
+              new RegExp(`^zeebe_long_polling_queued_current.*type="${type}".* (\\d+)`, 'm').exec(
+                metrics,
+              )?.[1] ?? 0,
+            );
+          };
+          await expect.poll(openPolls, SOON).toBe(1);
+
+          worker.kill('SIGKILL');
+
+          await expect.poll(openPolls, SOON).toBe(0);
+          await client.createProcessInstance({ bpmnProcessId: type });
+          const activated = [];
+          for await (const { jobs } of client.activateJobs({
+            ...poll,
+            worker: 'next',
+            requestTimeout: 30_000,
+          }))
+            activated.push(...jobs);
+          expect(activated).toHaveLength(1);
+        },
+      );
 
       it('shows every error of a deployment on the command line', async () => {
         const tasks = Array.from({ length: 100 }, (_, index) => `<serviceTask id="broken${index}" />`);
@@ -234,7 +283,9 @@ describe.skipIf(!hasNginx || !hasOpenssl || CHROMIUM === undefined)(
       });
     });
 
-    it('signs in and out at an issuer when nginx strips the prefix', async () => {
+  it.skipIf(!PROXIES.nginx.isInstalled)(
+    'signs in and out at an issuer when nginx strips the prefix',
+    async () => {
       const issuer = await PeoplesIssuer.start();
       onTestFinished(() => issuer.stop());
       const oidc = 'CAMUNDA_SECURITY_AUTHENTICATION_OIDC';
@@ -249,7 +300,7 @@ describe.skipIf(!hasNginx || !hasOpenssl || CHROMIUM === undefined)(
         GREVY_SECURITY_READYROLES_0_ROLE: 'clerk',
         GREVY_SECURITY_READYROLES_0_USERS: 'bea',
       };
-      const site = await startSite('stripped-prefix.yaml', environment, issuer.url);
+      const site = await startSite(PROXIES.nginx, 'stripped-prefix.yaml', environment, issuer.url);
       onTestFinished(site.stop);
       await issuer.know(`${site.address}/grevy`, 'https');
 
@@ -269,6 +320,6 @@ describe.skipIf(!hasNginx || !hasOpenssl || CHROMIUM === undefined)(
       await confirmSignOut(page);
       await page.getByRole('link', { name: 'Sign in' }).waitFor();
       expect(page.url()).toBe(`${site.url}/tasklist`);
-    });
-  },
-);
+    },
+  );
+});
