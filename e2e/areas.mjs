@@ -5,6 +5,7 @@ const inPackage = (name, ...folders) => folders.map((folder) => `packages/${name
 export const AREAS = {
   benchmarks: ['bench'],
   clients: [
+    'docs/guides/java-go-python.md',
     'packages/api',
     'packages/client',
     ...inPackage('cli', 'zbctl'),

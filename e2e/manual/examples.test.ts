@@ -12,6 +12,7 @@ import { packed } from '@grevy/test-support/install/archives';
 import { brokenLinks, readText } from '@grevy/test-support/repository/repository';
 import {
   APPLICATION_GUIDE,
+  CLIENTS_GUIDE,
   examplesOf,
   PACKAGE_READMES,
   USER_PAGES,
@@ -77,27 +78,27 @@ async function follow(example: Example, terminal: Terminal, directory: string): 
   }
 }
 
-it.each(USER_PAGES.filter((page) => page !== APPLICATION_GUIDE && examplesOf(page).length > 0))(
-  'runs the examples of %s',
-  { timeout: TIMEOUT_MS },
-  async (page) => {
-    const examples = examplesOf(page);
-    const directory = join(application.directory, folderOf(page));
-    await mkdir(directory);
-    await writeFile(join(directory, 'package.json'), PROJECT);
-    const path = [join(application.directory, 'node_modules/.bin'), process.env['PATH']].join(delimiter);
-    const terminal = await Terminal.open(directory, { ...userEnvironment(), PATH: path }, readText(page));
-    onTestFinished(() => terminal.close());
+it.each(
+  USER_PAGES.filter(
+    (page) => ![APPLICATION_GUIDE, CLIENTS_GUIDE].includes(page) && examplesOf(page).length > 0,
+  ),
+)('runs the examples of %s', { timeout: TIMEOUT_MS }, async (page) => {
+  const examples = examplesOf(page);
+  const directory = join(application.directory, folderOf(page));
+  await mkdir(directory);
+  await writeFile(join(directory, 'package.json'), PROJECT);
+  const path = [join(application.directory, 'node_modules/.bin'), process.env['PATH']].join(delimiter);
+  const terminal = await Terminal.open(directory, { ...userEnvironment(), PATH: path }, readText(page));
+  onTestFinished(() => terminal.close());
 
-    const startsServer = examples.some(
-      (example) => example.kind === 'background' && /grevy start|npm run dev/.test(example.commands.join()),
-    );
-    const needsServer = examples.some((example) => 'text' in example && NEEDS_SERVER.test(example.text));
-    if (needsServer && !startsServer) await terminal.start(['grevy start']);
+  const startsServer = examples.some(
+    (example) => example.kind === 'background' && /grevy start|npm run dev/.test(example.commands.join()),
+  );
+  const needsServer = examples.some((example) => 'text' in example && NEEDS_SERVER.test(example.text));
+  if (needsServer && !startsServer) await terminal.start(['grevy start']);
 
-    for (const example of examples) await follow(example, terminal, directory);
-  },
-);
+  for (const example of examples) await follow(example, terminal, directory);
+});
 
 it('compiles the TypeScript examples in strict mode', { timeout: TIMEOUT_MS }, async () => {
   const files: Record<string, string> = { 'types/package.json': PROJECT, 'types/tsconfig.json': TSCONFIG };

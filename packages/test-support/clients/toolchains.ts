@@ -195,7 +195,7 @@ async function available(
   return build();
 }
 
-async function isInstalled(tool: string): Promise<boolean> {
+export async function isInstalled(tool: string): Promise<boolean> {
   const directories = (process.env['PATH'] ?? '').split(':');
   const found = await Promise.allSettled(directories.map((directory) => stat(join(directory, tool))));
   return found.some(({ status }) => status === 'fulfilled');

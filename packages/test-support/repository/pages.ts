@@ -8,6 +8,8 @@ export const PACKAGE_READMES = ['packages/client/README.md', 'packages/testing/R
 export const USER_PAGES = ['README.md', 'docs/README.md', ...MANUAL_PAGES, ...PACKAGE_READMES];
 /** Its steps need a browser, so `e2e/manual/application.test.ts` follows it. */
 export const APPLICATION_GUIDE = 'docs/guides/application.md';
+/** Its steps need Java, Go and Python, so `e2e/clients/guide.test.ts` follows it. */
+export const CLIENTS_GUIDE = 'docs/guides/java-go-python.md';
 
 export type Example =
   | { readonly kind: 'file'; readonly name: string; readonly text: string }
@@ -40,7 +42,8 @@ const NOT_RUN = [
   'sh needs-keycloak',
   'sh needs-postgresql',
 ];
-const FILE_NAME = /^(?:\/\/|#|<!--) ([\w./-]+\.\w+)(?:, continued| -->)?\n/;
+/** The comment in the first line of a block that is a file. */
+export const FILE_NAME = /^(?:\/\/|#|<!--) ([\w./-]+\.\w+)(?:, continued| -->)?\n/;
 
 /** @throws if a code block is of an unknown kind, so that none is skipped by accident */
 export function examplesOf(page: string): readonly Example[] {
