@@ -2,6 +2,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { get } from 'node:https';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
@@ -162,6 +163,15 @@ describe.skipIf(!hasOpenssl)('the guide to workers in other languages', { timeou
   afterAll(async () => {
     await Promise.all([...Object.values(servers).map((server) => server.stop()), issuer?.stop()]);
     rmSync(root, { recursive: true });
+  });
+
+  it.each(['token', 'password'])('has a server that lets nobody in without a %s', async (method) => {
+    const options = { ca: readFileSync(certificate), agent: false };
+    const [response] = await once(
+      get(`https://${servers[method].restAddress}/v2/topology`, options),
+      'response',
+    );
+    expect(response.resume().statusCode).toBe(401);
   });
 
   for (const [language, { tools, scheme }] of Object.entries(LANGUAGES)) {

@@ -216,7 +216,9 @@ describe.runIf(process.env['GREVY_RELEASE_TEST'])('a trial release', { timeout: 
 
   async function runReadmeExample(): Promise<void> {
     const worker = startWorker();
-    const commands = examplesOf('README.md').filter((each) => each.kind === 'command' && each.output !== undefined);
+    const commands = examplesOf('README.md').filter(
+      (each) => each.kind === 'command' && each.output !== undefined,
+    );
     expect(commands.at(-1).output).toContain('"charged":true');
     // Keys depend on whether the worker or the deployment comes first.
     const withoutKeys = (text: string) => text.replace(/\d{16}/g, 'KEY');
