@@ -6,13 +6,13 @@ import { it, onTestFinished } from 'vitest';
 import { hasWord } from '../src/search/word-match.js';
 import { openDatabase } from '../src/storage/open-database.js';
 
-const PIECES = ['a', 'aa', 'ä', 'å', 'e', 'ø', 'oe', 'ü', 'ue', 'ß', '1', ' ', '-', '\n', '"', '%'];
+const PIECES = ['a', 'aa', 'ä', 'å', 'e', 'ø', 'oe', 'ü', 'ue', 'ß', '1', ' ', '-', '\n', '"', '%', '\u200e'];
 const pairs = PIECES.flatMap((one) => PIECES.map((other) => one + other));
 
 it('finds exactly the strings that have the word', () => {
   const database = openDatabase(':memory:');
   onTestFinished(() => database.close());
-  const texts = pairs.flatMap((pair) => [pair, `1${pair}1`]);
+  const texts = pairs.flatMap((pair) => [pair, `1${pair}1`, `a${pair}e`]);
   const stored = JSON.stringify(texts.map((text) => JSON.stringify(text)));
   for (const word of pairs.flatMap(wordsIn)) {
     const { sql, parameters } = hasWord({ value: 'value', whole: 'value', isCut: 'false' }, word, undefined);

@@ -32,8 +32,16 @@ const LETTER_OR_TRANSCRIPTION = /AA|[AOU]E|./gsu;
 /** Any other run than `AA` and `ÄÄ` could be divided into Å and AA in exponentially many ways, so each of its letters counts as one `a`. */
 const RUN_OF_A = /(?!(?:AA|Ä+)(?![AÄÅ]))[AÄÅ]{2,}/g;
 
-/** The characters that people put between the digits of a phone number, an account number or a date. */
-const SEPARATOR = /[\s\p{Pd}./()[\]]/gu;
+/** Characters that nobody sees, such as the direction marks in a name that was copied from a chat. */
+const INVISIBLE = /\p{Cf}/gu;
+
+/** Punctuation, and the backtick that people type for an apostrophe. */
+const PUNCTUATION = '[\\p{P}`]';
+const PUNCTUATION_OR_SPACE = '[\\p{P}`\\s]';
+const TYPED_GAP = new RegExp(`${PUNCTUATION_OR_SPACE}+`, 'u');
+
+/** People also put spaces between the digits of a phone number or an account number, but a comma with a space ends a number. */
+const BETWEEN_DIGITS = `(?:(?!,\\s)${PUNCTUATION_OR_SPACE})`;
 
 /** The results for single letters, which are the usual case in Latin scripts. */
 const plainLetters = new Map<string, string>();
@@ -54,6 +62,7 @@ function plainForm(text: string): string {
     plainLetters.get(text) ??
     text
       .normalize('NFKD')
+      .replace(INVISIBLE, '')
       .replace(IGNORED_MARK, '')
       .toLowerCase()
       .toUpperCase()
@@ -64,21 +73,22 @@ function plainForm(text: string): string {
 }
 
 export class SearchWord {
-  /** Every ASCII text with the word has these parts in this order, in some letter case. */
-  readonly parts: readonly string[];
+  /** Every ASCII text with the word has these characters in this order, in some letter case. */
+  readonly characters: readonly string[];
+  /** Such a word is searched as it was typed, because nothing would be left of it otherwise. */
+  readonly isPunctuation: boolean;
   readonly #pattern: RegExp;
 
   /** @param text the `text` of a result of `wordsIn` */
   constructor(readonly text: string) {
-    const hasDigits = /\p{Nd}/u.test(text);
-    const searched = (hasDigits ? text.replace(SEPARATOR, '') : text).replace(RUN_OF_A, (run) =>
-      'a'.repeat(run.length),
-    );
-    const letters = searched.match(LETTER_OR_TRANSCRIPTION) ?? [];
-    const gap = hasDigits ? `${SEPARATOR.source}*` : '';
-    this.#pattern = new RegExp(letters.map((letter) => patternOf(letter, gap)).join(gap), 'u');
-    const parts = hasDigits ? Array.from(searched) : searched.split(/(?<=[ÄÖÜÅ])/);
-    this.parts = parts.map((part) => part.replace(/[ÄÖÜÅ]/, (letter) => letter.normalize('NFD').charAt(0)));
+    const pieces = text.split(TYPED_GAP).filter((piece) => piece !== '');
+    this.isPunctuation = pieces.length === 0;
+    const searched = this.isPunctuation ? text : pieces.join('');
+    const gap = /\p{Nd}/u.test(text) ? BETWEEN_DIGITS : PUNCTUATION;
+    // Where punctuation or a space was typed, the text may have either, or neither.
+    const pattern = pieces.map((piece) => patternOfPiece(piece, gap)).join(`${PUNCTUATION_OR_SPACE}*`);
+    this.#pattern = new RegExp(this.isPunctuation ? escaped(text) : pattern, 'u');
+    this.characters = Array.from(searched.replace(/[ÄÖÜÅ]/g, (letter) => letter.normalize('NFD').charAt(0)));
   }
 
   isIn(text: string): boolean {
@@ -106,21 +116,33 @@ export class SearchWord {
   }
 }
 
-function patternOf(letter: string, gap: string): string {
-  const pattern = PATTERNS[letter];
-  if (pattern === undefined) return letter.replace(/[\\^$.*+?()[\]{}|]/, '\\$&');
-  // In an ID such as `1A-E2`, the two letters of a transcription may be apart.
-  return letter.length === 2 && gap !== ''
-    ? `(?:${pattern}|${letter.charAt(0)}${SEPARATOR.source}+${letter.charAt(1)})`
-    : pattern;
+/** @param gap the pattern of a character that may stand between two letters */
+function patternOfPiece(piece: string, gap: string): string {
+  const letters =
+    piece.replace(RUN_OF_A, (run) => 'a'.repeat(run.length)).match(LETTER_OR_TRANSCRIPTION) ?? [];
+  return letters
+    .map((letter) => {
+      const pattern = PATTERNS[letter];
+      if (pattern === undefined) return escaped(letter);
+      // In an ID such as `1A-E2`, the two letters of a transcription may be apart.
+      return letter.length === 2 ? `(?:${pattern}|${letter.charAt(0)}${gap}+${letter.charAt(1)})` : pattern;
+    })
+    .join(`${gap}*`);
 }
 
-/** The distinct words and phrases of a search. */
+function escaped(text: string): string {
+  return text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+}
+
+/** The distinct words and phrases of a search. Punctuation that stands alone counts only if there is no other word. */
 export function wordsIn(search: string): readonly SearchWord[] {
-  const texts = [...search.replace(/[“”„]/g, '"').matchAll(WORD)].map(([word, phrase]) =>
+  const typed = search.replace(INVISIBLE, '').replace(/[“”„]/g, '"');
+  const texts = [...typed.matchAll(WORD)].map(([word, phrase]) =>
     comparableText(phrase?.replace(/\\(["\\])/g, '$1') ?? word).trim(),
   );
-  return [...new Set(texts)].filter((text) => text !== '').map((text) => new SearchWord(text));
+  const words = [...new Set(texts)].filter((text) => text !== '').map((text) => new SearchWord(text));
+  const proper = words.filter(({ isPunctuation }) => !isPunctuation);
+  return proper.length > 0 ? proper : words;
 }
 
 /** Tests whether every word of the search is in one of the texts. A search without words finds everything. */

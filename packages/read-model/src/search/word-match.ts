@@ -40,7 +40,7 @@ export function hasWord(
   masked: MaskedNames | undefined,
 ): Condition {
   // A JSON text has the other characters as escapes, or they are no ASCII.
-  const unescaped = word.parts.flatMap((part) => part.split(/[^ -~]|["\\]/)).filter((part) => part !== '');
+  const unescaped = word.characters.filter((character) => !/[^ -~]|["\\]/.test(character));
   // `%` and `_` in the word stay wildcards here, which only lets more texts through.
   const pattern = unescaped.length === 0 ? '%\\%' : `%${unescaped.join('%')}%`;
   return {

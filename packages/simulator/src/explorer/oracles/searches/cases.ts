@@ -140,21 +140,24 @@ export function drawWords(names: readonly string[], inspection: Inspection): str
 }
 
 export function hasWords(names: readonly string[], text: string): boolean {
-  return text.split(' ').every((word) => {
+  const words = text.split(' ');
+  const proper = words.filter((word) => /[^-]/.test(word));
+  if (proper.length === 0) return words.every((word) => names.some((name) => name.includes(word)));
+  return proper.every((word) => {
+    const ignored = /\d/.test(word) ? /(?!,\s)[\s\p{P}\p{Cf}`]/gu : /[\p{P}\p{Cf}`]/gu;
     // Each text has two spellings: with an umlaut as its plain letter, and with a small `e` after that letter.
     const spellingsOf = (each: string) => {
-      const letters = each.toUpperCase().normalize('NFKD');
-      const compared = /\d/.test(word) ? letters.replace(/[\s\p{Pd}./()[\]]/gu, '') : letters;
+      const compared = each.toUpperCase().normalize('NFKD').replace(ignored, '');
       return [compared, compared.replace(/(?<=[AOU])\u0308/g, 'e')].map((spelling) =>
         spelling.replace(/[\u0300-\u036f]/g, ''),
       );
     };
-    // A drawn word has no special characters, and no match begins with the added `e`.
-    const pattern = new RegExp(
-      spellingsOf(word)
+    // The only punctuation of a drawn word is the dash, and no match begins with the added `e`.
+    const patternOf = (piece: string) =>
+      `(?:${spellingsOf(piece)
         .join('|')
-        .replace(/(?<=[^|])e/gi, '[Ee]'),
-    );
+        .replace(/(?<=[^|])e/gi, '[Ee]')})`;
+    const pattern = new RegExp(word.split('-').map(patternOf).join('[,\\s]*'));
     return names.flatMap(spellingsOf).some((spelling) => pattern.test(spelling));
   });
 }
