@@ -326,16 +326,16 @@ it('releases no job if the person says no', async () => {
   expect(questions).toEqual([containing('its jobs will run twice')]);
 });
 
-it.each([
-  [[JOB], { jobKey: '3' }],
-  [[], { processInstanceKey: '3' }],
-])(
-  'prioritizes the open job with a key, or else the open jobs of that instance (%#)',
-  async (jobs, filter) => {
-    const { requests } = await grevy('prioritize 3 --to 1 --dry-run', { 'POST /jobs/search': pageOf(jobs) });
-    expect(requests[1][1].filter).toEqual({ ...filter, endTime: { $exists: false } });
-  },
-);
+it('prioritizes the open job with a key, and the open jobs of the instance with that key', async () => {
+  const run = await grevy('prioritize 1 --to 1 --dry-run', {
+    'POST /jobs/search': inTurn(pageOf([]), pageOf([JOB]), pageOf([JOB])),
+  });
+  expect(bodiesOf(run, 'POST /jobs/search').map(({ filter }) => filter)).toEqual(
+    [{ jobKey: { $in: ['1'] } }, { processInstanceKey: { $in: ['1'] } }, { jobKey: { $in: ['3'] } }].map(
+      (filter) => ({ ...filter, endTime: { $exists: false } }),
+    ),
+  );
+});
 
 describe('a listing', () => {
   it('of timers leaves other waits out, and needs the instance to exist', async () => {

@@ -4,17 +4,58 @@
  */
 import { valuesOf } from './conditions.js';
 import { SearchError } from './search-error.js';
-import { definitionOf, type Filter, FIND, type Term, type Terms, termsOf, VARIABLE_PREFIX } from './terms.js';
+import {
+  definitionOf,
+  type Filter,
+  FIND,
+  type Term,
+  lineOf,
+  type Terms,
+  termsOf,
+  VARIABLE_PREFIX,
+} from './terms.js';
 
 /**
  * The filter for the words of a command line, or for a whole line as one word.
  * @throws SearchError
  */
 export function filterOf(words: readonly string[], terms: Terms): Filter {
-  return words
-    .flatMap((word) => termsOf(word, terms))
+  const typed = withJoinedKeys(
+    words.flatMap((word) => termsOf(word, terms)),
+    terms,
+  );
+  return typed
     .map((term) => termFilter(term, terms))
-    .reduce(both, {});
+    .reduce((filter, added, index) => {
+      try {
+        return both(filter, added);
+      } catch (error) {
+        const list = asList(typed, typed[index]?.name, terms);
+        if (list === undefined || !(error instanceof SearchError)) throw error;
+        throw new SearchError(`${error.message} If either will do, separate them by a comma: ${list}`);
+      }
+    }, {});
+}
+
+/** Nothing has two keys, so several keys can only mean any of them. */
+function withJoinedKeys(typed: readonly Term[], { ofNumber }: Terms): readonly Term[] {
+  const isKey = ({ name, value }: Term) => name === ofNumber && value !== '';
+  const keys = typed.filter(isKey).map(({ value }) => value);
+  return keys.length < 2
+    ? typed
+    : [{ name: ofNumber, value: keys.join(',') }, ...typed.filter((term) => !isKey(term))];
+}
+
+/** The terms of one name as a single term. Undefined if a comma does not mean "or" there, as in a date or a pattern. */
+function asList(typed: readonly Term[], name = '', terms: Terms): string | undefined {
+  const values = typed.filter((term) => term.name === name).map(({ value }) => value);
+  const term = { name, value: values.join(',') };
+  try {
+    const isList = values.length > 1 && /"\$(in|or)":/.test(JSON.stringify(termFilter(term, terms)));
+    return isList ? lineOf([term]) : undefined;
+  } catch {
+    return undefined;
+  }
 }
 
 /**
@@ -84,7 +125,9 @@ function bothConditions(field: string, left: unknown, right: unknown): unknown {
     return { ...left, ...right };
   }
   throw new SearchError(
-    `The search asks for two values of ${field} at once. If either will do, separate them by a comma.`,
+    field === '$or'
+      ? 'Only one of the terms state: and tag: can have several values, and only once.'
+      : `The search asks for two values of ${field} at once.`,
   );
 }
 
@@ -107,6 +150,6 @@ export function searchHelp({ named, variable, ofNumber, ofWord }: Terms): string
   return [
     'Search terms, which must all match; a comma between values means "or":',
     ...lines.map(([term, meaning]) => `  ${term.padEnd(width)}  ${meaning}`),
-    `A key alone means ${ofNumber}:KEY, another word alone ${ofWord}:WORD.`,
+    `Keys alone, with commas or spaces, mean ${ofNumber}:KEY, another word alone ${ofWord}:WORD.`,
   ].join('\n');
 }

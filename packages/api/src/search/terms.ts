@@ -1,5 +1,5 @@
 /** The syntax of a search line: how its text is split into terms, and how terms are written as text again. */
-import { isInt64, keyInText, looksLikeKey } from './conditions.js';
+import { isInt64, keyInText, looksLikeKey, valuesOf } from './conditions.js';
 
 /** A filter of `/v2`: conditions by field. */
 export type Filter = Readonly<Record<string, unknown>>;
@@ -35,7 +35,7 @@ export interface Terms {
   readonly named: Readonly<Record<string, TermDefinition>>;
   /** `var.NAME=VALUE`, where the resource has variables. */
   readonly variable?: (name: string, operator: Operator | undefined, value: string) => Filter;
-  /** The term that a number alone stands for. Where words alone are values, the number must look like a key. */
+  /** The term that a number alone, or a list of keys, stands for. Where words alone are values, the number must look like a key. */
   readonly ofNumber: string;
   /** The term that another word alone stands for. */
   readonly ofWord: string;
@@ -104,7 +104,8 @@ function termOf(text: string, terms: Terms): Term {
   // Where there are no variables, `var.id=1` is an unknown term, and not an ID that matches nothing.
   if (variable === undefined ? hasPrefix && compares : hasPrefix || compares)
     return comparisonOf(text, terms);
-  const isNumber = ofWord === FIND ? looksLikeKey(text) : isInt64(text);
+  // One key makes the word a list of keys, so that a mistyped one beside it is rejected instead of searched as text.
+  const isNumber = valuesOf(text).some(looksLikeKey) || (ofWord !== FIND && isInt64(text));
   const [, name = isNumber ? ofNumber : ofWord, value = text] = /^([a-zA-Z]\w*):([^]*)$/.exec(text) ?? [];
   return namedTerm(name, value.trim());
 }

@@ -1,11 +1,18 @@
 /** Keys as arguments. They stay text, so none loses digits. */
-import { isInt64 } from '@grevy/api/search';
+import { isInt64, keyInText } from '@grevy/api/search';
 import { UsageFailure } from './failure.js';
 
 export { isInt64 };
 
 export function isInteger(text: string): boolean {
   return /^[+-]?\d+$/.test(text);
+}
+
+/** The keys of arguments that have nothing but keys, separated by commas or spaces. Empty for any other arguments. */
+export function keysIn(words: readonly string[]): readonly string[] {
+  const parts = words.flatMap((word) => word.match(/[^\s,]+/g) ?? ['']);
+  const isReadOut = words.some((word) => /\d\s+\d/.test(word) && keyInText(word) !== undefined);
+  return parts.every(isInt64) && !isReadOut ? [...new Set(parts)] : [];
 }
 
 /** @throws UsageFailure if the argument is no key */

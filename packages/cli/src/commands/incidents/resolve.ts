@@ -4,13 +4,18 @@ import { both, type Filter, INCIDENT_TERMS, selectionOf } from '@grevy/api/searc
 import { isOutOfRetries } from '@grevy/api/plain-words';
 import type { RestClient } from '../../rest/rest-client.js';
 import { UsageFailure } from '../../terminal/failure.js';
-import { isInt64 } from '../../terminal/key-argument.js';
+import { isInt64, keysIn } from '../../terminal/key-argument.js';
 import { entityOf } from '../entity.js';
 import { asksForCorrection, Correction, type CorrectionOptions } from './correction.js';
 import { INCIDENT_COLUMNS } from './incidents.js';
 import { returnedIncidents } from './returned-incidents.js';
 import { endBackoffsOf, formatEndedBackoffs } from '../jobs/job-recovery.js';
-import { runBatchOperation, type BatchOptions, type Narrowed } from '../instances/batch-operation.js';
+import {
+  runBatchOperation,
+  selectedRows,
+  type BatchOptions,
+  type Narrowed,
+} from '../instances/batch-operation.js';
 
 export type ResolveOptions = BatchOptions & CorrectionOptions;
 
@@ -35,9 +40,7 @@ export async function retry(
   }
   // Variables are only set for incidents, and a job that backs off would use up a retry without them.
   const corrects = asksForCorrection(options);
-  const key = isOneKey(words) && !corrects ? words[0] : undefined;
-  const endedBackoffs = key === undefined ? 0 : await endBackoffsOf(key, rest, options);
-  return again(words, rest, options, ofFailedJobs, Number(retries), endedBackoffs);
+  return again(words, rest, options, ofFailedJobs, Number(retries), corrects ? [] : keysIn(words));
 }
 
 async function again(
@@ -46,10 +49,16 @@ async function again(
   options: ResolveOptions,
   narrow: typeof ofFailedJobs | undefined,
   retries: number,
-  endedBackoffs = 0,
+  backingOff: readonly string[] = [],
 ): Promise<void> {
   const correction = await Correction.of(options, rest);
   const { path, filter } = await selectionOfIncidents(words, rest);
+  let endedBackoffs = 0;
+  const endBackoffs = async () => {
+    for (const key of backingOff) endedBackoffs += await endBackoffsOf(key, rest, options);
+  };
+  // A dry run only mentions the backoffs. Otherwise they end after the confirmation.
+  if (options.dryRun === true) await endBackoffs();
   await runBatchOperation<Incident>(
     rest,
     {
@@ -62,9 +71,11 @@ async function again(
       done: 'Resolved',
       noun: 'incident',
       isCertain: isOneKey(words),
-      ...(endedBackoffs > 0 && {
-        report: () => ({ lines: [formatEndedBackoffs(endedBackoffs)], fields: { endedBackoffs } }),
-      }),
+      prepare: endBackoffs,
+      report: () =>
+        endedBackoffs > 0
+          ? { lines: [formatEndedBackoffs(endedBackoffs)], fields: { endedBackoffs } }
+          : { lines: [], fields: {} },
       ...(correction !== undefined && {
         report: () => correction.report(),
         concerned: async (found) => {
@@ -101,14 +112,31 @@ function isOneKey([first = '', second]: readonly string[]): boolean {
   return isInt64(first) && second === undefined;
 }
 
-/** A key alone may be that of an instance, with those that it called, or of an incident or a failed job. */
+/** Each key on its own may be that of an instance, with those that it called, or of an incident or a failed job. */
 async function selectionOfIncidents(
   words: readonly string[],
   rest: RestClient,
 ): Promise<{ readonly path: string; readonly filter: Filter }> {
   const path = '/incidents/search';
-  const [key = ''] = words;
-  if (!isOneKey(words)) return { path, filter: selectionOf(words, INCIDENT_TERMS) };
+  const keys = keysIn(words);
+  const [key] = keys;
+  if (key === undefined) return { path, filter: selectionOf(words, INCIDENT_TERMS) };
+  if (keys.length > 1) {
+    const incidents: Incident[] = [];
+    for (const each of keys) {
+      const ofKey = await selectionOfIncidents([each], rest);
+      const filter = both(ofKey.filter, { state: 'ACTIVE' });
+      incidents.push(
+        ...(await selectedRows<Incident>(rest, {
+          ...ofKey,
+          filter,
+          keyField: 'incidentKey',
+          noun: 'incident',
+        })),
+      );
+    }
+    return { path, filter: { incidentKey: { $in: incidents.map(({ incidentKey }) => incidentKey) } } };
+  }
   switch ((await entityOf(key, rest))?.kind) {
     case 'incidents':
       return { path, filter: { incidentKey: key } };

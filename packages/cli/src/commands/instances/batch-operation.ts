@@ -86,7 +86,7 @@ export async function runBatchOperation<Row extends object>(
 ): Promise<void> {
   const { verb, done, noun } = change;
   const isForPeople = options.json !== true;
-  const matching = await selected(rest, change);
+  const matching = await selectedRows(rest, change);
   if (matching.length === 0 && isForPeople) await noteProcessSpelling(rest, change.filter);
   const found = (await change.concerned?.(matching)) ?? matching;
   const { rows, leftOut } = change.narrow?.(found) ?? { rows: found, leftOut: [] };
@@ -150,9 +150,10 @@ function formatObject<Row>(count: number, { noun, destination }: Change<Row>): s
   return `${counted(count, noun)}${destination === undefined ? '' : ` ${destination}`}`;
 }
 
-async function selected<Row extends object>(
+/** All rows of a search, in the order of their keys. */
+export async function selectedRows<Row extends object>(
   rest: RestClient,
-  { path, filter, keyField, noun }: Change<Row>,
+  { path, filter, keyField, noun }: Pick<Change<Row>, 'path' | 'filter' | 'keyField' | 'noun'>,
 ): Promise<readonly Row[]> {
   const rows: Row[] = [];
   const sort = [{ field: keyField }];

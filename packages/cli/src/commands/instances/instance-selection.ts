@@ -1,10 +1,12 @@
 /** The process instances that a command changes: those that `grevy instances` lists for the same words. */
 import { isDeepStrictEqual } from 'node:util';
-import type { SearchPage } from '@grevy/api';
+import type { ProcessInstance, SearchPage } from '@grevy/api';
 import { type Filter, filterOf, INSTANCE_TERMS, lineOf, selectionOf, termsOf } from '@grevy/api/search';
 import type { RestClient } from '../../rest/rest-client.js';
 import { CommandFailure } from '../../terminal/failure.js';
+import { keysIn } from '../../terminal/key-argument.js';
 import { formatTotal } from '../listing.js';
+import { selectedRows } from './batch-operation.js';
 
 /**
  * A word on its own must name a process, so that a mistyped ID changes no instance that has the word as a value.
@@ -12,6 +14,8 @@ import { formatTotal } from '../listing.js';
  */
 export async function selectInstances(words: readonly string[], rest: RestClient): Promise<Filter> {
   const listed = selectionOf(words, INSTANCE_TERMS);
+  const keys = keysIn(words);
+  if (keys.length > 1) return listedInstances(keys, rest);
   const ofProcess = filterOf(words, { ...INSTANCE_TERMS, ofWord: 'process' });
   if (isDeepStrictEqual(listed, ofProcess)) return listed;
   const search = (filter: Filter) =>
@@ -21,5 +25,22 @@ export async function selectInstances(words: readonly string[], rest: RestClient
   throw new CommandFailure(
     `Nothing was changed: a word on its own must be the ID of a process. That leaves out the instances that have it as a value (${formatTotal(found)}).\n` +
       `To select them, write ${lineOf(words.flatMap((word) => termsOf(word, INSTANCE_TERMS)))}`,
+  );
+}
+
+/** @throws CommandFailure for a key that names no instance, because a mistyped one must not pass for success */
+async function listedInstances(keys: readonly string[], rest: RestClient): Promise<Filter> {
+  const filter = { processInstanceKey: { $in: keys } };
+  const found = await selectedRows<ProcessInstance>(rest, {
+    path: '/process-instances/search',
+    filter,
+    keyField: 'processInstanceKey',
+    noun: 'process instance',
+  });
+  const known = new Set(found.map(({ processInstanceKey }) => processInstanceKey));
+  const unknown = keys.filter((key) => !known.has(key));
+  if (unknown.length === 0) return filter;
+  throw new CommandFailure(
+    `Nothing was changed: no process instance has the key ${unknown.join(' or ')}.\nTo skip unknown keys, write key:${keys.join(',')}`,
   );
 }

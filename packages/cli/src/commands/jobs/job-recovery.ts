@@ -3,7 +3,7 @@ import type { RecoveredJobs } from '@grevy/api';
 import { type RestClient, RestFailure } from '../../rest/rest-client.js';
 import { confirmOnTerminal } from '../../terminal/confirm.js';
 import { counted } from '../../terminal/counted.js';
-import { isInt64 } from '../../terminal/key-argument.js';
+import { isInt64, keysIn } from '../../terminal/key-argument.js';
 import { type OutputOptions, printResult } from '../../terminal/output.js';
 import type { BatchOptions } from '../instances/batch-operation.js';
 import { entityOf } from '../entity.js';
@@ -18,9 +18,13 @@ export interface RecoveryOptions extends OutputOptions {
 const RETRY_PATH = '/grevy/jobs/retry-now';
 
 export async function retryNow(typeOrKey: string, rest: RestClient, options: RecoveryOptions): Promise<void> {
-  const jobs = (await jobsOfKey(typeOrKey, rest)) ?? { jobType: typeOrKey };
-  const result = await rest.send<RecoveredJobs>('POST', RETRY_PATH, { ...filterOf(options), ...jobs });
-  printResult(options, formatEndedBackoffs(result.count), result);
+  const keys = keysIn([typeOrKey]);
+  let count = 0;
+  for (const word of keys.length > 1 ? keys : [typeOrKey]) {
+    const jobs = (await jobsOfKey(word, rest)) ?? { jobType: word };
+    count += (await rest.send<RecoveredJobs>('POST', RETRY_PATH, { ...filterOf(options), ...jobs })).count;
+  }
+  printResult(options, formatEndedBackoffs(count), { count });
 }
 
 export async function release(worker: string, rest: RestClient, options: RecoveryOptions): Promise<void> {

@@ -1,6 +1,6 @@
 /** `grevy jobs`, `grevy prioritize` and `grevy end-job`: the jobs that wait for a worker, or are with one. */
-import type { Job, SearchPage } from '@grevy/api';
-import { both, filterOf, JOB_TERMS, OPEN_JOB_STATES, selectionOf } from '@grevy/api/search';
+import type { Job } from '@grevy/api';
+import { both, type Filter, filterOf, JOB_TERMS, OPEN_JOB_STATES, selectionOf } from '@grevy/api/search';
 import { summaryOf } from '@grevy/api/error-messages';
 import { formatProblemCounts, problemsOfJob } from '@grevy/api/job-problems';
 import { listedProblems } from '../../rest/listed-problems.js';
@@ -8,10 +8,10 @@ import type { RestClient } from '../../rest/rest-client.js';
 import { UsageFailure } from '../../terminal/failure.js';
 import { formatDate } from '../../terminal/format-date.js';
 import { variablesArgument } from '../../terminal/json-argument.js';
-import { isInteger, keyArgument } from '../../terminal/key-argument.js';
+import { isInteger, keyArgument, keysIn } from '../../terminal/key-argument.js';
 import { printResult, type OutputOptions } from '../../terminal/output.js';
 import type { Column } from '../../terminal/table.js';
-import { runBatchOperation, type BatchOptions } from '../instances/batch-operation.js';
+import { runBatchOperation, selectedRows, type BatchOptions } from '../instances/batch-operation.js';
 import { printListing, type ListingOptions } from '../listing.js';
 
 const COLUMNS: readonly Column<Job>[] = [
@@ -58,7 +58,7 @@ export interface PrioritizeOptions extends BatchOptions {
   readonly to: string;
 }
 
-/** A number alone is the key of a job, or of the instance whose jobs are meant. */
+/** Each number on its own is the key of a job, or of the instance whose jobs are meant. */
 export async function prioritize(
   words: readonly string[],
   rest: RestClient,
@@ -67,26 +67,31 @@ export async function prioritize(
   const priority = Number(options.to);
   if (!isInteger(options.to) || (priority | 0) !== priority)
     throw new UsageFailure(`--to needs an integer from -2147483648 to 2147483647, but was "${options.to}"`);
-  const [first = '', second] = words;
-  const isOneKey = second === undefined && isInteger(first);
-  const isJob =
-    isOneKey &&
-    (await rest.send<SearchPage<Job>>('POST', '/jobs/search', { filter: { jobKey: keyArgument(first) } }))
-      .items.length > 0;
+  const keys = keysIn(words);
+  const search = { path: '/jobs/search', keyField: 'jobKey', noun: 'job' } as const;
+  const open = (filter: Filter) => both(filter, { endTime: { $exists: false } });
+  const keysOfJobsWith = async (field: string) =>
+    (await selectedRows<Job>(rest, { ...search, filter: open({ [field]: { $in: keys } }) })).map(
+      ({ jobKey }) => jobKey,
+    );
+  const filter =
+    keys.length === 0
+      ? selectionOf(words, JOB_TERMS)
+      : {
+          jobKey: {
+            $in: [...(await keysOfJobsWith('jobKey')), ...(await keysOfJobsWith('processInstanceKey'))],
+          },
+        };
   await runBatchOperation<Job>(
     rest,
     {
-      path: '/jobs/search',
-      filter: both(isJob ? { jobKey: first } : selectionOf(words, JOB_TERMS), {
-        endTime: { $exists: false },
-      }),
-      keyField: 'jobKey',
+      ...search,
+      filter: open(filter),
       columns: COLUMNS,
       verb: 'Set',
       done: 'Set',
-      noun: 'job',
       destination: `to the priority ${priority}`,
-      isCertain: isOneKey,
+      isCertain: keys.length === 1,
       apply: ({ jobKey }) => rest.send('PATCH', `/jobs/${jobKey}`, { changeset: { priority } }),
     },
     options,
