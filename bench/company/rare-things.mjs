@@ -12,13 +12,13 @@ const RARE_DECISION = `<definitions xmlns="https://www.omg.org/spec/DMN/20191111
   <decision id="${DECISION}" name="Goodwill"><literalExpression><text>50</text></literalExpression></decision>
 </definitions>`;
 
-/** Adds a tenant whose only user has deployed one decision and evaluated it once. The same happens in the default tenant. */
+/** Adds a small tenant with an operator of its own, and evaluates a rare decision once in each tenant. */
 export async function addRareThings({ data, services }) {
   const open = await startInstallation({ data, services });
   await open.request('admin', '/tenants', { tenantId: TENANT, name: 'A small tenant' });
   await open.request('admin', '/users', { username: USER, password: PASSWORD });
-  await open.put('admin', `/roles/admin/users/${USER}`);
-  await open.put('admin', `/tenants/${TENANT}/users/${USER}`);
+  await open.request('admin', '/grevy/ready-roles', { role: 'operator', ownerType: 'USER', ownerId: USER });
+  for (const username of ['admin', USER]) await open.put('admin', `/tenants/${TENANT}/users/${username}`);
   for (const username of ['application', 'connectors', 'oli', 'sam', 'sen'])
     await open.put('admin', `/tenants/<default>/users/${username}`);
   await open.stop();
@@ -26,12 +26,9 @@ export async function addRareThings({ data, services }) {
   const installation = await startInstallation({ data, services, env: WITH_TENANTS });
   const file = join(temporaryDirectory(), 'rare.dmn');
   writeFileSync(file, RARE_DECISION);
-  for (const [username, tenantId] of [
-    [USER, TENANT],
-    ['admin', '<default>'],
-  ]) {
-    await installation.command(username, ['deploy', file, '--tenant', tenantId]);
-    await installation.request(username, '/decision-definitions/evaluation', {
+  for (const tenantId of [TENANT, '<default>']) {
+    await installation.command('admin', ['deploy', file, '--tenant', tenantId]);
+    await installation.request('admin', '/decision-definitions/evaluation', {
       decisionDefinitionId: DECISION,
       tenantId,
     });
