@@ -316,6 +316,16 @@ export const RESUBSCRIBE_MS = 1000;
 export const NATS_SERVER_CORE_SHARE = 0.5;
 
 /**
+ * How late Linux may wake the sleeping threads of that server. Go's monitor thread otherwise wakes every few microseconds after
+ * each message, which takes a tenth of a lightly loaded cluster's CPU time. The same thread frees a processor that waits for a
+ * sync, so a server with only one processor would stall during that time.
+ */
+export const NATS_SERVER_TIMER_SLACK = { slackMs: 5, minProcessors: 2 } as const;
+
+/** How far the heap of that server may grow between two collections, unless `GOGC` is set. Go's default is 100. */
+export const NATS_SERVER_HEAP_GROWTH_PERCENT = 30;
+
+/**
  * The soft memory limit of that server, unless `GOMEMLIMIT` is set. Without a limit, its cached blocks grow with the speed of a
  * transfer. The streams of each partition keep some blocks that cannot be collected.
  */

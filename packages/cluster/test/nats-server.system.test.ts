@@ -10,10 +10,16 @@ import { NatsServer } from '../src/nats/nats-server.js';
 import { connectWhenReady } from '../src/nats/start-connected.js';
 import { onlyPassword } from '../src/secret/route-passwords.js';
 
-/** Reports the number of cores that it was given, and waits. */
+const SLACK_FILE = '/proc/self/timerslack_ns';
+const ownSlack = () => (existsSync(SLACK_FILE) ? readFileSync(SLACK_FILE, 'utf8').trim() : '');
+const OWN_SLACK = ownSlack();
+const SERVER_SLACK = OWN_SLACK && '5000000';
+const PROCESSORS = Math.max(Math.ceil(usableCores() / 2), OWN_SLACK ? 2 : 1);
+
+/** Reports the limits and the timer slack that it was given, and waits. */
 const MOCK_SERVER = `#!/bin/sh
 if [ "$1" != -c ]; then echo 'nats-server: v2.15.0'; exit; fi
-echo "$GOMAXPROCS $GOMEMLIMIT" > "$0.cores"
+echo "$GOMAXPROCS $GOMEMLIMIT $GOGC $(cat /proc/self/timerslack_ns)" > "$0.cores"
 exec sleep 600
 `;
 
@@ -40,14 +46,20 @@ async function start(directory: string, natsServer: string | undefined, guard?) 
 }
 
 test.each([
-  ['half of the cores, and a memory limit', undefined, `${Math.ceil(usableCores() / 2)} \\d+MiB`],
-  ['the limits that the operator has set', '77', '77 77'],
+  [
+    'half of the cores, memory limits and a timer slack',
+    undefined,
+    `${PROCESSORS} \\d+MiB 30 ${SERVER_SLACK}`,
+  ],
+  ['the limits that the operator has set', '77', `77 77 77 ${SERVER_SLACK}`],
+  ['no timer slack if the operator gives it one processor', '1', `1 1 1 ${OWN_SLACK}`],
 ])('nats-server gets %s', async (_, given, expected) => {
   const directory = directoryWith();
   const natsServer = join(directory, 'mock');
   writeFileSync(natsServer, MOCK_SERVER, { mode: 0o755 });
   vi.stubEnv('GOMAXPROCS', given);
   vi.stubEnv('GOMEMLIMIT', given);
+  vi.stubEnv('GOGC', given);
   onTestFinished(() => void vi.unstubAllEnvs());
 
   await start(directory, natsServer);
@@ -56,6 +68,7 @@ test.each([
   await expect
     .poll(() => existsSync(report) && readFileSync(report, 'utf8'))
     .toMatch(new RegExp(`^${expected}\n`));
+  expect(ownSlack()).toBe(OWN_SLACK);
 });
 
 test.skipIf(NATS_SERVER === undefined)(

@@ -4,21 +4,15 @@
  * It is started again when it ends by itself, on the same port, so that connections find it again. It writes its log to a
  * file: when the broker is killed, it goes on, and so does the majority that it belongs to.
  */
-import { spawn, type ChildProcess } from 'node:child_process';
+import type { ChildProcess } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Runtime } from '@grevy/protocol';
-import { usableCores } from '@grevy/runtime';
 import { ClusterError } from '../cluster-error.js';
 import type { MemberSettings } from '../cluster-settings.js';
-import {
-  NATS_SERVER_CORE_SHARE,
-  NATS_SERVER_MEMORY_MIB,
-  RESTART_PAUSES_MS,
-  STOP_TIMEOUT_MS,
-} from '../limits.js';
+import { RESTART_PAUSES_MS, STOP_TIMEOUT_MS } from '../limits.js';
 import type { RoutePasswords } from '../secret/route-passwords.js';
 import { stopOrphan } from './orphaned-server.js';
 import { reservePort, type ReservedPort } from './reserved-port.js';
@@ -29,6 +23,7 @@ import {
   type ClientAccess,
   type ServerRole,
 } from './server-configuration.js';
+import { spawnServer } from './server-process.js';
 import { findServerProgram } from './server-program.js';
 
 const CONFIGURATION = 'server.conf';
@@ -250,17 +245,7 @@ export class NatsServer {
 
   #spawn(): void {
     const file = this.hasRole ? CONFIGURATION : CONFIGURATION_WITHOUT_STREAMS;
-    const { base, perPartition } = NATS_SERVER_MEMORY_MIB;
-    // The server has its own process group, so that Ctrl+C reaches only the broker, which then stops the server.
-    const child = spawn(this.#program, ['-c', join(this.#directory, file)], {
-      env: {
-        GOMAXPROCS: String(Math.ceil(usableCores() * NATS_SERVER_CORE_SHARE)),
-        GOMEMLIMIT: `${base + perPartition * (this.#role?.tags.length ?? 0)}MiB`,
-        ...process.env,
-      },
-      stdio: 'ignore',
-      detached: true,
-    });
+    const child = spawnServer(this.#program, join(this.#directory, file), this.#role?.tags.length ?? 0);
     this.#child = child;
     child.once('error', () => this.#respawn(child));
     child.once('exit', () => this.#respawn(child));
