@@ -29,8 +29,7 @@ function report() {
   print(`heap of thread ${threadId}: ${process.memoryUsage().heapUsed - codeBytes} in ${script}\n`);
 }
 
-// The writer of checkpoints blocks while it waits, so it cannot report.
-if (!script.startsWith('checkpoint-worker')) print(`thread ${threadId} began\n`);
+print(`thread ${threadId} began\n`);
 process.on('worker', (worker) => {
   const id = worker.threadId;
   worker.on('exit', () => print(`thread ${id} ended\n`));

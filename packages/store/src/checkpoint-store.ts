@@ -40,7 +40,7 @@ import {
 } from './limits.js';
 import { replaceDataFile } from './rewrite.js';
 import { scanTable } from './table-scan.js';
-import { WriterThread } from './writer-thread.js';
+import { WRITER_THREADS } from './writer-thread.js';
 
 export interface CheckpointStoreOptions {
   /** Address space to reserve, in bytes. */
@@ -59,7 +59,6 @@ export class CheckpointStore implements Checkpoints {
   #file: number | undefined;
   /** Only a rewrite shrinks the data file, so a file below this size has been truncated. */
   #leastBytes: number;
-  #thread: WriterThread | undefined;
   #writer: CheckpointWriter | undefined;
   /** Bytes read since the last checkpoint began. */
   #recentBytes = 0;
@@ -206,13 +205,13 @@ export class CheckpointStore implements Checkpoints {
     this.#rewrite?.cancelled.abort(new CheckpointWriteError('A checkpoint has interrupted the rewrite'));
     this.#isRewritten = false;
     this.#writer = new CheckpointWriter(
-      this.#runningThread(),
-      (isCommitted) => {
+      WRITER_THREADS.threadFor(this),
+      (end) => {
         this.#writer = undefined;
-        if (isCommitted) this.#showNewest();
-        else if (this.#thread?.isAlive === false) this.#reopen();
+        if (end === 'committed') this.#showNewest();
+        else if (end === 'failed') this.#reopen();
       },
-      dropsIndexes,
+      { directory: this.directory, mapSizeBytes: this.#mapSizeBytes, dropsIndexes },
       this.#syncFileName,
     );
     return this.#writer;
@@ -220,12 +219,7 @@ export class CheckpointStore implements Checkpoints {
 
   /** Starts the writer thread ahead of the first checkpoint. The start takes about 100 ms of CPU time. */
   startWriterThread(): void {
-    this.#runningThread();
-  }
-
-  #runningThread(): WriterThread {
-    if (this.#thread?.isAlive !== true) this.#thread = new WriterThread(this.directory, this.#mapSizeBytes);
-    return this.#thread;
+    WRITER_THREADS.threadFor(this);
   }
 
   verifyIfSmall(): void {
@@ -298,10 +292,6 @@ export class CheckpointStore implements Checkpoints {
     cancelled: AbortSignal,
   ): Promise<void> {
     const { directory } = this;
-    // The writer thread is closed now, so that the partition need not block on it when the file is replaced.
-    const thread = this.#thread;
-    this.#thread = undefined;
-    await thread?.close();
     const scratch = `${directory}.rewriting`;
     const removeScratch = () => rm(scratch, { recursive: true, force: true, maxRetries: 3 });
     await removeScratch();
@@ -349,7 +339,7 @@ export class CheckpointStore implements Checkpoints {
     this.#rewrite?.cancelled.abort();
     await this.#writer?.abort();
     await this.#rewrite?.done.catch(() => undefined);
-    await this.#thread?.close();
+    await WRITER_THREADS.release(this);
     this.#releasePins();
     await this.#environment.close();
     if (this.#file !== undefined) closeSync(this.#file);
@@ -368,7 +358,7 @@ export class CheckpointStore implements Checkpoints {
   }
 
   #reopen(whileClosed?: () => void): void {
-    this.#thread?.waitUntilClosed();
+    this.#writer?.waitUntilClosed();
     this.#releasePins();
     // This thread has no pending writes, so the environment closes synchronously.
     void this.#environment.close();
@@ -389,11 +379,9 @@ export class CheckpointStore implements Checkpoints {
     if (this.#mappedBytes > MAX_MAPPED_BYTES && this.#runningBackups + this.#pins.size === 0) this.#mapAnew();
   }
 
-  /** Releases the mapped pages. This thread and the writer thread share the memory map, so both have to close it. */
+  /** Releases the mapped pages. The writer thread shares the memory map, and has closed it with its checkpoint. */
   #mapAnew(): void {
-    void this.#thread?.close();
     this.#reopen();
-    this.#thread = undefined;
     this.#mappedBytes = 0;
   }
 

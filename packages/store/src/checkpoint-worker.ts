@@ -1,110 +1,79 @@
 /**
- * The writing thread of a store. It owns the write transaction, so that neither writing nor the wait for the
- * disk stops the thread that processes commands.
+ * The writer thread of the stores. It owns their write transactions, so that neither writing nor the wait for the disk stops the
+ * thread that processes commands.
  *
- * A transaction of LMDB is one synchronous call here: the thread takes requests inside it, and sleeps while
- * there are none.
+ * Invariants:
+ *  1. Requests are served in the order of their arrival, so the checkpoints of several stores take turns.
+ *  2. An environment is open here only during a checkpoint, so a store can reopen or replace its file without this thread.
+ *  3. An error ends only the checkpoint in which it occurs.
  */
 
 import { ABORT } from 'lmdb';
-import { parentPort, receiveMessageOnPort, workerData, type MessagePort } from 'node:worker_threads';
+import { parentPort, type MessagePort } from 'node:worker_threads';
 import { messageOf } from '@grevy/protocol/message-of';
 import { readHeader } from './checkpoint-header.js';
 import { openEnvironment, type Environment } from './environment.js';
 import { seedFreeList } from './free-list.js';
 import { WriteTransaction } from './write-transaction.js';
-import type { WriterReply, WriterRequest, WriterSetup } from './writer-protocol.js';
+import type { BeginRequest, ToWriterThread, WriterReply, WriterRequest } from './writer-protocol.js';
 
 class CheckpointWorker {
-  readonly #port: MessagePort;
-  readonly #directory: string;
-  readonly #sent: Int32Array;
-  readonly #closed: Int32Array;
-  readonly #environment: Environment;
-  #taken = 0;
-  #isSeeded = false;
+  /** The open transactions by the IDs of their checkpoints. Each takes its next request. */
+  readonly #open = new Map<number, (request: WriterRequest) => void>();
 
-  constructor(port: MessagePort, setup: WriterSetup) {
-    this.#port = port;
-    this.#directory = setup.directory;
-    this.#sent = setup.sent;
-    this.#closed = setup.closed;
-    this.#environment = openEnvironment(setup.directory, setup.mapSizeBytes);
+  constructor(private readonly port: MessagePort) {}
+
+  receive(message: ToWriterThread): void {
+    if (message === 'exit') return this.port.close();
+    const { checkpointId, request } = message;
+    if (request.type === 'begin') void this.#serve(checkpointId, request);
+    else this.#open.get(checkpointId)?.(request);
   }
 
-  /** Serves until it is told to close, or a checkpoint fails. */
-  async run(): Promise<void> {
-    let last: WriterReply | undefined;
-    for (let request = this.#next(); request.type !== 'close'; request = this.#next()) {
-      if (request.type !== 'begin') continue;
-      const reply = this.#serveCheckpoint(request.dropsIndexes);
-      if (reply.type === 'failed') {
-        last = reply;
-        break;
-      }
-      this.#reply(reply);
-    }
-    await this.#environment.close();
-    Atomics.store(this.#closed, 0, 1);
-    Atomics.notify(this.#closed, 0);
-    if (last !== undefined) this.#reply(last);
-    this.#port.close();
-  }
-
-  #serveCheckpoint(dropsIndexes: boolean): WriterReply {
-    let reply: WriterReply = { type: 'aborted' };
+  async #serve(checkpointId: number, begin: BeginRequest): Promise<void> {
+    let environment: Environment | undefined;
+    let reply: WriterReply;
     try {
-      if (!this.#isSeeded) seedFreeList(this.#environment);
-      this.#isSeeded = true;
-      this.#environment.transactionSync(() => {
-        if (this.#writeCheckpoint(dropsIndexes)) {
-          reply = { type: 'committed' };
-          return undefined;
-        }
-        return ABORT;
-      });
+      const opened = (environment = openEnvironment(begin.directory, begin.mapSizeBytes));
+      seedFreeList(opened);
+      // The transaction stays open until the promise is settled.
+      const result = await opened.transactionSync(() => this.#write(checkpointId, opened, begin));
+      reply = { type: result === ABORT ? 'aborted' : 'committed' };
     } catch (error) {
       reply = { type: 'failed', detail: messageOf(error) };
     }
-    return reply;
+    this.#open.delete(checkpointId);
+    await environment?.close();
+    Atomics.store(begin.closed, 0, 1);
+    Atomics.notify(begin.closed, 0);
+    this.port.postMessage({ checkpointId, reply });
   }
 
-  /** Returns whether the checkpoint is to be committed. */
-  #writeCheckpoint(dropsIndexes: boolean): boolean {
-    const previous = readHeader(this.#environment, this.#directory);
-    const transaction = new WriteTransaction(this.#environment, previous);
-    if (dropsIndexes) transaction.dropIndexes();
-    for (;;) {
-      const request = this.#next();
-      if (request.type === 'write') {
-        transaction.write(request.table, request.changes);
-        this.#reply({ type: 'written', byteCount: request.changes.byteLength });
-      } else if (request.type === 'commit') {
-        transaction.finish(request.position, request.metadata);
-        return true;
-      } else {
-        return false;
-      }
-    }
-  }
-
-  #next(): WriterRequest {
-    for (;;) {
-      const received: { message: WriterRequest } | undefined = receiveMessageOnPort(this.#port);
-      if (received !== undefined) {
-        this.#taken = (this.#taken + 1) | 0;
-        return received.message;
-      }
-      Atomics.wait(this.#sent, 0, this.#taken);
-    }
-  }
-
-  #reply(reply: WriterReply): void {
-    this.#port.postMessage(reply);
+  /** Resolves to `ABORT` unless the checkpoint is to be committed. */
+  #write(checkpointId: number, environment: Environment, begin: BeginRequest): Promise<unknown> {
+    const transaction = new WriteTransaction(environment, readHeader(environment, begin.directory));
+    if (begin.dropsIndexes) transaction.dropIndexes();
+    return new Promise((resolve, reject: (error: unknown) => void) => {
+      this.#open.set(checkpointId, (request) => {
+        try {
+          if (request.type === 'write') {
+            transaction.write(request.table, request.changes);
+            const reply: WriterReply = { type: 'written', byteCount: request.changes.byteLength };
+            this.port.postMessage({ checkpointId, reply });
+          } else if (request.type === 'commit') {
+            resolve(transaction.finish(request.position, request.metadata));
+          } else {
+            resolve(ABORT);
+          }
+        } catch (error) {
+          reject(error);
+        }
+      });
+    });
   }
 }
 
 if (parentPort !== null) {
-  const setup = workerData as WriterSetup;
-  await new CheckpointWorker(parentPort, setup).run();
+  const worker = new CheckpointWorker(parentPort);
+  parentPort.on('message', (message: ToWriterThread) => worker.receive(message));
 }

@@ -11,8 +11,8 @@ import { messageOf } from '@grevy/protocol/message-of';
 import { packChanges, type EntityChange } from './change-batch.js';
 import { CheckpointWriteError } from './checkpoint-error.js';
 import type { NextCheckpoint } from './checkpoints.js';
-import { MAX_UNWRITTEN_BYTES } from './limits.js';
-import type { WriterReply } from './writer-protocol.js';
+import { LARGE_CHECKPOINT_BYTES, MAX_CLOSE_MS, MAX_UNWRITTEN_BYTES } from './limits.js';
+import type { BeginRequest, WriterReply, WriterRequest } from './writer-protocol.js';
 import type { WriterListener, WriterThread } from './writer-thread.js';
 
 interface Waiter {
@@ -20,31 +20,38 @@ interface Waiter {
   reject(error: CheckpointWriteError): void;
 }
 
+type CheckpointEnd = Exclude<WriterReply['type'], 'written'>;
+
 /** Called once when the checkpoint has been committed or aborted, or has failed. */
-export type WriterEnd = (isCommitted: boolean) => void;
+export type WriterEnd = (end: CheckpointEnd) => void;
 
 export class CheckpointWriter implements NextCheckpoint, WriterListener {
-  readonly #thread: WriterThread;
+  readonly #send: (request: WriterRequest) => void;
+  readonly #closed = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
   readonly #ended: WriterEnd;
   #state: 'open' | 'ending' | 'ended' = 'open';
   #failure: CheckpointWriteError | undefined;
   #isCommitRequested = false;
+  #sentBytes = 0;
   #unwrittenBytes = 0;
   #waiting: Waiter[] = [];
   #ending: Waiter | undefined;
+  #lastReply: Promise<void> | undefined;
 
   /** @param syncFileName syncs the directory; it is given while a power cut could still undo the rename of a rewritten file */
   constructor(
     thread: WriterThread,
     ended: WriterEnd,
-    dropsIndexes: boolean,
+    begin: Omit<BeginRequest, 'type' | 'closed'>,
     private readonly syncFileName?: () => Promise<void>,
   ) {
-    this.#thread = thread;
     this.#ended = ended;
-    thread.listener = this;
-    thread.hold(true);
-    thread.send({ type: 'begin', dropsIndexes });
+    this.#send = thread.add(this);
+    this.#send({ type: 'begin', ...begin, closed: this.#closed });
+  }
+
+  get isLarge(): boolean {
+    return this.#sentBytes > LARGE_CHECKPOINT_BYTES;
   }
 
   /**
@@ -55,8 +62,9 @@ export class CheckpointWriter implements NextCheckpoint, WriterListener {
   async write(table: string, changes: readonly EntityChange[]): Promise<void> {
     this.#requireOpen();
     const packed = packChanges(changes);
+    this.#sentBytes += packed.byteLength;
     this.#unwrittenBytes += packed.byteLength;
-    this.#thread.send({ type: 'write', table, changes: packed });
+    this.#send({ type: 'write', table, changes: packed });
     if (this.#unwrittenBytes <= MAX_UNWRITTEN_BYTES) return;
     await new Promise<void>((resolve, reject) => this.#waiting.push({ resolve, reject }));
   }
@@ -68,18 +76,20 @@ export class CheckpointWriter implements NextCheckpoint, WriterListener {
   async commit(position: number, metadata: Uint8Array): Promise<void> {
     if (this.syncFileName !== undefined) await this.syncFileName();
     this.#requireOpen();
-    this.#state = 'ending';
     this.#isCommitRequested = true;
-    this.#thread.send({ type: 'commit', position, metadata });
-    await new Promise<void>((resolve, reject) => (this.#ending = { resolve, reject }));
+    await this.#endWith({ type: 'commit', position, metadata });
   }
 
-  /** Discards the changes. Does nothing when the checkpoint has failed. */
+  /** Discards the changes. A commit that is under way is awaited instead. */
   async abort(): Promise<void> {
-    if (this.#state !== 'open') return;
-    this.#state = 'ending';
-    this.#thread.send({ type: 'abort' });
-    await new Promise<void>((resolve) => (this.#ending = { resolve, reject: () => resolve() }));
+    await (this.#state === 'open' ? this.#endWith({ type: 'abort' }) : this.#lastReply)?.catch(
+      () => undefined,
+    );
+  }
+
+  /** Blocks until the writer thread has closed the environment, which it does right after an abort or a failure. */
+  waitUntilClosed(): void {
+    Atomics.wait(this.#closed, 0, 0, MAX_CLOSE_MS);
   }
 
   replied(reply: WriterReply): void {
@@ -89,21 +99,20 @@ export class CheckpointWriter implements NextCheckpoint, WriterListener {
         if (this.#unwrittenBytes <= MAX_UNWRITTEN_BYTES) this.#resume();
         break;
       case 'committed':
-        this.#end(true);
-        break;
       case 'aborted':
-        this.#end(false);
+        this.#end(reply.type);
         break;
       case 'failed':
-        this.died(new CheckpointWriteError(`The checkpoint could not be written: ${reply.detail}`));
+        this.#failure = new CheckpointWriteError(`The checkpoint could not be written: ${reply.detail}`);
+        this.#end(reply.type);
         break;
     }
   }
 
-  died(error: CheckpointWriteError): void {
-    if (this.#state === 'ended') return;
-    this.#failure = error;
-    this.#end(false);
+  #endWith(request: WriterRequest): Promise<void> {
+    this.#state = 'ending';
+    this.#send(request);
+    return (this.#lastReply = new Promise((resolve, reject) => (this.#ending = { resolve, reject })));
   }
 
   #requireOpen(): void {
@@ -122,12 +131,10 @@ export class CheckpointWriter implements NextCheckpoint, WriterListener {
     }
   }
 
-  #end(isCommitted: boolean): void {
+  #end(end: CheckpointEnd): void {
     this.#state = 'ended';
-    this.#thread.listener = undefined;
-    this.#thread.hold(false);
     try {
-      this.#ended(isCommitted);
+      this.#ended(end);
     } catch (error) {
       const detail = messageOf(error);
       this.#failure ??= new CheckpointWriteError(`The new checkpoint cannot be used: ${detail}`, {

@@ -1,4 +1,4 @@
-/** Checkpoints of the engine's tables: in LMDB, written by a thread of their own, or in memory. */
+/** Checkpoints of the engine's tables: in LMDB, written by a thread that the stores share, or in memory. */
 export type { EntityChange } from './change-batch.js';
 export {
   CheckpointCorruptionError,

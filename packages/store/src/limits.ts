@@ -14,6 +14,9 @@ export const MAX_UNWRITTEN_BYTES = 4 * 1024 * 1024;
  */
 export const DEFAULT_MAP_SIZE_BYTES = 64 * 1024 * 1024 * 1024;
 
+/** A checkpoint that has sent more bytes takes long to commit, so checkpoints that begin meanwhile use another thread. */
+export const LARGE_CHECKPOINT_BYTES = 8 * 1024 * 1024;
+
 /** How long a read waits for a failed writing thread to close its files, in ms. */
 export const MAX_CLOSE_MS = 5_000;
 

@@ -1,27 +1,31 @@
-/** What the store and its writing thread say to each other. */
+/** The messages between the stores and their writer thread. */
 
-/** What the writing thread is started with. */
-export interface WriterSetup {
+export interface BeginRequest {
+  readonly type: 'begin';
   readonly directory: string;
   readonly mapSizeBytes: number;
-  /** Counts the messages sent; the thread sleeps on it, since it cannot wait for events inside a transaction. */
-  readonly sent: Int32Array;
-  /** 1 as soon as the thread has closed its environment; the store may have to wait for it without events. */
+  readonly dropsIndexes: boolean;
+  /** Becomes 1 when the thread has closed the environment. A read may have to wait for that without events. */
   readonly closed: Int32Array;
 }
 
-/** To the writing thread. A checkpoint is `begin`, any number of `write`, then `commit` or `abort`. */
+/** A checkpoint is `begin`, any number of `write`, and then `commit` or `abort`. */
 export type WriterRequest =
-  | { readonly type: 'begin'; readonly dropsIndexes: boolean }
+  | BeginRequest
   | { readonly type: 'write'; readonly table: string; readonly changes: ArrayBuffer }
   | { readonly type: 'commit'; readonly position: number; readonly metadata: Uint8Array }
-  | { readonly type: 'abort' }
-  | { readonly type: 'close' };
+  | { readonly type: 'abort' };
 
-/** From the writing thread. */
+/** Every reply but `written` ends the checkpoint, and is sent after the thread has closed the environment. */
 export type WriterReply =
   | { readonly type: 'written'; readonly byteCount: number }
   | { readonly type: 'committed' }
-  /** The thread has ended: LMDB takes nothing more until everybody has closed the environment. */
   | { readonly type: 'failed'; readonly detail: string }
   | { readonly type: 'aborted' };
+
+export type ToWriterThread = { readonly checkpointId: number; readonly request: WriterRequest } | 'exit';
+
+export interface FromWriterThread {
+  readonly checkpointId: number;
+  readonly reply: WriterReply;
+}

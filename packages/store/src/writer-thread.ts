@@ -1,45 +1,43 @@
-/** The store's end of its writing thread. */
+/** The stores' end of a writer thread, and the choice of the thread that writes a checkpoint (ADR 4). */
 
 import { Worker } from 'node:worker_threads';
-import { CheckpointWriteError } from './checkpoint-error.js';
-import { MAX_CLOSE_MS } from './limits.js';
-import type { WriterReply, WriterRequest, WriterSetup } from './writer-protocol.js';
+import type { FromWriterThread, ToWriterThread, WriterReply, WriterRequest } from './writer-protocol.js';
 
-/** Hears what the thread replies, and that it ended before it was told to. */
+/** A checkpoint that a thread is writing. */
 export interface WriterListener {
+  readonly isLarge: boolean;
   replied(reply: WriterReply): void;
-  died(error: CheckpointWriteError): void;
+  abort(): Promise<void>;
+  waitUntilClosed(): void;
 }
 
 /** The thread copies and checks bytes; it needs little heap of its own. */
 const THREAD_LIMITS = { maxYoungGenerationSizeMb: 8 };
 
-function sharedCounter(): Int32Array {
-  return new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
-}
-
 export class WriterThread {
-  readonly #worker: Worker;
-  readonly #sent = sharedCounter();
-  readonly #closed = sharedCounter();
-  readonly #ended: Promise<void>;
-  listener: WriterListener | undefined;
+  readonly #worker = new Worker(new URL('./checkpoint-worker.js', import.meta.url), {
+    name: 'checkpoint-writer',
+    resourceLimits: THREAD_LIMITS,
+  });
+  readonly #checkpoints = new Map<number, WriterListener>();
+  readonly #exited: Promise<void>;
+  #lastCheckpointId = 0;
 
-  constructor(directory: string, mapSizeBytes: number) {
-    const setup: WriterSetup = { directory, mapSizeBytes, sent: this.#sent, closed: this.#closed };
-    this.#worker = new Worker(new URL('./checkpoint-worker.js', import.meta.url), {
-      name: 'checkpoint-writer',
-      workerData: setup,
-      resourceLimits: THREAD_LIMITS,
-    });
-    this.#worker.on('message', (reply: WriterReply) => {
-      if (reply.type === 'failed') this.isAlive = false;
-      this.listener?.replied(reply);
-    });
-    this.#worker.on('error', (error) => this.#died(error.message));
-    this.#ended = new Promise((resolve) => {
+  constructor(private readonly events: { idle(): void; exited(): void }) {
+    let detail = 'the thread ended';
+    // A thread that is stopped within a transaction deadlocks in lmdb 3.5, and the process would wait for it for ever.
+    const beforeProcessExits = (): void => {
+      for (const checkpoint of this.#checkpoints.values()) void checkpoint.abort();
+      for (const checkpoint of this.#checkpoints.values()) checkpoint.waitUntilClosed();
+    };
+    process.on('exit', beforeProcessExits);
+    this.#worker.on('message', (message: FromWriterThread) => this.#replied(message));
+    this.#worker.on('error', (error) => (detail = error.message));
+    this.#exited = new Promise((resolve) => {
       this.#worker.on('exit', () => {
-        this.#died('the thread ended');
+        process.off('exit', beforeProcessExits);
+        events.exited();
+        for (const checkpoint of this.#checkpoints.values()) checkpoint.replied({ type: 'failed', detail });
         resolve();
       });
     });
@@ -47,36 +45,68 @@ export class WriterThread {
     this.#worker.unref();
   }
 
-  /** Whether the thread still takes requests. */
-  isAlive = true;
+  get hasLargeCheckpoint(): boolean {
+    return [...this.#checkpoints.values()].some(({ isLarge }) => isLarge);
+  }
 
-  send(request: WriterRequest): void {
+  /** Returns the function that sends the checkpoint's requests. The thread keeps the process alive until the last reply. */
+  add(checkpoint: WriterListener): (request: WriterRequest) => void {
+    const checkpointId = (this.#lastCheckpointId += 1);
+    this.#checkpoints.set(checkpointId, checkpoint);
+    this.#worker.ref();
     // The changes are copied, not transferred: the first buffer that a thread gives away makes V8 discard all compiled code
     // that uses typed arrays, which costs a busy server half a second.
-    this.#worker.postMessage(request);
-    Atomics.add(this.#sent, 0, 1);
-    Atomics.notify(this.#sent, 0);
+    return (request) => this.#worker.postMessage({ checkpointId, request } satisfies ToWriterThread);
   }
 
-  /** Stops this thread until a failed one has closed its environment, which takes it no time worth naming. */
-  waitUntilClosed(): void {
-    Atomics.wait(this.#closed, 0, 0, MAX_CLOSE_MS);
+  /** Must be called only while the thread has no checkpoint. */
+  exit(): Promise<void> {
+    this.#worker.ref();
+    this.#worker.postMessage('exit' satisfies ToWriterThread);
+    return this.#exited;
   }
 
-  /** Keeps the process alive while something is awaited. */
-  hold(isAwaited: boolean): void {
-    if (isAwaited) this.#worker.ref();
-    else this.#worker.unref();
-  }
-
-  async close(): Promise<void> {
-    this.hold(true);
-    if (this.isAlive) this.send({ type: 'close' });
-    await this.#ended;
-  }
-
-  #died(detail: string): void {
-    this.isAlive = false;
-    this.listener?.died(new CheckpointWriteError(`The checkpoint could not be written: ${detail}`));
+  #replied({ checkpointId, reply }: FromWriterThread): void {
+    const checkpoint = this.#checkpoints.get(checkpointId);
+    if (reply.type !== 'written') this.#checkpoints.delete(checkpointId);
+    checkpoint?.replied(reply);
+    if (this.#checkpoints.size > 0) return;
+    this.#worker.unref();
+    this.events.idle();
   }
 }
+
+/**
+ * The stores share one thread. A commit blocks that thread until the disk has synced, so a checkpoint that would begin behind a
+ * large one gets a further thread. An idle thread exits if another one is free for small checkpoints.
+ */
+class WriterThreads {
+  readonly #threads = new Set<WriterThread>();
+  readonly #stores = new Set<object>();
+
+  /** The thread for the store's next checkpoint. It is started if necessary, also after a crash. */
+  threadFor(store: object): WriterThread {
+    this.#stores.add(store);
+    for (const thread of this.#threads) if (!thread.hasLargeCheckpoint) return thread;
+    const thread: WriterThread = new WriterThread({
+      idle: () => {
+        if (![...this.#threads].some((other) => other !== thread && !other.hasLargeCheckpoint)) return;
+        this.#threads.delete(thread);
+        void thread.exit();
+      },
+      exited: () => this.#threads.delete(thread),
+    });
+    this.#threads.add(thread);
+    return thread;
+  }
+
+  /** Called by a store that has closed and has no checkpoint. The threads exit with the last store. */
+  async release(store: object): Promise<void> {
+    if (!this.#stores.delete(store) || this.#stores.size > 0) return;
+    const exits = [...this.#threads].map((thread) => thread.exit());
+    this.#threads.clear();
+    await Promise.all(exits);
+  }
+}
+
+export const WRITER_THREADS = new WriterThreads();
