@@ -110,7 +110,10 @@ function row(path: string, setting: AnySetting): string {
     (each) => each.path === path && !SECTIONS.some(([newer]) => each.name.startsWith(`${newer}.`)),
   );
   const others = [
-    ...(isTree || setting.alias === undefined ? [] : [setting.alias]),
+    // `grevy gateway` passes this alias by itself, and no command takes it as a flag.
+    ...(isTree || setting.alias === undefined || setting.alias === '--standalone-gateway'
+      ? []
+      : [setting.alias]),
     ...unified.map((each) => each.name),
   ];
   const also = others.length === 0 ? '' : ` Also \`${others.join('` or `')}\`.`;
