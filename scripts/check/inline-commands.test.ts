@@ -15,6 +15,7 @@ const FOREIGN_FLAGS: Readonly<Record<string, readonly string[]>> = {
 
 const program = buildProgram(false);
 const withAllBelow = (command: Command): Command[] => [command, ...command.commands.flatMap(withAllBelow)];
+const COMMANDS = withAllBelow(program);
 const subcommand = (command: Command, name?: string) => command.commands.find((each) => each.name() === name);
 const flagsIn = (text: string): string[] => text.match(/(?<![\w-])--[a-z][\w-]*/g) ?? [];
 const has = (command: Command, flag: string) =>
@@ -73,10 +74,10 @@ it.each(USER_PAGES)('%s names only commands and flags that exist', (page) => {
     .flatMap((line) => mistakesIn(line).map((mistake) => `grevy ${line}: ${mistake}`));
   const ofFlags = prose.split('\n').flatMap((paragraph) => {
     // A flag belongs to the command that its row of a table is about, or else to any command.
-    const owners = /^\| `grevy /.test(paragraph) ? commandsIn(paragraph) : withAllBelow(program);
+    const owners = /^\| `grevy /.test(paragraph) ? commandsIn(paragraph) : COMMANDS;
     return [...paragraph.matchAll(/`([^`]+)`/g)].flatMap(([, span]) => {
       const [first = ''] = span.split(' ');
-      const named = withAllBelow(program).filter((each) => each !== program && each.name() === first);
+      const named = COMMANDS.filter((each) => each !== program && each.name() === first);
       const candidates = first.startsWith('--') ? owners : named.flatMap(withAllBelow);
       return (candidates.length === 0 ? [] : flagsIn(span))
         .filter((flag) => !candidates.some((each) => has(each, flag)) && !FOREIGN_FLAGS[page]?.includes(flag))
@@ -97,7 +98,7 @@ it('finds only commands and flags that exist in the advice of messages', () => {
         flagsIn,
       );
       const unknown = flags.filter(
-        (flag) => !flag.includes('VALUE') && !withAllBelow(program).some((each) => has(each, flag)),
+        (flag) => !flag.includes('VALUE') && !COMMANDS.some((each) => has(each, flag)),
       );
       return [...advised, ...unknown].map((mistake) => `${file}: ${mistake}`);
     });

@@ -1,5 +1,6 @@
 /** An erasure in words, for the API, the command line and the monitor. */
 import type { ErasurePreview, SkippedInstance } from './grevy/erasure.js';
+import { formatUnknownKind } from './unknown-kind.js';
 
 type Counted = (count: number, noun: string) => string;
 
@@ -39,5 +40,7 @@ export function formatSkipped({
       return `Instance ${key} was called by another. Erase its root instance ${rootProcessInstanceKey}.`;
     case 'FORBIDDEN':
       return `You lack the permission DELETE_PROCESS_INSTANCE on a process in the case of instance ${key}.`;
+    default:
+      return `The case of instance ${key} cannot be erased: ${formatUnknownKind(reason)}.`;
   }
 }

@@ -1,6 +1,7 @@
 /** The events of an instance for the monitor and the command line: how their pages are read, and their words. */
 import type { Actor } from './grevy/actor.js';
 import type { EventOmission, EventScope, InstanceEvent, InstanceEvents } from './grevy/instance-events.js';
+import { entryOf, formatUnknownKind } from './unknown-kind.js';
 
 export interface WantedEvents {
   readonly limit: number;
@@ -25,7 +26,7 @@ export function withEarlierEvents(known: InstanceEvents, earlier: InstanceEvents
   return { ...earlier, items: [...earlier.items, ...known.items] };
 }
 
-export const OMISSION_WORDS: Readonly<Record<EventOmission, string>> = {
+const OMISSION_WORDS: Readonly<Record<EventOmission, string>> = {
   BEFORE_HISTORY:
     'This instance was imported, or began before the history that is kept. Earlier events and their people may be missing.',
   GAP: 'The history has a gap during this instance, so events may be missing.',
@@ -34,6 +35,10 @@ export const OMISSION_WORDS: Readonly<Record<EventOmission, string>> = {
   TOO_MANY_CALLS: 'There are too many called instances to list the events of all. Open one to see its own.',
   PARTITION_UNAVAILABLE: 'A partition does not respond, so senders and missed messages may be left out.',
 };
+
+export function formatOmission(omission: EventOmission): string {
+  return entryOf(OMISSION_WORDS, omission, (name) => `Some events may be missing: ${name}.`);
+}
 
 /** A sentence in three parts, so that a page can make a link of its subject. */
 export type EventSentence = readonly [before: string, subject: string, after: string];
@@ -141,6 +146,8 @@ export function sentenceOf(event: InstanceEvent, names = IDS): EventSentence {
       return [`${who ?? 'Somebody'} began to cancel `, process, batch];
     case 'CHANGED':
       return done('changed', name);
+    default:
+      return ['', name, `: ${formatUnknownKind(event.kind)}`];
   }
 }
 

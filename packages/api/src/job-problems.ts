@@ -3,7 +3,7 @@ import type { JobTypeStatus } from './grevy/jobs.js';
 import type { ListedProblem } from './grevy/problems.js';
 import type { WaitState } from './grevy/wait-states.js';
 import { isOutOfRetries } from './plain-words.js';
-import { PROBLEM_WORDS } from './problem-words.js';
+import { problemWordsOf } from './problem-words.js';
 import type { Job } from './resources/jobs.js';
 import type { ProcessOfJob } from './worker-presence.js';
 
@@ -60,7 +60,7 @@ export function formatProblemCounts(problems: readonly JobTypeProblem[]): string
   for (const { kind, count } of problems) counts.set(kind, (counts.get(kind) ?? 0) + count);
   return Array.from(
     counts,
-    ([kind, count]) => `${count.toLocaleString('en')} ${PROBLEM_WORDS[kind].counted[count === 1 ? 0 : 1]}`,
+    ([kind, count]) => `${count.toLocaleString('en')} ${problemWordsOf(kind).counted[count === 1 ? 0 : 1]}`,
   ).join(', ');
 }
 

@@ -8,6 +8,7 @@ import type {
 } from './grevy/migration.js';
 import { withPermissionAdvice } from './identity/permission-advice.js';
 import { shellWord } from './shell-word.js';
+import { formatUnknownKind, labelOf } from './unknown-kind.js';
 
 const PROPERTY_NAMES: Readonly<Record<KeptProperty['property'], string>> = {
   MESSAGE_NAME: 'message',
@@ -44,7 +45,7 @@ const PROPERTY_NAMES: Readonly<Record<KeptProperty['property'], string>> = {
 export const WITHHELD_TEXT = '…';
 
 export function formatKeptProperty({ elementId, property, name, kept, target }: KeptProperty): string {
-  const noun = PROPERTY_NAMES[property];
+  const noun = labelOf(PROPERTY_NAMES, property);
   const subject = name === '' ? noun : property === 'LISTENERS' ? `${name} ${noun}` : `${noun} '${name}'`;
   const wanted =
     target === '' ? 'none' : target === WITHHELD_TEXT ? (kept === '' ? 'one' : 'another') : `'${target}'`;
@@ -181,6 +182,8 @@ export function formatTokenConflict({ kind, elementId, otherElementId, repeatedI
       return `'${elementId}' has not run yet, and would be skipped, because the target has it earlier.`;
     case 'TOO_LARGE':
       return `Not everything was checked, because '${elementId}' has too many parallel branches, loops or findings.`;
+    default:
+      return `There is a conflict at '${elementId}': ${formatUnknownKind(kind)}.`;
   }
 }
 

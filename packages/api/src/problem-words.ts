@@ -3,6 +3,7 @@ import { summaryOf } from './error-messages.js';
 import type { ListedProblem, ProblemKind, ProblemList } from './grevy/problems.js';
 import { incidentInPlainWords } from './plain-words.js';
 import { formatUnserved } from './worker-presence.js';
+import { entryOf } from './unknown-kind.js';
 
 interface KindWords {
   readonly title: string;
@@ -98,6 +99,14 @@ export const PROBLEM_WORDS: Readonly<Record<ProblemKind, KindWords>> = {
     describe: ({ errorMessage = '' }) => errorMessage,
   },
 };
+
+export function problemWordsOf(kind: ProblemKind): KindWords {
+  return entryOf(PROBLEM_WORDS, kind, (name) => ({
+    title: `Other problems: ${name}`,
+    counted: [`problem (${name})`, `problems (${name})`],
+    describe: ({ errorMessage = `The server reports a problem of the kind ‘${name}’.` }) => errorMessage,
+  }));
+}
 
 /** The problems of these kinds have no start time, count or instances. */
 export function isOutage(kind: ProblemKind): boolean {

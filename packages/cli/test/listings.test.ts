@@ -189,7 +189,7 @@ describe('problems', () => {
       [
         containing('COUNT|TENANT'),
         `unserved-jobs|4|${ROW}`,
-        `newer|4|acme|order|charge|${PRINTED_DATE}`,
+        `newer|4|acme|order|charge|${PRINTED_DATE}|The server reports a problem of the kind ‘newer’.`,
         '! The largest 2 of 5 problems.',
       ],
     ],

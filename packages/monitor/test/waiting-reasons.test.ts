@@ -29,6 +29,7 @@ const STOPPED = 'Engine error: this instance has stopped';
 const TIMES_OUT = 'The job times out at 14:00:00. Another worker can then activate it.';
 
 it.each([
+  [{ kind: 'FULL_MOON' }, ['wait', 'Pay is waiting: full moon', 'Waiting: full moon', '']],
   [
     { kind: 'BANNED', position: 1_200 },
     [

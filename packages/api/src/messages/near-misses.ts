@@ -2,6 +2,7 @@
  * Why a message did not reach a subscription that it was probably meant for. The server and the test engine both apply this
  * rule, and the monitor, the command line and failed tests all show its sentences. Dates are ISO 8601 in UTC.
  */
+import { formatUnknownKind } from '../unknown-kind.js';
 
 export interface MessageReceiver {
   readonly processDefinitionId: string;
@@ -226,6 +227,8 @@ function sentence(reason: MissReason, message: SentMessage, subscription: Subscr
     }
     case 'START_DEPLOYED_LATER':
       return `The current version of ${process} was deployed after the message, and start events do not take earlier messages.`;
+    default:
+      return `The server gives this reason: ${formatUnknownKind(reason)}.`;
   }
 }
 

@@ -8,6 +8,7 @@ import { CommandFailure } from '../terminal/failure.js';
 import { checkFiles, distinctPaths } from './check-files.js';
 import { orDefaultFolder } from './default-folder.js';
 import { formatFinding } from './report.js';
+import { joinLines } from '../terminal/format-text.js';
 
 /**
  * @param consequence begins the message of the failure
@@ -25,7 +26,7 @@ export async function readProject(given: readonly string[], consequence: string)
   ) {
     const errors = (await checkFiles(paths)).report.findings.filter(({ severity }) => severity === 'error');
     throw new CommandFailure(
-      [`${consequence}, because the models have errors:`, ...errors.map(formatFinding)].join('\n'),
+      joinLines([`${consequence}, because the models have errors:`, ...errors.map(formatFinding)]),
     );
   }
   return modelDataOf(models, contract);

@@ -2,7 +2,7 @@
 import { HOW_TO_START_CONNECTORS } from '@grevy/api/connector-types';
 import type { CheckReport, ReportedFinding } from '@grevy/gateway/model-check/report';
 import { MAX_FINDING_LENGTH } from '../limits.js';
-import { formatText } from '../terminal/format-text.js';
+import { formatName, joinLines } from '../terminal/format-text.js';
 
 /** Notes come first and errors last, where a terminal still shows them. Workers and built-in connectors are only summed up. */
 export function formatReport({ findings, summary }: CheckReport): string {
@@ -34,7 +34,7 @@ export function formatReport({ findings, summary }: CheckReport): string {
   ];
   return [...groups, totals]
     .filter((lines) => lines.length > 0)
-    .map((lines) => lines.map(formatText).join('\n'))
+    .map(joinLines)
     .join('\n\n');
 }
 
@@ -49,7 +49,9 @@ export function formatFinding({
   message,
 }: ReportedFinding): string {
   const element =
-    label === undefined ? elementId : `"${label}"${elementId === undefined ? '' : ` (${elementId})`}`;
+    label === undefined
+      ? elementId
+      : `"${formatName(label)}"${elementId === undefined ? '' : ` (${elementId})`}`;
   const place = line === undefined ? file : `${file}:${line}`;
   // A suggested condition has to be pasted as a whole.
   const text = kind === 'overlapping-conditions' ? message : abridged(message);

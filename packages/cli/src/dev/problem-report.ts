@@ -1,13 +1,14 @@
 /** Prints failed jobs and the new entries of the server's list of problems (ADR 301), each with a link into the monitor. */
 import type { Job, ListedProblem } from '@grevy/api';
 import { summaryOf } from '@grevy/api/error-messages';
-import { formatUnchecked, PROBLEM_WORDS } from '@grevy/api/problem-words';
+import { formatUnchecked, problemWordsOf } from '@grevy/api/problem-words';
 import { similarNames } from '@grevy/bpmn/data-flow';
 import type { DevelopmentServer } from '@grevy/server/development';
 import { APPLICATION_START_MS } from '../limits.js';
 import { counted } from '../terminal/counted.js';
 import { formatDate } from '../terminal/format-date.js';
 import { printLine } from './dev-output.js';
+import { formatText } from '../terminal/format-text.js';
 
 export class ProblemReport {
   readonly #startedMs = Date.now();
@@ -67,16 +68,16 @@ export class ProblemReport {
     const { type, elementId, processDefinitionId, errorMessage, retryDate, processInstanceKey } = job;
     const retry = retryDate === null ? '' : ` (retry at ${formatDate(retryDate)})`;
     return (
-      `${counted(count, 'failed job')} of the type '${type}' at '${elementId}' in '${processDefinitionId}': ` +
+      `${counted(count, 'failed job')} of the type '${formatText(type)}' at '${elementId}' in '${processDefinitionId}': ` +
       `${summaryOf(errorMessage ?? '') || 'No error message'}${retry}\n  ${this.monitorUrl}/processes/${processInstanceKey}`
     );
   }
 
   #formatProblem(problem: ListedProblem, polledTypes: ReadonlySet<string>): string {
     const { kind, count, jobType, elementId, processDefinitionId, processInstanceKey, search } = problem;
-    const { counted: nouns, describe } = PROBLEM_WORDS[kind];
+    const { counted: nouns, describe } = problemWordsOf(kind);
     if (kind === 'server') return `${describe(problem)}\n  ${this.monitorUrl}/cluster`;
-    const type = jobType === undefined ? '' : ` of the type '${jobType}'`;
+    const type = jobType === undefined ? '' : ` of the type '${formatText(jobType)}'`;
     const element = elementId === undefined ? '' : ` at '${elementId}'`;
     const [similar] =
       kind === 'unserved-jobs' && jobType !== undefined && !polledTypes.has(jobType)
@@ -87,7 +88,7 @@ export class ProblemReport {
     const page = processInstanceKey === undefined || count > 1 ? `?${query}` : `/${processInstanceKey}`;
     return (
       `${count} ${nouns[count === 1 ? 0 : 1]}${type}${element} in '${processDefinitionId}': ` +
-      `${describe(problem)}${hint}\n  ${this.monitorUrl}/processes${page}`
+      `${formatText(describe(problem) + hint)}\n  ${this.monitorUrl}/processes${page}`
     );
   }
 }

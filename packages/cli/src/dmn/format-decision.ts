@@ -1,9 +1,12 @@
 /** Decisions and their evaluation as people read them. */
 import type { DmnModel, EvaluatedDecision } from '@grevy/dmn';
 import { feelNotation } from '../feel/format-value.js';
+import { formatName, joinLines } from '../terminal/format-text.js';
 
 export function formatDecisions({ decisions }: DmnModel): string {
-  return decisions.map(({ id, name }) => (name === '' || name === id ? id : `${id} (${name})`)).join('\n');
+  return joinLines(
+    decisions.map(({ id, name }) => (name === '' || name === id ? id : `${id} (${formatName(name)})`)),
+  );
 }
 
 /** What was evaluated, in order of completion: inputs, matched rules with their outputs, results. */
@@ -13,13 +16,13 @@ export function formatAudit(evaluated: readonly EvaluatedDecision[]): string {
 
 function formatEvaluated(decision: EvaluatedDecision): string {
   const { id, name, logic, inputs, matchedRules, result } = decision;
-  return [
-    `${id === '' ? name : id} [${logic.toLowerCase().replaceAll('_', ' ')}]`,
-    ...inputs.map((input) => `  input ${input.name}: ${feelNotation(input.value)}`),
+  return joinLines([
+    `${id === '' ? formatName(name) : id} [${logic.toLowerCase().replaceAll('_', ' ')}]`,
+    ...inputs.map((input) => `  input ${formatName(input.name)}: ${feelNotation(input.value)}`),
     ...matchedRules.map(({ ruleId, ruleIndex, outputs }) => {
       const values = outputs.map((output) => `${output.name}: ${feelNotation(output.value)}`).join(', ');
       return `  rule ${ruleIndex}${ruleId === '' ? '' : ` (${ruleId})`}: ${values}`;
     }),
     result.ok ? `  result: ${feelNotation(result.value)}` : `  failed: ${result.failure}`,
-  ].join('\n');
+  ]);
 }

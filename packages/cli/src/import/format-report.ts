@@ -11,6 +11,7 @@ import { MAX_FINDING_LENGTH, MAX_LISTED_SUBJECTS } from '../limits.js';
 import { counted } from '../terminal/counted.js';
 import { lineWidth } from '../terminal/output.js';
 import { type Column, tableText } from '../terminal/table.js';
+import { joinLines } from '../terminal/format-text.js';
 
 export function formatReport(report: CheckReport): string {
   const { processes, source, server = [], resources, messages, notes } = report;
@@ -72,7 +73,7 @@ export function formatFindings(title: string, groups: readonly FindingGroup[]): 
 export function formatNotes(notes: readonly Note[]): string {
   return paragraphs(
     ...notes.map(({ text, subjects }) =>
-      [`${text}:`, ...firstOf(subjects).map((each) => `  ${each}`)].join('\n'),
+      joinLines([`${text}:`, ...firstOf(subjects).map((each) => `  ${each}`)]),
     ),
   );
 }

@@ -7,6 +7,7 @@ import { isTransient, longPoll, type PollTimes } from '@grevy/runtime/long-poll'
 import { SYSTEM_RUNTIME } from '@grevy/runtime/system-runtime';
 import { credentialsAdvice } from '../terminal/credentials-advice.js';
 import { CommandFailure, LOST_RESPONSE_ADVICE, proxyFailure } from '../terminal/failure.js';
+import { formatText } from '../terminal/format-text.js';
 
 export type Method = RestRequest['method'];
 
@@ -157,7 +158,7 @@ export function failureOfResponse(root: string, status: number, answer: unknown)
   // With these two statuses, the gateway itself does not know what has become of the command.
   const lost = status === 502 || status === 504 ? `\n${LOST_RESPONSE_ADVICE}` : '';
   const advice = status === 401 ? `\n${credentialsAdvice(detail)}` : lost;
-  return new RestFailure(`${inPlainWords(detail)} (${title})${advice}`, status, title, reason);
+  return new RestFailure(`${formatText(inPlainWords(detail))} (${title})${advice}`, status, title, reason);
 }
 
 const ADDRESS_ADVICE =

@@ -2,6 +2,7 @@
 import type { Items, ProcessInstance, SearchPage, WaitState } from '@grevy/api';
 import type { RestClient } from './rest-client.js';
 import { formatReason, waitContextOf } from './wait-state.js';
+import { joinLines } from '../terminal/format-text.js';
 
 /** Dates of the server's answers are whole seconds. */
 const CLOCK_PRECISION_MS = 1_000;
@@ -30,11 +31,11 @@ export async function unfinishedInstance(
   if (second !== undefined) {
     return `The instance keeps running. It is one of the ${candidates.length} that "grevy instances" shows first.`;
   }
-  return [
+  return joinLines([
     `Process instance ${key} is still running.`,
     ...(await waitingLines(instance, rest)),
     `Inspect it with: grevy instance ${key}`,
-  ].join('\n');
+  ]);
 }
 
 async function waitingLines(instance: ProcessInstance, rest: RestClient): Promise<readonly string[]> {

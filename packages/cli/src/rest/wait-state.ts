@@ -5,8 +5,9 @@ import { summaryOf } from '@grevy/api/error-messages';
 import { citeBackoffPolicy, citeHoldingPolicy, citeLimits } from '@grevy/api/job-policy-words';
 import { formatListenerEvent, incidentInPlainWords } from '@grevy/api/plain-words';
 import { problemOfWaitState } from '@grevy/api/job-problems';
-import { PROBLEM_WORDS } from '@grevy/api/problem-words';
+import { problemWordsOf } from '@grevy/api/problem-words';
 import type { ProcessOfJob } from '@grevy/api/worker-presence';
+import { formatUnknownKind } from '@grevy/api/unknown-kind';
 import { formatDate } from '../terminal/format-date.js';
 import { listedProblems } from './listed-problems.js';
 import type { RestClient } from './rest-client.js';
@@ -100,6 +101,8 @@ export function formatReason(
       const failed = withIncident === 0 ? '' : `, ${withIncident} with an incident`;
       return `its instances: ${done} of ${total === 0 ? done + active : total} done${failed}`;
     }
+    default:
+      return formatUnknownKind(reason);
   }
 }
 
@@ -113,7 +116,7 @@ function listenerOf({ listenerEventType: type }: { readonly listenerEventType: s
 
 function formatProblem(problem: ListedProblem | undefined): string {
   if (problem === undefined) return '';
-  const description = PROBLEM_WORDS[problem.kind].describe(problem);
+  const description = problemWordsOf(problem.kind).describe(problem);
   if (problem.kind !== 'unserved-jobs') return `. ${description}`;
   return problem.missingPermission === undefined
     ? ['; no worker is polling for them', connectorAdvice(problem.jobType ?? '') ?? []].flat().join('. ')

@@ -1,6 +1,7 @@
 /** Asks the person at the terminal before something is changed. */
 import { createInterface } from 'node:readline/promises';
 import { CommandFailure, UsageFailure } from './failure.js';
+import { formatLines } from './format-text.js';
 
 interface ConfirmOptions {
   readonly yes?: boolean;
@@ -17,7 +18,7 @@ export async function confirm(question: string, isForPeople: boolean, advice: st
   }
   const prompt = createInterface({ input: process.stdin, output: process.stderr });
   try {
-    const response = await prompt.question(`${question}? [y/N] `);
+    const response = await prompt.question(`${formatLines(question)}? [y/N] `);
     if (!/^\s*y(es)?\s*$/i.test(response)) throw new CommandFailure('Nothing was changed');
   } finally {
     prompt.close();

@@ -5,6 +5,7 @@ import type { GatewayError } from '@grevy/client';
 import { messageOf } from '@grevy/protocol/message-of';
 import { inPlainWords } from '@grevy/api/plain-words';
 import { certificateProblem, lacksEncryption } from './connection-problem.js';
+import { formatText } from './format-text.js';
 
 export const ExitCode = { OK: 0, FAILURE: 1, USAGE: 2 } as const;
 export type ExitCode = (typeof ExitCode)[keyof typeof ExitCode];
@@ -89,7 +90,8 @@ function gatewayText(error: GatewayError): string {
     case 'UNAUTHENTICATED':
       return `Authentication failed: ${description}\n${credentialsAdvice(description)}`;
     default:
-      return `${inPlainWords(description)} (${code})`;
+      // Only the rejection of a deployment has several lines. In any other, a line break comes from a user's text.
+      return `${/^Deploy/.test(error.call) ? inPlainWords(description) : formatText(inPlainWords(description))} (${code})`;
   }
 }
 

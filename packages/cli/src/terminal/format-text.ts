@@ -11,6 +11,16 @@ export function formatText(text: string): string {
   return text.replace(CONTROLS, escaped);
 }
 
+/** Joins lines that contain text of users, which must not begin a line of its own. */
+export function joinLines(lines: readonly string[]): string {
+  return lines.map(formatText).join('\n');
+}
+
+/** The Modeler breaks a name into lines to fit its shape, so those line breaks are shown as spaces. */
+export function formatName(name: string): string {
+  return formatText(name.replace(/\s+/g, (space) => (/[\n\r\u2028\u2029]/.test(space) ? ' ' : space)));
+}
+
 /** Text of several lines, which stay lines; also JSON, which means the same with the escapes. */
 export function formatLines(text: string): string {
   return text

@@ -4,6 +4,7 @@
  * Invariant: nothing is written where there is no terminal, so that no program ever reads it.
  */
 import type { WriteStream } from 'node:tty';
+import { formatText } from './format-text.js';
 
 const USUAL_WIDTH = 80;
 const CLEAR_LINE = '\r\u001B[2K';
@@ -22,7 +23,7 @@ export class ProgressLine {
     this.#text = text;
     // A longer one would wrap, and only its last line could be cleared. Some terminals do not know their width.
     const width = this.#terminal.columns > 0 ? this.#terminal.columns : USUAL_WIDTH;
-    this.#terminal.write(`${CLEAR_LINE}${text.slice(0, width - 1)}`);
+    this.#terminal.write(`${CLEAR_LINE}${formatText(text).slice(0, width - 1)}`);
   }
 
   clear(): void {

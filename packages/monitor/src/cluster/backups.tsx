@@ -1,5 +1,6 @@
 /** The latest backups of the cluster. */
 import type { Backup, BackupList } from '@grevy/api';
+import { labelOf } from '@grevy/api/unknown-kind';
 import { counted } from '../format/numbers.js';
 import { agoText } from '../format/times.js';
 import { missingHistoryText } from '../frame/missing-history.js';
@@ -53,7 +54,7 @@ export function Backups() {
                         : 'red wraps'
                     }
                   >
-                    {STATES[state]}
+                    {labelOf(STATES, state)}
                     {failureReason !== null && `: ${failureReason}`}
                     {missingHistory.length > 0 &&
                       `, with incomplete history: ${missingHistory.map(missingHistoryText).join(', ')}`}

@@ -1,6 +1,7 @@
 /** The brokers, the partitions with their replicas, the exporters and the backups. */
 import type { ClusterBroker, ClusterPartition, ClusterStatus, PartitionExporter } from '@grevy/api';
 import { exporterName } from '@grevy/api/problem-words';
+import { labelOf } from '@grevy/api/unknown-kind';
 import { counted, gigabytes, numberText } from '../format/numbers.js';
 import { formatRejection } from '../format/rejections.js';
 import { BuildVersion } from '../parts/build-version.js';
@@ -104,7 +105,7 @@ function Brokers({ cluster: { brokers, partitions } }: { cluster: ClusterStatus 
           {brokers.map(({ nodeId, state, host, disk }) => (
             <tr key={nodeId}>
               <td class="num">{nodeId}</td>
-              <td class={state === 'UP' ? '' : 'red'}>{BROKER_STATES[state]}</td>
+              <td class={state === 'UP' ? '' : 'red'}>{labelOf(BROKER_STATES, state)}</td>
               <td class="wide-only">{host ?? '–'}</td>
               <td class="num">{partitionsOf(nodeId, 'LEADER')}</td>
               <td class="num">{partitionsOf(nodeId, 'FOLLOWER')}</td>
@@ -184,7 +185,7 @@ function Exporters({ partitions }: { partitions: readonly ClusterPartition[] }) 
                 <td>{exporterName(exporterId)}</td>
                 <td class="num">{partitionId}</td>
                 <td class={state === 'BLOCKED' || state === 'STOPPED' ? 'red' : ''}>
-                  {EXPORTER_STATES[state]}
+                  {labelOf(EXPORTER_STATES, state)}
                 </td>
                 <td class="r">{numberText(lag)}</td>
               </tr>

@@ -1,6 +1,7 @@
 /** The progress of the running transfers of state, history and backups. */
 import type { ClusterBroker } from '@grevy/api';
 import { formatProgress, type TransferProgress } from '@grevy/protocol/transfer-progress';
+import { labelOf } from '@grevy/api/unknown-kind';
 
 const KINDS: Readonly<Record<TransferProgress['kind'], string>> = {
   STATE: 'State',
@@ -30,7 +31,7 @@ export function Transfers({ brokers }: { brokers: readonly ClusterBroker[] }) {
             <tr key={index}>
               <td class="num">{row.nodeId}</td>
               <td class="num">{row.partitionId}</td>
-              <td>{KINDS[row.kind]}</td>
+              <td>{labelOf(KINDS, row.kind)}</td>
               <td class="r">
                 {formatProgress(row)}
                 <progress class="wide-only" aria-hidden value={row.doneBytes} max={row.totalBytes} />

@@ -7,6 +7,7 @@ import type {
   JobType,
 } from '@grevy/api';
 import { CONNECTOR_NAMES, HOW_TO_START_CONNECTORS } from '@grevy/api/connector-types';
+import { labelOf } from '@grevy/api/unknown-kind';
 import { toInstance, toProcess } from '../address.js';
 import { counted, numberText } from '../format/numbers.js';
 import { formatRejection } from '../format/rejections.js';
@@ -121,7 +122,7 @@ function InboundConnector({ connector }: { connector: InboundConnectorStatus }) 
         <a class="link" href={toProcess(processDefinitionId, '', versions[0], tenantId)}>
           {processDefinitionId}
         </a>{' '}
-        › {ids} <span class={state === 'UP' ? 'soft' : 'red'}>· {STATES[state]}</span>
+        › {ids} <span class={state === 'UP' ? 'soft' : 'red'}>· {labelOf(STATES, state)}</span>
       </h2>
       <p class="soft">
         {CONNECTOR_NAMES.get(type) ?? type}, {versions.length === 1 ? 'version' : 'versions'}{' '}
@@ -158,7 +159,7 @@ function Events({ events }: { events: InboundConnectorStatus['events'] }) {
               <Time date={date} />
             </td>
             <td class={outcome === 'FAILED' ? 'red' : ''}>
-              {OUTCOMES[outcome]}
+              {labelOf(OUTCOMES, outcome)}
               {count > 1 && ` (${numberText(count)} times)`}
             </td>
             <td>

@@ -16,5 +16,6 @@ export function outcomeOf(instance: {
 }): Outcome | undefined {
   if (instance.isOutcomeUnknown) return 'unknown';
   if (instance.state === 'ACTIVE' || instance.state === 'SUSPENDED') return undefined;
-  return instance.state === 'COMPLETED' ? 'done' : 'cancelled';
+  if (instance.state === 'COMPLETED') return 'done';
+  return /^(TERMINATED|CANCELED)$/.test(instance.state) ? 'cancelled' : 'unknown';
 }

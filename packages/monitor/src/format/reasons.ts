@@ -5,8 +5,9 @@ import { summaryOf } from '@grevy/api/error-messages';
 import { citeBackoffPolicy, citeHoldingPolicy, citeLimits } from '@grevy/api/job-policy-words';
 import { formatListenerEvent, incidentInPlainWords, isOutOfRetries } from '@grevy/api/plain-words';
 import { problemOfWaitState } from '@grevy/api/job-problems';
-import { PROBLEM_WORDS } from '@grevy/api/problem-words';
+import { problemWordsOf } from '@grevy/api/problem-words';
 import { formatUnserved, isThere, type ProcessOfJob } from '@grevy/api/worker-presence';
+import { formatUnknownKind } from '@grevy/api/unknown-kind';
 import type { StateName } from '../parts/icon.js';
 import type { Names } from '../people/names.js';
 import { counted, numberText } from './numbers.js';
@@ -117,7 +118,7 @@ export function messageOf(place: WaitState, around: MonitorContext): ReasonMessa
           state: 'idle',
           title: `Nobody sees ${elementName}`,
           short: 'Nobody sees this task',
-          detail: PROBLEM_WORDS[problem.kind].describe(problem),
+          detail: problemWordsOf(problem.kind).describe(problem),
           actions: ['complete-task'],
         };
       }
@@ -218,6 +219,16 @@ export function messageOf(place: WaitState, around: MonitorContext): ReasonMessa
         short: done,
         detail:
           reason.withIncident === 0 ? '' : `${counted(reason.withIncident, 'has', 'have')} an incident.`,
+        actions: [],
+      };
+    }
+    default: {
+      const kind = formatUnknownKind(reason);
+      return {
+        state: 'wait',
+        title: `${elementName} is waiting: ${kind}`,
+        short: `Waiting: ${kind}`,
+        detail: '',
         actions: [],
       };
     }
@@ -352,7 +363,7 @@ function job(
     };
   }
   const description =
-    problem === undefined ? pollingText(status, now) : [PROBLEM_WORDS[problem.kind].describe(problem)];
+    problem === undefined ? pollingText(status, now) : [problemWordsOf(problem.kind).describe(problem)];
   const detail = [...description, ...notes].join(' ');
   if (problem?.kind !== 'unserved-jobs') {
     return {

@@ -2,10 +2,11 @@
 import type { JobType, ListedProblem, ProblemKind, SearchPage } from '@grevy/api';
 import { connectorAdvice } from '@grevy/api/connector-types';
 import { isOutOfRetries } from '@grevy/api/plain-words';
-import { isOutage, PROBLEM_WORDS } from '@grevy/api/problem-words';
+import { isOutage, problemWordsOf } from '@grevy/api/problem-words';
 import { isThere } from '@grevy/api/worker-presence';
 import type { ComponentChildren, FunctionComponent } from 'preact';
 import { useContext } from 'preact/hooks';
+import { entryOf } from '@grevy/api/unknown-kind';
 import { DEFAULT_TENANT, toCluster, toConnectors, toInstance, toJobTypes, toProcess } from '../address.js';
 import { BatchRetry } from '../dialogs/batch-retry.js';
 import { counted, numberText } from '../format/numbers.js';
@@ -59,7 +60,7 @@ export function ProblemRows({ problems }: { problems: readonly ListedProblem[] }
     <ul class="group">
       {problems.map((problem, index) => {
         const { kind, tenantId, processDefinitionId, jobType, causeId, deadline } = problem;
-        const OfKind = ROWS[kind];
+        const OfKind = entryOf(ROWS, kind, () => Row);
         const key = JSON.stringify([tenantId, processDefinitionId, jobType ?? causeId ?? deadline ?? index]);
         return (
           <OfKind
@@ -87,7 +88,7 @@ interface RowProps extends Pick<KindProps, 'problem'> {
 function Row({
   problem,
   sign = 'idle',
-  description = PROBLEM_WORDS[problem.kind].describe(problem),
+  description = problemWordsOf(problem.kind).describe(problem),
   instances = problem.instances,
   to = toProcess(problem.processDefinitionId, problem.search, undefined, problem.tenantId),
   when = <p>Since {clockText(problem.sinceDate)}</p>,

@@ -1,6 +1,6 @@
 /** The list of problems, with a section for each kind. */
 import type { ListedProblem, ProblemList } from '@grevy/api';
-import { formatUnchecked, isOutage, PROBLEM_WORDS } from '@grevy/api/problem-words';
+import { formatUnchecked, isOutage, problemWordsOf } from '@grevy/api/problem-words';
 import { useState } from 'preact/hooks';
 import { toInstances } from '../address.js';
 import { counted } from '../format/numbers.js';
@@ -18,7 +18,7 @@ export function Problems({ list }: { list: ProblemList }) {
   const { ofOnlyKind, ofAllKinds, minOfKind } = FIRST_PROBLEMS;
   const first =
     totals.length === 1 ? ofOnlyKind : Math.max(minOfKind, Math.floor(ofAllKinds / totals.length));
-  const headline = totals.map(({ kind, count }) => counted(count, ...PROBLEM_WORDS[kind].counted));
+  const headline = totals.map(({ kind, count }) => counted(count, ...problemWordsOf(kind).counted));
   return (
     <>
       <h1>{headline.join(', ') || NOT_CHECKED}</h1>
@@ -54,7 +54,7 @@ function Section({ total: { kind, count }, items, first }: SectionProps) {
   const [isUnfolded, setUnfolded] = useState(kind === 'server');
   const shown = isUnfolded ? items : items.slice(0, first);
   const others = shown.reduce((rest, problem) => rest - problem.count, count);
-  const words = PROBLEM_WORDS[kind];
+  const words = problemWordsOf(kind);
   return (
     <>
       <h2 id={kind}>{words.title}</h2>

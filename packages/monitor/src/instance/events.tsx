@@ -6,7 +6,7 @@ import {
   lacksEarlierEvents,
   type WantedEvents,
   withEarlierEvents,
-  OMISSION_WORDS,
+  formatOmission,
   sentenceOf,
 } from '@grevy/api/instance-events';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
@@ -83,7 +83,7 @@ export function Events({ instanceKey, concerns, selected }: EventsProps) {
           </ol>
           {events.omissions.map((omission) => (
             <p key={omission} class="soft">
-              {OMISSION_WORDS[omission]}
+              {formatOmission(omission)}
             </p>
           ))}
           <button type="button" class="link" onClick={() => setAllSteps(!allSteps)}>

@@ -4,6 +4,7 @@
  */
 import type { InstanceStep } from '@grevy/api';
 import { summaryOf } from '@grevy/api/error-messages';
+import { entryOf, formatUnknownKind } from '@grevy/api/unknown-kind';
 
 export interface Moment {
   /** Of the last record that belongs to it. */
@@ -55,7 +56,7 @@ export function timelineOf(
   const spans = new Map<string, Span>();
   for (const step of steps) {
     const { position, date, kind, elementInstanceKey: key } = step;
-    const weight = WEIGHT[kind];
+    const weight = entryOf(WEIGHT, kind, () => 0);
     const last = moments.at(-1);
     const moment = { position, date: date ?? last?.date ?? null, text: messageOf(step, nameOf), weight };
     if (last === undefined || (last.position !== position && last.date !== moment.date)) moments.push(moment);
@@ -109,5 +110,7 @@ function messageOf(
       return `${name}: incident resolved`;
     case 'VARIABLE_SET':
       return `${text} was set`;
+    default:
+      return `${name}: ${formatUnknownKind(kind)}`;
   }
 }

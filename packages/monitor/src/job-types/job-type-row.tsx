@@ -2,7 +2,7 @@
 import type { JobActivity, JobPolicy, JobType, ListedProblem } from '@grevy/api';
 import { formatBacklog, formatPolicy, hasSameScope, type PolicyScope } from '@grevy/api/job-policy-words';
 import { formatProblemCounts, type JobTypeProblem } from '@grevy/api/job-problems';
-import { PROBLEM_WORDS } from '@grevy/api/problem-words';
+import { problemWordsOf } from '@grevy/api/problem-words';
 import { lineOf } from '@grevy/api/search';
 import { formatWorkers } from '@grevy/api/worker-presence';
 import { DEFAULT_TENANT, toInstances } from '../address.js';
@@ -54,7 +54,7 @@ export function JobTypeRow({ type, status, activity, problems, policies, onChang
   // The error messages of the other problems are summed up by the commonest one.
   const descriptions = listed
     .filter(({ errorMessage }) => !errorMessage)
-    .map((each) => PROBLEM_WORDS[each.kind].describe(each));
+    .map((each) => problemWordsOf(each.kind).describe(each));
   return (
     <tr class={problems.length > 0 ? `has-${sign}` : ''}>
       <td class="c-type">

@@ -3,6 +3,7 @@ import type { ListedMessage, MessageOverview, MessageState } from '@grevy/api';
 import { quoted } from '@grevy/api/near-misses';
 import type { ComponentChildren } from 'preact';
 import { useContext, useEffect, useState } from 'preact/hooks';
+import { entryOf, formatUnknownKind } from '@grevy/api/unknown-kind';
 import { setQuery, toInstance } from '../address.js';
 import { chooseTenant } from '../dialogs/choose-tenant.js';
 import { PublishMessage } from '../dialogs/event-dialogs.js';
@@ -190,7 +191,11 @@ function Entry({ sign, messageName, correlationKey, tenantId, date, children }: 
 function Sent(message: MessageOverview['messages'][number]) {
   const { state, nearMisses, publishDate } = message;
   return (
-    <Entry {...message} sign={STATES[state].sign} date={publishDate}>
+    <Entry
+      {...message}
+      sign={entryOf(STATES, state, (word) => ({ word, sign: 'unknown' as const })).sign}
+      date={publishDate}
+    >
       <p class="soft">
         <Outcome {...message} />
       </p>
@@ -236,6 +241,8 @@ function Outcome({ state, receivers, rejection, messageId, publishDate, expiryDa
             : 'no instance was waiting'}
         </>
       );
+    default:
+      return <>{formatUnknownKind(state)}</>;
   }
 }
 

@@ -1,6 +1,7 @@
 /** Operations and commands as people call them. */
 import type { BatchOperation, CommandLogEntry } from '@grevy/api';
 import { inPlainWords } from '@grevy/api/plain-words';
+import { entryOf, labelOf } from '@grevy/api/unknown-kind';
 import { counted, numberText } from '../format/numbers.js';
 import { STATE_WORDS } from '../format/states.js';
 
@@ -40,6 +41,15 @@ const OPERATIONS: Readonly<Record<BatchOperation['batchOperationType'], Operatio
   MIGRATE_PROCESS_INSTANCE: { command: 'Migrate', ongoing: 'Migrating', done: 'Migrated', item: 'instance' },
 };
 
+function wordsOf(type: BatchOperation['batchOperationType']): OperationWords {
+  return entryOf(OPERATIONS, type, (name) => ({
+    command: `${name}:`,
+    ongoing: 'Changing',
+    done: 'Changed',
+    item: 'item',
+  }));
+}
+
 export const STATE_LABELS: Readonly<Record<BatchOperation['state'], string>> = {
   CREATED: STATE_WORDS.pending,
   ACTIVE: STATE_WORDS.active,
@@ -56,7 +66,7 @@ export function isUnfinished({ state }: BatchOperation): boolean {
 
 /** `Cancel 12 instances` */
 export function formatOperation({ batchOperationType, operationsTotalCount }: BatchOperation): string {
-  const { command, item } = OPERATIONS[batchOperationType];
+  const { command, item } = wordsOf(batchOperationType);
   return `${command} ${counted(operationsTotalCount, item)}`;
 }
 
@@ -68,12 +78,12 @@ export function formatProgress(operation: BatchOperation): string {
     operationsCompletedCount: completed,
     operationsFailedCount: failed,
   } = operation;
-  const { ongoing, done, item } = OPERATIONS[operation.batchOperationType];
+  const { ongoing, done, item } = wordsOf(operation.batchOperationType);
   const items = counted(total, item);
   if (state === 'CREATED' || state === 'ACTIVE') return `${ongoing} ${items}…`;
   const result = `${done} ${completed === total ? '' : `${numberText(completed)} of `}${items}`;
   const failures = failed === 0 ? '' : `; ${numberText(failed)} failed`;
-  const end = state === 'COMPLETED' ? '' : ` Batch operation ${STATE_LABELS[state].toLowerCase()}.`;
+  const end = state === 'COMPLETED' ? '' : ` Batch operation ${labelOf(STATE_LABELS, state).toLowerCase()}.`;
   return `${result}${failures}.${end}`;
 }
 

@@ -1,6 +1,7 @@
 /** One batch operation, running or finished: its progress, and what became of each item. */
 import type { BatchOperation, BatchOperationItem, SearchPage } from '@grevy/api';
 import { useState } from 'preact/hooks';
+import { labelOf } from '@grevy/api/unknown-kind';
 import { toInstance } from '../address.js';
 import { numberText } from '../format/numbers.js';
 import { STATE_WORDS } from '../format/states.js';
@@ -102,7 +103,7 @@ function Items({ operation }: { operation: BatchOperation }) {
               </td>
               <td class="wide-only">{processedDate !== null && <Time date={processedDate} />}</td>
               <td class={state === 'FAILED' ? 'red wraps' : 'wraps'}>
-                {ITEM_STATES[state]}
+                {labelOf(ITEM_STATES, state)}
                 {errorMessage !== null && `: ${formatFailure(errorMessage)}`}
               </td>
             </tr>

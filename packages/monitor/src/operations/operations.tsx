@@ -1,6 +1,7 @@
 /** What is done to many instances at once, and what people have sent. */
 import type { BatchOperation, SearchPage } from '@grevy/api';
 import { useState } from 'preact/hooks';
+import { labelOf } from '@grevy/api/unknown-kind';
 import { toOperation } from '../address.js';
 import { State } from '../parts/icon.js';
 import { LoadingOf } from '../parts/loading.js';
@@ -104,7 +105,7 @@ function Finished({ operations }: { operations: readonly BatchOperation[] }) {
                   </div>
                 ))}
               </td>
-              <td class="wide-only">{STATE_LABELS[operation.state]}</td>
+              <td class="wide-only">{labelOf(STATE_LABELS, operation.state)}</td>
               {hasPeople && (
                 <td class="wide-only c-user">
                   {operation.actorId !== null && <UserName username={operation.actorId} />}

@@ -1,5 +1,6 @@
 /** How far a batch operation is, its controls while it runs, and its failures by reason. */
 import type { BatchOperation, BatchOperationItem, SearchPage } from '@grevy/api';
+import { labelOf } from '@grevy/api/unknown-kind';
 import { toInstance, toOperation } from '../address.js';
 import { numberText } from '../format/numbers.js';
 import { formatRejection } from '../format/rejections.js';
@@ -85,7 +86,7 @@ export function Progress({ operation, onChange }: { operation: BatchOperation; o
           />
         )}
         {isSuspended || !isUnfinished(operation) ? (
-          <Figure name="State" value={STATE_LABELS[state]} />
+          <Figure name="State" value={labelOf(STATE_LABELS, state)} />
         ) : (
           <Figure name="Time left" value={leftMs === undefined ? '–' : `about ${durationText(leftMs)}`} />
         )}

@@ -4,6 +4,7 @@
  */
 import type { RestResponse } from '../response.js';
 import type { Operation } from '../operation.js';
+import { readableToCommandLine } from './older-command-lines.js';
 
 const JAVA_CLIENT = /^(camunda|zeebe)-client-java\/8\.(\d)\./;
 /** As records have it. */
@@ -15,7 +16,8 @@ export function readableTo(
   response: RestResponse,
 ): RestResponse {
   const minorVersion = JAVA_CLIENT.exec(userAgent ?? '')?.[2];
-  if (response === undefined || minorVersion === undefined) return response;
+  if (response === undefined) return response;
+  if (minorVersion === undefined) return readableToCommandLine(userAgent ?? '', path, response);
   if (path === '/resources/{resourceKey}/deletion') return minorVersion === '9' ? response : undefined;
   if (!path.startsWith('/decision-instances/')) return response;
   if (!('items' in response) || !Array.isArray(response.items)) return withKeys(response);

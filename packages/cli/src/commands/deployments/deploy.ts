@@ -17,6 +17,7 @@ import { GREVY_CLIENT, gatewayOptions, withClient } from '../../terminal/gateway
 import { printModelNotes } from '../../terminal/model-notes.js';
 import { ProgressLine } from '../../terminal/progress-line.js';
 import { printResult, type OutputOptions } from '../../terminal/output.js';
+import { joinLines } from '../../terminal/format-text.js';
 
 export interface DeployOptions extends OutputOptions {
   readonly tenant?: string;
@@ -68,7 +69,7 @@ export async function deploy(
   const linked = resources.flatMap(({ name, content }) =>
     name.endsWith('.rpa') ? `RPA script ${name}` : isGenericFile(name, content) ? `file ${name}` : [],
   );
-  printResult(options, [...response.deployments.map(formatDeployment), ...linked].join('\n'), response);
+  printResult(options, joinLines([...response.deployments.map(formatDeployment), ...linked]), response);
 }
 
 /** An unset variable in a script must not select the default tenant. */

@@ -5,6 +5,7 @@ import { MAX_LISTED_ROWS } from '../../limits.js';
 import type { Column } from '../../terminal/table.js';
 import { limitOf, printRows, type ListingOptions } from '../listing.js';
 import { TENANT_COLUMN } from '../tenant-column.js';
+import { formatName } from '../../terminal/format-text.js';
 
 /** Of all versions of a process together, or of one. */
 type InstanceCounts = ProcessStatistics | VersionStatistics;
@@ -21,7 +22,7 @@ const COLUMNS: readonly Column<Row>[] = [
   { title: 'RUNNING', cell: (row) => String(row.running) },
   { title: 'WITH INCIDENT', cell: (row) => String(row.withIncident) },
   { title: 'KEY', cell: (row) => row.processDefinitionKey },
-  { title: 'NAME', cell: (row) => row.name ?? '', canBeCut: true },
+  { title: 'NAME', cell: (row) => formatName(row.name ?? ''), canBeCut: true },
   TENANT_COLUMN,
 ];
 

@@ -1,12 +1,14 @@
 /** `grevy messages`: what was sent, what waits, and why the two have missed each other. */
 import type { ListedMessage, MessageOverview } from '@grevy/api';
 import { describeNearMiss, type NearMiss, quoted } from '@grevy/api/near-misses';
+import { formatUnknownKind } from '@grevy/api/unknown-kind';
 import type { RestClient } from '../../rest/rest-client.js';
 import { formatDate } from '../../terminal/format-date.js';
 import { keyArgument } from '../../terminal/key-argument.js';
 import { lineWidth, printResult } from '../../terminal/output.js';
 import { tableText } from '../../terminal/table.js';
 import { limitOf, type ListingOptions } from '../listing.js';
+import { formatText } from '../../terminal/format-text.js';
 
 export interface MessagesOptions extends ListingOptions {
   readonly key?: string;
@@ -57,7 +59,7 @@ export function formatNearMisses(misses: readonly NearMiss[]): string {
     const { message, subscription } = miss;
     const receiver = subscription.processInstanceKey ?? subscription.processDefinitionId;
     const sent = `${quoted(message.messageName)} of ${formatDate(message.publishDate)}`;
-    return `  ${sent} missed ${receiver} at ${subscription.elementId}:\n    ${describeNearMiss(miss)}`;
+    return `  ${sent} missed ${receiver} at ${subscription.elementId}:\n    ${formatText(describeNearMiss(miss))}`;
   });
   return entries.length === 0 ? '' : ['NEAR MISSES', ...new Set(entries)].join('\n');
 }
@@ -100,5 +102,7 @@ function formatOutcome({ state, receivers, expiryDate, rejection }: ListedMessag
       return 'expired';
     case 'REJECTED':
       return rejection === 'DUPLICATE_ID' ? 'rejected: duplicate id' : 'rejected: no subscription';
+    default:
+      return formatUnknownKind(state);
   }
 }

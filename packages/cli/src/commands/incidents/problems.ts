@@ -1,6 +1,6 @@
 /** `grevy problems`: the problems that need an operator. */
 import type { ListedProblem, ProblemList } from '@grevy/api';
-import { formatUnchecked, isOutage, PROBLEM_WORDS } from '@grevy/api/problem-words';
+import { formatUnchecked, isOutage, problemWordsOf } from '@grevy/api/problem-words';
 import type { RestClient } from '../../rest/rest-client.js';
 import { CommandFailure } from '../../terminal/failure.js';
 import { formatDate } from '../../terminal/format-date.js';
@@ -16,12 +16,7 @@ const COLUMNS: readonly Column<ListedProblem>[] = [
   { title: 'PROCESS', cell: (row) => row.processDefinitionId },
   { title: 'AT', cell: (row) => row.jobType ?? row.elementId ?? '' },
   { title: 'SINCE', cell: (row) => (isOutage(row.kind) ? '' : formatDate(row.sinceDate)) },
-  // A newer server may know further kinds.
-  {
-    title: 'PROBLEM',
-    cell: (row) => (row.kind in PROBLEM_WORDS ? PROBLEM_WORDS[row.kind].describe(row) : ''),
-    canBeCut: true,
-  },
+  { title: 'PROBLEM', cell: (row) => problemWordsOf(row.kind).describe(row), canBeCut: true },
 ];
 
 /** @throws CommandFailure if a kind could not be checked, so that a script cannot take an incomplete list for good news */

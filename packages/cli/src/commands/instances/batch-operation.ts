@@ -22,6 +22,7 @@ import { lineWidth, printResult, type OutputOptions } from '../../terminal/outpu
 import { ProgressLine } from '../../terminal/progress-line.js';
 import { tableText, type Column } from '../../terminal/table.js';
 import { noteProcessSpelling } from '../process-hint.js';
+import { formatText, joinLines } from '../../terminal/format-text.js';
 
 export interface BatchOptions extends OutputOptions {
   readonly dryRun?: boolean;
@@ -94,11 +95,11 @@ export async function runBatchOperation<Row extends object>(
   if (options.dryRun === true && change.preview !== undefined) return change.preview(rows, notes);
   if (options.dryRun === true) return printDryRun({ rows, leftOut }, change, options);
   if (rows.length > 0 && options.yes !== true && !change.isCertain) {
-    const question = [
+    const question = joinLines([
       ...notes,
       ...((await change.warnings?.(rows)) ?? []),
       `${verb} ${formatObject(rows.length, change)}`,
-    ].join('\n');
+    ]);
     await confirm(question, isForPeople, 'Confirm with --yes, or preview with --dry-run');
   }
   await change.prepare?.(rows);
@@ -112,7 +113,7 @@ export async function runBatchOperation<Row extends object>(
   const result = { selected: count, changed: count - failed.length - outcome.unchanged, failed };
   const { lines = [], fields = {} } = change.report?.() ?? {};
   const summary = `${done} ${formatObject(result.changed, change)}.`;
-  printResult(options, [summary, ...lines].join('\n'), { ...result, ...fields });
+  printResult(options, joinLines([summary, ...lines]), { ...result, ...fields });
   const failures = [
     ...reasons(rejected, noun, 'could not be changed'),
     ...reasons(ineffective, noun, 'did not get the intended result'),
@@ -135,7 +136,7 @@ async function printDryRun<Row extends object>(
   const summary = `This would ${verb.toLowerCase()} ${formatObject(rows.length - failed.length - unchanged, change)}.`;
   printResult(
     options,
-    [table + summary, ...lines, ...reasons(leftOut, noun, 'would be left out')].join('\n'),
+    table + joinLines([summary, ...lines, ...reasons(leftOut, noun, 'would be left out')]),
     {
       items: rows,
       ...(leftOut.length > 0 && { leftOut }),
@@ -223,6 +224,6 @@ function reasons(failed: readonly Failed[], noun: string, outcome: string): read
   }
   const lines = [...groups.values()]
     .sort((left, right) => right.count - left.count)
-    .map(({ count, first }) => `  ${count}, such as ${first.key}: ${first.message}`);
+    .map(({ count, first }) => `  ${count}, such as ${first.key}: ${formatText(first.message)}`);
   return [`${counted(failed.length, noun)} ${outcome}:`, ...lines];
 }

@@ -1,9 +1,9 @@
 /** The events of an instance as lines, each with its error message and its variables below it. */
 import type { EventVariable, InstanceEvent, InstanceEvents } from '@grevy/api';
-import { formatScopes, OMISSION_WORDS, sentenceOf } from '@grevy/api/instance-events';
+import { formatScopes, formatOmission, sentenceOf } from '@grevy/api/instance-events';
 import { MAX_EVENT_VALUE_WIDTH } from '../../limits.js';
 import { formatDate } from '../../terminal/format-date.js';
-import { formatText } from '../../terminal/format-text.js';
+import { formatName, formatText } from '../../terminal/format-text.js';
 import { cutToWidth } from '../../terminal/table.js';
 
 const DATE_WIDTH = '2026-12-24 18:00:05  '.length;
@@ -18,7 +18,7 @@ export function formatEvents(key: string, events: InstanceEvents, width: number)
       ? []
       : [`Earlier events are left out. Show more than these ${items.length} with --limit.`]),
     ...items.flatMap((event) => linesOf(key, event, width)),
-    ...omissions.map((omission) => OMISSION_WORDS[omission]),
+    ...omissions.map(formatOmission),
   ].join('\n');
 }
 
@@ -28,9 +28,9 @@ function linesOf(key: string, event: InstanceEvent, width: number): readonly str
   const scopes = formatScopes(event);
   // People need the key of a called instance to look into it, and one line has enough space for it.
   const needsKey = processInstanceKey !== key && /^(INSTANCE_|INCIDENT_CREATED)/.test(kind);
-  const sentence = `${scopes && `${scopes}: `}${before}"${subject}"${after}${needsKey ? ` (${processInstanceKey})` : ''}`;
+  const sentence = `${scopes && `${scopes}: `}${before}"${subject.trim()}"${after}${needsKey ? ` (${processInstanceKey})` : ''}`;
   return [
-    (date === null ? 'unknown' : formatDate(date)).padEnd(DATE_WIDTH) + formatText(sentence),
+    (date === null ? 'unknown' : formatDate(date)).padEnd(DATE_WIDTH) + formatName(sentence),
     ...(text === null ? [] : [INDENT + formatText(text)]),
     ...variables.map((variable) => cutToWidth(INDENT + formatVariable(variable), width)),
     ...(omittedVariables === 0 ? [] : [`${INDENT}Further variables: ${omittedVariables}`]),

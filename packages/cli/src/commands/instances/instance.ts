@@ -28,7 +28,7 @@ import { keyArgument } from '../../terminal/key-argument.js';
 import { lineWidth, printResult, type OutputOptions } from '../../terminal/output.js';
 import { ScreenView } from '../../terminal/screen-view.js';
 import { formatDate } from '../../terminal/format-date.js';
-import { formatLines, formatText } from '../../terminal/format-text.js';
+import { formatLines, formatName, joinLines } from '../../terminal/format-text.js';
 import { tableText } from '../../terminal/table.js';
 import { entityOf } from '../entity.js';
 import { limitOf } from '../listing.js';
@@ -157,7 +157,7 @@ async function formatView(view: InstanceView, rest: RestClient): Promise<string>
   const traced = incidents.find(({ errorMessage }) => linesOf(errorMessage).length > 1);
   const remedy = incidents.every(({ errorType }) => isOutOfRetries(errorType)) ? 'retry' : 'resolve';
   const sections = [
-    [
+    joinLines([
       `Process instance ${key} of ${instance.processDefinitionId}, version ${instance.processDefinitionVersion}`,
       ...(versionTag === null ? [] : [`Version tag: ${versionTag}`]),
       ...(businessId === null ? [] : [`Business id: ${businessId}`]),
@@ -170,7 +170,7 @@ async function formatView(view: InstanceView, rest: RestClient): Promise<string>
       ...(parent === null ? [] : [`Called by: ${parent}`]),
       ...(view.restartedFrom ? [`Restarted from: ${view.restartedFrom}`] : []),
       ...(view.restartedAs ? [`Restarted as: ${view.restartedAs}`] : []),
-    ].join('\n'),
+    ]),
     'error' in events
       ? `The server cannot list the events: ${events.error}`
       : formatEvents(key, events, width),
@@ -205,7 +205,7 @@ function outcomeLines(key: string, events: InstanceView['events']): readonly str
   const end = ('error' in events ? [] : events.items).find(
     ({ kind, processInstanceKey }) => kind === 'INSTANCE_COMPLETED' && processInstanceKey === key,
   )?.element;
-  return end === undefined || end === null || end.name === end.id ? [] : [`Outcome: ${formatText(end.name)}`];
+  return end === undefined || end === null || end.name === end.id ? [] : [`Outcome: ${formatName(end.name)}`];
 }
 
 async function latestEvents(key: string, wanted: WantedEvents, rest: RestClient): Promise<InstanceEvents> {

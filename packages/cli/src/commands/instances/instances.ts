@@ -21,10 +21,11 @@ import {
   withoutVariableNames,
 } from '@grevy/api/search';
 import { messageOf } from '@grevy/protocol/message-of';
+import { formatUnknownKind } from '@grevy/api/unknown-kind';
 import type { RestClient } from '../../rest/rest-client.js';
 import { counted } from '../../terminal/counted.js';
 import { formatDate } from '../../terminal/format-date.js';
-import { formatLines } from '../../terminal/format-text.js';
+import { formatLines, formatName } from '../../terminal/format-text.js';
 import { lineWidth } from '../../terminal/output.js';
 import { type Column, tableText } from '../../terminal/table.js';
 import { formatTotal, limitOf, type ListingOptions, printRows } from '../listing.js';
@@ -130,7 +131,11 @@ async function outcomesOf(
 
 function outcomeColumn(listed: readonly ListedInstance[]): Column<ProcessInstance> {
   const outcomes = new Map(listed.map(({ processInstanceKey, outcome }) => [processInstanceKey, outcome]));
-  return { title: 'OUTCOME', cell: (row) => outcomes.get(row.processInstanceKey) ?? '', canBeCut: true };
+  return {
+    title: 'OUTCOME',
+    cell: (row) => formatName(outcomes.get(row.processInstanceKey) ?? ''),
+    canBeCut: true,
+  };
 }
 
 function columnsOf(
@@ -181,5 +186,6 @@ export function formatState({ state, hasIncident, isOutcomeUnknown }: ProcessIns
   if (state === 'TERMINATED') return 'canceled';
   if (state === 'COMPLETED') return 'completed';
   if (state === 'SUSPENDED') return 'suspended';
+  if (state !== 'ACTIVE') return formatUnknownKind(state);
   return hasIncident ? 'incident' : 'active';
 }

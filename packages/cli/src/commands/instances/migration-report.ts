@@ -37,6 +37,7 @@ import {
 } from '@grevy/api/migration-words';
 import { MIGRATION_REMEDIES } from '@grevy/protocol';
 import { counted } from '../../terminal/counted.js';
+import { formatText } from '../../terminal/format-text.js';
 
 export const NOUN = 'process instance';
 
@@ -95,7 +96,7 @@ export function formatDryRun(dryRun: DryRun, destination: string, selection: Sel
   return [
     `This would migrate ${migratable.toLocaleString('en')} of ${counted(checked, NOUN)} ${destination}.`,
     ...(rejections.length === 0 ? [] : [`${counted(checked - migratable, NOUN)} would not move:`]),
-    ...rejections.map((rejection) => groupLine(rejection, rejection.reason)),
+    ...rejections.map((rejection) => groupLine(rejection, formatText(rejection.reason))),
     ...formatFindings(dryRun, selection),
   ].join('\n');
 }
@@ -117,7 +118,7 @@ export function formatFindings(findings: Findings, selection: Selection): readon
     ]),
     ...formatMissingVariables(findings.missingVariables, selection),
     ...uncheckedParts(findings).map(({ id, message }) => `${message} [${id}]`),
-  ];
+  ].map(formatText);
 }
 
 function formatTokenConflicts({ tokenConflicts: conflicts, repairCommands }: Findings): readonly string[] {

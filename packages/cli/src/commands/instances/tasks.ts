@@ -8,6 +8,7 @@ import { keyArgument } from '../../terminal/key-argument.js';
 import { printResult, type OutputOptions } from '../../terminal/output.js';
 import type { Column } from '../../terminal/table.js';
 import { printListing, type ListingOptions } from '../listing.js';
+import { formatName, formatText } from '../../terminal/format-text.js';
 
 export interface TasksOptions extends ListingOptions {
   readonly assignee?: string;
@@ -28,7 +29,7 @@ const OPEN_STATES = ['CREATING', 'CREATED', 'ASSIGNING', 'UPDATING', 'COMPLETING
 
 const COLUMNS: readonly Column<UserTask>[] = [
   { title: 'KEY', cell: (row) => row.userTaskKey },
-  { title: 'TASK', cell: (row) => row.name ?? row.elementId, canBeCut: true },
+  { title: 'TASK', cell: (row) => formatName(row.name ?? row.elementId), canBeCut: true },
   { title: 'PROCESS', cell: (row) => row.processDefinitionId, canBeCut: true },
   { title: 'STATE', cell: (row) => row.state.toLowerCase() },
   { title: 'ASSIGNEE', cell: (row) => row.assignee ?? '', canBeCut: true },
@@ -75,7 +76,10 @@ export async function claimTask(
 ): Promise<void> {
   const userTaskKey = keyArgument(key);
   await rest.send('POST', `/user-tasks/${userTaskKey}/assignment`, { assignee, allowOverride: false });
-  printResult(options, `${assignee} has claimed user task ${userTaskKey}`, { userTaskKey, assignee });
+  printResult(options, `${formatText(assignee)} has claimed user task ${userTaskKey}`, {
+    userTaskKey,
+    assignee,
+  });
 }
 
 export async function completeTask(

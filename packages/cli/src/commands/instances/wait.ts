@@ -1,6 +1,7 @@
 /** `grevy wait KEY`: waits for the next step of a process instance. */
 import type { NextStep } from '@grevy/api';
 import { EXACT_JSON } from '@grevy/client';
+import { entryOf } from '@grevy/api/unknown-kind';
 import type { RestClient } from '../../rest/rest-client.js';
 import { formatError } from '../../rest/wait-state.js';
 import { durationArgument } from '../../terminal/duration-argument.js';
@@ -8,6 +9,7 @@ import { CommandFailure } from '../../terminal/failure.js';
 import { keyArgument } from '../../terminal/key-argument.js';
 import { printResult, type OutputOptions } from '../../terminal/output.js';
 import { instance } from './instance.js';
+import { formatName, joinLines } from '../../terminal/format-text.js';
 
 export interface WaitOptions extends OutputOptions {
   readonly element?: readonly string[];
@@ -52,12 +54,12 @@ export async function wait(key: string, rest: RestClient, options: WaitOptions):
     );
   }
   const lines = [
-    `Process instance ${key} ${HEADLINES[status]}`,
-    ...userTasks.map((task) => `User task ${task.userTaskKey}: ${task.name ?? task.elementId}`),
+    `Process instance ${key} ${entryOf(HEADLINES, status, (name) => `has a next step: ${name}`)}`,
+    ...userTasks.map((task) => `User task ${task.userTaskKey}: ${formatName(task.name ?? task.elementId)}`),
     ...incidents.map((each) => `Incident ${each.incidentKey} at ${each.elementId}: ${formatError(each)}`),
     ...elements.map((each) => `Element ${each.elementInstanceKey}: ${each.elementId}`),
     ...(hasMoreItems ? ['There are more than these.'] : []),
     ...(options.variable === undefined ? [] : [`Variables: ${EXACT_JSON.stringify(variables)}`]),
   ];
-  if (options.json !== true) printResult({}, lines.join('\n'), undefined);
+  if (options.json !== true) printResult({}, joinLines(lines), undefined);
 }

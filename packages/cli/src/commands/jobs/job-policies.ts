@@ -9,6 +9,7 @@ import { type OutputOptions, printResult } from '../../terminal/output.js';
 import type { Column } from '../../terminal/table.js';
 import { printItems } from '../listing.js';
 import { TENANT_COLUMN } from '../tenant-column.js';
+import { formatText } from '../../terminal/format-text.js';
 
 const PATH = '/grevy/job-policies';
 
@@ -56,7 +57,11 @@ export async function setPolicy(type: string, rest: RestClient, options: PolicyO
       rate: edited(stored?.rate, options.rate, rateOf),
     })
     .catch(suggestProcess(scope));
-  printResult(options, `${formatPolicyName(policy)}: ${formatPolicy(policy) || 'no policy'}`, policy);
+  printResult(
+    options,
+    formatText(`${formatPolicyName(policy)}: ${formatPolicy(policy) || 'no policy'}`),
+    policy,
+  );
   if (options.json !== true) await warnOfTypo(scope, rest);
 }
 
@@ -69,7 +74,7 @@ export async function changePolicy(
   const { pathEnd, done } = CHANGES[change];
   const scope = scopeOf(type, options);
   const policy = await rest.send<JobPolicy>('POST', `${PATH}/${pathEnd}`, scope).catch(suggestProcess(scope));
-  printResult(options, `${done} ${formatPolicyName(policy)}`, policy);
+  printResult(options, formatText(`${done} ${formatPolicyName(policy)}`), policy);
   if (options.json !== true) await (change === 'pause' ? warnOfTypo : warnOfOtherPauses)(scope, rest);
 }
 

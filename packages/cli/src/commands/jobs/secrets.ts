@@ -1,6 +1,7 @@
 /** `grevy secrets`: the references that models can use. It never shows a value. */
 import type { RestClient } from '../../rest/rest-client.js';
 import { printResult, type OutputOptions } from '../../terminal/output.js';
+import { joinLines } from '../../terminal/format-text.js';
 
 export interface SecretsOptions extends OutputOptions {
   readonly tenant?: string;
@@ -10,5 +11,5 @@ export async function secrets(rest: RestClient, options: SecretsOptions): Promis
   const listed = await rest.send<{ readonly references: readonly string[] }>('POST', '/secrets/list', {
     tenantId: options.tenant,
   });
-  printResult(options, listed.references.join('\n') || 'No secrets.', listed);
+  printResult(options, joinLines(listed.references) || 'No secrets.', listed);
 }

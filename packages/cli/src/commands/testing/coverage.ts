@@ -18,7 +18,7 @@ import { spawn } from 'cross-spawn';
 
 import { CommandFailure, reportOf, UsageFailure } from '../../terminal/failure.js';
 import { lineWidth } from '../../terminal/output.js';
-import { formatLines } from '../../terminal/format-text.js';
+import { formatLines, formatName } from '../../terminal/format-text.js';
 import { reportPage } from '../../terminal/report-page.js';
 import { tableText } from '../../terminal/table.js';
 
@@ -78,7 +78,7 @@ async function report(files: readonly CoveredFile[], directory: string): Promise
   const missed = (file: CoveredFile): string =>
     file.parts
       .filter(({ passes }) => passes === 0)
-      .map(partText)
+      .map((part) => formatName(partText(part)))
       .join(', ');
   const table = tableText(
     [

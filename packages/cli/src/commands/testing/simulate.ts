@@ -19,6 +19,7 @@ import { parseDuration } from '../../terminal/duration.js';
 import { CommandFailure, UsageFailure } from '../../terminal/failure.js';
 import { printResult, type OutputOptions } from '../../terminal/output.js';
 import { readResources, testingPackage, writeTest } from './test-files.js';
+import { formatName, joinLines } from '../../terminal/format-text.js';
 
 export interface SimulateOptions extends OutputOptions {
   readonly paths?: string;
@@ -52,7 +53,7 @@ export async function simulate(paths: readonly string[], options: SimulateOption
   } = simulatePaths(files, { ...settings, paths: count });
   const text = [
     reportText(findings, processIds, tried, command),
-    ...possibleOverlaps.map(({ message }) => `Note: ${message}`),
+    ...possibleOverlaps.map(({ message }) => `Note: ${formatName(message)}`),
     ...notReachedText(notReached),
   ].join('\n\n');
   printResult(options, text, {
@@ -77,7 +78,7 @@ async function showPath(
     return;
   }
   const { processId, steps, findings } = path;
-  const text = [...storyOf(steps), ...findings.map(({ message }) => `\n${message}`)].join('\n');
+  const text = [...storyOf(steps), ...findings.map(({ message }) => `\n${formatName(message)}`)].join('\n');
   const json = { seed, processId, steps: steps.map(stepText), findings: findings.map(withoutSteps) };
   printResult(options, text, json);
   if (findings.length > 0) throw new CommandFailure(countText(findings.length));
@@ -104,7 +105,7 @@ function reportText(
     const story =
       steps.length <= SHOWN_STEPS ? storyOf(steps) : [...storyOf(steps.slice(0, SHOWN_STEPS)), '…'];
     const repeat = seed === undefined ? [] : [...story, `Repeat it: ${command} --seed ${seed}`];
-    return [`${index + 1}. ${message}`, ...repeat.map((line) => `     ${line}`)].join('\n');
+    return [`${index + 1}. ${formatName(message)}`, ...repeat.map((line) => `     ${line}`)].join('\n');
   });
   const hints = [
     ...(findings.some(({ kind }) => kind === 'message-too-early')
@@ -125,16 +126,16 @@ function notReachedText(notReached: readonly NotReached[]): readonly string[] {
   );
   const advice = 'To explore them, enter fitting values as the example data of the element that sets them.';
   return [
-    [
+    joinLines([
       'Note: the simulation did not get to these elements, which other values or events may reach:',
       ...lines,
       advice,
-    ].join('\n'),
+    ]),
   ];
 }
 
 function storyOf(steps: readonly Step[]): readonly string[] {
-  return steps.map(stepText);
+  return steps.map((step) => formatName(stepText(step)));
 }
 
 function withoutSteps({ steps: _, ...finding }: Finding): Omit<Finding, 'steps'> {

@@ -2,6 +2,7 @@
 import type { CorrectedStep, CorrectedVariable, KeptValue } from '@grevy/api';
 import { formatKeptValue } from '@grevy/protocol/correction-words';
 import { groupBy } from '@grevy/protocol/group-by';
+import { entryOf } from '@grevy/api/unknown-kind';
 import { MAX_PREVIEWED_STEPS } from '../../limits.js';
 import { counted } from '../../terminal/counted.js';
 import { formatText } from '../../terminal/format-text.js';
@@ -89,7 +90,7 @@ function formatChange(change: CorrectedVariable, edits: readonly Edit[], isDryRu
   const where = count === 1 ? elementId : `${counted(count, 'instance')} of ${elementId}`;
   const type = typeOfJson(edits.find((edit) => edit.path === path)?.value ?? '');
   const value = type === undefined ? '' : ` with ${withArticle(type)}`;
-  const done = `${VERBS[kind][isDryRun ? 1 : 0]} ${path ?? name} in ${where}${value}.`;
+  const done = `${entryOf(VERBS, kind, () => ['Changed', 'Would change'] as const)[isDryRun ? 1 : 0]} ${path ?? name} in ${where}${value}.`;
   const lost = `${done} It ${isDryRun ? 'would lose' : 'has lost'}`;
   if (lostFields.length === 0) return hasMoreLostFields ? `${lost} fields.` : done;
   const noun = lostFields.length === 1 ? 'field' : 'fields';

@@ -1,0 +1,59 @@
+// The command line of the previous release reads from today's server, and today's command line reads from that release's server.
+import { join } from 'node:path';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { releasedServer } from '@grevy/test-support/clients/toolchains';
+import { directoryWith } from '@grevy/test-support/mocks/temporary-files';
+import { run } from '@grevy/test-support/processes/run-program';
+import { temporaryBackupStore } from '@grevy/test-support/server/backup-store';
+import { fillWithEveryEvent, readingCommands } from '@grevy/test-support/server/every-event';
+import { startServer } from '@grevy/test-support/server/running-server';
+
+/** `GREVY_NEIGHBOUR` may name the `main.js` of an older release, from 1.5 on. */
+const RELEASE = process.env['GREVY_NEIGHBOUR'] ?? (await releasedServer());
+
+/** These need a gap in the history. `older-clients.test.ts` sends them to every release. */
+const AFTER_A_GAP = ['INSTANCE_OUTCOME_UNKNOWN', 'ELEMENT_OUTCOME_UNKNOWN'];
+
+describe.skipIf(RELEASE === undefined)('every reading command works', () => {
+  it.each([
+    ['with an older command line', undefined, RELEASE],
+    ['with an older server', RELEASE, undefined],
+  ])('%s', { timeout: 240_000 }, async (_, serverEntry, entry) => {
+    const folder = directoryWith({});
+    const server = await startServer(
+      ['--data', join(folder, 'data')],
+      temporaryBackupStore(),
+      'start',
+      serverEntry,
+    );
+    onTestFinished(() => server.stop());
+    const keys = await fillWithEveryEvent(server.restAddress);
+
+    const read = async (path: string) => (await fetch(`http://${server.restAddress}/v2${path}`)).text();
+    const everyKind = JSON.parse(
+      /\["INSTANCE_STARTED".*?\]/s.exec((await read('/openapi.json')).replace(/\s/g, ''))[0],
+    );
+    const eventsOf = async (key: string) =>
+      JSON.parse(await read(`/grevy/process-instances/${key}/events?allSteps=true`)).items;
+    const kinds = (await Promise.all(keys.map(eventsOf))).flat().map(({ kind }) => kind);
+    expect.soft(everyKind.filter((kind) => !kinds.includes(kind))).toEqual(AFTER_A_GAP);
+
+    const env = { ZEEBE_ADDRESS: server.address, ZEEBE_REST_ADDRESS: server.restAddress };
+    const lines = [
+      ...readingCommands(keys),
+      ...['cluster status', 'backup list', 'history status', 'refused list'].map(
+        (line) => `${line} --management-address ${server.managementAddress}`,
+      ),
+      `history export event-log --output ${join(folder, 'events.csv')}`,
+    ];
+    for (const line of lines) {
+      await Promise.all(
+        [line, `${line.replace('events.csv', 'other.csv')} --json`].map(async (each) => {
+          const { exitCode, stdout, stderr } = await run('grevy', each.split(' '), { env, entry });
+          expect.soft(exitCode, `${each}: ${stderr}`).toBe(0);
+          expect.soft(stdout + stderr, each).not.toMatch(/undefined|NaN|cannot list the events/);
+        }),
+      );
+    }
+  });
+});

@@ -1,0 +1,32 @@
+/**
+ * A newer server may send a kind of event, a state or a problem that this release does not know. The command line and the pages
+ * then show its name in plain words, instead of failing or calling it something else.
+ */
+
+/**
+ * The words for the `default` of a `switch`. The parameter has the type `never`, so the compiler still demands a case for every kind
+ * of this release.
+ * @param unknown a kind, or an object with one
+ */
+export function formatUnknownKind(unknown: never): string {
+  const value = unknown as string | { readonly kind: string };
+  return plainName(typeof value === 'string' ? value : value.kind);
+}
+
+/** The entry of a table that has every kind of this release, or else the fallback for the kind's name in plain words. */
+export function entryOf<Kind extends string, Entry>(
+  table: Readonly<Record<Kind, Entry>>,
+  kind: Kind,
+  fallback: (name: string) => NoInfer<Entry>,
+): Entry {
+  return Object.hasOwn(table, kind) ? table[kind] : fallback(plainName(kind));
+}
+
+/** The same for a table of plain texts. */
+export function labelOf<Kind extends string>(table: Readonly<Record<Kind, string>>, kind: Kind): string {
+  return entryOf(table, kind, (name) => name);
+}
+
+function plainName(kind: string): string {
+  return kind.toLowerCase().replace(/[_-]/g, ' ');
+}
