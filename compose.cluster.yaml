@@ -34,14 +34,17 @@ x-gateway: &gateway
 services:
   broker-0:
     <<: *broker
+    hostname: broker-0
     environment: { <<: *broker-settings, ZEEBE_BROKER_CLUSTER_NODEID: 0 }
     volumes: [data-0:/usr/local/zeebe/data]
   broker-1:
     <<: *broker
+    hostname: broker-1
     environment: { <<: *broker-settings, ZEEBE_BROKER_CLUSTER_NODEID: 1 }
     volumes: [data-1:/usr/local/zeebe/data]
   broker-2:
     <<: *broker
+    hostname: broker-2
     environment: { <<: *broker-settings, ZEEBE_BROKER_CLUSTER_NODEID: 2 }
     volumes: [data-2:/usr/local/zeebe/data]
   gateway-0:

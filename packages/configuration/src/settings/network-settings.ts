@@ -16,7 +16,7 @@ export const NETWORK_SETTINGS = {
   'zeebe.broker.network.advertisedHost': optionalText({
     topic: 'addresses',
     documentation:
-      'Host that the topology reports to clients, and at which other brokers reach this one. The topology reports `network.host` by default.',
+      'Host that the topology reports to clients, and at which other brokers reach this one. By default, the topology reports `network.host`. In a cluster, it reports the host of the port between brokers, or the name of the machine if that port listens on all addresses.',
   }),
   'zeebe.broker.network.portOffset': integer({
     topic: 'addresses',
@@ -41,7 +41,8 @@ export const NETWORK_SETTINGS = {
     topic: 'addresses',
     default: 26501,
     ...PORT,
-    documentation: 'Broker port that the topology reports to clients. Nothing listens on it.',
+    documentation:
+      'Broker port that the topology reports to clients. Nothing listens on it. Unless you set it, a broker of a cluster reports its port between brokers instead, or its gRPC port with an external NATS.',
   }),
   'zeebe.broker.network.commandApi.advertisedHost': optionalText({
     topic: 'addresses',

@@ -1,7 +1,7 @@
 /** Which address each port listens on. `--host` applies to all of them, unless a more specific setting says otherwise. */
 import { SETTINGS, type Configuration } from '@grevy/configuration';
 
-const ALL_ADDRESSES: readonly string[] = ['0.0.0.0', '::'];
+export const ALL_ADDRESSES: readonly string[] = ['0.0.0.0', '::'];
 
 /** The value of `--host`. From a file or a variable, the same setting is that of the gateway's port alone. */
 export function hostFlag(configuration: Configuration): string | undefined {

@@ -14,6 +14,7 @@ import { systemZone } from '@grevy/runtime';
 import { REPORTED_VERSIONS } from '../compatible-version.js';
 import type { LogSettings } from '../logging/log-settings.js';
 import type { ServerOptions } from '../server-options.js';
+import { advertisedAddress } from './advertised-address.js';
 import { backupOptions } from './backup-options.js';
 import { brokerOptions } from './broker-options.js';
 import {
@@ -124,19 +125,17 @@ function serverOptions(
   const port = configuration.value(SETTINGS['zeebe.broker.gateway.network.port']);
   const offset = configuration.value(SETTINGS['zeebe.broker.network.portOffset']) * 10;
   const hasGateway = configuration.value(SETTINGS['zeebe.broker.gateway.enable']);
-  return {
-    ...sectionsOf(configuration).server,
+  const listening = {
     host: hasGateway
       ? (configuration.value(SETTINGS['zeebe.broker.gateway.network.host']) ?? brokerHost)
       : '127.0.0.1',
     port: port === 0 || !hasGateway ? 0 : port + offset,
-    advertisedHost:
-      configuration.value(SETTINGS['zeebe.broker.network.commandApi.advertisedHost']) ??
-      configuration.value(SETTINGS['zeebe.broker.network.advertisedHost']) ??
-      brokerHost,
-    advertisedPort:
-      configuration.value(SETTINGS['zeebe.broker.network.commandApi.advertisedPort']) ??
-      configuration.value(SETTINGS['zeebe.broker.network.commandApi.port']) + offset,
+    cluster: clusterOptions(configuration),
+  };
+  return {
+    ...sectionsOf(configuration).server,
+    ...listening,
+    ...advertisedAddress(configuration, listening),
     managementHost:
       configuration.value(SETTINGS['management.server.address']) ?? hostFlag(configuration) ?? '0.0.0.0',
     managementBasePath: managementBasePath(configuration),
@@ -148,7 +147,6 @@ function serverOptions(
     isRecordsFileFormatImplied: isRecordFormatImplied(configuration),
     exporters: exporterSpecs(configuration),
     broker: brokerOptions(configuration),
-    cluster: clusterOptions(configuration),
     gateway: gatewayOptions(configuration),
     rest: restOptions(configuration, isContainer),
     readModel: readModelOptions(configuration),

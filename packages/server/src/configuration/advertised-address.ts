@@ -1,0 +1,49 @@
+/** The address that the topology reports for a broker. */
+import { hostname } from 'node:os';
+import { SETTINGS, type Configuration } from '@grevy/configuration';
+import type { ServerOptions } from '../server-options.js';
+import { ALL_ADDRESSES } from './listen-hosts.js';
+
+type Listening = Pick<ServerOptions, 'host' | 'port' | 'cluster'>;
+
+/**
+ * A single broker reports Zeebe's default, on which nothing listens. An operator has to tell the brokers of a cluster apart, so each
+ * reports an address at which it really listens, unless the settings name another one.
+ */
+export function advertisedAddress(
+  configuration: Configuration,
+  listening: Listening,
+): Pick<ServerOptions, 'advertisedHost' | 'advertisedPort'> {
+  const commandPort = SETTINGS['zeebe.broker.network.commandApi.port'];
+  const offset = configuration.value(SETTINGS['zeebe.broker.network.portOffset']) * 10;
+  const real = addressInCluster(configuration, listening);
+  const realPort = configuration.given(commandPort) === undefined ? real?.port : undefined;
+  const host =
+    configuration.value(SETTINGS['zeebe.broker.network.commandApi.advertisedHost']) ??
+    configuration.value(SETTINGS['zeebe.broker.network.advertisedHost']) ??
+    real?.host ??
+    configuration.value(SETTINGS['zeebe.broker.network.host']);
+  return {
+    advertisedHost: real !== undefined && ALL_ADDRESSES.includes(host) ? hostname() : host,
+    advertisedPort:
+      configuration.value(SETTINGS['zeebe.broker.network.commandApi.advertisedPort']) ??
+      realPort ??
+      configuration.value(commandPort) + offset,
+  };
+}
+
+function addressInCluster(
+  configuration: Configuration,
+  { host, port, cluster }: Listening,
+): { readonly host: string; readonly port: number | undefined } | undefined {
+  if (cluster === undefined) return undefined;
+  const { existingNats, internalApi } = cluster.settings;
+  // With an external NATS, the port between brokers is closed. A gRPC port of 0 is not known before the gateway listens.
+  if (existingNats !== undefined) return port === 0 ? { ...internalApi, port: undefined } : { host, port };
+  return {
+    host:
+      configuration.value(SETTINGS['zeebe.broker.network.internalApi.advertisedHost']) ?? internalApi.host,
+    port:
+      configuration.value(SETTINGS['zeebe.broker.network.internalApi.advertisedPort']) ?? internalApi.port,
+  };
+}
