@@ -1,4 +1,5 @@
 /** Ctrl-C and SIGTERM: the first one stops cleanly, a second one ends the process at once. */
+import { constants } from 'node:os';
 import { FORWARDED_SIGNAL_MS } from '../limits.js';
 import { ExitCode } from './failure.js';
 
@@ -23,6 +24,29 @@ export function stopSignal(hurry: () => void): Promise<NodeJS.Signals> {
     };
     for (const signal of STOP_SIGNALS) process.on(signal, listener);
   });
+}
+
+/**
+ * For work that may be killed at any point, but has a child process to stop first. A signal aborts `stopped`, and the process exits
+ * as soon as the work has settled, with the exit code that a shell reports for that signal.
+ */
+export async function deferStopSignals(work: (stopped: AbortSignal) => Promise<void>): Promise<void> {
+  const stop = new AbortController();
+  let received: NodeJS.Signals | undefined;
+  const listener = (signal: NodeJS.Signals): void => {
+    received ??= signal;
+    stop.abort();
+  };
+  for (const signal of STOP_SIGNALS) process.on(signal, listener);
+  try {
+    await work(stop.signal);
+  } finally {
+    for (const signal of STOP_SIGNALS) process.off(signal, listener);
+    if (received !== undefined) {
+      process.stderr.write(`Stopped by ${received}. Run the same command again to continue.\n`);
+      process.exit(128 + constants.signals[received]);
+    }
+  }
 }
 
 /** A terminal sends Ctrl-C to npm and to this process, and npm forwards its own, so one key press can arrive twice. */

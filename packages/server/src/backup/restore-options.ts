@@ -1,10 +1,11 @@
 /** What the parts of a restore share. */
 import type { ReportProgress } from '@grevy/broker';
+import type { StoppableCommand } from '../cluster/with-all-brokers.js';
 import type { ConfiguredCluster } from '../configuration/cluster-options.js';
 import type { BackupSettings } from './open-backup-store.js';
 import type { SkipOptions } from './plan-skip.js';
 
-export interface RestoreOptions extends SkipOptions {
+export interface RestoreOptions extends SkipOptions, StoppableCommand {
   readonly backupId: number;
   readonly backups: BackupSettings;
   readonly dataDirectory: string;

@@ -24,9 +24,9 @@ import { planSkip, type SkipOptions } from '../backup/plan-skip.js';
 import { refuseUnfinishedRestore } from '../backup/restore-progress.js';
 import type { ConfiguredCluster } from '../configuration/cluster-options.js';
 import { readModelDirectory } from '../read-model/start-read-model.js';
-import { lockBrokerDirectory, withAllBrokers } from './with-all-brokers.js';
+import { lockBrokerDirectory, type StoppableCommand, withAllBrokers } from './with-all-brokers.js';
 
-export interface AcceptLossOptions extends SkipOptions {
+export interface AcceptLossOptions extends SkipOptions, StoppableCommand {
   /** Undefined for all partitions. */
   readonly partitionId: number | undefined;
   readonly dataDirectory: string;

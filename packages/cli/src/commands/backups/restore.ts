@@ -3,6 +3,7 @@ import { restoreBackup, type RestoreOptions } from '@grevy/server';
 import { confirmOnTerminal } from '../../terminal/confirm.js';
 import { UsageFailure } from '../../terminal/failure.js';
 import { ProgressBar } from '../../terminal/progress-bar.js';
+import { deferStopSignals } from '../../terminal/stop-signals.js';
 import { failCommand, settingsOfServer, type StoppedServerOptions } from '../server/stopped-server.js';
 
 export interface RestoreCommandOptions extends StoppedServerOptions {
@@ -39,6 +40,7 @@ export async function restore({
     lowestKeyCounter: broker?.partitions?.engine?.lowestKeyCounter,
     report,
     onProgress: bar.update,
+    whileConnected: deferStopSignals,
   };
   const isNew = await bar.during(restoreBackup(options)).catch(failCommand);
   report(

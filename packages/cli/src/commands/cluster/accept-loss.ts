@@ -2,6 +2,7 @@
 import { acceptLoss as accept } from '@grevy/server';
 import { sharesLogs } from '@grevy/server/configuration';
 import { UsageFailure } from '../../terminal/failure.js';
+import { deferStopSignals } from '../../terminal/stop-signals.js';
 import { failCommand, settingsOfServer, type StoppedServerOptions } from '../server/stopped-server.js';
 
 export interface AcceptLossCommandOptions extends StoppedServerOptions {
@@ -21,7 +22,8 @@ export async function acceptLoss(options: AcceptLossCommandOptions): Promise<voi
     partition === undefined ? undefined : partitionIdOf(partition, cluster.settings.partitionsCount);
   const lowestKeyCounter = broker?.partitions?.engine?.lowestKeyCounter;
   const report = (text: string): void => console.log(text);
-  await accept({ partitionId, dataDirectory, cluster, backups, lowestKeyCounter, report }).catch(failCommand);
+  const accepted = { partitionId, dataDirectory, cluster, backups, lowestKeyCounter, report };
+  await accept({ ...accepted, whileConnected: deferStopSignals }).catch(failCommand);
 }
 
 function partitionIdOf(text: string, partitionsCount: number): number {
