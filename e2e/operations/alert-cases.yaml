@@ -373,3 +373,83 @@ tests:
           - exp_labels: { severity: warning, job: grevy, instance: a, store: history }
             exp_annotations:
               summary: 'The daily scrub of the store "history" on a is more than a day late.'
+  # Total outages begin after 10 minutes, beside a healthy cluster. They are reported within minutes, and still after more than a day.
+  - interval: 2m
+    input_series:
+      - series: grevy_server_ready{job="healthy", instance="a"}
+        values: 1x850
+      - series: grevy_server_ready{job="healthy", instance="gateway"}
+        values: 1x4 0x845
+      - series: grevy_server_ready{job="waiting", instance="a"}
+        values: 1x4 stale
+      - series: grevy_server_ready{job="waiting", instance="b"}
+        values: _x5 0x9 1x5 0x830
+      - series: grevy_server_ready{job="crashing", instance="a"}
+        values: 1x4 stale
+      - series: up{job="crashing", instance="b"}
+        values: _x5 0 0 stale
+      - series: up{job="crashing", instance="c"}
+        values: _x7 0x843
+      - series: grevy_server_ready{job="unscheduled", instance="a"}
+        values: 1x4 stale
+      # A broker of 1.6 has no metric for its readiness.
+      - series: grevy_cluster_configuration_version{job="older", instance="a"}
+        values: 1x4 stale
+      - series: up{job="older", instance="a"}
+        values: 1x4 0x845
+      - series: grevy_cluster_configuration_version{job="older and healthy", instance="a"}
+        values: 1x850
+      # This one has a single broker that restarts, and is later removed on purpose.
+      - series: grevy_server_ready{job="removed", instance="a"}
+        values: 1x4 0 1x20 stale
+      - series: grevy_cluster_removed{job="removed"}
+        values: _x60 1x750 stale
+    alert_rule_test:
+      - { alertname: GrevyClusterDown, eval_time: 12m }
+      - alertname: GrevyClusterDown
+        eval_time: 14m
+        exp_alerts: &total-outages
+          - exp_labels: { severity: critical, job: waiting }
+            exp_annotations: { summary: No broker or gateway of the cluster is ready. }
+          - exp_labels: { severity: critical, job: crashing }
+            exp_annotations: { summary: No broker or gateway of the cluster is ready. }
+          - exp_labels: { severity: critical, job: unscheduled }
+            exp_annotations: { summary: No broker or gateway of the cluster is ready. }
+          - exp_labels: { severity: critical, job: older }
+            exp_annotations: { summary: No broker or gateway of the cluster is ready. }
+      - alertname: GrevyClusterDown
+        eval_time: 32m
+        exp_alerts:
+          - exp_labels: { severity: critical, job: crashing }
+            exp_annotations: { summary: No broker or gateway of the cluster is ready. }
+          - exp_labels: { severity: critical, job: unscheduled }
+            exp_annotations: { summary: No broker or gateway of the cluster is ready. }
+          - exp_labels: { severity: critical, job: older }
+            exp_annotations: { summary: No broker or gateway of the cluster is ready. }
+      - { alertname: GrevyClusterDown, eval_time: 28h, exp_alerts: *total-outages }
+      - alertname: GrevyServerDown
+        eval_time: 28h
+        exp_alerts:
+          - exp_labels: { severity: critical, job: older, instance: a }
+            exp_annotations: { summary: a cannot be scraped. }
+      - { alertname: GrevyServerNotReady, eval_time: 14m }
+      - alertname: GrevyServerNotReady
+        eval_time: 32m
+        exp_alerts:
+          - exp_labels: { severity: warning, job: healthy, instance: gateway }
+            exp_annotations: { summary: 'gateway is running, but is not ready.' }
+      - { alertname: GrevyNoMetrics, eval_time: 14m }
+  # Prometheus starts without data during an outage. Once it has seen the cluster, the next outage is one alert.
+  - interval: 1m
+    input_series:
+      - series: grevy_server_ready{job="grevy", instance="a"}
+        values: _x10 1x9 stale
+    alert_rule_test:
+      - { alertname: GrevyNoMetrics, eval_time: 4m }
+      - alertname: GrevyNoMetrics
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: { severity: critical }
+            exp_annotations: { summary: Prometheus gets no metrics from any broker or gateway. }
+      - { alertname: GrevyNoMetrics, eval_time: 11m }
+      - { alertname: GrevyNoMetrics, eval_time: 40m }

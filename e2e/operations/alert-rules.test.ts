@@ -21,7 +21,7 @@ function expectSuccess(...args: string[]): void {
 test('each alert has a case, and a row in the guide', () => {
   const namesIn = (file) => [...new Set(readFileSync(file, 'utf8').match(/\bGrevy[A-Z]\w+/g))];
   const names = ALERTS.map(({ alert }) => alert);
-  expect(namesIn(CASES)).toEqual(names);
+  expect(namesIn(CASES).sort()).toEqual([...names].sort());
   expect(namesIn(GUIDE)).toEqual(names);
 });
 
@@ -32,7 +32,7 @@ test('the comparison with a scrape notices a missing metric and a missing label'
 });
 
 describe.skipIf(promtool('--version').status !== 0)('promtool', () => {
-  test('accepts the rules and the queries of the dashboard', () => {
+  test('accepts the rules, those of the guide, and the queries of the dashboard', () => {
     const directory = mkdtempSync(join(tmpdir(), 'grevy-dashboard-'));
     onTestFinished(() => rmSync(directory, { recursive: true }));
     const rules = PANEL_QUERIES.map(({ expr }, index) => ({
@@ -42,10 +42,13 @@ describe.skipIf(promtool('--version').status !== 0)('promtool', () => {
     const panels = join(directory, 'panels.json');
     writeFileSync(panels, JSON.stringify({ groups: [{ name: 'dashboard', rules }] }));
 
-    expectSuccess('check', 'rules', ALERTS_FILE, panels);
+    const ofGuide = join(directory, 'guide.yaml');
+    writeFileSync(ofGuide, /```yaml\n([^]*?)```/.exec(readFileSync(GUIDE, 'utf8'))[1]);
+
+    expectSuccess('check', 'rules', ALERTS_FILE, panels, ofGuide);
   });
 
-  test('finds that each alert fires when it should, and not before', () => {
+  test('finds that each alert fires when it should, and not before', { timeout: 120_000 }, () => {
     expectSuccess('test', 'rules', CASES);
   });
 });

@@ -3,14 +3,44 @@
 groups:
   - name: grevy-servers
     rules:
+      # An outage may leave no series at all: pods that crash get new addresses, and pods that are not scheduled have no target.
+      # So this rule remembers each cluster, at first by its last metrics and then by the alert's own series, which never expires.
+      # Brokers before 1.7 lack grevy_server_ready, and count as ready while they serve metrics.
+      - alert: GrevyClusterDown
+        expr: >-
+          count by (namespace, job) (last_over_time(grevy_server_ready[1h]) or
+          last_over_time(grevy_cluster_configuration_version[1h]) or
+          last_over_time(ALERTS{alertname="GrevyClusterDown"}[1d])) unless on (namespace, job)
+          (grevy_server_ready == 1 or (grevy_cluster_configuration_version unless on (namespace, job, instance)
+          grevy_server_ready)) unless on (namespace, job) grevy_cluster_removed
+        for: 3m
+        labels: { severity: critical }
+        annotations:
+          summary: 'No broker or gateway of the cluster is ready.'
+      # This rule needs no memory, so it also works for a Prometheus that has lost its data, or has never seen the cluster.
+      - alert: GrevyNoMetrics
+        expr: >-
+          absent(grevy_server_ready or grevy_cluster_configuration_version) unless on ()
+          ALERTS{alertname="GrevyClusterDown"}
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: 'Prometheus gets no metrics from any broker or gateway.'
       - alert: GrevyServerDown
         expr: >-
           up == 0 and on (job, instance) (last_over_time(grevy_cluster_configuration_version[1d]) or
-          last_over_time(grevy_nats_up[1d]))
+          last_over_time(grevy_nats_up[1d]) or last_over_time(grevy_server_ready[1d]) or
+          last_over_time(ALERTS{alertname="GrevyServerDown"}[1d]))
         for: 5m
         labels: { severity: critical }
         annotations:
           summary: '{{ $labels.instance }} cannot be scraped.'
+      - alert: GrevyServerNotReady
+        expr: grevy_server_ready == 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: '{{ $labels.instance }} is running, but is not ready.'
       - alert: GrevyPartitionFailed
         expr: zeebe_health == -1
         for: 1m

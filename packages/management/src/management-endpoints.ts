@@ -49,14 +49,15 @@ export function managementEndpoints(server: ManagedServer): ManagementEndpoints 
   const cluster = () => server.cluster?.();
   // The state is RUNNING from when all ports serve until the shutdown begins.
   const isServing = () => gatewayState() === 'RUNNING';
+  const isReady = () => isServing() && broker()?.isReady === true;
   const exposition = () => broker()?.metrics.exposition() ?? Promise.resolve('');
   const health = actuatorHealth(server);
   const backupEndpoint = backups(() => server.backups?.());
   const endpoints: readonly Endpoint[] = [
     probe('/startup', isServing),
-    probe('/ready', () => isServing() && broker()?.isReady === true),
+    probe('/ready', isReady),
     probe('/health', async () => isServing() && (await brokerHealth(server)).status === 'UP'),
-    prometheus(exposition),
+    prometheus(exposition, isReady),
     health.endpoint,
     ...(server.loggers === undefined ? [] : [loggers(server.loggers)]),
     partitions(broker),

@@ -19,6 +19,8 @@ const OPTIONAL = [
   'grevy_shed_starts_seconds',
   'grevy_rejected_starts_seconds',
 ];
+/** An operator records it, to end the alert of a cluster that was removed on purpose. */
+const OF_OPERATOR = ['grevy_cluster_removed'];
 const KEYWORDS = ['and', 'or', 'unless', 'bool', 'offset', 'sum', 'avg', 'min', 'max', 'count'];
 const LABEL_LIST = /\b(?:by|on|without|ignoring|group_left|group_right) \(([^)]*)\)/g;
 /** The match ignores these labels because only its left side has them. */
@@ -60,5 +62,5 @@ export function missingIn(scrapes: string): readonly string[] {
         : [metric],
     );
   });
-  return [...new Set(missing)].filter((metric) => !OPTIONAL.includes(metric));
+  return [...new Set(missing)].filter((metric) => ![...OPTIONAL, ...OF_OPERATOR].includes(metric));
 }
