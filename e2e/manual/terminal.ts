@@ -9,7 +9,7 @@ const KEYS = /\d{16,19}/g;
 const DEFAULT_ADDRESSES = '--host 127.0.0.1 --port 26500 --rest-port 8080 --management-port 9600';
 /** A server has started when it logs this; the scripts of a project of `grevy init` when they say how to stop them. */
 const READY = [
-  { command: /grevy start/, output: 'is ready!' },
+  { command: /grevy (start|gateway)/, output: 'is ready!' },
   { command: /^npm run dev/, output: 'waiting for jobs' },
   { command: /^npm (start|run)/, output: 'Ctrl-C' },
 ];

@@ -9,6 +9,9 @@ export const MAX_ARGUMENT_BYTES = 64 * 1024 * 1024;
 /** How long `grevy status` waits for the REST API, whose port a firewall may block. */
 export const STATUS_TRANSFERS_TIMEOUT_MS = 4_000;
 
+/** How long a command that got no response waits for the topology, which may explain why. */
+export const OUTAGE_DIAGNOSIS_TIMEOUT_MS = 3_000;
+
 /** Objects and arrays within each other in a JSON text whose mistake is looked for. */
 export const MAX_JSON_DEPTH = 1_000;
 

@@ -44,7 +44,7 @@ it.each([
     mock: { calls },
   } = stub(GrevyClient.prototype, method, async () => ({
     ...instance,
-    brokers: [],
+    brokers: [{ nodeId: 0, host: 'node', port: 1, version: '8.3.13', partitions: [] }],
     grevyVersion: '1.7.0',
   }));
   const { output } = await grevy(`${line} --request-timeout 1m`);

@@ -12,7 +12,7 @@ import { start } from '../src/commands/server/start.js';
 import { testEngine } from '../src/commands/testing/test-engine.js';
 import { verifyBackup } from '../src/commands/backups/verify-backup.js';
 import { MAX_STOP_MS } from '../src/limits.js';
-import { stopSignal } from '../src/terminal/stop-signals.js';
+import { deferStopSignals, stopSignal } from '../src/terminal/stop-signals.js';
 
 vi.mock('@grevy/server', () =>
   Object.fromEntries(
@@ -39,7 +39,7 @@ vi.mock('@grevy/runtime', async (original) => ({
   tuneGarbageCollection: vi.fn(),
 }));
 vi.mock('@grevy/connectors', () => ({ startConnectors: vi.fn() }));
-vi.mock('../src/terminal/stop-signals.js', () => ({ stopSignal: vi.fn() }));
+vi.mock('../src/terminal/stop-signals.js', () => ({ stopSignal: vi.fn(), deferStopSignals: vi.fn() }));
 
 const DATA = { dataDirectory: '/data', backups: { store: 'a' } };
 const cluster = { settings: { partitionsCount: 3, internalApi: { host: 'node', port: 4 } } };
@@ -98,7 +98,7 @@ describe('a command on the data of a stopped server', () => {
       message: 'In use',
     });
     expect(server.acceptLoss.mock.calls).toEqual([
-      [{ ...DATA, partitionId, cluster, lowestKeyCounter: 500, report }],
+      [{ ...DATA, partitionId, cluster, lowestKeyCounter: 500, report, whileConnected: deferStopSignals }],
     ]);
   });
 
@@ -122,6 +122,7 @@ describe('a command on the data of a stopped server', () => {
           lowestKeyCounter: 500,
           report,
           onProgress: expect.any(Function),
+          whileConnected: deferStopSignals,
         },
       ],
     ]);
@@ -274,9 +275,14 @@ describe('grevy start', () => {
     [SERVER.restAddress, ['API /v2 (HTTP): 0.0.0.0:2']],
   ])('runs a gateway alone, with the REST address %j', async (restAddress, api) => {
     configure({}, { standaloneGateway: {} });
-    server.startStandaloneGateway.mockResolvedValue({ ...SERVER, restAddress });
+    server.startStandaloneGateway.mockResolvedValue({ ...SERVER, restAddress, connected: Promise.resolve() });
     await start({});
-    expect(lines.slice(3, -3)).toEqual([...api, 'Management (HTTP): node:3', 'Gateway is ready!']);
+    expect(lines.slice(3, -3)).toEqual([
+      ...api,
+      'Management (HTTP): node:3',
+      'The gateway is waiting for the brokers',
+      'Gateway is ready!',
+    ]);
     expect(server.startServer).not.toHaveBeenCalled();
   });
 

@@ -2,6 +2,7 @@
 import { BrokerPresence } from './bus/broker-presence.js';
 import { BrokerRequests } from './bus/broker-requests.js';
 import { ClusterBus } from './bus/cluster-bus.js';
+import { DownBrokerLog } from './bus/down-broker-log.js';
 import { observedBroker } from './bus/observed-broker.js';
 import { partitionStalls } from './bus/partition-stalls.js';
 import type { ClusterSettings } from './cluster-settings.js';
@@ -43,6 +44,7 @@ export function clusteredBroker(options: ClusteredBrokerOptions): JoinedCluster 
   const { channels, view } = presence;
   const bus = new ClusterBus({ view, channels, runtime, nodeId, onWork: presence.markBusy });
   const requests = new BrokerRequests({ member, channel, view, runtime, nodeId });
+  const downBrokers = new DownBrokerLog(view, runtime, logger);
   const shape = currentDimensions(configuration.current);
   let fullDisk: FullDisk | undefined;
 
@@ -115,6 +117,7 @@ export function clusteredBroker(options: ClusteredBrokerOptions): JoinedCluster 
     rebalance: () => rebalance(channel),
     setLogCapacity: (hasCapacity) => fullDisk?.setCapacity(hasCapacity),
     async close() {
+      downBrokers.close();
       requests.close();
       bus.close();
       presence.close();

@@ -5,6 +5,7 @@ import type { Bus, CommandTarget, Runtime } from '@grevy/protocol';
 import { BrokerRequests } from './bus/broker-requests.js';
 import { ClusterBus } from './bus/cluster-bus.js';
 import { ClusterView } from './bus/cluster-view.js';
+import { DownBrokerLog } from './bus/down-broker-log.js';
 import { MemberChannels } from './bus/member-channels.js';
 import { partitionStalls } from './bus/partition-stalls.js';
 import type { ClusterChannel } from './cluster-channel.js';
@@ -25,6 +26,8 @@ export interface ClusteredGatewayOptions {
   readonly channel: ClusterChannel;
   readonly runtime: Runtime;
   readonly logger: Pick<BrokerLogger, 'error' | 'warn' | 'info'>;
+  /** Returns why the brokers do not let this gateway in, if that is known. */
+  readonly refusal?: () => string | undefined;
 }
 
 export function clusteredGateway(options: ClusteredGatewayOptions): ClusteredGateway {
@@ -33,13 +36,16 @@ export function clusteredGateway(options: ClusteredGatewayOptions): ClusteredGat
   const view = new ClusterView(channel, runtime);
   const bus = new ClusterBus({ view, channels, runtime });
   const requests = new BrokerRequests({ member, channel, view, runtime });
-  const progress = new ProgressMonitor({ check: () => partitionStalls(view, member), runtime, logger });
+  const check = () => partitionStalls(view, member, options.refusal?.());
+  const progress = new ProgressMonitor({ check, runtime, logger });
+  const downBrokers = new DownBrokerLog(view, runtime, logger);
   return {
     progress,
     bus,
     requests,
     rebalance: () => rebalance(channel),
     close() {
+      downBrokers.close();
       progress.close();
       requests.close();
       bus.close();

@@ -49,11 +49,17 @@ export async function joinAsGateway(
   if (warning !== undefined) logger.warn({}, warning);
   const member = randomBytes(8).toString('hex');
   const waiting = { runtime, onWaiting: (reason: string) => logger.warn({}, reason), closed: stopped };
-  const nats = await natsOfGateway(settings, member, waiting);
+  let refusal: string | undefined;
+  const nats = await natsOfGateway(settings, member, waiting, (reason) => {
+    refusal = reason;
+    waiting.onWaiting(reason);
+  });
   const channel = natsChannel(nats.connection, channelPrefix(settings.clusterName));
   // A gateway starts without waiting for brokers and has no data to protect, so it only logs the error.
   new UpgradeWindow(channel, runtime, logger);
-  const gateway = clusteredGateway({ member, channel, runtime, logger });
+  const gateway = clusteredGateway({ member, channel, runtime, logger, refusal: () => refusal });
+  // Once a broker has been heard, an earlier refusal does not explain a later outage.
+  gateway.bus.onTopologyChange(() => (refusal = undefined));
   return {
     bus: gateway.bus,
     requests: gateway.requests,
@@ -71,6 +77,7 @@ async function natsOfGateway(
   settings: GatewaySettings,
   member: string,
   waiting: WaitingOptions,
+  onRefused: (reason: string) => void,
 ): Promise<Pick<ConnectedServer, 'connection' | 'report' | 'close'>> {
   if (settings.existingNats !== undefined) {
     const connection = await connectToExisting(settings.existingNats, settings, waiting);
@@ -85,7 +92,7 @@ async function natsOfGateway(
     const server = await startConnected({ ...own, restoreId }, role, waiting.runtime, {
       onProblem: waiting.onWaiting,
     });
-    const refusals = new Refusals(directory, waiting.runtime, waiting.onWaiting, server.secret);
+    const refusals = new Refusals(directory, waiting.runtime, onRefused, server.secret);
     const installation = new InstallationFollower(own, server, waiting);
     return {
       connection: server.connection,

@@ -179,6 +179,12 @@ export const REPLICA_STOP_TIMEOUT_MS = 5000;
 /** A broker that says nothing for so long is taken out of the topology. */
 export const GONE_AFTER_MS = 3000;
 
+/** The log names a broker that has been missing from the topology for so long. A process that starts hears the brokers one by one. */
+export const DOWN_BROKER_FIRST_LINE_MS = 5_000;
+
+/** That line is repeated so often. */
+export const DOWN_BROKER_LINE_MS = 60_000;
+
 /** A process that sends commands to another one shows this often that it is alive. Its job streams end after `CHANNEL_SILENCE_MS`. */
 export const CHANNEL_SIGN_MS = 1000;
 export const CHANNEL_SILENCE_MS = 10_000;

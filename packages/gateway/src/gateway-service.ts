@@ -6,6 +6,7 @@ import { type Access, PHYSICAL_TENANT_HEADER, unknownPhysicalTenant, warningTrai
 import { GREVY_VERSION, GREVY_VERSION_TRAILER } from '@grevy/protocol/grevy-version';
 import { MASKS_TRAILER } from '@grevy/protocol/masked-placeholder';
 import { IDEMPOTENCY_HEADER, IDEMPOTENCY_TRAILER } from '@grevy/protocol/idempotency-header';
+import { DOWN_BROKERS_TRAILER, outageOf } from '@grevy/protocol/outage';
 import { COPY_TRAILER, INSTALLATION_HEADER } from '@grevy/protocol/restored-copy';
 import { messageOf } from '@grevy/protocol/message-of';
 import { estimatedBytes } from '@grevy/runtime/memory';
@@ -107,10 +108,12 @@ function unaryMethod<N extends keyof UnaryCalls>(rpc: UnaryRpc<N>, services: Gat
       }
       if (rpc.name === 'Topology') {
         const topology = services.bus.topology();
+        const downBrokerIds = topology === undefined ? [] : outageOf(topology).downBrokerIds;
         call.addTrailers({
           [GREVY_VERSION_TRAILER]: GREVY_VERSION,
           [MASKS_TRAILER]: String(masksOfGateway(services.settings).length > 0),
           [INSTALLATION_HEADER]: installationIdOf(topology),
+          ...(downBrokerIds.length > 0 && { [DOWN_BROKERS_TRAILER]: downBrokerIds.join() }),
           ...(topology?.isCopy === true && { [COPY_TRAILER]: 'true' }),
           ...(areKeysAccepted(topology) && { [IDEMPOTENCY_TRAILER]: 'accepted' }),
         });

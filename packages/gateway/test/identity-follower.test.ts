@@ -207,6 +207,18 @@ it.each([
   },
 );
 
+it('lets no call wait once an outage has outlasted the timeout, and serves the first one after it', async () => {
+  const partition = new Partition();
+  partition.outcomes = { QUERY: DOWN };
+  const follower = partition.follower(users('ada'));
+  await partition.pass(1, TIMEOUT_MS);
+
+  await expect(follower.current()).rejects.toThrow('does not respond');
+
+  partition.outcomes = {};
+  expect(usernamesIn(await follower.current())).toEqual(['ada']);
+});
+
 it('stops trying when it is closed, also in the middle of a poll', async () => {
   const partition = new Partition();
   const follower = partition.follower(users('ada'));

@@ -1,6 +1,7 @@
 /** Combines the topology, which says who is a member, with the reports of the brokers, which have the positions. */
 import type { ClusterBroker, ClusterPartition, ClusterStatus, PartitionReplica } from '@grevy/api';
 import type { Bus, ClusterTopology } from '@grevy/protocol';
+import { memberIdsOf } from '@grevy/protocol/outage';
 import type { BrokerReport, ServerProblem, ServerState } from './rest-services.js';
 import { serverProblemsOf } from './server-problems.js';
 
@@ -21,12 +22,11 @@ function clusterStateOf(
   reports: readonly BrokerReport[],
 ): ClusterState {
   if (topology === undefined) return { replicationFactor: 0, change: null, brokers: [], partitions: [] };
-  const { replicationFactor, clusterSize, partitionsCount } = topology;
-  const brokerIds = topology.brokerIds ?? Array.from({ length: clusterSize }, (_, nodeId) => nodeId);
+  const { replicationFactor, partitionsCount } = topology;
   return {
     replicationFactor,
     change: reports.find(({ change }) => change !== undefined)?.change ?? null,
-    brokers: brokerIds.map((nodeId) => brokerOf(nodeId, topology, reports)),
+    brokers: memberIdsOf(topology).map((nodeId) => brokerOf(nodeId, topology, reports)),
     partitions: Array.from({ length: partitionsCount }, (_, index) =>
       partitionOf(index + 1, topology, reports),
     ),

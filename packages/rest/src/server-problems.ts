@@ -1,6 +1,7 @@
 /** What is wrong with the brokers, the most urgent first. One cause is one problem, however many partitions it affects. */
 import type { ClusterBroker, ClusterPartition, ClusterStatus, PartitionExporter } from '@grevy/api';
 import { exporterName, HISTORY_EXPORTER } from '@grevy/api/problem-words';
+import { NO_BROKER_CAUSES } from '@grevy/protocol/outage';
 import type { ServerProblem } from './rest-services.js';
 
 /** @param reported what the brokers have found themselves */
@@ -8,8 +9,10 @@ export function serverProblemsOf(
   { brokers, partitions }: Pick<ClusterStatus, 'brokers' | 'partitions'>,
   reported: readonly ServerProblem[],
 ): readonly ServerProblem[] {
-  if (brokers.length === 0)
-    return [{ reason: 'NO_LEADER', subject: '', message: 'The gateway is not connected to any broker.' }];
+  if (brokers.length === 0) {
+    const message = `The gateway is not connected to any broker. Either ${NO_BROKER_CAUSES}.`;
+    return [{ reason: 'NO_LEADER', subject: '', message }];
+  }
   const isOfHistory = ({ subject }: ServerProblem) => subject === HISTORY_EXPORTER;
   const all = [
     ...leaderProblems(partitions),

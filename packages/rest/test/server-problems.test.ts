@@ -93,7 +93,9 @@ it('names a full disk, stopped and paused exporters, and a gateway without broke
     expect.stringContaining('‘read-model’ is stopped'),
     expect.stringContaining('Exporting is paused'),
   ]);
-  expect(problemsOf(await statusOf(undefined, []))).toEqual(['The gateway is not connected to any broker.']);
+  expect(problemsOf(await statusOf(undefined, []))).toEqual([
+    expect.stringMatching(/^The gateway is not connected to any broker\..*GREVY_CLUSTER_SECRET/),
+  ]);
 });
 
 it('names a history that cannot be written once, in the words of its broker', async () => {

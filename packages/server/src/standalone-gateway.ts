@@ -7,6 +7,11 @@ import { withRateLimitedLogs } from './logging/rate-limited-logs.js';
 import { StepTimes } from './metrics/step-times.js';
 import type { Server, ServerOptions } from './server-options.js';
 
+export interface StandaloneGateway extends Omit<Server, 'readModel'> {
+  /** Resolves when the gateway first knows the leader of a partition. It never rejects. */
+  readonly connected: Promise<void>;
+}
+
 /**
  * Starts it; it serves when the promise resolves, whether brokers are there or not.
  * @throws {ClusterError} when the settings of the cluster cannot work, or there is no `nats-server`
@@ -15,10 +20,11 @@ import type { Server, ServerOptions } from './server-options.js';
 export function startStandaloneGateway(
   given: ServerOptions,
   cluster: StandaloneGatewaySettings,
-): Promise<Omit<Server, 'readModel'>> {
-  return withRateLimitedLogs(given, (loggers) => {
+): Promise<StandaloneGateway> {
+  return withRateLimitedLogs(given, async (loggers) => {
     const options = { ...given, ...loggers };
     const backend = new RemoteBackend(options, cluster);
-    return assemble(backend, new ListeningFrontend(options, backend, new StepTimes(options.logger)));
+    const frontend = new ListeningFrontend(options, backend, new StepTimes(options.logger));
+    return { ...(await assemble(backend, frontend)), connected: backend.untilConnected() };
   });
 }

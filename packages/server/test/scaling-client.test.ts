@@ -20,7 +20,7 @@ function clientOf({ ownId, down = [] }) {
       return { kind: 'answer', answer };
     },
   };
-  const bus = { topology: () => ({ brokers: [0, 1, 2].map((nodeId) => ({ nodeId })) }) };
+  const bus = { topology: () => ({ brokers: [0, 1, 2].map((nodeId) => ({ nodeId, partitions: [] })) }) };
   const own = ownId === undefined ? undefined : { respond: async (request) => respond('own', request) };
   return { sent, client: new ScalingClient({ bus, requests, own }) };
 }
@@ -63,7 +63,7 @@ it('lists no changes on a standalone gateway of a cluster that has had none', as
 
 it('has no status and no changes on a gateway that knows no broker', async () => {
   const client = new ScalingClient({ bus: { topology() {} }, requests: {} });
-  const unavailable = refusal('unavailable', 'No broker is reachable.');
+  const unavailable = refusal('unavailable', expect.stringContaining('No broker is reachable'));
   expect([await client.status(), await client.changes(), await client.lastChangeId()]).toEqual([
     unavailable,
     unavailable,

@@ -14,6 +14,9 @@ export const FREE_PORTS = [
   '0',
 ];
 
+/** A standalone gateway listens before it reaches a broker. Those of earlier releases say that they are ready then. */
+const LISTENING = /(Broker|Gateway) is ready!|The gateway is waiting for the brokers/;
+
 export interface RunningServer {
   readonly process: ChildProcess;
   /** `host:port` of the gateway. */
@@ -75,8 +78,7 @@ export function whenReady(child: ChildProcess): Promise<RunningServer> {
       output += text;
       const gateway = /Gateway \(gRPC\): (\S+:\d+)/.exec(output)?.[1];
       const management = /Management \(HTTP\): (\S+:\d+)/.exec(output)?.[1];
-      if (!/(Broker|Gateway) is ready!/.test(output) || gateway === undefined || management === undefined)
-        return;
+      if (!LISTENING.test(output) || gateway === undefined || management === undefined) return;
       resolve({
         process: child,
         address: gateway,

@@ -37,6 +37,8 @@ export const serverHealth = object({
   /** The partitions that have a leader. */
   partitions: listOf(partitionStatus),
   partitionsCount: integer,
+  /** Only while members of the cluster send no heartbeats. */
+  downBrokerIds: optional(listOf(integer)),
   /** Only while history is missing that retention would still keep, and nobody has accepted the loss. */
   missingHistory: optional(listOf(missingHistory)),
   disk: nullable(object({ freeBytes: int64, neededBytes: int64 })),

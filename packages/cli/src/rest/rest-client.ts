@@ -1,13 +1,21 @@
 /** The API `/v2` of a server, which knows what has happened (docs/reference/rest.md). */
 import { inPlainWords } from '@grevy/api/plain-words';
-import { GatewayError, type RestRequest, type RestResponse, type RestTransport } from '@grevy/client';
+import {
+  GatewayError,
+  type RestRequest,
+  type RestResponse,
+  type RestTransport,
+  type TopologyResponse,
+} from '@grevy/client';
 import type { CorrectionReason } from '@grevy/protocol/correction-reason';
 import { isProxyFailure } from '@grevy/protocol/proxy-failure';
 import { isTransient, longPoll, type PollTimes } from '@grevy/runtime/long-poll';
 import { SYSTEM_RUNTIME } from '@grevy/runtime/system-runtime';
+import { OUTAGE_DIAGNOSIS_TIMEOUT_MS } from '../limits.js';
 import { credentialsAdvice } from '../terminal/credentials-advice.js';
 import { CommandFailure, LOST_RESPONSE_ADVICE, proxyFailure } from '../terminal/failure.js';
 import { formatText } from '../terminal/format-text.js';
+import { diagnoseOutage, outageBehind, signInOutageAdvice } from '../terminal/outage.js';
 
 export type Method = RestRequest['method'];
 
@@ -119,11 +127,19 @@ export class RestClient {
 
   #responseTo(request: RestRequest): Promise<RestResponse> {
     const isRepeatable = request.method === 'GET' || request.path.endsWith('/search');
-    return this.transport.send({ ...request, isRepeatable }).catch((error: unknown) => {
+    return this.transport.send({ ...request, isRepeatable }).catch(async (error: unknown) => {
       if (!(error instanceof GatewayError)) throw error;
+      if (error.code === 'DEADLINE_EXCEEDED') await diagnoseOutage(error, () => this.#topology());
       const isLost = request.method === 'POST' && !isRepeatable && !error.isUnsent;
       throw failureWithoutResponse(this.transport.root, error, isLost);
     });
+  }
+
+  async #topology(): Promise<TopologyResponse> {
+    const request = { method: 'GET', path: '/topology', timeoutMs: OUTAGE_DIAGNOSIS_TIMEOUT_MS } as const;
+    return JSON.parse(
+      new TextDecoder().decode((await this.transport.send(request)).body),
+    ) as TopologyResponse;
   }
 }
 
@@ -133,13 +149,14 @@ export class RestClient {
  */
 export function failureWithoutResponse(
   root: string,
-  { code, description, cause }: GatewayError,
+  error: GatewayError,
   mayHaveChanged = false,
 ): CommandFailure {
+  const { code, description, cause } = error;
   const warning = mayHaveChanged ? `\n${LOST_RESPONSE_ADVICE}` : '';
   if (code === 'DEADLINE_EXCEEDED')
     return new CommandFailure(
-      `${description}.${warning}\nAllow more time with --request-timeout, for example 1m.`,
+      `${description}.${warning}\n${outageBehind(error) ?? 'Allow more time with --request-timeout, for example 1m.'}`,
     );
   if (code === 'OUT_OF_RANGE') return new CommandFailure(`${description}; request fewer rows with --limit.`);
   const reason =
@@ -156,9 +173,10 @@ export function failureOfResponse(root: string, status: number, answer: unknown)
     return new CommandFailure(`The server at ${root} is not a Grevy server.\n${ADDRESS_ADVICE}`);
   }
   // With these two statuses, the gateway itself does not know what has become of the command.
-  const lost = status === 502 || status === 504 ? `\n${LOST_RESPONSE_ADVICE}` : '';
-  const advice = status === 401 ? `\n${credentialsAdvice(detail)}` : lost;
-  return new RestFailure(`${formatText(inPlainWords(detail))} (${title})${advice}`, status, title, reason);
+  const lost = status === 502 || status === 504 ? LOST_RESPONSE_ADVICE : undefined;
+  const advice = status === 401 ? credentialsAdvice(detail) : (lost ?? signInOutageAdvice(detail));
+  const message = `${formatText(inPlainWords(detail))} (${title})`;
+  return new RestFailure(advice === undefined ? message : `${message}\n${advice}`, status, title, reason);
 }
 
 const ADDRESS_ADVICE =

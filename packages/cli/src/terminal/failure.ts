@@ -6,6 +6,7 @@ import { messageOf } from '@grevy/protocol/message-of';
 import { inPlainWords } from '@grevy/api/plain-words';
 import { certificateProblem, lacksEncryption } from './connection-problem.js';
 import { formatText } from './format-text.js';
+import { outageBehind, signInOutageAdvice } from './outage.js';
 
 export const ExitCode = { OK: 0, FAILURE: 1, USAGE: 2 } as const;
 export type ExitCode = (typeof ExitCode)[keyof typeof ExitCode];
@@ -78,10 +79,15 @@ function gatewayText(error: GatewayError): string {
   const description = error.description.trimEnd();
   if (/no tenant identifiers? (was|were) provided/.test(description))
     return `${description} (${code})\nSet ZEEBE_DEFAULT_TENANT_ID to the tenant, such as '<default>'.`;
+  const signInAdvice = signInOutageAdvice(description);
+  if (signInAdvice !== undefined) return `${description} (${code})\n${signInAdvice}`;
+  const outage = outageBehind(error);
+  const cause = outage === undefined ? '' : `\n${outage}`;
   if (UNREPEATABLE_CALL.test(error.call) && isOutcomeUnknown(error)) {
     const advice = error.call.startsWith('CreateProcessInstance') ? LOST_START_ADVICE : LOST_RESPONSE_ADVICE;
-    return `No response arrived: ${description} (${code})\n${advice}`;
+    return `No response arrived: ${description} (${code})${cause}\n${advice}`;
   }
+  if (outage !== undefined) return `${description} (${code})${cause}`;
   switch (code) {
     case 'UNAVAILABLE':
       return unavailableText(description);

@@ -1,7 +1,10 @@
 /** The flags of every command that talks to a gateway (spec 02 §1.1), and the client that they describe. */
 import type { ClientOptions, GrevyClient, OAuthOptions } from '@grevy/client';
+import { OUTAGE_DIAGNOSIS_TIMEOUT_MS } from '../limits.js';
+import { isGatewayError } from './failure.js';
 import type { FlagValues } from './flag-options.js';
 import type { Flag } from './flag.js';
+import { diagnoseOutage } from './outage.js';
 import type { Protocol } from './same-server.js';
 import { GREVY_VERSION } from '../version.js';
 
@@ -129,6 +132,8 @@ export interface ClientDefaults {
   readonly explainsFailedJobs: boolean;
   /** Whether a command refuses to use another server than its flags name. */
   readonly checksAddresses: boolean;
+  /** Whether a command that got no response asks the gateway about an outage. */
+  readonly explainsOutages: boolean;
 }
 
 export const GREVY_CLIENT: ClientDefaults = {
@@ -137,6 +142,7 @@ export const GREVY_CLIENT: ClientDefaults = {
   showsProgress: true,
   explainsFailedJobs: true,
   checksAddresses: true,
+  explainsOutages: true,
 };
 
 /**
@@ -166,6 +172,10 @@ export async function withClient<T>(
       await checkSameServer(options, client, protocol);
     }
     return await use(client);
+  } catch (error) {
+    if (defaults.explainsOutages && isGatewayError(error))
+      await diagnoseOutage(error, () => client.topology({ timeoutMs: OUTAGE_DIAGNOSIS_TIMEOUT_MS }));
+    throw error;
   } finally {
     await client.close();
   }

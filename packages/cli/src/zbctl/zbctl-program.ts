@@ -23,6 +23,7 @@ const ZBCTL_CLIENT: ClientDefaults = {
   showsProgress: false,
   explainsFailedJobs: false,
   checksAddresses: false,
+  explainsOutages: false,
 };
 const DESCRIPTION = `zbctl is a command-line client for a gateway that speaks the Zeebe protocol:
 \t* deploy resources

@@ -4,6 +4,7 @@ import { ClientConnection } from '@grevy/http2';
 import { GREVY_VERSION_TRAILER } from '@grevy/protocol/grevy-version';
 import { MASKS_TRAILER } from '@grevy/protocol/masked-placeholder';
 import { IDEMPOTENCY_TRAILER, markAcceptsIdempotencyKeys } from '@grevy/protocol/idempotency-header';
+import { DOWN_BROKERS_TRAILER } from '@grevy/protocol/outage';
 import { COPY_TRAILER, INSTALLATION_HEADER } from '@grevy/protocol/restored-copy';
 import { warningsOfTrailers } from '@grevy/protocol/model-warnings';
 import { WHOLE_DESCRIPTION_FIELD } from '@grevy/protocol/whole-description';
@@ -177,6 +178,8 @@ function withTrailers<Response extends object>(response: Response, trailers: Res
   const masks = trailers[MASKS_TRAILER];
   if (masks !== undefined) Object.defineProperty(response, 'hasMasks', { value: masks === 'true' });
   if (trailers[IDEMPOTENCY_TRAILER] !== undefined) markAcceptsIdempotencyKeys(response);
+  const down = trailers[DOWN_BROKERS_TRAILER];
+  if (down !== undefined) Object.assign(response, { downBrokerIds: down.split(',').map(Number) });
   if (trailers[COPY_TRAILER] !== undefined) Object.assign(response, { isCopy: true });
   return Object.assign(response, warningsOfTrailers(trailers));
 }

@@ -1,14 +1,20 @@
 /** The partitions whose commands a process cannot get committed at the moment, as the heartbeats show it (ADR 35). */
 import type { Stall } from '@grevy/management';
+import { NO_BROKER_CAUSES } from '@grevy/protocol/outage';
 import type { NodeHeartbeat, PartitionHeartbeat } from '../roles/node-heartbeat.js';
 import type { ClusterView } from './cluster-view.js';
 
 type View = Pick<ClusterView, 'topology' | 'leaders' | 'heartbeats'>;
 
-export function partitionStalls(view: View, member: string): readonly Stall[] {
+/** @param refusal why the brokers do not let this process in, if that is known */
+export function partitionStalls(view: View, member: string, refusal?: string): readonly Stall[] {
   const { topology, leaders, heartbeats } = view;
-  // Every cluster has partition 1. A partition that is being added takes no commands yet.
-  const count = topology?.routing?.requestPartitionCount ?? topology?.partitionsCount ?? 1;
+  if (topology === undefined) {
+    const reason = `reaches no broker. ${refusal ?? `Either ${NO_BROKER_CAUSES}.`}`;
+    return [{ subject: 'This process', reason, affectsReadiness: true }];
+  }
+  // A partition that is being added takes no commands yet.
+  const count = topology.routing?.requestPartitionCount ?? topology.partitionsCount;
   const stalls = Array.from({ length: count }, (_, index) =>
     stallOf(index + 1, leaders.get(index + 1)?.nodeId, heartbeats, member),
   ).filter((stall) => stall !== undefined);

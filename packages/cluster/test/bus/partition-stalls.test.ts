@@ -46,6 +46,6 @@ test.each([
 
 test('a process that hears no broker is not ready', () => {
   expect(partitionStalls({ leaders: new Map(), heartbeats: [] }, 'gateway')).toMatchObject([
-    { affectsReadiness: true },
+    { affectsReadiness: true, reason: expect.stringMatching(/^reaches no broker.*GREVY_CLUSTER_SECRET/) },
   ]);
 });

@@ -56,6 +56,8 @@ export class IdentityFollower implements IdentityDirectory {
   /** The creation keys that belong to the published version. */
   #creationKeys: ReadonlyMap<string, Key> = new Map();
   #confirmedMs = -Infinity;
+  /** Since when every poll has failed. */
+  #failingSinceMs: number | undefined;
   /** Whether the partition has the initial data, or has rejected it. */
   #initialization: 'due' | 'stored' | 'rejected' = 'due';
   #hasPostponed = false;
@@ -85,8 +87,12 @@ export class IdentityFollower implements IdentityDirectory {
     return () => this.#listeners.delete(listener);
   }
 
+  /**
+   * In an outage that has outlasted the timeout, a call fails after one attempt. If it waited, the client's own deadline would end it
+   * first, and nobody would learn the reason.
+   */
   current(): Promise<IdentityData> {
-    return this.#synchronizeUntil(() => this.#trustedData);
+    return this.#synchronizeUntil(() => this.#trustedData, this.#failingSinceMs);
   }
 
   refresh(): Promise<IdentityData> {
@@ -105,9 +111,10 @@ export class IdentityFollower implements IdentityDirectory {
 
   async #synchronizeUntil(
     result: (hasSucceeded: boolean) => IdentityData | undefined,
+    sinceMs = this.options.runtime.monotonicMs(),
   ): Promise<IdentityData> {
     const { runtime, timeoutMs } = this.options;
-    const deadlineMs = runtime.monotonicMs() + timeoutMs;
+    const deadlineMs = sinceMs + timeoutMs;
     for (;;) {
       const data = result(await this.#nextSynchronization());
       if (data !== undefined) return data;
@@ -126,14 +133,17 @@ export class IdentityFollower implements IdentityDirectory {
   }
 
   async #poll(): Promise<void> {
-    const delayMs = (await this.#nextSynchronization()) ? IDENTITY_POLL_MS : RETRY_MS;
+    const hasSucceeded = await this.#nextSynchronization();
     if (this.#isClosed) return;
+    if (hasSucceeded) this.#failingSinceMs = undefined;
+    else this.#failingSinceMs ??= this.options.runtime.monotonicMs();
     if (this.#published !== undefined && this.#trustedData === undefined) {
       const message = `Partition ${IDENTITY_PARTITION_ID} has not confirmed the identity data for ${MAX_IDENTITY_AGE_MS} ms. Calls that need it are refused until it does.`;
       this.options.logger.warn({}, message);
       this.#published = undefined;
       this.#notify();
     }
+    const delayMs = hasSucceeded ? IDENTITY_POLL_MS : RETRY_MS;
     this.#pollTimer = this.options.runtime.after(delayMs, () => void this.#poll());
   }
 

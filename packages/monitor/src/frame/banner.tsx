@@ -27,11 +27,13 @@ export function Banner({ health }: { health: Health }) {
 function notificationOf({
   state,
   lostSince,
+  outage,
   behindMs,
   word,
   hold,
   response,
 }: Health): readonly [StateName, string, string] | undefined {
+  if (outage !== undefined) return ['incident', 'The server is unavailable.', outage];
   if (state === 'lost') {
     const since = timeText((lostSince ?? new Date()).toISOString());
     return [

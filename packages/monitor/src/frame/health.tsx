@@ -20,7 +20,7 @@ const POLL_INTERVAL_MS = 5_000;
 const LOST_AFTER_MS = 3_000;
 const BEHIND_FROM_MS = 10_000;
 
-export type HealthState = 'ok' | 'held' | 'incomplete' | 'warn' | 'bad' | 'lost';
+export type HealthState = 'ok' | 'held' | 'incomplete' | 'warn' | 'degraded' | 'bad' | 'lost';
 
 export interface Health {
   readonly state: HealthState;
@@ -28,6 +28,8 @@ export interface Health {
   readonly response: ServerHealth | undefined;
   /** Since when there is no connection; undefined if there is. */
   readonly lostSince: Date | undefined;
+  /** Why the server, which does respond, cannot tell its state. A gateway that reaches no broker says so here. */
+  readonly outage: string | undefined;
   readonly behindMs: number;
   readonly downPartitionIds: readonly number[];
   readonly hold: HoldPurpose | undefined;
@@ -40,6 +42,7 @@ export function useHealth(): Health {
   const [response, setQueryState] = useState<ServerHealth>();
   const [lostSince, setLostSince] = useState<Date>();
   const [rejection, setRejection] = useState<string>();
+  const [outage, setOutage] = useState<string>();
   // The navigation waits for the first response, which says what the person may use.
   useLayoutEffect(() => {
     let lostTimer: ReturnType<typeof setTimeout> | undefined;
@@ -60,8 +63,10 @@ export function useHealth(): Health {
           connected();
           setQueryState(health);
           setRejection(undefined);
+          setOutage(health.partitionsCount === 0 ? 'No broker of the cluster is reachable.' : undefined);
         },
         (error: unknown) => {
+          setOutage(error instanceof Rejection && error.status === 503 ? error.message : undefined);
           if (error instanceof Rejection && error.status === 403) setRejection(error.message);
           else lost();
         },
@@ -76,12 +81,13 @@ export function useHealth(): Health {
       stop();
     };
   }, []);
-  return { ...healthOf(response, lostSince), rejection };
+  return { ...healthOf(response, lostSince, outage), rejection };
 }
 
 function healthOf(
   response: ServerHealth | undefined,
   lostSince: Date | undefined,
+  outage: string | undefined,
 ): Omit<Health, 'rejection'> {
   const partitions = response?.partitions ?? [];
   const behindMs = Math.max(0, ...partitions.map(({ behindMs }) => behindMs));
@@ -91,9 +97,10 @@ function healthOf(
     (_, index) => index + 1,
   ).filter((id) => !partitions.some(({ partitionId, health }) => partitionId === id && health === 'HEALTHY'));
   const hold = partitions.find((partition) => partition.hold !== undefined)?.hold;
-  const shared = { response, lostSince, behindMs, downPartitionIds, hold };
+  const shared = { response, lostSince, outage, behindMs, downPartitionIds, hold };
   const canWrite =
     lostSince === undefined && response?.isReadOnly !== true && response?.user?.role !== 'viewer';
+  if (outage !== undefined) return { ...shared, state: 'lost', word: 'Unavailable', canWrite: false };
   if (lostSince !== undefined) return { ...shared, state: 'lost', word: 'Reconnecting', canWrite };
   const [down] = downPartitionIds;
   if (down !== undefined) return { ...shared, state: 'bad', word: `Partition ${down} is down`, canWrite };
@@ -104,6 +111,9 @@ function healthOf(
   if (response?.missingHistory !== undefined) {
     return { ...shared, state: 'incomplete', word: 'History is incomplete', canWrite };
   }
+  const [downBrokerId] = response?.downBrokerIds ?? [];
+  if (downBrokerId !== undefined)
+    return { ...shared, state: 'degraded', word: `Broker ${downBrokerId} is down`, canWrite };
   return { ...shared, state: 'ok', word: 'Healthy', canWrite };
 }
 
@@ -112,6 +122,7 @@ const SIGNS: Readonly<Record<HealthState, IconName>> = {
   held: 'idle',
   incomplete: 'idle',
   warn: 'idle',
+  degraded: 'idle',
   bad: 'incident',
   lost: 'wait',
 };
@@ -131,7 +142,10 @@ export function HealthDialog({ health }: { health: Health }) {
       ? `${health.word}. Its instances are blocked; nothing is lost.`
       : `${partitions.length === 1 ? 'The partition is healthy' : `All ${partitions.length} partitions are healthy`}. This page is ${behindMs === 0 ? 'up to date' : `${durationText(behindMs)} behind`}.`;
   return (
-    <Dialog title="Server" subtitle={line}>
+    <Dialog
+      title="Server"
+      subtitle={state === 'lost' ? (health.outage ?? 'The server does not respond.') : line}
+    >
       <table class="list partitions">
         <thead>
           <tr>
@@ -156,6 +170,12 @@ export function HealthDialog({ health }: { health: Health }) {
         </tbody>
       </table>
       <dl class="facts">
+        {response?.downBrokerIds !== undefined && (
+          <>
+            <dt>Brokers down</dt>
+            <dd class="red">{response.downBrokerIds.join(', ')}. Do not stop another broker.</dd>
+          </>
+        )}
         {limit > 0 && (
           <>
             <dt>Load</dt>

@@ -1,4 +1,5 @@
 /** The JSON with which `/actuator/cluster` responds (spec 35 §2). Times are in ISO 8601. */
+import type { Outage } from '@grevy/protocol/outage';
 import type { ChangeStep } from '../configuration/change-step.js';
 import type {
   BrokerConfiguration,
@@ -50,6 +51,8 @@ export interface ClusterResponse {
   readonly version: number;
   readonly clusterId: string;
   readonly brokers: readonly BrokerJson[];
+  /** Grevy's own, and only present during an outage. The `state` of a broker says only whether it is a member. */
+  readonly outage?: Outage | undefined;
   readonly lastChange?: LastChangeJson | undefined;
   readonly pendingChange?: PendingChangeJson | undefined;
   readonly routing: {

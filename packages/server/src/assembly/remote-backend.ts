@@ -102,6 +102,21 @@ export class RemoteBackend implements ServedBackend {
     };
   }
 
+  /** Resolves when the gateway first knows the leader of a partition. Call it after `start`. */
+  untilConnected(): Promise<void> {
+    const bus = this.#membership?.bus;
+    return new Promise((resolve) => {
+      if (bus === undefined) return;
+      const check = (): void => {
+        if (!knowsLeader(bus)) return;
+        unsubscribe();
+        resolve();
+      };
+      const unsubscribe = bus.onTopologyChange(check);
+      check();
+    });
+  }
+
   async close(): Promise<void> {
     this.#documents?.close();
     await this.#sharedSecret?.close();
@@ -122,20 +137,22 @@ export class RemoteBackend implements ServedBackend {
   }
 }
 
+function knowsLeader(bus: GatewayMembership['bus']): boolean {
+  return bus.topology()?.brokers.some(({ partitions }) => partitions.some(({ leader }) => leader)) === true;
+}
+
 /** What the endpoints can say without a broker. It is not ready before it knows a partition that is led (spec 15 §11). */
 function withoutPartitions(
   { bus, rebalance, progress }: GatewayMembership,
   gateway: RunningGateways | undefined,
   exposition: () => Promise<string>,
 ): ManagedBroker {
-  const knowsLeader = () =>
-    bus.topology()?.brokers.some(({ partitions }) => partitions.some(({ leader }) => leader)) === true;
   return {
     get isReady() {
-      return knowsLeader() && progress.isReady;
+      return knowsLeader(bus) && progress.isReady;
     },
     get isHealthy() {
-      return knowsLeader() && progress.stalls.length === 0;
+      return knowsLeader(bus) && progress.stalls.length === 0;
     },
     get stalls() {
       return progress.stalls;

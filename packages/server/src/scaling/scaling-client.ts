@@ -3,8 +3,9 @@ import type { BrokerRequests } from '@grevy/cluster';
 import type { ManagedScaling } from '@grevy/management';
 import type { Bus } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
+import { formatOutage, NO_BROKER_CAUSES, type Outage, outageOf } from '@grevy/protocol/outage';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
-import { isRefusal, refusal, type ChangeRequest, type Refusal } from '@grevy/scaling';
+import { isRefusal, refusal, type ChangeRequest, type ClusterResponse, type Refusal } from '@grevy/scaling';
 import { callBroker } from '../cluster/call-broker.js';
 import { LAST_CHANGE_TIMEOUT_MS } from '../limits.js';
 import type { BrokerScaling } from './broker-scaling.js';
@@ -18,15 +19,23 @@ export interface ScalingClientOptions {
   readonly own: BrokerScaling | undefined;
 }
 
-const NO_BROKER = refusal('unavailable', 'No broker is reachable.');
+const NO_BROKER = refusal(
+  'unavailable',
+  `No broker is reachable from this gateway. Either ${NO_BROKER_CAUSES}.`,
+);
 
 export class ScalingClient implements ManagedScaling {
   #lastChangeId = -1;
 
   constructor(private readonly options: ScalingClientOptions) {}
 
-  status(): ReturnType<ManagedScaling['status']> {
-    return this.#query({ operation: 'status' });
+  async status(): ReturnType<ManagedScaling['status']> {
+    const status = await this.#query({ operation: 'status' });
+    if (isRefusal(status)) return status;
+    const topology = this.options.bus.topology();
+    // A broker that hears no heartbeat, not even its own, has lost NATS, so none of its partitions works.
+    const outage = topology === undefined ? totalOutageOf(status) : outageOf(topology);
+    return formatOutage(outage).length === 0 ? status : { ...status, outage };
   }
 
   async changes(): ReturnType<ManagedScaling['changes']> {
@@ -95,6 +104,12 @@ export class ScalingClient implements ManagedScaling {
     // Each operation has its response.
     return (await response) as ScalingResponse<Request>;
   }
+}
+
+function totalOutageOf({ routing }: ClusterResponse): Outage {
+  const { partitionCount } = routing.requestHandling;
+  const unavailablePartitionIds = Array.from({ length: partitionCount }, (_, index) => index + 1);
+  return { downBrokerIds: [], unavailablePartitionIds };
 }
 
 function refusalOf(error: unknown, { operation }: ScalingRequest): Refusal {

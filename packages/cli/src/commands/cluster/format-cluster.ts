@@ -1,13 +1,15 @@
 /** The configuration of a cluster, a plan and the progress of a change, for people. */
+import { formatOutage } from '@grevy/protocol/outage';
 import type { BrokerJson, ChangeResponse, ClusterResponse, PendingChangeJson } from '@grevy/scaling';
 import { formatCurrentStep, formatStep } from '@grevy/scaling/changes';
 import { formatDate } from '../../terminal/format-date.js';
 import { lineWidth } from '../../terminal/output.js';
 import { tableText } from '../../terminal/table.js';
 
-export function formatCluster({ brokers, routing, lastChange, pendingChange }: ClusterResponse): string {
+export function formatCluster(cluster: ClusterResponse): string {
+  const { brokers, outage, routing, lastChange, pendingChange } = cluster;
   const { requestHandling, messageCorrelation } = routing;
-  const lines = [];
+  const lines = outage === undefined ? [] : [...formatOutage(outage)];
   if (messageCorrelation.partitionCount < requestHandling.partitionCount) {
     lines.push(
       `New instances go to ${firstPartitions(requestHandling.partitionCount)}, messages to ${firstPartitions(messageCorrelation.partitionCount)}.`,
@@ -22,7 +24,7 @@ export function formatCluster({ brokers, routing, lastChange, pendingChange }: C
       lines.push(`Its open step is still being finished or rolled back; waiting for ${waitingFor}.`);
     }
   }
-  return [formatBrokerTable(brokers), lines.join('\n')].filter(Boolean).join('\n\n');
+  return [formatBrokerTable(brokers, outage?.downBrokerIds), lines.join('\n')].filter(Boolean).join('\n\n');
 }
 
 export function formatPlan({ plannedChanges, expectedTopology }: ChangeResponse): string {
@@ -35,7 +37,7 @@ export function formatProgress({ completed, pending, waitingFor }: PendingChange
   return waitingFor === undefined ? text : `${text}; waiting for ${waitingFor}`;
 }
 
-function formatBrokerTable(brokers: readonly BrokerJson[]): string {
+function formatBrokerTable(brokers: readonly BrokerJson[], downIds: readonly number[] = []): string {
   const highest = new Map<number, number>();
   for (const { id, priority } of brokers.flatMap(({ partitions }) => partitions)) {
     highest.set(id, Math.max(priority, highest.get(id) ?? 0));
@@ -47,7 +49,7 @@ function formatBrokerTable(brokers: readonly BrokerJson[]): string {
   return tableText<BrokerJson>(
     [
       { title: 'BROKER', cell: ({ id }) => String(id) },
-      { title: 'STATE', cell: ({ state }) => state },
+      { title: 'STATE', cell: ({ id, state }) => (downIds.includes(id) ? 'DOWN' : state) },
       { title: 'PARTITIONS', cell: ({ partitions }) => listOf(partitions), canBeCut: true },
       {
         title: 'PREFERRED LEADER OF',

@@ -1,4 +1,4 @@
-/** `grevy status`: the brokers and partitions of the cluster, and its running transfers. */
+/** `grevy status`: the brokers and partitions of the cluster, its running transfers, and what is down. */
 import type { ClusterStatus } from '@grevy/api';
 import type { ClientSettings } from '@grevy/client';
 import { STATUS_TRANSFERS_TIMEOUT_MS } from '../../limits.js';
@@ -7,6 +7,7 @@ import { RestClient } from '../../rest/rest-client.js';
 import { CommandFailure } from '../../terminal/failure.js';
 import type { FlagValues } from '../../terminal/flag-options.js';
 import { GREVY_CLIENT, gatewayOptions, withClient } from '../../terminal/gateway-options.js';
+import { outageSentences } from '../../terminal/outage.js';
 import { printResult, type OutputOptions } from '../../terminal/output.js';
 import { type BrokerTransfer, formatStatus, formatTransfers } from './format-topology.js';
 
@@ -14,8 +15,12 @@ export async function status(flags: FlagValues, options: OutputOptions): Promise
   await withClient(gatewayOptions(flags), GREVY_CLIENT, async (client) => {
     const topology = await client.topology();
     const transfers = topology.grevyVersion === undefined ? [] : await readTransfers(flags, client.settings);
-    const text = [formatStatus(topology, client.settings.address), ...formatTransfers(transfers)].join('\n');
-    printResult(options, text, { ...topology, ...(transfers.length > 0 && { transfers }) });
+    const lines = [
+      formatStatus(topology, client.settings.address),
+      ...formatTransfers(transfers),
+      ...outageSentences(topology),
+    ];
+    printResult(options, lines.join('\n'), { ...topology, ...(transfers.length > 0 && { transfers }) });
   });
 }
 

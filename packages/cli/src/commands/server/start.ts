@@ -76,7 +76,9 @@ export async function start(options: StartOptions): Promise<void> {
 
 function tellReady(
   log: { info(text: string): void; warn(text: string): void },
-  server: Pick<Server, 'gatewayAddress' | 'restAddress' | 'managementAddress'>,
+  server: Pick<Server, 'gatewayAddress' | 'restAddress' | 'managementAddress'> & {
+    connected?: Promise<void>;
+  },
   { server: settings, standaloneGateway }: LoadedConfiguration,
 ): void {
   if (standaloneGateway === undefined) log.info(whereDataIs(settings.dataDirectory));
@@ -100,7 +102,8 @@ function tellReady(
   log.info(`Management (HTTP): ${formatAddress(server.managementAddress)}`);
   const warning = openToOthers(settings);
   if (warning !== undefined) log.warn(warning);
-  log.info(standaloneGateway === undefined ? 'Broker is ready!' : 'Gateway is ready!');
+  log.info(standaloneGateway === undefined ? 'Broker is ready!' : 'The gateway is waiting for the brokers');
+  void server.connected?.then(() => log.info('Gateway is ready!'));
 }
 
 function whereDataIs(dataDirectory: string | undefined): string {

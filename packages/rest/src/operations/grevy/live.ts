@@ -13,6 +13,7 @@ import {
   type ResourceType,
   scopeOf,
 } from '@grevy/protocol';
+import { outageOf } from '@grevy/protocol/outage';
 import { missingHistoryOf, seesEveryProcess } from '@grevy/read-model';
 import type { SignIn } from '../../call.js';
 import { CookieResponse, EventsResponse, NO_CONTENT, ok } from '../../response.js';
@@ -71,13 +72,15 @@ export const LIVE_OPERATIONS = [
         repairedProcessIds:
           access.permissions.kind === 'all' ? undefined : access.permissions.repairedProcessIds,
       };
-      const partitionsCount = services.gateway.bus.topology()?.partitionsCount ?? partitions.length;
+      const topology = services.gateway.bus.topology();
+      const downBrokerIds = topology === undefined ? [] : outageOf(topology).downBrokerIds;
       const missing = missingHistoryOf(progress);
       const missingHistory = missing.length === 0 ? undefined : missing;
       return {
         minPasswordLength: minChosenPasswordLength(services.gateway.settings),
         partitions,
-        partitionsCount,
+        partitionsCount: topology?.partitionsCount ?? partitions.length,
+        downBrokerIds: downBrokerIds.length === 0 ? undefined : downBrokerIds,
         missingHistory,
         disk: server.disk() ?? null,
         isReadOnly,

@@ -1,0 +1,55 @@
+/**
+ * Logs the brokers that are down. Nothing else need show their loss: the partitions fail over, and the `nats-server` of a
+ * killed broker keeps its replicas of the logs up to date.
+ */
+import type { BrokerLogger } from '@grevy/broker';
+import type { Runtime, Timer } from '@grevy/protocol';
+import { outageOf } from '@grevy/protocol/outage';
+import { DOWN_BROKER_FIRST_LINE_MS, DOWN_BROKER_LINE_MS } from '../limits.js';
+import type { ClusterView } from './cluster-view.js';
+
+export class DownBrokerLog {
+  /** By node id, the timer of the next line about each broker that is down. */
+  readonly #timers = new Map<number, Timer>();
+  readonly #reportedIds = new Set<number>();
+  readonly #unsubscribe: () => void;
+
+  constructor(
+    private readonly view: Pick<ClusterView, 'topology' | 'onChange'>,
+    private readonly runtime: Pick<Runtime, 'after'>,
+    private readonly logger: Pick<BrokerLogger, 'info' | 'warn'>,
+  ) {
+    this.#unsubscribe = view.onChange(() => this.#update());
+  }
+
+  close(): void {
+    this.#unsubscribe();
+    for (const timer of this.#timers.values()) timer.cancel();
+  }
+
+  #update(): void {
+    const { topology } = this.view;
+    // A process that reaches no broker cannot know which ones are down, and reports a stall instead.
+    const downIds = topology === undefined ? [] : outageOf(topology).downBrokerIds;
+    for (const [nodeId, timer] of this.#timers) {
+      if (downIds.includes(nodeId)) continue;
+      timer.cancel();
+      this.#timers.delete(nodeId);
+    }
+    for (const nodeId of downIds) {
+      if (!this.#timers.has(nodeId)) this.#warnAfter(DOWN_BROKER_FIRST_LINE_MS, nodeId);
+    }
+    for (const { nodeId } of topology?.brokers ?? []) {
+      if (this.#reportedIds.delete(nodeId)) this.logger.info({}, `Broker ${nodeId} is up again`);
+    }
+  }
+
+  #warnAfter(delayMs: number, nodeId: number): void {
+    const warn = (): void => {
+      this.#reportedIds.add(nodeId);
+      this.logger.warn({}, `Broker ${nodeId} is down: this process receives no heartbeats from it`);
+      this.#warnAfter(DOWN_BROKER_LINE_MS, nodeId);
+    };
+    this.#timers.set(nodeId, this.runtime.after(delayMs, warn));
+  }
+}
