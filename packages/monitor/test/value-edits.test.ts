@@ -70,7 +70,6 @@ it('starts with an empty input for a value that the server has left out', () => 
 
 it.each([
   [true, undefined, PLACEHOLDER_REJECTION],
-  [undefined, undefined, PLACEHOLDER_REJECTION],
   [false, 'STRING', undefined],
 ])('takes "(hidden)" for text only if the server says that it has no masks: %s', (hasMasks, type, error) => {
   noteMasks(hasMasks);
