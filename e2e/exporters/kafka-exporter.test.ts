@@ -86,6 +86,34 @@ describe('Kafka', () => {
     ]);
   }, 120_000);
 
+  test('given one topic that rejects a request, then the other topic gets each record once', async (context) => {
+    if (typeof server === 'string') return context.skip(server);
+    const admin = new Kafka({ brokers: [server.address], logLevel: logLevel.NOTHING }).admin();
+    await admin.connect();
+    const configEntries = [{ name: 'max.message.bytes', value: '2000' }];
+    await admin.createTopics({
+      topics: [{ topic: 'wide' }, { topic: 'narrow', configEntries }],
+      waitForLeaders: false,
+    });
+    const records = { defaults: { topic: 'wide' }, timer: { topic: 'narrow' } };
+    const exporter = await PlayedExporter.start(new KafkaExporter(), {
+      args: { producer: { servers: server.address }, records },
+    });
+    const batch = Array.from({ length: 40 }, (_, index) =>
+      exampleRecord(index % 2 === 0 ? 'JOB' : 'TIMER', { position: index + 1 }),
+    );
+
+    // A new topic has no leader at first.
+    await expect
+      .poll(() => exporter.play(batch).then(() => 'exported', String), { timeout: 60_000 })
+      .toBe('exported');
+    await exporter.stop();
+
+    for (const topic of ['wide', 'narrow'])
+      expect(await admin.fetchTopicOffsets(topic)).toMatchObject([{ high: '20' }]);
+    await admin.disconnect();
+  }, 120_000);
+
   test('given a server that falls silent, then the export fails, and works again when it is back', async (context) => {
     if (typeof server === 'string') return context.skip(server);
     const { address, freeze, resume } = server;

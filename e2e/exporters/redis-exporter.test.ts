@@ -120,6 +120,18 @@ describe.skipIf(!hasRedis)('Redis', () => {
     await exporter.stop();
   });
 
+  test('given a stream that Redis has lost, then the other streams are still cleaned', async () => {
+    const args = { remoteAddress: url, format: 'json', deleteAfterAcknowledge: true };
+    const exporter = await PlayedExporter.start(new RedisExporter(), { args, nowMs: Date.now() + 600_000 });
+    await exporter.play([exampleRecord('JOB', { position: 1 })]);
+    await redis.flushall();
+    await exporter.play([exampleRecord('TIMER', { position: 2 })]);
+    await exporter.pass(60_000);
+    await expect.poll(() => redis.xlen('zeebe:TIMER')).toBe(0);
+    expect(exporter.messages).toEqual([]);
+    await exporter.stop();
+  });
+
   test('given a wrong password, then the reason names the server, without the password, and what to do', async () => {
     await redis.config('SET', 'requirepass', 'right');
     const remoteAddress = url.replace('//', '//:wrong@');

@@ -36,14 +36,22 @@ export async function startOtlpReceiver() {
     const sent = await buffer(request);
     const body = headers['content-encoding'] === 'gzip' ? gunzipSync(sent) : sent;
     requests.push({ url, headers, body });
-    if (receiver.status === 200) spans.push(...spansOf(body, headers['content-type']));
-    response.writeHead(receiver.status).end();
+    const received = spansOf(body, headers['content-type']);
+    const {
+      status = receiver.status,
+      headers: responseHeaders,
+      body: reason,
+    } = receiver.respond(received) ?? {};
+    if (status === 200) spans.push(...received);
+    response.writeHead(status, responseHeaders).end(reason);
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const receiver = {
     origin: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
     /** With which it responds. */
     status: 200,
+    /** May choose another response for the spans of a request. */
+    respond: (_spans): { status: number; headers?: object; body?: string | Buffer } | undefined => undefined,
     spans,
     requests,
     close: () => server.close().closeAllConnections(),

@@ -1,5 +1,5 @@
 /** Sends records as documents in requests for many (spec 04 §B5, §B6). */
-import { HttpStatusError, type RefusedRecord } from '@grevy/exporter-api';
+import { type ExportedRecord, HttpStatusError, type RefusedRecord } from '@grevy/exporter-api';
 import { messageOf } from '@grevy/protocol/message-of';
 import { isDocumentFault, type ItemError } from './document-faults.js';
 import type { Documents } from './documents.js';
@@ -22,11 +22,13 @@ interface ItemAnswer {
 
 /**
  * Sends all. What is too large for one request goes in several.
+ * @param stored gets the records that the server has stored while others have failed or are still to be sent
  * @returns those that the server refuses for what is in them
  * @throws {Error} when documents are missing in the server for another reason
  */
 export async function sendBulk(
   documents: Documents,
+  stored: WeakSet<ExportedRecord>,
   client: SearchClient,
   contentType: string,
   signal: AbortSignal,
@@ -48,16 +50,22 @@ export async function sendBulk(
     const [first] = documents.records;
     if (first === undefined) return [];
     if (documents.records.length === 1) return [{ position: first.position, reason: error.message }];
-    const [half, rest] = documents.halves();
-    return [
-      ...(await sendBulk(half, client, contentType, signal)),
-      ...(await sendBulk(rest, client, contentType, signal)),
-    ];
+    const refused: RefusedRecord[] = [];
+    for (const half of documents.halves()) {
+      const ofHalf = await sendBulk(half, stored, client, contentType, signal);
+      if (ofHalf.length === 0) for (const record of half.records) stored.add(record);
+      refused.push(...ofHalf);
+    }
+    return refused;
   }
-  return refusedRecords(documents, answer);
+  return refusedRecords(documents, answer, stored);
 }
 
-function refusedRecords(documents: Documents, answer: unknown): readonly RefusedRecord[] {
+function refusedRecords(
+  documents: Documents,
+  answer: unknown,
+  stored: WeakSet<ExportedRecord>,
+): readonly RefusedRecord[] {
   const { errors, items: answers = [] } = (answer ?? {}) as {
     readonly errors?: boolean;
     readonly items?: readonly ItemAnswer[];
@@ -73,7 +81,8 @@ function refusedRecords(documents: Documents, answer: unknown): readonly Refused
   answers.forEach(({ index }, place) => {
     const error = index?.error;
     const record = documents.records[place];
-    if (error === undefined || record === undefined) return;
+    if (index === undefined || record === undefined) return;
+    if (error === undefined) return void stored.add(record);
     const { type, caused_by: cause } = error;
     const reason = (error.reason ?? '') + (typeof cause?.reason === 'string' ? ` (${cause.reason})` : '');
     if (isDocumentFault(error)) {

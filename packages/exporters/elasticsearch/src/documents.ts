@@ -20,17 +20,18 @@ export class Documents {
 
   halves(): readonly [Documents, Documents] {
     const middle = Math.ceil(this.records.length / 2);
-    return [this.#part(0, middle), this.#part(middle, this.records.length)];
+    return [this.only((_, place) => place < middle), this.only((_, place) => place >= middle)];
   }
 
-  #part(from: number, to: number): Documents {
-    const start = this.ends[from - 1] ?? 0;
-    return new Documents(
-      this.records.slice(from, to),
-      this.lines.subarray(start, this.ends[to - 1]),
-      this.ends.slice(from, to).map((end) => end - start),
-      this.names,
+  only(isKept: (record: ExportedRecord, place: number) => boolean): Documents {
+    const records = this.records.filter(isKept);
+    if (records.length === this.records.length) return this;
+    const lines = this.records.flatMap((record, place) =>
+      isKept(record, place) ? [this.lines.subarray(this.ends[place - 1] ?? 0, this.ends[place])] : [],
     );
+    let end = 0;
+    const ends = lines.map(({ length }) => (end += length));
+    return new Documents(records, Buffer.concat(lines), ends, this.names);
   }
 }
 

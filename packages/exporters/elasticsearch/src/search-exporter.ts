@@ -3,6 +3,7 @@ import type {
   BatchExporter,
   BatchExporterContext,
   BatchResult,
+  ExportedRecord,
   ExporterMetrics,
   RecordBatch,
 } from '@grevy/exporter-api';
@@ -39,6 +40,8 @@ export class SearchExporter implements BatchExporter {
   readonly #product: SearchProduct;
   #running: Running | undefined;
   #isPrepared = false;
+  /** A retry leaves these records out, because an overloaded server might never take the whole batch in one attempt. */
+  readonly #stored = new WeakSet<ExportedRecord>();
 
   constructor(product: SearchProduct) {
     this.#product = product;
@@ -83,13 +86,13 @@ export class SearchExporter implements BatchExporter {
     }
     const counters = new SequenceCounters(partitionId, metadata);
     const records = accepts === undefined ? offered : offered.filter(accepts);
-    if (records.length === 0) return { metadata: counters.toMetadata() };
-    const documents = writer.write(records, counters);
-    metrics.size.observe(records.length);
+    const documents = writer.write(records, counters).only((record) => !this.#stored.has(record));
+    if (documents.records.length === 0) return { metadata: counters.toMetadata() };
+    metrics.size.observe(documents.records.length);
     metrics.memorySize.set(documents.lines.length);
     const startMs = runtime.monotonicMs();
     try {
-      const refused = await sendBulk(documents, client, this.#product.bulkContentType, signal);
+      const refused = await sendBulk(documents, this.#stored, client, this.#product.bulkContentType, signal);
       if (refused.length > 0) metrics.failures.increment();
       return { metadata: counters.toMetadata(), refused };
     } catch (error) {

@@ -535,3 +535,22 @@ test('given a malformed address, then the error has its number and not its passw
     /commas, but address 2 is not\.$/,
   );
 });
+
+test('given a server that takes two documents at a time, then each retry continues with the missing ones', async () => {
+  const stored: string[] = [];
+  const { url } = await answering((seen) => {
+    if (!isBulk(seen)) return {};
+    const documents = [...seen.body.matchAll(/"position":(\d+),.*"sequence":(\d+)}/g)];
+    stored.push(...documents.slice(0, 2).map(([, position, sequence]) => `${position}:${sequence}`));
+    const rejected = { status: 429, error: { type: 'es_rejected_execution_exception' } };
+    const items = documents.map((_, place) => ({ index: place < 2 ? { status: 201 } : rejected }));
+    return { body: { errors: documents.length > 2, items } };
+  });
+  const [exporter, records] = [await start({ url }), timers(5)];
+
+  await expect(exporter.play(records)).rejects.toThrow('3 item(s)');
+  await expect(exporter.play(records)).rejects.toThrow('1 item(s)');
+  await exporter.play(records);
+
+  expect(stored).toEqual([1, 2, 3, 4, 5].map((position) => `${position}:${2 ** 51 + position}`));
+});

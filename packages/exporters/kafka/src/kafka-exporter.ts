@@ -69,32 +69,40 @@ export class KafkaExporter implements BatchExporter {
     });
   }
 
+  /** Each topic gets a request of its own, because the client does not tell which topics of a failed request were written. */
   async exportBatch({ records }: RecordBatch): Promise<BatchResult> {
-    return { refused: await this.#send(records.filter((record) => !this.#sent.has(record))) };
-  }
-
-  /** What is too large for one request goes in several. @returns records that are too large by themselves */
-  async #send(records: readonly ExportedRecord[]): Promise<readonly RefusedRecord[]> {
     const configuration = this.#configuration;
     if (configuration === undefined) throw new Error('The exporter was not configured.');
-    const messages = messagesByTopic(records, configuration);
-    if (messages.size === 0) return [];
+    const unsent = records.filter((record) => !this.#sent.has(record));
+    const refused: RefusedRecord[] = [];
+    for (const [topic, ofTopic] of recordsByTopic(unsent, configuration))
+      refused.push(...(await this.#send(topic, ofTopic, configuration.producer.servers)));
+    return { refused };
+  }
+
+  /** Divides a request that is too large. @returns the records that are too large by themselves */
+  async #send(
+    topic: string,
+    records: readonly ExportedRecord[],
+    servers: string,
+  ): Promise<readonly RefusedRecord[]> {
     try {
       const producer = this.#producer ?? (await this.#connect());
-      const topicMessages = [...messages].map(([topic, ofTopic]) => ({ topic, messages: ofTopic }));
-      await producer.sendBatch({ acks: -1, topicMessages });
+      await producer.sendBatch({
+        acks: -1,
+        topicMessages: [{ topic, messages: records.map(kafkaMessageOf) }],
+      });
       for (const record of records) this.#sent.add(record);
       return [];
     } catch (error) {
       // A new producer begins with new sequence numbers, which an uncertain one could not.
       await this.close();
-      const failure = describedFailure(error, configuration.producer.servers, messages.keys());
+      const failure = describedFailure(error, servers, [topic]);
       if (!TOO_LARGE.has(failureKind(error))) throw failure;
-      const [first, ...others] = records;
-      if (first === undefined) return [];
-      if (others.length === 0) return [{ position: first.position, reason: failure.message }];
+      if (records.length === 1) return records.map(({ position }) => ({ position, reason: failure.message }));
       const half = Math.ceil(records.length / 2);
-      return [...(await this.#send(records.slice(0, half))), ...(await this.#send(records.slice(half)))];
+      const refused = await this.#send(topic, records.slice(0, half), servers);
+      return [...refused, ...(await this.#send(topic, records.slice(half), servers))];
     }
   }
 
@@ -134,23 +142,27 @@ function tlsSockets(createContext: () => SecureContext): ISocketFactory {
   };
 }
 
-function messagesByTopic(
+function recordsByTopic(
   records: readonly ExportedRecord[],
   configuration: KafkaConfiguration,
-): ReadonlyMap<string, Message[]> {
-  const messages = new Map<string, Message[]>();
+): ReadonlyMap<string, readonly ExportedRecord[]> {
+  const byTopic = new Map<string, ExportedRecord[]>();
   for (const exported of records) {
-    const { partitionId, position } = exported.envelope;
     const topic = topicOf(configuration, exported.envelope);
     if (topic === undefined) continue;
-    const ofTopic = messages.get(topic) ?? [];
-    messages.set(topic, ofTopic);
-    ofTopic.push({
-      key: `{"partitionId":${partitionId},"position":${position}}`,
-      value: bufferOf(exported.toJsonBytes()),
-    });
+    const ofTopic = byTopic.get(topic) ?? [];
+    byTopic.set(topic, ofTopic);
+    ofTopic.push(exported);
   }
-  return messages;
+  return byTopic;
+}
+
+function kafkaMessageOf(exported: ExportedRecord): Message {
+  const { partitionId, position } = exported.envelope;
+  return {
+    key: `{"partitionId":${partitionId},"position":${position}}`,
+    value: bufferOf(exported.toJsonBytes()),
+  };
 }
 
 function bufferOf({ buffer, byteOffset, length }: Uint8Array): Buffer {

@@ -65,7 +65,7 @@ it('routes each value type by its own settings, and else by the defaults', async
   );
   expect([stored, played.last.position]).toEqual([{ instances: [1], zeebe: [4] }, 4]);
   await played.play([exampleRecord('JOB', { position: 7 })]);
-  expect(producer.sendBatch).toHaveBeenCalledOnce();
+  expect(producer.sendBatch).toHaveBeenCalledTimes(2);
   await expect(started({ records: { job: { type: 'events' } } })).rejects.toThrow("'records.job.type'");
 });
 
@@ -86,6 +86,28 @@ it('repeats only the part of a batch that has failed, with a new producer', asyn
   expect(stored.zeebe).toEqual([1, 2, 3, 4, 5]);
   expect(create).toHaveBeenCalledTimes(3);
 });
+
+it.each(['TOPIC_AUTHORIZATION_FAILED', 'MESSAGE_TOO_LARGE'])(
+  'sends no record twice when one topic responds with %s',
+  async (type) => {
+    const { played, stored, producer } = await started({ records: { timer: { topic: 'timers' } } });
+    const records = ['JOB', 'TIMER', 'JOB', 'TIMER'].map((valueType, index) =>
+      exampleRecord(valueType, { position: index + 1 }),
+    );
+    // Like Kafka, the mock writes the other topics of a request that fails.
+    const write = producer.sendBatch.getMockImplementation();
+    let failures = 1;
+    producer.sendBatch.mockImplementation(async ({ topicMessages }) => {
+      const accepted = topicMessages.filter(({ topic }) => topic !== 'timers' || failures-- <= 0);
+      await write({ topicMessages: accepted });
+      if (accepted.length < topicMessages.length) throw Object.assign(new Error('No'), { type });
+    });
+
+    await played.play(records).catch(() => played.play(records));
+
+    expect(stored).toEqual({ zeebe: [1, 3], timers: [2, 4] });
+  },
+);
 
 it.each([
   ['KafkaJSSASLAuthenticationError', /: No\. Check user and password/],

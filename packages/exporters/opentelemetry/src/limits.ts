@@ -8,3 +8,6 @@ export const START_TIME_TOLERANCE = 0.01;
 
 /** Characters of an error message that a span has. */
 export const MAX_ERROR_MESSAGE_LENGTH = 2_000;
+
+/** Characters of the endpoint's error response that are reported. */
+export const MAX_REASON_LENGTH = 500;

@@ -4,6 +4,7 @@
  * Invariant: all that it remembers is stored with its position, so a record that comes again after a restart or a failover gives
  * a span with the same ids.
  */
+import type { ReadableSpan } from '@opentelemetry/sdk-trace';
 import type {
   BatchExporter,
   BatchExporterContext,
@@ -28,11 +29,22 @@ interface Configured extends Pick<BatchExporterContext, 'logger'> {
   readonly spans: OtlpSpans;
 }
 
+interface EndedSpan {
+  /** The position of the record that has ended the span. */
+  readonly position: number;
+  readonly span: ReadableSpan;
+}
+
 export class OpenTelemetryExporter implements BatchExporter {
   readonly readsWholeLog = true;
   #configured: Configured | undefined;
   #endpoint: OtlpEndpoint | undefined;
   #startTimes = new StartTimes();
+  /**
+   * The positions of the current batch whose spans the endpoint has accepted (undefined) or rejected (the reason). When the
+   * batch comes again, neither is sent again: the first would be duplicates, and OTLP forbids retrying the second.
+   */
+  #outcomes = new Map<number, string | undefined>();
 
   configure(context: BatchExporterContext): void {
     const configuration = readOpenTelemetryConfiguration(context.configuration);
@@ -48,20 +60,39 @@ export class OpenTelemetryExporter implements BatchExporter {
     this.#startTimes = new StartTimes(metadata);
   }
 
-  async exportBatch({ records, signal }: RecordBatch): Promise<BatchResult> {
+  async exportBatch(batch: RecordBatch): Promise<BatchResult> {
     if (this.#configured === undefined) throw new Error('The exporter was not configured.');
     const { configuration, spans, logger } = this.#configured;
     const startTimes = this.#startTimes;
-    const ended = records.flatMap(({ record }) => {
+    const known = batch.isRetry === true ? undefined : this.#outcomes;
+    this.#outcomes = new Map();
+    const unsent = batch.records.flatMap(({ record, position }): EndedSpan | never[] => {
       if (startsSpan(record)) startTimes.add(record.key, record.timestamp);
-      const span = spanOf(record);
-      return (span && spans.of(span, record, startTimes)) ?? [];
+      if (known?.has(position) === true) this.#outcomes.set(position, known.get(position));
+      const ended = this.#outcomes.has(position) ? undefined : spanOf(record);
+      const span = ended && spans.of(ended, record, startTimes);
+      return span === undefined ? [] : { position, span };
     });
     this.#endpoint ??= new OtlpEndpoint(configuration, logger);
-    while (ended.length > 0)
-      await this.#endpoint.send(ended.splice(0, configuration.maxSpansPerRequest), signal);
+    while (unsent.length > 0)
+      await this.#send(this.#endpoint, unsent.splice(0, configuration.maxSpansPerRequest), batch);
     startTimes.compact();
-    return { metadata: startTimes.toBytes() };
+    const refused = [...this.#outcomes].flatMap(([position, reason]) =>
+      reason === undefined ? [] : { position, reason },
+    );
+    return { metadata: startTimes.toBytes(), refused };
+  }
+
+  /** Divides a request that is too large. An operator's retry also divides one with bad data, to find the spans at fault. */
+  async #send(endpoint: OtlpEndpoint, ended: readonly EndedSpan[], batch: RecordBatch): Promise<void> {
+    const rejection = await endpoint.send(
+      ended.map(({ span }) => span),
+      batch.signal,
+    );
+    if (rejection !== undefined && ended.length > 1 && (rejection.status === 413 || batch.isRetry === true)) {
+      const half = Math.ceil(ended.length / 2);
+      for (const part of [ended.slice(0, half), ended.slice(half)]) await this.#send(endpoint, part, batch);
+    } else for (const { position } of ended) this.#outcomes.set(position, rejection?.reason);
   }
 
   close(): void {

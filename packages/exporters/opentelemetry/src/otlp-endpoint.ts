@@ -13,6 +13,7 @@ import { agentOf } from '@grevy/runtime/outgoing/agents';
 import { proxyOfProcess } from '@grevy/runtime/outgoing/proxies';
 import { renewedTls } from '@grevy/runtime/renewed-tls';
 import { pemOf } from '@grevy/runtime/text-file';
+import { MAX_REASON_LENGTH } from './limits.js';
 import { type OpenTelemetryConfiguration, variable } from './opentelemetry-configuration.js';
 
 const CHECK_CREDENTIALS = "Check the argument 'authorization' or OTEL_EXPORTER_OTLP_HEADERS";
@@ -21,8 +22,13 @@ const STATUS_ADVICE: Readonly<Record<number, string>> = {
   401: CHECK_CREDENTIALS,
   403: CHECK_CREDENTIALS,
   404: "Check the argument 'url', which usually ends with /v1/traces",
-  413: "Lower the argument 'maxSpansPerRequest'",
 };
+
+/** The endpoint will never accept this request: its data is bad (400), or it is too large (413). */
+export interface Rejection {
+  readonly status: 400 | 413;
+  readonly reason: string;
+}
 
 export class OtlpEndpoint {
   readonly #exporter: SpanExporter;
@@ -41,8 +47,11 @@ export class OtlpEndpoint {
     this.#origin = url.origin;
   }
 
-  /** @throws {Error} unless the endpoint has accepted the request */
-  async send(spans: ReadableSpan[], signal: AbortSignal): Promise<void> {
+  /**
+   * Returns undefined if the endpoint has accepted the request.
+   * @throws {Error} if the same request may succeed later
+   */
+  async send(spans: ReadableSpan[], signal: AbortSignal): Promise<Rejection | undefined> {
     signal.throwIfAborted();
     const { code, error } = await new Promise<ExportResult>((resolve) => {
       const abort = () => resolve({ code: ExportResultCode.FAILED, error: new Error('The exporter stops') });
@@ -52,8 +61,11 @@ export class OtlpEndpoint {
         resolve(result);
       });
     });
-    if (code === ExportResultCode.SUCCESS) return;
-    throw new Error(`${this.#origin} has not accepted the spans: ${reasonOf(error)}`, { cause: error });
+    if (code === ExportResultCode.SUCCESS) return undefined;
+    const status = error !== undefined && 'code' in error ? error.code : undefined;
+    const reason = `${this.#origin} has not accepted the spans: ${reasonOf(error, status)}`;
+    if (status === 400 || status === 413) return { status, reason };
+    throw new Error(reason, { cause: error });
   }
 
   /** Does not wait for a request that was aborted. */
@@ -78,11 +90,23 @@ function agentFor(url: URL): Agent | undefined {
   return agentOf(url.protocol, new ConnectionPool({ tls }));
 }
 
-function reasonOf(error: Error | undefined): string {
-  const code = error !== undefined && 'code' in error ? error.code : undefined;
+function reasonOf(error: Error | undefined, code: unknown): string {
   if (typeof code !== 'number') return error?.message || (typeof code === 'string' ? code : 'no reason');
   const advice = STATUS_ADVICE[code];
-  return `status ${code}${advice === undefined ? '' : `. ${advice}`}`;
+  const message = error !== undefined && 'data' in error ? messageIn(String(error.data)) : '';
+  return `status ${code}${message && `: ${message}`}${advice === undefined ? '' : `. ${advice}`}`;
+}
+
+/**
+ * The body of an error is a `Status` of OTLP, or a proxy's text. The libraries have decoded the body as UTF-8, so in protobuf the
+ * code and the length before the message are stray characters. JSON is readable as it is.
+ */
+function messageIn(body: string): string {
+  const message = body.replace(/^(\x08[^])?\x12\uFFFD*[^]/, '');
+  return message
+    .slice(0, MAX_REASON_LENGTH)
+    .replace(/[\p{Cc}\uFFFD\s]+/gu, ' ')
+    .trim();
 }
 
 /** Only there do they report an unreadable certificate, or spans that the endpoint has dropped from a request. */

@@ -1,6 +1,6 @@
 import { exampleRecord, PlayedExporter } from '@grevy/exporter-api/testing';
 import { makeKey, NO_CATCH_EVENT_FOUND, NO_KEY } from '@grevy/protocol';
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { OpenTelemetryExporter } from '../src/index.js';
 import { startOtlpReceiver } from '@grevy/test-support/mocks/otlp-receiver';
 import { proxyTo } from '@grevy/test-support/network/loopback-proxy';
@@ -114,6 +114,78 @@ test('a batch that the endpoint rejects fails with advice, and its retry loses n
   await played.play(records);
   await played.stop();
   expect(receiver.spans).toMatchObject([{ startMs: 1, endMs: 2 }]);
+});
+
+describe('a batch of several requests', () => {
+  const records = [1, 2, 3, 4, 5, 6].map((position) => instance(position, 'ELEMENT_COMPLETED', position));
+  const accepted = () => receiver.spans.map(({ endMs }) => endMs);
+  const rejectsThird = (response) => (spans) =>
+    spans.some(({ endMs }) => endMs === 3) ? response : undefined;
+
+  test('continues behind the accepted requests after a 429', async () => {
+    const played = await start({ maxSpansPerRequest: 2 });
+    receiver.respond = () =>
+      receiver.requests.length % 2 === 0 ? { status: 429, headers: { 'retry-after': '60' } } : undefined;
+
+    for (let attempt = 0; attempt < 2; attempt++) await expect(played.play(records)).rejects.toThrow();
+    await played.play(records);
+    await played.stop();
+
+    expect(accepted()).toEqual([1, 2, 3, 4, 5, 6]);
+  });
+
+  const long = 'x'.repeat(200);
+  test.each([
+    [
+      'protobuf',
+      Buffer.from('\x08\x03\x12\x21the span is older than seven days'),
+      'the span is older than seven days',
+    ],
+    ['long protobuf', Buffer.from(`\x12\xc8\x01${long}`, 'latin1'), long],
+    ['JSON', '{"message":"too old"}', '{"message":"too old"}'],
+  ])(
+    'refuses the records of a request that gets a 400 with %s, and sends the others',
+    async (_, body, reason) => {
+      const played = await start({ maxSpansPerRequest: 2 });
+      receiver.respond = rejectsThird({ status: 400, body });
+
+      await played.play(records);
+      await played.stop();
+
+      expect(accepted()).toEqual([1, 2, 5, 6]);
+      expect(played.refused).toEqual(
+        [3, 4].map((position) => ({
+          position,
+          reason: `${receiver.origin} has not accepted the spans: status 400: ${reason}`,
+        })),
+      );
+    },
+  );
+
+  test('repeats a request after a 400 only for an operator, and then finds the span at fault', async () => {
+    const exporter = new OpenTelemetryExporter();
+    const exportBatch = vi.spyOn(exporter, 'exportBatch');
+    const played = await PlayedExporter.start(exporter);
+    receiver.respond = rejectsThird({ status: 400 });
+    await played.play(records);
+    const [batch] = exportBatch.mock.lastCall;
+
+    expect((await exporter.exportBatch(batch)).refused).toHaveLength(6);
+    expect(receiver.requests).toHaveLength(1);
+    expect((await exporter.exportBatch({ ...batch, isRetry: true })).refused).toMatchObject([
+      { position: 3 },
+    ]);
+    expect(accepted()).toEqual([1, 2, 4, 5, 6]);
+    await played.stop();
+  });
+
+  test('divides a request that is too large, and refuses a span that is too large by itself', async () => {
+    const played = await start();
+    receiver.respond = rejectsThird({ status: 413 });
+    await played.play(records);
+    await played.stop();
+    expect([accepted(), played.refused]).toMatchObject([[1, 2, 4, 5, 6], [{ position: 3 }]]);
+  });
 });
 
 test.each([

@@ -2,22 +2,35 @@
 import type { Redis } from 'ioredis';
 import type { RedisConfiguration } from './redis-configuration.js';
 
+/** @throws the first failure, after all streams have had their turn */
 export async function cleanStreams(
   redis: Redis,
   streams: Iterable<string>,
   configuration: RedisConfiguration,
   nowMs: number,
 ): Promise<void> {
-  const { minTimeToLiveInSeconds, maxTimeToLiveInSeconds, deleteAfterAcknowledge } = configuration;
+  const failures: unknown[] = [];
   for (const stream of streams) {
-    if (maxTimeToLiveInSeconds > 0)
-      await redis.xtrim(stream, 'MINID', String(nowMs - maxTimeToLiveInSeconds * 1_000));
-    if (!deleteAfterAcknowledge) continue;
-    const acknowledged = await firstUnacknowledged(redis, stream);
-    if (acknowledged === undefined) continue;
-    const young = `${nowMs - minTimeToLiveInSeconds * 1_000}-0`;
-    await redis.xtrim(stream, 'MINID', isBefore(young, acknowledged) ? young : acknowledged);
+    await cleanStream(redis, stream, configuration, nowMs).catch((error: unknown) => {
+      // After Redis has restarted empty, a stream is missing until its next record, and XINFO fails for it.
+      if (!/no such key/i.test(String(error))) failures.push(error);
+    });
   }
+  if (failures.length > 0) throw failures[0];
+}
+
+async function cleanStream(
+  redis: Redis,
+  stream: string,
+  { minTimeToLiveInSeconds, maxTimeToLiveInSeconds, deleteAfterAcknowledge }: RedisConfiguration,
+  nowMs: number,
+): Promise<void> {
+  if (maxTimeToLiveInSeconds > 0)
+    await redis.xtrim(stream, 'MINID', String(nowMs - maxTimeToLiveInSeconds * 1_000));
+  const acknowledged = deleteAfterAcknowledge ? await firstUnacknowledged(redis, stream) : undefined;
+  if (acknowledged === undefined) return;
+  const young = `${nowMs - minTimeToLiveInSeconds * 1_000}-0`;
+  await redis.xtrim(stream, 'MINID', isBefore(young, acknowledged) ? young : acknowledged);
 }
 
 /** The id below which every group has acknowledged all; undefined without groups. */

@@ -144,11 +144,23 @@ describe('trimming', () => {
     await cycle();
     expect(xtrim.mock.calls.map(String)).toEqual([
       'zeebe:JOB,MINID,760000',
+      'zeebe:INCIDENT,MINID,760000',
       'zeebe:JOB,MINID,820000',
       'zeebe:INCIDENT,MINID,820000',
     ]);
     expect(played.messages).toEqual([expect.stringContaining('READONLY')]);
     expect(disconnect).toHaveBeenCalledTimes(2);
+  });
+
+  it('skips a stream that Redis has lost, without a warning', async () => {
+    const { played, xtrim } = await started({ deleteAfterAcknowledge: true, maxTimeToLiveInSeconds: 0 });
+    vi.spyOn(Redis.prototype, 'xpending').mockResolvedValue([0, null]);
+    vi.spyOn(Redis.prototype, 'xinfo')
+      .mockRejectedValueOnce(new Error('ERR no such key'))
+      .mockResolvedValue([['name', 'readers', 'last-delivered-id', '7-0']]);
+    await played.play(RECORDS);
+    await played.pass(60_000).then(() => new Promise(setImmediate));
+    expect([xtrim.mock.calls, played.messages]).toEqual([[['zeebe:INCIDENT', 'MINID', '7-1']], []]);
   });
 
   it.each([
