@@ -216,6 +216,10 @@ export const DUE_WORK_RETRY_MS = 10_000;
 /** Due things that a check may have on the log at a time, so that other commands pass between them. */
 export const COMMANDS_PER_CHECK = 200;
 
+/** A partition pauses the release of expired idempotency keys for so long, whenever it has so many fewer keys than before. */
+export const KEYS_RELEASED_BETWEEN_PAUSES = 1_000;
+export const KEY_RELEASE_PAUSE_MS = 1_000;
+
 /**
  * Items of batch operations that a partition executes in one step, and the milliseconds from one step to the next. That
  * leaves most of the partition to other work, and lets the read model keep up.
@@ -255,9 +259,6 @@ export const RECORDS_PER_EXPORTING_TURN = 1_000;
 
 /** An exporter that wants less than this part of a batch gets its records without the batch, which they would keep in memory. */
 export const SPARSE_SHARE = 1 / 8;
-
-/** Bytes of metadata that an exporter may store. */
-export const MAX_METADATA_BYTES = 1024 * 1024;
 
 /**
  * Megabytes of young objects for each partition of a thread, V8's own figure for a whole thread. What is in flight should die

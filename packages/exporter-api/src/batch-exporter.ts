@@ -90,7 +90,7 @@ export interface BatchExporter {
    * Called once before the first batch. A failure is tried again like that of a batch.
    * @param last what the engine knows to be exported
    * @returns the position that the target itself has, when the exporter writes it there in the transaction of the
-   * records: exporting goes on behind it, and no record is in the target twice
+   * records: exporting continues after that position. It must be a number, so convert the text or bigint of a database driver.
    */
   open?(last: ExportedPosition): Returned<ExportedPosition>;
   /** Writes a batch. When it returns or its promise is fulfilled, the target has the records for good. */

@@ -7,7 +7,7 @@ export interface ScheduledTask {
 export interface ExporterController {
   /**
    * "Everything up to and including `position` is exported." Ignored unless it is above the last one. May be called at
-   * any time, takes effect after the current callback.
+   * any time, takes effect after the current callback. A position beyond the log, or a value of another type, stops the exporter.
    * @param metadata stored with the position and read back after a restart; without it the stored one stays
    */
   updateLastExportedRecordPosition(position: number, metadata?: Uint8Array): void;

@@ -23,6 +23,7 @@ export {
   type ConfigurationShape,
 } from './exporter-configuration.js';
 export { ACCEPT_ALL, type RecordFilter } from './record-filter.js';
+export { ExporterChecks, ExporterContractError } from './exporter-checks.js';
 export { RecordView } from './record-view.js';
 export type { RecordFormat } from '@grevy/protocol';
 export { repairUnfinishedLine, truncatable, type AppendedFile } from './unfinished-line.js';

@@ -6,14 +6,15 @@
 import type {
   BatchExporter,
   BatchLimits,
-  BatchResult,
+  ExportedPosition,
   ExportedRecord,
+  ExporterChecks,
   ExporterLogger,
   RecordBatch,
 } from '@grevy/exporter-api';
 import { invariant, type Runtime, type Timer } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
-import { JSON_LENGTH_OF_EXPORT_BATCH, MAX_METADATA_BYTES, RECORDS_PER_EXPORT_BATCH } from '../limits.js';
+import { JSON_LENGTH_OF_EXPORT_BATCH, RECORDS_PER_EXPORT_BATCH } from '../limits.js';
 import type { Delivery } from './delivery.js';
 import type { ExporterProgress } from './exporter-progress.js';
 import { type RetryingExport, RecordsRefused } from './retrying-export.js';
@@ -26,6 +27,7 @@ export const DEFAULT_BATCH_LIMITS: BatchLimits = {
 
 export interface BatchDeliveryOptions {
   readonly exporter: BatchExporter;
+  readonly checks: ExporterChecks;
   readonly limits: BatchLimits;
   readonly progress: ExporterProgress;
   readonly retryingExport: RetryingExport;
@@ -38,6 +40,7 @@ export interface BatchDeliveryOptions {
 }
 
 export class BatchDelivery implements Delivery {
+  readonly mayMove = true;
   readonly #options: BatchDeliveryOptions;
   #gathered: ExportedRecord[] = [];
   #jsonLength = 0;
@@ -55,16 +58,17 @@ export class BatchDelivery implements Delivery {
     this.#options = options;
   }
 
-  async open(): Promise<number | undefined> {
-    const { exporter, progress } = this.#options;
+  async open(): Promise<ExportedPosition | undefined> {
+    const { exporter, checks, progress } = this.#options;
     const { position, metadata, deliveredPosition = position } = progress.effective;
     this.#isOpen = true;
-    const own = await exporter.open?.({ position, metadata });
+    const own = checks.targetPosition(await exporter.open?.({ position, metadata }));
+    if (own === undefined) return undefined;
     // The target's position may be below the stored one, if the exporter's filter has excluded the records in between.
-    if (own === undefined || (own.position >= deliveredPosition && own.position <= position))
-      return undefined;
-    progress.moveTo(own.position, own.metadata ?? metadata);
-    return own.position;
+    if (own.position < deliveredPosition || own.position > position)
+      return { position: own.position, metadata: own.metadata ?? metadata };
+    progress.replaceMetadata(own.metadata);
+    return undefined;
   }
 
   offer(exported: ExportedRecord): Promise<void> | undefined {
@@ -108,7 +112,8 @@ export class BatchDelivery implements Delivery {
     if (!this.#isOpen) return;
     const { exporter, logger } = this.#options;
     try {
-      if (this.#gathered.length > 0) {
+      // A flush stays unfinished only if the exporter has returned a wrong value, which it would do again.
+      if (this.#gathered.length > 0 && !this.#isFlushing) {
         await this.#export(this.#gathered);
         this.#taken();
       }
@@ -137,15 +142,15 @@ export class BatchDelivery implements Delivery {
   }
 
   async #export(records: readonly ExportedRecord[], isRetry = false): Promise<void> {
-    const { exporter, progress, signal } = this.#options;
-    const batch: RecordBatch = { records, metadata: progress.acknowledged.metadata, signal, isRetry };
-    const { metadata, refused = [] }: BatchResult = (await exporter.exportBatch(batch)) ?? {};
-    const metadataBytes = metadata?.length ?? 0;
-    if (metadataBytes > MAX_METADATA_BYTES) {
-      throw new RangeError(
-        `Expected at most ${MAX_METADATA_BYTES} bytes of metadata (MAX_METADATA_BYTES), but were ${metadataBytes}`,
-      );
-    }
+    const { exporter, checks, progress, signal } = this.#options;
+    // The exporter gets its own list, so that a retry is complete even if the exporter has taken records out of the list.
+    const batch: RecordBatch = {
+      records: [...records],
+      metadata: progress.acknowledged.metadata,
+      signal,
+      isRetry,
+    };
+    const { metadata, refused = [] } = checks.batchResult(await exporter.exportBatch(batch), records);
     this.#metadata = metadata;
     if (refused.length === 0) return;
     const reasons = new Map(refused.map(({ position, reason }) => [position, reason]));

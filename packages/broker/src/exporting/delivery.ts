@@ -1,13 +1,15 @@
 /** How records get from the loop of an exporter to the exporter: one by one, or in batches. */
-import type { ExportedRecord } from '@grevy/exporter-api';
+import type { ExportedPosition, ExportedRecord } from '@grevy/exporter-api';
 import type { AnyRecord } from '@grevy/protocol';
 
 export interface Delivery {
+  /** Whether `open` may return a position, so that the stored one need not be in the log. */
+  readonly mayMove: boolean;
   /**
    * Opens the exporter. @returns the position behind which exporting begins, if it is not the stored one
    * @throws {Error} when it cannot be opened
    */
-  open(): Promise<number | undefined>;
+  open(): Promise<ExportedPosition | undefined>;
   /** Passes a record that the exporter wants; a promise only if it takes time. */
   offer(record: ExportedRecord): Promise<void> | undefined;
   /**

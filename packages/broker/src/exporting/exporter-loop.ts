@@ -5,7 +5,15 @@
  *  1. Records are passed in the order of their positions.
  *  2. An exporter that fails or hangs stops only its own loop.
  */
-import type { ExportedRecord, ExporterLogger, RecordFilter, RecordView } from '@grevy/exporter-api';
+import {
+  ExporterContractError,
+  type ExportedPosition,
+  type ExportedRecord,
+  type ExporterChecks,
+  type ExporterLogger,
+  type RecordFilter,
+  type RecordView,
+} from '@grevy/exporter-api';
 import { LogError } from '@grevy/log';
 import type { BlockedExport, ExporterStatus } from '@grevy/management';
 import type { AnyRecord, Runtime, RecordFormat } from '@grevy/protocol';
@@ -48,6 +56,8 @@ export interface ExporterLoopOptions {
   readonly id: string;
   readonly context: ExportingContext;
   readonly delivery: Delivery;
+  readonly checks: ExporterChecks;
+  readonly isCustom: boolean;
   /** Whether an exporter that cannot be opened stops the start; else it is tried again. */
   readonly mustOpenAtStart: boolean;
   readonly progress: ExporterProgress;
@@ -68,6 +78,7 @@ interface Retry {
 
 export class ExporterLoop {
   readonly id: string;
+  readonly isCustom: boolean;
   readonly progress: ExporterProgress;
   readonly filter: RecordFilter;
   readonly #options: ExporterLoopOptions;
@@ -76,7 +87,7 @@ export class ExporterLoop {
   readonly #lists: WholeLists | undefined;
   /** Undefined for an exporter that takes neither activations nor commands of jobs, and for the read model. */
   readonly #jobs: WholeJobs | undefined;
-  #opening: Promise<number | undefined> | undefined;
+  #opening: Promise<ExportedPosition | undefined> | undefined;
   #reader: FeedReader | undefined;
   #running: Promise<void> = Promise.resolve();
   #blocked: BlockedExport | undefined;
@@ -90,6 +101,7 @@ export class ExporterLoop {
 
   constructor(options: ExporterLoopOptions) {
     this.id = options.id;
+    this.isCustom = options.isCustom;
     this.progress = options.progress;
     this.filter = options.filter;
     this.#options = options;
@@ -105,7 +117,9 @@ export class ExporterLoop {
 
   /** Resumes from the exporter's stored position. */
   restore(stored: StoredPosition): void {
-    const { storedFormat: recordFormat } = this.#options;
+    const { storedFormat: recordFormat, checks, context } = this.#options;
+    checks.logEnd = context.committedPosition();
+    checks.rejectedPosition = stored.rejectedPosition;
     // A changed entry is stored at once, before the first record leaves in the new format.
     const isSame = recordFormat === undefined || recordFormat === stored.recordFormat;
     this.progress.restore(isSame ? stored : { ...stored, recordFormat });
@@ -131,6 +145,7 @@ export class ExporterLoop {
       ...(jobsBasePosition !== undefined && { jobsBasePosition }),
       ...(unresolvedRecords > 0 && { unresolvedRecords }),
       ...(recordFormat !== undefined && { recordFormat }),
+      ...(this.isCustom && { isChecked: true }),
     };
   }
 
@@ -160,8 +175,8 @@ export class ExporterLoop {
    * @throws {Error} when it cannot be opened, or the log does not hold what is to be exported
    */
   async open(): Promise<void> {
-    const { context, mustOpenAtStart, stop } = this.#options;
-    this.#reader = await this.#openReader();
+    const { context, delivery, mustOpenAtStart, stop } = this.#options;
+    if (!delivery.mayMove) this.#reader = await this.#openReader();
     if (!mustOpenAtStart) return;
     this.#opening = this.#asExporter(() => this.#open());
     // If the exporter opens late, the loop awaits it and handles its failure.
@@ -208,6 +223,7 @@ export class ExporterLoop {
   /** Stops this exporter until the partition is opened again. */
   fail(error: unknown): void {
     this.#failure ??= messageOf(error);
+    if (error instanceof ExporterContractError) this.progress.reject(error.positionBeyondLog);
     this.#end();
   }
 
@@ -252,11 +268,13 @@ export class ExporterLoop {
     return this.#blocked && `The exporter is blocked: ${this.#blocked.message}`;
   }
 
-  async #openReader(): Promise<FeedReader> {
+  /** @param target the position that the exporter has found in its target, if that is not the stored one */
+  async #openReader(target?: ExportedPosition): Promise<FeedReader> {
     const { context, delivery, logger, view } = this.#options;
     const form = delivery.project === undefined ? view.recordFormat : 'logged';
-    const { position, isGivenUp } = this.progress.effective;
-    if (position < 0) return context.feed.reader('start', form);
+    const { isGivenUp } = this.progress.effective;
+    const { position } = target ?? this.progress.effective;
+    if (position <= 0) return context.feed.reader('start', form);
     try {
       return await context.feed.reader(position + 1, form);
     } catch (error) {
@@ -267,33 +285,32 @@ export class ExporterLoop {
         );
         return context.feed.reader('start', form);
       }
-      throw new Error(
-        `Expected to find event with the snapshot position ${position} in log stream, but nothing was found. Failed to recover 'Exporter-${context.partitionId}'.`,
-        { cause: error },
-      );
+      const message = delivery.mayMove
+        ? `Exporter '${this.id}' is at position ${position}, but the log no longer has the next records. If open() returns the position -1, exporting continues with the oldest record of the log.`
+        : `Expected to find event with the snapshot position ${position} in log stream, but nothing was found. Failed to recover 'Exporter-${context.partitionId}'.`;
+      throw new Error(message, { cause: error });
     }
   }
 
-  async #open(): Promise<number | undefined> {
-    const stored = this.progress.effective.position;
+  async #open(): Promise<ExportedPosition | undefined> {
     try {
-      const position = await this.#options.delivery.open();
-      if (position === undefined) return undefined;
-      this.#lists?.moved(stored, position);
-      this.#jobs?.moved(position);
-      return position;
+      return await this.#options.delivery.open();
     } catch (cause) {
-      const reason = messageOf(cause);
-      throw new Error(`Cannot open exporter [${this.id}]: ${reason}`, { cause });
+      if (cause instanceof ExporterContractError) throw cause;
+      throw new Error(`Cannot open exporter [${this.id}]: ${messageOf(cause)}`, { cause });
     }
   }
 
   async #run(): Promise<void> {
     try {
-      const position = await (this.#opening ?? this.#openUntilItWorks());
-      if (position !== undefined) {
-        await this.#reader?.close();
-        this.#reader = await this.#openReader();
+      const target = await (this.#opening ?? this.#openUntilItWorks());
+      if (this.#options.stop.signal.aborted) return;
+      // The target's position replaces the stored one only after the log has shown that it has the next record.
+      this.#reader ??= await this.#openReader(target);
+      if (target !== undefined) {
+        this.#lists?.moved(this.progress.effective.position, target.position);
+        this.#jobs?.moved(target.position);
+        this.progress.moveTo(target.position, target.metadata);
       }
       await this.#exportUntilStopped();
     } catch (error) {
@@ -303,18 +320,24 @@ export class ExporterLoop {
     }
   }
 
-  async #openUntilItWorks(): Promise<number | undefined> {
+  async #openUntilItWorks(): Promise<ExportedPosition | undefined> {
     const { context, logger, stop } = this.#options;
-    const { retryDelaysMs } = context.timing;
+    const { retryDelaysMs, slowExportMs } = context.timing;
     for (let attempts = 1; !stop.signal.aborted; attempts++) {
-      try {
-        const position = await this.#open();
-        if (attempts > 1) this.changeBlocked(undefined);
-        return position;
-      } catch (error) {
-        const message = messageOf(error);
+      const block = (message: string) => {
         logger.warn(message);
         this.changeBlocked({ position: this.progress.effective.position + 1, attempts, message });
+      };
+      const slow = context.runtime.after(slowExportMs, () => {
+        block(`The exporter has not returned from open() for ${slowExportMs} ms`);
+      });
+      try {
+        const target = await this.#open().finally(() => slow.cancel());
+        if (this.#blocked !== undefined) this.changeBlocked(undefined);
+        return target;
+      } catch (error) {
+        if (error instanceof ExporterContractError) throw error;
+        block(messageOf(error));
       }
       const delayMs = retryDelaysMs[Math.min(attempts, retryDelaysMs.length) - 1] ?? 0;
       await sleep(context.runtime, delayMs, stop.signal);
@@ -388,7 +411,8 @@ export class ExporterLoop {
       if (running !== undefined) await running;
       const hasEnded = this.#endsTurn(1);
       if (hasEnded) await this.#nextTurn();
-      if ((running !== undefined || hasEnded) && !(await this.#mayGoOn())) return;
+      if ((running !== undefined || hasEnded || this.#failure !== undefined) && !(await this.#mayGoOn()))
+        return;
     }
     context.onPassed(records);
     if (this.#endsTurn(records.length - wanted.length)) await this.#nextTurn();

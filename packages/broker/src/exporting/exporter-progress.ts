@@ -80,6 +80,13 @@ export class ExporterProgress {
     this.#count({ ...this.#effective, isGivenUp: true });
   }
 
+  /** Remembers a position beyond the log until the exporter has made progress. See `StoredPosition.rejectedPosition`. */
+  reject(rejectedPosition: number | undefined): void {
+    if (rejectedPosition === undefined) return;
+    this.#acknowledged = { ...this.#acknowledged, rejectedPosition };
+    this.#count({ ...this.#effective, rejectedPosition });
+  }
+
   passed(position: number): void {
     this.#passedPosition = this.#exportedPosition = position;
   }

@@ -24,6 +24,8 @@ export interface ExporterSpec {
   readonly runsOnEachReplica?: boolean;
   /** Whether several partitions may load its module in one thread: it keeps nothing there that belongs to one of them. */
   readonly mayShareThread?: boolean;
+  /** The server sets this for a module that does not come with it. A failure of such an exporter never prevents a start. */
+  readonly isCustom?: boolean;
   /** Whether the exporter writes the read model. No setting offers this, because a projection also sees internal fields. */
   readonly isProjection?: boolean;
   /** A file that the exporter writes without syncing. The broker syncs the file before storing the exporter's position. */

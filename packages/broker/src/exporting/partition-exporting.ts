@@ -7,10 +7,9 @@
  *  2. Positions are stored after they were acknowledged, never before.
  */
 import type { BatchLimits, ExporterLogger, RecordFilter } from '@grevy/exporter-api';
-import { ACCEPT_ALL } from '@grevy/exporter-api';
+import { ACCEPT_ALL, ExporterChecks } from '@grevy/exporter-api';
 import type { ExporterPhase, ExportingStatus, RefusedRecordsOperation } from '@grevy/management';
 import type { RecordFormat, Runtime } from '@grevy/protocol';
-import { messageOf } from '@grevy/protocol/message-of';
 import { sleep } from '@grevy/runtime';
 import { BatchDelivery, DEFAULT_BATCH_LIMITS } from './batch-delivery.js';
 import type { Delivery } from './delivery.js';
@@ -51,6 +50,7 @@ export interface PartitionExportingOptions {
       | 'hasJobVariables'
       | 'refusal'
       | 'refusedRecordsDirectory'
+      | 'isCustom'
       | 'isProjection'
       | 'unsyncedFile'
     >;
@@ -227,8 +227,9 @@ export class PartitionExporting {
     formerFormat: RecordFormat | undefined,
   ): Promise<ExporterLoop> {
     const { partitionId, observer, timing, runtime, metrics, refusedRecords } = this.#options;
-    const { id, refusal = DEFAULT_REFUSAL_POLICY } = spec;
+    const { id, refusal = DEFAULT_REFUSAL_POLICY, isCustom = false } = spec;
     const logger = exporterLogger(id, observer.log);
+    const checks = new ExporterChecks(id, logger);
     let filter: RecordFilter = ACCEPT_ALL;
     let limits: BatchLimits = DEFAULT_BATCH_LIMITS;
     const kept =
@@ -242,10 +243,10 @@ export class PartitionExporting {
       runtime,
       brokerStartedAt: runtime.now() - Math.ceil(process.uptime() * 1_000),
       setFilter: (given) => {
-        filter = given;
+        filter = checks.filter(given);
       },
       setBatchLimits: (given) => {
-        limits = { ...limits, ...given };
+        limits = checks.limits(given, limits);
       },
     });
     if (kept.recordFormat !== spec.recordFormat && kept.recordFormat === view.recordFormat) {
@@ -273,7 +274,7 @@ export class PartitionExporting {
       },
       stopped: stop.signal,
     });
-    const common = { id, progress, retryingExport, runtime, logger };
+    const common = { checks, progress, retryingExport, runtime, logger };
     const delivery: Delivery =
       loaded.kind === 'batch'
         ? new BatchDelivery({
@@ -292,16 +293,17 @@ export class PartitionExporting {
             onReported: (reason) => {
               loop.reportBlocked(reason);
             },
-            onTaskFailure: (error) => {
-              const message = messageOf(error);
-              loop.fail(`A scheduled task of the exporter failed: ${message}`);
+            onFailure: (error) => {
+              loop.fail(error);
             },
           });
     const loop = new ExporterLoop({
       id,
       context: this.#context,
       delivery,
-      mustOpenAtStart: loaded.kind === 'record',
+      checks,
+      isCustom,
+      mustOpenAtStart: loaded.kind === 'record' && !isCustom,
       progress,
       view,
       storedFormat: spec.recordFormat === undefined || view.readsWholeLog ? undefined : view.recordFormat,

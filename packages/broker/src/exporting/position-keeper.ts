@@ -51,7 +51,16 @@ export class PositionKeeper {
     const stored = await store.load();
     for (const loop of loops) {
       const entry = stored.get(loop.id) ?? NEVER_ACKNOWLEDGED;
-      if (entry.position > committedPosition) {
+      const isBeyondLog = entry.position > committedPosition;
+      if (entry.wasInvalid === true || (isBeyondLog && loop.isCustom && entry.isChecked !== true)) {
+        loop.restore(fromOldestRecord(entry));
+        exporterLogger(loop.id, log).warn(
+          `An earlier release has stored a wrong position for the exporter '${loop.id}', and may have skipped records. ` +
+            'The exporter gets all records that are still in the log, unless it finds a valid position in its target.',
+        );
+        continue;
+      }
+      if (isBeyondLog) {
         throw new Error(
           `Exporter '${loop.id}' has exported up to position ${entry.position}, but the log ends at ${committedPosition}: records are lost. ` +
             'Restore the data directory from a backup or a replica.',
@@ -121,6 +130,18 @@ export async function forgetPositions(store: PositionStore, log: ExporterLog): P
   const stored = await store.load();
   for (const id of stored.keys()) logRemoval(id, log);
   if (stored.size > 0) await store.save(new Map());
+}
+
+/** Keeps what does not depend on the wrong position. */
+function fromOldestRecord(entry: StoredPosition): StoredPosition {
+  const { position, metadata, unresolvedRecords, recordFormat } = entry;
+  return {
+    position: -1,
+    metadata,
+    ...(position > 0 && { rejectedPosition: position }),
+    ...(unresolvedRecords !== undefined && { unresolvedRecords }),
+    ...(recordFormat !== undefined && { recordFormat }),
+  };
 }
 
 function logRemoval(id: string, log: ExporterLog): void {

@@ -27,6 +27,12 @@ export interface StoredPosition {
   readonly unresolvedRecords?: number;
   /** The format in which the exporter has got its records. Releases before 1.5 neither store nor keep it. */
   readonly recordFormat?: RecordFormat;
+  /** The exporter has claimed this position before the log reached it. Accepting the position at a later start would skip records. */
+  readonly rejectedPosition?: number;
+  /** The position of a custom exporter was compared with the log before it was stored. Releases before 1.7 stored any value. */
+  readonly isChecked?: true;
+  /** A release before 1.7 has stored a value that is no position, so `position` is -1. */
+  readonly wasInvalid?: true;
 }
 
 /** The oldest record up to its position that an exporter still needs. */
@@ -112,29 +118,32 @@ function parseObject(text: string, path: string): object {
   throw unreadable(path);
 }
 
+const OPTIONAL_NUMBERS: ReadonlySet<string> = new Set<keyof StoredPosition>([
+  'basePosition',
+  'jobsBasePosition',
+  'unresolvedRecords',
+  'rejectedPosition',
+]);
+
 function parseEntry(entry: unknown, path: string): StoredPosition {
-  if (typeof entry !== 'object' || entry === null || !('position' in entry)) throw unreadable(path);
-  if (failsChecksum(entry)) throw unreadable(path);
-  const { position } = entry;
+  if (typeof entry !== 'object' || entry === null || failsChecksum(entry)) throw unreadable(path);
+  const position: unknown = 'position' in entry ? entry.position : undefined;
   const metadata: unknown = 'metadata' in entry ? entry.metadata : undefined;
   const delivered: unknown = 'deliveredPosition' in entry ? entry.deliveredPosition : undefined;
-  if (!isPosition(position) || (delivered !== undefined && !isPosition(delivered))) throw unreadable(path);
+  const isValid = isPosition(position) && (delivered === undefined || isPosition(delivered));
+  // A correct checksum shows that the disk has not changed the entry, so the wrong value has come from the exporter.
+  if (!isValid && !('checksum' in entry)) throw unreadable(path);
   if (metadata !== undefined && typeof metadata !== 'string') throw unreadable(path);
   const recordFormat = 'recordFormat' in entry ? parseRecordFormat(entry.recordFormat) : undefined;
   return {
-    position,
+    ...(isValid ? { position } : { position: -1, wasInvalid: true }),
     metadata: metadata === undefined ? undefined : Buffer.from(metadata, 'base64'),
-    ...(delivered === undefined ? {} : { deliveredPosition: delivered }),
-    ...('basePosition' in entry && isPosition(entry.basePosition)
-      ? { basePosition: entry.basePosition }
-      : {}),
-    ...('jobsBasePosition' in entry && isPosition(entry.jobsBasePosition)
-      ? { jobsBasePosition: entry.jobsBasePosition }
-      : {}),
-    ...('unresolvedRecords' in entry && isPosition(entry.unresolvedRecords)
-      ? { unresolvedRecords: entry.unresolvedRecords }
-      : {}),
+    ...(isValid && delivered !== undefined ? { deliveredPosition: delivered } : {}),
+    ...Object.fromEntries(
+      Object.entries(entry).filter(([name, value]) => OPTIONAL_NUMBERS.has(name) && isPosition(value)),
+    ),
     ...('isGivenUp' in entry && entry.isGivenUp === true ? { isGivenUp: true } : {}),
+    ...('isChecked' in entry && entry.isChecked === true ? { isChecked: true } : {}),
     ...(recordFormat === undefined ? {} : { recordFormat }),
   };
 }

@@ -6,13 +6,13 @@
 import type {
   ExportedRecord,
   Exporter,
+  ExporterChecks,
   ExporterController,
   ExporterLogger,
   ScheduledTask,
 } from '@grevy/exporter-api';
 import type { AnyRecord, Runtime, Timer } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
-import { MAX_METADATA_BYTES } from '../limits.js';
 import type { Delivery } from './delivery.js';
 import type { ExporterProgress } from './exporter-progress.js';
 import type { RetryingExport } from './retrying-export.js';
@@ -29,25 +29,27 @@ function canProject(exporter: Exporter): exporter is ProjectingExporter {
 }
 
 export interface RecordDeliveryOptions {
-  readonly id: string;
   readonly exporter: Exporter;
+  readonly checks: ExporterChecks;
   readonly isProjection: boolean;
   readonly progress: ExporterProgress;
   readonly retryingExport: RetryingExport;
   readonly runtime: Runtime;
   readonly logger: ExporterLogger;
-  /** Called with the error of a scheduled task: the exporter must stop. */
-  readonly onTaskFailure: (error: unknown) => void;
+  /** Called when a scheduled task has failed, or the controller has got a wrong value: the exporter must stop. */
+  readonly onFailure: (error: unknown) => void;
   /** Called when the exporter itself says that it is blocked, or no longer. */
   readonly onReported: (reason: string | undefined) => void;
 }
 
 export class RecordDelivery implements Delivery {
+  readonly mayMove = false;
   readonly project: Delivery['project'];
   readonly #options: RecordDeliveryOptions;
   readonly #executor = new SerialExecutor();
   readonly #timers = new Set<Timer>();
   #isOpen = false;
+  #hasMisusedController = false;
 
   constructor(options: RecordDeliveryOptions) {
     this.#options = options;
@@ -58,6 +60,8 @@ export class RecordDelivery implements Delivery {
 
   async open(): Promise<undefined> {
     const { exporter } = this.#options;
+    // An attempt that has failed may have scheduled tasks, which this attempt schedules again.
+    this.#cancelTasks();
     await this.#executor.run(() => exporter.open(this.#controller()));
     this.#isOpen = true;
   }
@@ -83,8 +87,7 @@ export class RecordDelivery implements Delivery {
   }
 
   async close(): Promise<void> {
-    for (const timer of this.#timers) timer.cancel();
-    this.#timers.clear();
+    this.#cancelTasks();
     if (!this.#isOpen) return;
     const { exporter, logger } = this.#options;
     try {
@@ -92,6 +95,11 @@ export class RecordDelivery implements Delivery {
     } catch (error) {
       logger.error(`Error on close: ${messageOf(error)}`);
     }
+  }
+
+  #cancelTasks(): void {
+    for (const timer of this.#timers) timer.cancel();
+    this.#timers.clear();
   }
 
   #project(exporter: ProjectingExporter, records: readonly AnyRecord[], lagRecords: number): boolean {
@@ -107,11 +115,14 @@ export class RecordDelivery implements Delivery {
 
   /** Makes one attempt. Returns undefined if the exporter has taken the record synchronously. */
   #export(exported: ExportedRecord): Promise<void> | undefined {
-    const { exporter } = this.#options;
+    const { exporter, checks } = this.#options;
     try {
-      return this.#executor.run(() => exporter.export(exported));
+      return this.#executor.run(() => {
+        checks.receives(exported.position);
+        return exporter.export(exported);
+      });
     } catch (error) {
-      return Promise.reject(error instanceof Error ? error : new Error(String(error)));
+      return Promise.reject(error instanceof Error ? error : new Error(messageOf(error)));
     }
   }
 
@@ -124,35 +135,49 @@ export class RecordDelivery implements Delivery {
   }
 
   #controller(): ExporterController {
-    const { id, progress, onReported } = this.#options;
+    const { checks, isProjection, progress, onReported } = this.#options;
     return {
-      updateLastExportedRecordPosition: (position, metadata) => {
-        const copy = metadata && checkedCopy(metadata, id);
-        this.#executor.afterCurrent(() => {
-          progress.acknowledge(position, copy);
-        });
-      },
-      replaceMetadata: (metadata) => {
-        const copy = checkedCopy(metadata, id);
-        this.#executor.afterCurrent(() => {
-          progress.replaceMetadata(copy);
-        });
-      },
+      updateLastExportedRecordPosition: (position, metadata) =>
+        this.#checked(() => {
+          // A read model that was copied from another replica may be ahead of this replica's log.
+          const given = isProjection
+            ? { position, metadata }
+            : checks.acknowledgement(position, metadata, progress.acknowledged.position);
+          const copy = given.metadata && Uint8Array.from(given.metadata);
+          this.#executor.afterCurrent(() => progress.acknowledge(given.position, copy));
+        }),
+      replaceMetadata: (metadata) =>
+        this.#checked(() => {
+          const copy = Uint8Array.from(checks.metadata('replaceMetadata()', metadata));
+          this.#executor.afterCurrent(() => progress.replaceMetadata(copy));
+        }),
       getLastExportedRecordPosition: () => progress.effective.position,
       readMetadata: () => progress.effective.metadata,
       scheduleCancellableTask: (delayMs, task) => this.#schedule(delayMs, task),
-      reportBlocked: onReported,
+      reportBlocked: (reason: unknown) => {
+        onReported(reason === undefined || reason === null ? undefined : messageOf(reason));
+      },
     };
   }
 
+  /** The controller does not throw, because the exporter may call it where nothing catches an error, or may swallow the error. */
+  #checked(call: () => void): void {
+    try {
+      if (!this.#hasMisusedController) call();
+    } catch (error) {
+      this.#hasMisusedController = true;
+      this.#options.onFailure(error);
+    }
+  }
+
   #schedule(delayMs: number, task: () => void | Promise<void>): ScheduledTask {
-    const { runtime, onTaskFailure } = this.#options;
+    const { runtime, onFailure } = this.#options;
     let cancelled = false;
     const runTask = async () => {
       try {
         await this.#executor.run(() => (cancelled ? undefined : task()));
       } catch (error) {
-        onTaskFailure(error);
+        onFailure(`A scheduled task of the exporter failed: ${messageOf(error)}`);
       }
     };
     const timer = runtime.after(delayMs, () => {
@@ -168,11 +193,4 @@ export class RecordDelivery implements Delivery {
       },
     };
   }
-}
-
-function checkedCopy(metadata: Uint8Array, exporterId: string): Uint8Array {
-  if (metadata.length <= MAX_METADATA_BYTES) return Uint8Array.from(metadata);
-  throw new RangeError(
-    `Expected at most ${MAX_METADATA_BYTES} bytes of metadata (MAX_METADATA_BYTES) from exporter '${exporterId}', but were ${metadata.length}`,
-  );
 }

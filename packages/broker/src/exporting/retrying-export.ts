@@ -4,7 +4,12 @@
  * Invariant: a record is skipped only after the target has refused it the configured number of times, and the record is in the
  * file of refused records.
  */
-import { RecordRefusedError, type ExportedRecord, type ExporterLogger } from '@grevy/exporter-api';
+import {
+  ExporterContractError,
+  RecordRefusedError,
+  type ExportedRecord,
+  type ExporterLogger,
+} from '@grevy/exporter-api';
 import type { BlockedExport } from '@grevy/management';
 import { keyToText, type Runtime, type Timer } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
@@ -48,6 +53,7 @@ export class RetryingExport {
    * @param records the records of the export
    * @param running the first attempt
    * @param again starts another attempt
+   * @throws {ExporterContractError} of an attempt
    */
   async untilTaken(
     records: readonly [ExportedRecord, ...ExportedRecord[]],
@@ -64,6 +70,7 @@ export class RetryingExport {
         this.#changeBlocked(undefined);
         return 'taken';
       } catch (error) {
+        if (error instanceof ExporterContractError) throw error;
         requestedMs = requestedPauseMs(error);
         const refused = this.#refusedBy(error, records);
         const [record] = refused[0] === undefined ? records : [refused[0].record];
@@ -104,7 +111,7 @@ export class RetryingExport {
     records: readonly [ExportedRecord, ...ExportedRecord[]],
   ): readonly RefusedEntry[] {
     const { then } = this.#options.refusal;
-    if (then === 'wait') return [];
+    if (then === 'wait' || error instanceof ExporterContractError) return [];
     if (error instanceof RecordsRefused) return error.entries;
     const isRefusal = error instanceof Error && error.name === RecordRefusedError.name;
     if (records.length > 1 || (!isRefusal && then !== 'file-on-any-error')) return [];

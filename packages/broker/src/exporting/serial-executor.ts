@@ -4,6 +4,7 @@
  * A task that is given while none runs begins at once, and one that ends at once costs no promise: most exports are
  * like that, and there are a hundred thousand a second.
  */
+import { messageOf } from '@grevy/protocol/message-of';
 
 type Task = () => void | Promise<void>;
 
@@ -27,7 +28,7 @@ export class SerialExecutor {
         try {
           resolve(this.#begin(task));
         } catch (error) {
-          reject(error instanceof Error ? error : new Error(String(error)));
+          reject(error instanceof Error ? error : new Error(messageOf(error)));
         }
       });
     });

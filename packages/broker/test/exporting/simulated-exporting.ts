@@ -21,6 +21,7 @@ export interface SimulatedExporter {
   readonly id: string;
   readonly exporter: Exporter | BatchExporter;
   readonly refusal?: RefusalPolicy;
+  readonly isCustom?: boolean;
 }
 
 export class SimulatedExporting {
@@ -42,8 +43,8 @@ export class SimulatedExporting {
   ): Promise<void> {
     const opening = PartitionExporting.open({
       partitionId: 1,
-      exporters: exporters.map(({ id, exporter, refusal }) => ({
-        spec: { id, ...(refusal === undefined ? {} : { refusal }) },
+      exporters: exporters.map(({ exporter, ...spec }) => ({
+        spec,
         exporter: loaded(exporter),
       })),
       openSource: this.log.exported.openSource,

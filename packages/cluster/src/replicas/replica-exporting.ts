@@ -177,7 +177,8 @@ export class ReplicaExporting {
       ...led,
       phase,
       exporters: [...led.exporters, ...own.exporters],
-      failure: led.failure ?? own.failure,
+      // Each of the leader's exporters reports its own failure. Here it would also count against the read model, and stop searches.
+      failure: own.failure,
     };
   }
 

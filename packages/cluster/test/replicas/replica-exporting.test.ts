@@ -49,6 +49,8 @@ it("runs its own exporters in every role, and the leader's only while it leads",
   ]);
   expect([led.positions, led.options.extent()]).toEqual(['shared', { firstPosition: 5, fill: 0 }]);
   expect(led.onStatusChange).toHaveBeenCalledOnce();
+  led.failure = 'A custom exporter has stopped, and the read model has not.';
+  expect(exporting.status().failure).toBeUndefined();
   own.failure = 'crashed';
   expect(exporting.status()).toEqual({
     phase: 'led',

@@ -2,13 +2,14 @@
  * Plays records into an exporter as the server does, without a server.
  *
  * Invariant: what fails is not tried again, so that a test sees the error. Playing the same records again is what the
- * server would do.
+ * server would do. A value that would stop the exporter in a server is thrown as an `ExporterContractError`.
  */
 import type { AnyRecord, RecordFormat } from '@grevy/protocol';
 import { VirtualRuntime } from '@grevy/runtime';
 import type { BatchExporter, BatchLimits, ExportedPosition, RefusedRecord } from '../batch-exporter.js';
 import type { ExportedRecord } from '../exported-record.js';
 import type { Exporter } from '../exporter.js';
+import { ExporterChecks } from '../exporter-checks.js';
 import { ExporterConfiguration, type ConfigurationShape } from '../exporter-configuration.js';
 import type { ExporterLogger } from '../exporter-context.js';
 import { ACCEPT_ALL, type RecordFilter } from '../record-filter.js';
@@ -24,6 +25,8 @@ export interface PlayOptions {
   readonly partitionId?: number;
   /** Where another exporter has stopped: this one goes on from there. */
   readonly last?: ExportedPosition;
+  /** The last position of the log at the start. Without it, `open` may name any position that its target has. */
+  readonly logEnd?: number;
   /** The time at which it starts, in epoch milliseconds; 0 by default. */
   readonly nowMs?: number;
   /** The time at which its broker started; `nowMs` by default. */
@@ -41,6 +44,11 @@ export class PlayedExporter {
   readonly #exporter: Exporter | BatchExporter;
   readonly #view: RecordView;
   readonly #abort = new AbortController();
+  readonly #checks = new ExporterChecks('test', this.#logger());
+  /** A server retries with the same objects, by which an exporter may recognize the records that it has sent. */
+  readonly #shown = new WeakMap<AnyRecord, readonly ExportedRecord[]>();
+  /** The first wrong value that the exporter has passed to its controller. */
+  #mistake: { readonly error: unknown } | undefined;
   #filter: RecordFilter = ACCEPT_ALL;
   #limits: BatchLimits = { records: 1_000, jsonLength: 10 * 1024 * 1024, delayMs: 0 };
   #last: ExportedPosition;
@@ -69,12 +77,14 @@ export class PlayedExporter {
       recordFormat,
       partitionId = 1,
       last = { position: -1, metadata: undefined },
+      logEnd = Infinity,
       nowMs = 0,
       brokerStartedAt = nowMs,
     }: PlayOptions = {},
   ): Promise<PlayedExporter> {
     const configuration = new ExporterConfiguration('test', args, recordFormat);
     const played = new PlayedExporter(exporter, new RecordView(exporter, configuration), last, nowMs);
+    played.#checks.logEnd = logEnd;
     await exporter.configure({
       logger: played.#logger(),
       configuration,
@@ -83,13 +93,14 @@ export class PlayedExporter {
       runtime: played.runtime,
       brokerStartedAt,
       setFilter: (filter) => {
-        played.#filter = filter;
+        played.#filter = played.#checks.filter(filter);
       },
       setBatchLimits: (limits) => {
-        played.#limits = { ...played.#limits, ...limits };
+        played.#limits = played.#checks.limits(limits, played.#limits);
       },
     });
     await played.#open();
+    played.#throwMistake();
     return played;
   }
 
@@ -103,16 +114,22 @@ export class PlayedExporter {
    * @throws whatever the exporter throws
    */
   async play(records: readonly AnyRecord[]): Promise<void> {
-    const wanted = this.#view
-      .show(records)
+    const wanted = records
+      .flatMap((record) => this.#show(record))
       .filter(
         ({ recordType, valueType, position }) =>
           position > this.#last.position &&
           this.#filter.acceptType(recordType) &&
           this.#filter.acceptValue(valueType),
       );
-    if ('exportBatch' in this.#exporter) await this.#playBatches(this.#exporter, wanted);
-    else for (const record of wanted) await this.#exporter.export(record);
+    this.#throwMistake();
+    if ('exportBatch' in this.#exporter) return this.#playBatches(this.#exporter, wanted);
+    if (this.#checks.logEnd === Infinity) this.#checks.logEnd = records.at(-1)?.position ?? Infinity;
+    for (const record of wanted) {
+      this.#checks.receives(record.position);
+      await this.#exporter.export(record);
+      this.#throwMistake();
+    }
   }
 
   /** Lets time pass, with the tasks that the exporter has scheduled in it. */
@@ -120,26 +137,52 @@ export class PlayedExporter {
     const end = this.runtime.monotonicMs() + durationMs;
     while (this.runtime.runNext(end - this.runtime.monotonicMs())) await this.#tasks;
     this.runtime.advance(end - this.runtime.monotonicMs());
+    this.#throwMistake();
   }
 
   async stop(): Promise<void> {
     await this.#exporter.close?.();
     this.#abort.abort();
+    this.#throwMistake();
+  }
+
+  #show(record: AnyRecord): readonly ExportedRecord[] {
+    const shown = this.#shown.get(record)?.filter(({ position }) => position === record.position) ?? [];
+    if (shown.length === 0) shown.push(...this.#view.show([record]));
+    this.#shown.set(record, shown);
+    return shown;
+  }
+
+  /** The controller of a server never throws, so the test gets the error and the exporter does not. */
+  #unlessMistaken(change: () => void): void {
+    try {
+      if (this.#mistake === undefined) change();
+    } catch (error) {
+      this.#mistake = { error };
+    }
+  }
+
+  #throwMistake(): void {
+    if (this.#mistake !== undefined) throw this.#mistake.error;
   }
 
   async #open(): Promise<void> {
     if ('exportBatch' in this.#exporter) {
-      this.#last = (await this.#exporter.open?.(this.#last)) ?? this.#last;
+      const own = this.#checks.targetPosition(await this.#exporter.open?.(this.#last));
+      if (own) this.#last = { position: own.position, metadata: own.metadata ?? this.#last.metadata };
       return;
     }
     await this.#exporter.open({
-      updateLastExportedRecordPosition: (position, metadata) => {
-        if (position > this.#last.position)
-          this.#last = { position, metadata: metadata ?? this.#last.metadata };
-      },
-      replaceMetadata: (metadata) => {
-        this.#last = { ...this.#last, metadata };
-      },
+      updateLastExportedRecordPosition: (position, metadata) =>
+        this.#unlessMistaken(() => {
+          const given = this.#checks.acknowledgement(position, metadata, this.#last.position);
+          if (given.position > this.#last.position)
+            this.#last = { position: given.position, metadata: given.metadata ?? this.#last.metadata };
+        }),
+      replaceMetadata: (metadata) =>
+        this.#unlessMistaken(() => {
+          this.#last = { ...this.#last, metadata: this.#checks.metadata('replaceMetadata()', metadata) };
+        }),
       getLastExportedRecordPosition: () => this.#last.position,
       readMetadata: () => this.#last.metadata,
       scheduleCancellableTask: (delayMs, task) =>
@@ -157,15 +200,16 @@ export class PlayedExporter {
       jsonLength += record.toJsonBytes().length;
       const isFull = batch.length >= this.#limits.records || jsonLength >= this.#limits.jsonLength;
       if (!isFull && index < records.length - 1) continue;
-      const result = await exporter.exportBatch({
-        records: batch,
+      const returned = await exporter.exportBatch({
+        records: [...batch],
         metadata: this.#last.metadata,
         signal: this.#abort.signal,
       });
-      this.refused.push(...(result?.refused ?? []));
+      const result = this.#checks.batchResult(returned, batch);
+      this.refused.push(...(result.refused ?? []));
       this.#last = {
         position: record.record.position,
-        metadata: result?.metadata ?? this.#last.metadata,
+        metadata: result.metadata ?? this.#last.metadata,
       };
       batch = [];
       jsonLength = 0;

@@ -14,6 +14,10 @@ const BUILT_IN = {
 
 export type BuiltInExporter = keyof typeof BUILT_IN;
 
+export function isBuiltInModule(path: string): boolean {
+  return Object.values(BUILT_IN).some((module) => fileURLToPath(new URL(module, import.meta.url)) === path);
+}
+
 /** The path of the module, for `ExporterSpec.module`. */
 export function builtInExporter(name: BuiltInExporter): string {
   return fileURLToPath(new URL(BUILT_IN[name], import.meta.url));

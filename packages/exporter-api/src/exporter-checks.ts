@@ -1,0 +1,173 @@
+/**
+ * Checks every value that an exporter hands to the server, because an exporter in JavaScript has no compiler. The server and
+ * `PlayedExporter` share these checks.
+ *
+ * Invariant: a position that passes is a whole number that the exporter can have seen, so storing it skips no record.
+ */
+import { inspect, types } from 'node:util';
+import { messageOf } from '@grevy/protocol/message-of';
+import type { BatchLimits, BatchResult, ExportedPosition, RefusedRecord } from './batch-exporter.js';
+import type { ExporterLogger } from './exporter-context.js';
+import { MAX_METADATA_BYTES } from './limits.js';
+import type { RecordFilter } from './record-filter.js';
+
+/** An exporter has returned or passed a wrong value. Another attempt would repeat the mistake, so the exporter stops. */
+export class ExporterContractError extends Error {
+  override readonly name = 'ExporterContractError';
+
+  /** @param positionBeyondLog is set if the value was a position that the log has not reached */
+  constructor(
+    message: string,
+    readonly positionBeyondLog?: number,
+  ) {
+    super(message);
+  }
+}
+
+const UPDATE = 'updateLastExportedRecordPosition()';
+
+/** Each method throws an `ExporterContractError` for a wrong value. */
+export class ExporterChecks {
+  /** The last position of the log when exporting began. An earlier run of the exporter cannot have seen a later record. */
+  logEnd = Infinity;
+  /** A position that was beyond the log at an earlier start. That position stays wrong when the log has grown past it. */
+  rejectedPosition: number | undefined;
+  /** The highest position that the exporter has received through `export`. */
+  #received: number | undefined;
+  #hasWarned = false;
+
+  constructor(
+    private readonly id: string,
+    private readonly logger: ExporterLogger,
+  ) {}
+
+  filter(value: RecordFilter): RecordFilter {
+    const { acceptType, acceptValue } = fieldsOf(value);
+    if (typeof acceptType === 'function' && typeof acceptValue === 'function') return value;
+    throw this.#error('the argument of setFilter()', 'the functions { acceptType, acceptValue }', value);
+  }
+
+  /** Returns the limits that apply after a call of `setBatchLimits`. */
+  limits(value: Partial<BatchLimits>, before: BatchLimits): BatchLimits {
+    const given = Object.entries(fieldsOf(value)).filter(
+      ([name, limit]) => limit !== undefined && (name in before || name === 'waitingRecords'),
+    );
+    const limits = { ...before };
+    for (const [name, limit] of given) {
+      if (Number.isNaN(Number(limit))) throw this.#error(`'${name}' in setBatchLimits()`, 'a number', limit);
+      Object.assign(limits, { [name]: Math.max(Number(limit), name === 'records' ? 1 : 0) });
+    }
+    return limits;
+  }
+
+  /** Returns the position that `open` of a batch exporter has found in its target, if it has returned one. */
+  targetPosition(value: unknown): ExportedPosition | undefined {
+    if (value === undefined || value === null) return undefined;
+    const { position, metadata } = fieldsOf(value);
+    if (position === undefined)
+      throw this.#error(
+        'the result of open()',
+        'undefined or { position: number, metadata?: Uint8Array }',
+        value,
+      );
+    return {
+      position: this.#position('the position from open()', position, -1),
+      metadata: this.#returnedMetadata('open()', metadata),
+    };
+  }
+
+  /** An exporter may return the result of its last call, such as a query, so a value without the two fields is no mistake. */
+  batchResult(value: unknown, records: readonly { readonly position: number }[]): BatchResult {
+    if (types.isUint8Array(value) || (Array.isArray(value) && value.some(isRefusal)))
+      throw this.#error('the result of exportBatch()', 'undefined or { metadata, refused }', value);
+    const fields = fieldsOf(value);
+    const metadata = this.#returnedMetadata('exportBatch()', fields.metadata);
+    return { ...(metadata && { metadata }), refused: this.#refused(fields.refused ?? [], records) };
+  }
+
+  /** Notes that a record is about to be passed to `export`. */
+  receives(position: number): void {
+    this.#received = Math.max(this.#received ?? position, position);
+  }
+
+  /**
+   * Returns the position that counts for an acknowledgement. Before its first record, an exporter may name the position of its
+   * target. Later, an acknowledgement covers only the records that the exporter has received.
+   */
+  acknowledgement(value: unknown, bytes: unknown, lastAcknowledged: number): ExportedPosition {
+    const metadata = bytes === undefined || bytes === null ? undefined : this.metadata(UPDATE, bytes);
+    // A periodic flush passes these values when its buffer is empty.
+    if (value === undefined || value === null || value === -Infinity) {
+      if (!this.#hasWarned)
+        this.logger.warn(`${UPDATE} was called with ${value}, which acknowledges nothing.`);
+      this.#hasWarned = true;
+      return { position: -1, metadata };
+    }
+    const seen = Math.max(lastAcknowledged, this.#received ?? -1);
+    const position = this.#position(`the position in ${UPDATE}`, value, seen);
+    return { position: Math.min(position, this.#received ?? Infinity), metadata };
+  }
+
+  /** @param callback the method that has returned or received the metadata */
+  metadata(callback: string, value: unknown): Uint8Array {
+    const bytes = Array.isArray(value) && value.every(isByte) ? Uint8Array.from(value) : value;
+    const subject = `the metadata of ${callback}`;
+    if (!types.isUint8Array(bytes))
+      throw this.#error(subject, 'a Uint8Array, such as Buffer.from(JSON.stringify(state))', value);
+    if (bytes.length <= MAX_METADATA_BYTES) return bytes;
+    throw this.#error(subject, `at most ${MAX_METADATA_BYTES} bytes long (MAX_METADATA_BYTES)`, bytes.length);
+  }
+
+  /** Releases up to 1.6 have stored a returned string or `ArrayBuffer` correctly, so both stay allowed. */
+  #returnedMetadata(callback: string, value: unknown): Uint8Array | undefined {
+    if (value === undefined || value === null) return undefined;
+    if (typeof value === 'string') return this.metadata(callback, Buffer.from(value));
+    return this.metadata(callback, types.isArrayBuffer(value) ? Buffer.from(value) : value);
+  }
+
+  #refused(value: unknown, records: readonly { readonly position: number }[]): readonly RefusedRecord[] {
+    if (Array.isArray(value) && value.length === 0) return [];
+    const positions = new Set(records.map(({ position }) => position));
+    if (Array.isArray(value) && value.every(isRefusal) && value.every((each) => positions.has(each.position)))
+      return value.map(({ position, reason }) => ({ position, reason: messageOf(reason) }));
+    const shape = 'a list of { position: number, reason: string } with positions of the batch';
+    throw this.#error("'refused' from exportBatch()", shape, value);
+  }
+
+  /** @param seen the highest position that is known to be right */
+  #position(subject: string, value: unknown, seen: number): number {
+    if (typeof value !== 'number' || !Number.isSafeInteger(value) || value < -1) {
+      const advice =
+        typeof value === 'string' || typeof value === 'bigint' ? ' Convert it with Number().' : '';
+      throw this.#error(subject, "a whole number: a record's position, or -1 for none", value, advice);
+    }
+    if (value <= seen || (value <= this.logEnd && value !== this.rejectedPosition)) return value;
+    const log =
+      value > this.logEnd ? `ends at ${Math.max(seen, this.logEnd)}` : 'ended before it at an earlier start';
+    const shape = `the position of a record that the exporter has received (the log ${log})`;
+    const advice = ' The target may have the position of another partition or installation.';
+    throw new ExporterContractError(this.#error(subject, shape, value, advice).message, value);
+  }
+
+  #error(subject: string, shape: string, value: unknown, advice = ''): ExporterContractError {
+    const shown = inspect(value, { depth: 1, maxArrayLength: 3, maxStringLength: 40, breakLength: Infinity });
+    // A large object, such as a database client, may contain credentials, so only its type is named.
+    const found = shown.length <= 120 ? shown : `a large ${typeof value}`;
+    return new ExporterContractError(
+      `Exporter '${this.id}': expected ${subject} to be ${shape}, but it was ${found}.${advice}`,
+    );
+  }
+}
+
+function fieldsOf(value: unknown): Readonly<Record<string, unknown>> {
+  return typeof value === 'object' && value !== null ? (value as Record<string, unknown>) : {};
+}
+
+function isRefusal(value: unknown): value is RefusedRecord {
+  const { position, reason } = fieldsOf(value);
+  return position !== undefined && reason !== undefined;
+}
+
+function isByte(value: unknown): value is number {
+  return typeof value === 'number' && value === (value & 0xff);
+}
