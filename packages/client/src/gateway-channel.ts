@@ -154,7 +154,7 @@ export class GatewayChannel {
           signal?.throwIfAborted();
           if (!(error instanceof GatewayError)) throw error;
           const delayMs = retries.delayAfter(error);
-          if (delayMs === undefined) throw error;
+          if (delayMs === undefined) throw retries.failureAfter(error);
           metrics.callRetried?.({ call, code: error.code, attempt: retries.attempts - 1, delayMs });
           await sleep(runtime, delayMs, signal);
         }

@@ -45,7 +45,7 @@ export class GatewayError extends Error {
     /** What the gateway said. */
     readonly description: string,
     readonly details: readonly StatusDetail[] = [],
-    /** Whether no gateway has seen the call, so that making it again can do no harm. */
+    /** Whether no gateway has seen any attempt of the call, so that making it again can do no harm. */
     readonly isUnsent: boolean = false,
     options?: ErrorOptions,
   ) {

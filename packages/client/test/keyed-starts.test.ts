@@ -47,6 +47,35 @@ it.each(['ABORTED', 'UNAVAILABLE', 'DEADLINE_EXCEEDED'])(
   },
 );
 
+it.each([
+  ['ABORTED, unsent, unsent', 'UNAVAILABLE', false],
+  ['unsent, UNAVAILABLE, unsent', 'UNAVAILABLE', false],
+  ['DEADLINE_EXCEEDED, RESOURCE_EXHAUSTED, RESOURCE_EXHAUSTED', 'DEADLINE_EXCEEDED', false],
+  ['ABORTED, UNAUTHENTICATED', 'UNAUTHENTICATED', false],
+  ['unsent, unsent, unsent', 'UNAVAILABLE', true],
+  ['RESOURCE_EXHAUSTED, unsent, unsent', 'UNAVAILABLE', true],
+])('after the attempts %s, fails with %s and isUnsent: %s', async (attempts, code, isUnsent) => {
+  const outcomes = attempts.split(', ');
+  const unary = (name) => async () => {
+    if (name === 'Topology') return markAcceptsIdempotencyKeys({});
+    const outcome = outcomes.shift();
+    throw new GatewayError(
+      name,
+      outcome === 'unsent' ? 'UNAVAILABLE' : outcome,
+      'No',
+      [],
+      outcome === 'unsent',
+    );
+  };
+  const retry = { maxAttempts: 3, backoff: () => 0 };
+  const client = new GrevyClient({ transport: { unary, close: () => undefined }, environment: {}, retry });
+
+  const error = await client.createProcessInstance(ORDER).catch((thrown) => thrown);
+
+  expect(error).toMatchObject({ code, isUnsent });
+  expect(error.message.includes('an earlier attempt may have taken effect')).toBe(!isUnsent);
+});
+
 it('retries a wait whose response is lost, but not one whose time is over', async () => {
   expect(await clientOf('ABORTED').client.createProcessInstanceWithResult(ORDER)).toMatchObject({
     processInstanceKey: '1',

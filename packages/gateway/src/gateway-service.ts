@@ -5,8 +5,13 @@
 import { type Access, PHYSICAL_TENANT_HEADER, unknownPhysicalTenant, warningTrailers } from '@grevy/protocol';
 import { GREVY_VERSION, GREVY_VERSION_TRAILER } from '@grevy/protocol/grevy-version';
 import { MASKS_TRAILER } from '@grevy/protocol/masked-placeholder';
-import { IDEMPOTENCY_HEADER, IDEMPOTENCY_TRAILER } from '@grevy/protocol/idempotency-header';
 import { DOWN_BROKERS_TRAILER, outageOf } from '@grevy/protocol/outage';
+import {
+  IDEMPOTENCY_HEADER,
+  IDEMPOTENCY_TRAILER,
+  isRepetition,
+  REPETITION_TRAILER,
+} from '@grevy/protocol/idempotency-header';
 import { COPY_TRAILER, INSTALLATION_HEADER } from '@grevy/protocol/restored-copy';
 import { messageOf } from '@grevy/protocol/message-of';
 import { estimatedBytes } from '@grevy/runtime/memory';
@@ -106,6 +111,7 @@ function unaryMethod<N extends keyof UnaryCalls>(rpc: UnaryRpc<N>, services: Gat
         const maxBytes = call.isProxied === true ? MAX_PROXIED_TRAILER_BYTES : MAX_WARNING_TRAILER_BYTES;
         call.addTrailers(warningTrailers(warnings, maxBytes));
       }
+      if (isRepetition(answer)) call.addTrailers({ [REPETITION_TRAILER]: 'true' });
       if (rpc.name === 'Topology') {
         const topology = services.bus.topology();
         const downBrokerIds = topology === undefined ? [] : outageOf(topology).downBrokerIds;

@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto';
 import { type ClusterTopology, FEATURE_LEVELS, type ValueOf, withSortedProperties } from '@grevy/protocol';
 import { IDEMPOTENCY_KEY_RULE, idempotencyKeyIn } from '@grevy/protocol/idempotency-header';
 import type { Caller } from './caller.js';
+import type { CommandServices } from './command.js';
 import { invalidArgument } from './errors.js';
 
 /** A key with its tenant and its caller. The partition adds the process, because a request may name that by a definition's key. */
@@ -41,6 +42,19 @@ export function requestHashOf({ key }: ScopedKey, start: ValueOf<'PROCESS_INSTAN
     start.runtimeInstructions.map(({ afterElementId }) => afterElementId),
     withSortedProperties(start.variables),
   ]);
+}
+
+const warnedGateways = new WeakSet<object>();
+
+/** Programs send the header with every request, so a message or a signal accepts it. A gateway says once that it has no effect. */
+export function warnOfIgnoredKey({ idempotencyHeader }: Caller, { commands, logger }: CommandServices): void {
+  if (idempotencyHeader === undefined || warnedGateways.has(commands)) return;
+  warnedGateways.add(commands);
+  logger.warn(
+    {},
+    'The header Idempotency-Key is ignored for messages, signals and conditional starts, so a repeated request takes effect again. ' +
+      'To make a message safe to repeat, publish it with a messageId and a time to live. This is logged only once.',
+  );
 }
 
 /** False while a broker is known to be older, because the gateway in that broker would ignore a key. */

@@ -9,6 +9,9 @@ export const IDEMPOTENCY_HEADER = 'idempotency-key';
 /** The gRPC trailer with which the response to `Topology` says that keys take effect. An older gateway ignores the header. */
 export const IDEMPOTENCY_TRAILER = 'grevy-idempotency-keys';
 
+/** The gRPC trailer with which the response to a start says that the key had started this instance before. */
+export const REPETITION_TRAILER = 'grevy-repeated-start';
+
 const PRINTABLE = /^[ -~]+$/;
 const QUOTED = /^"((?:[^"\\]|\\["\\])*)"$/;
 /** HTTP joins the values of a repeated header with commas. */
@@ -37,4 +40,13 @@ export function markAcceptsIdempotencyKeys<Topology extends object>(topology: To
 
 export function acceptsIdempotencyKeys(topology: object): boolean {
   return 'acceptsIdempotencyKeys' in topology;
+}
+
+/** Like the mark of a topology, this one is not enumerable, because a repetition gets the original response. */
+export function markRepetition<Response extends object>(response: Response): Response {
+  return Object.defineProperty(response, 'isRepetition', { value: true });
+}
+
+export function isRepetition(response: object): boolean {
+  return 'isRepetition' in response;
 }

@@ -26,6 +26,7 @@ import { DrainingCheck } from './draining-check.js';
 import { JobQueueCheck } from './job-queue-check.js';
 import type { Moment } from './moment.js';
 import { Period } from './period.js';
+import { ReleasePace } from './release-pace.js';
 import { RestingWork } from './resting-work.js';
 import { SubscriptionRepeater } from './subscription-repeater.js';
 import { TermCommands } from './term-commands.js';
@@ -52,6 +53,7 @@ export class ScheduledChecks {
   readonly #jobTimeouts: Period;
   /** Idempotency keys are released in the same period. */
   readonly #messageExpiry: Period;
+  readonly #releasePace: ReleasePace;
   readonly #state: EngineState;
   readonly #termCommands: TermCommands;
   readonly #repeater: SubscriptionRepeater;
@@ -78,6 +80,7 @@ export class ScheduledChecks {
     this.#distributions = new Period(DISTRIBUTION_CHECK_MS, at);
     this.#jobTimeouts = new Period(settings.jobTimeoutPeriodMs, at);
     this.#messageExpiry = new Period(settings.messageExpiryPeriodMs, at);
+    this.#releasePace = new ReleasePace(state.idempotencyKeys.table);
     this.#repeater = new SubscriptionRepeater(state, outlet, at);
     this.#batchOperations = new BatchOperationScheduler(state, outlet, at);
     this.#draining = new DrainingCheck(state, outlet, at);
@@ -141,8 +144,13 @@ export class ScheduledChecks {
     if (this.#jobTimeouts.isOver(at)) this.#run('TIME_OUT', at);
     if (this.#messageExpiry.isOver(at)) {
       this.#run('EXPIRE', at);
-      this.#run('RELEASE', at);
+      // A pass that is under way continues by itself, at its pace.
+      if (!this.#passes.has('RELEASE')) {
+        this.#releasePace.beginPass();
+        this.#run('RELEASE', at);
+      }
     }
+    if (this.#releasePace.resumes(at)) this.#run('RELEASE', at);
     this.#repeater.check(at);
     this.#batchOperations.check(at);
     this.#draining.check(at);
@@ -184,8 +192,8 @@ export class ScheduledChecks {
       else if (hasDueDates(name)) this.dueAt(work.dueDate, at);
     }
     if (pass.waiting.size > 0) return;
-    if (pass.isUnfinished) this.#continuing.add(name);
-    else this.#passes.delete(name);
+    if (!pass.isUnfinished) this.#passes.delete(name);
+    else if (name !== 'RELEASE' || !this.#releasePace.pauses(at)) this.#continuing.add(name);
   }
 
   #restUntilDue(at: Moment): number {
@@ -195,7 +203,7 @@ export class ScheduledChecks {
       this.#restUntilDueDate(at),
       restUntil(jobDeadlines.earliest, this.#jobTimeouts, at),
       restUntil(messages.deadlines.earliest, this.#messageExpiry, at),
-      restUntil(idempotencyKeys.deadlines.earliest, this.#messageExpiry, at),
+      this.#releasePace.restMs(at) ?? restUntil(idempotencyKeys.deadlines.earliest, this.#messageExpiry, at),
       this.#batchOperations.restMs(at),
       this.#draining.restMs(at),
     );

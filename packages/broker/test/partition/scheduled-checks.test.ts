@@ -3,13 +3,19 @@ import {
   FEATURE_LEVELS,
   makeKey,
   NO_KEY,
+  VALUE_TYPES,
   type AnyRecord,
   type CommandRequest,
   type JsonDocument,
 } from '@grevy/protocol';
 import { describe, expect, it } from 'vitest';
 import { until } from '@grevy/test-support/waiting/until';
-import { COMMANDS_PER_CHECK, MAX_DUE_DATE_WAIT_MS } from '../../src/limits.js';
+import {
+  COMMANDS_PER_CHECK,
+  KEY_RELEASE_PAUSE_MS,
+  KEYS_RELEASED_BETWEEN_PAUSES,
+  MAX_DUE_DATE_WAIT_MS,
+} from '../../src/limits.js';
 import { DEFAULT_CHECKS } from '../../src/core/check-settings.js';
 import { settled } from '@grevy/test-support/broker/manual-clock';
 import { PartitionFixture, type FixtureOptions } from '@grevy/test-support/broker/partition-fixture';
@@ -214,6 +220,36 @@ describe('the check of idempotency keys', () => {
       ]);
     },
   );
+
+  it('given very many expired keys, then they are released with pauses, and faster than new ones come', async () => {
+    const fixture = await opened();
+    const { table } = fixture.partition.engine.state.idempotencyKeys;
+    const take = (count: number, deadline: number) => {
+      for (let index = 0; index < count; index++) {
+        const counter = ++lastCounter;
+        const entry = VALUE_TYPES.IDEMPOTENCY_KEY.value.create({ idempotencyHash: `${counter}`, deadline });
+        table.insert(makeKey(1, counter), entry);
+      }
+    };
+    let lastCounter = 1_000;
+    const step = KEYS_RELEASED_BETWEEN_PAUSES;
+    take(5 * step, 0);
+    await start(fixture, 'waits-for-message', '{"order":"a"}');
+
+    await fixture.clock.advance(DEFAULT_CHECKS.messageExpiryPeriodMs);
+    await until(() => table.size <= 4 * step);
+    await settled();
+    expect(table.size).toBe(4 * step);
+
+    take(2 * step, Number.MAX_SAFE_INTEGER);
+    await fixture.clock.advance(KEY_RELEASE_PAUSE_MS);
+    await until(() => table.size <= 3 * step);
+    await settled();
+    expect(table.size).toBe(3 * step);
+
+    await fixture.clock.advance(KEY_RELEASE_PAUSE_MS);
+    await until(() => table.size === 2 * step);
+  });
 });
 
 describe('the check of message subscriptions', () => {

@@ -3,8 +3,13 @@ import type { LookupFunction } from 'node:net';
 import { ClientConnection } from '@grevy/http2';
 import { GREVY_VERSION_TRAILER } from '@grevy/protocol/grevy-version';
 import { MASKS_TRAILER } from '@grevy/protocol/masked-placeholder';
-import { IDEMPOTENCY_TRAILER, markAcceptsIdempotencyKeys } from '@grevy/protocol/idempotency-header';
 import { DOWN_BROKERS_TRAILER } from '@grevy/protocol/outage';
+import {
+  IDEMPOTENCY_TRAILER,
+  markAcceptsIdempotencyKeys,
+  markRepetition,
+  REPETITION_TRAILER,
+} from '@grevy/protocol/idempotency-header';
 import { COPY_TRAILER, INSTALLATION_HEADER } from '@grevy/protocol/restored-copy';
 import { warningsOfTrailers } from '@grevy/protocol/model-warnings';
 import { WHOLE_DESCRIPTION_FIELD } from '@grevy/protocol/whole-description';
@@ -180,6 +185,7 @@ function withTrailers<Response extends object>(response: Response, trailers: Res
   if (trailers[IDEMPOTENCY_TRAILER] !== undefined) markAcceptsIdempotencyKeys(response);
   const down = trailers[DOWN_BROKERS_TRAILER];
   if (down !== undefined) Object.assign(response, { downBrokerIds: down.split(',').map(Number) });
+  if (trailers[REPETITION_TRAILER] !== undefined) markRepetition(response);
   if (trailers[COPY_TRAILER] !== undefined) Object.assign(response, { isCopy: true });
   return Object.assign(response, warningsOfTrailers(trailers));
 }

@@ -8,6 +8,7 @@ import {
   VALUE_TYPES,
 } from '@grevy/protocol';
 import type { UnaryCommand } from '../command.js';
+import { warnOfIgnoredKey } from '../idempotency-keys.js';
 import { parseNewVariables } from '../variables.js';
 import { authorize } from '../authorize.js';
 
@@ -27,7 +28,9 @@ export const broadcastSignal: UnaryCommand<
   { readonly key: Key; readonly tenantId: string }
 > = {
   permission: perResource(...RECEIVING),
-  execute: async (request, caller, { commands, tenants, settings }) => {
+  execute: async (request, caller, services) => {
+    const { commands, tenants, settings } = services;
+    warnOfIgnoredKey(caller, services);
     const variables = parseNewVariables(request.variables, caller.access, settings);
     const tenantId = tenants.ofRequest('BroadcastSignal', request.tenantId, caller.access);
     // The partition that answers may not be the one on which an instance waits.

@@ -12,6 +12,7 @@ import {
 } from '@grevy/protocol';
 import type { UnaryCommand } from '../command.js';
 import { notFound, RejectionError } from '../errors.js';
+import { warnOfIgnoredKey } from '../idempotency-keys.js';
 import { parseNewVariables } from '../variables.js';
 
 export interface CorrelateMessage {
@@ -31,7 +32,9 @@ export const correlateMessage: UnaryCommand<CorrelateMessage, MessageCorrelation
     'PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE',
     'PROCESS_DEFINITION.CREATE_PROCESS_INSTANCE',
   ),
-  execute: async (request, caller, { commands, tenants, settings }) => {
+  execute: async (request, caller, services) => {
+    const { commands, tenants, settings } = services;
+    warnOfIgnoredKey(caller, services);
     const variables = parseNewVariables(request.variables, caller.access, settings);
     const tenantId = tenants.ofRequest('CorrelateMessage', request.tenantId, caller.access);
     const { name, correlationKey, businessId = '', inbound = NO_INBOUND_EVENT, tool } = request;

@@ -14,6 +14,7 @@ import {
   VALUE_TYPES,
   type ValueOf,
 } from '@grevy/protocol';
+import { markRepetition } from '@grevy/protocol/idempotency-header';
 import { tokenTimeLeftMs, unlessRevoked } from '../auth/open-calls.js';
 import type { Referenced, UnaryCommand } from '../command.js';
 import { rejected, UpgradeNotFinishedError } from '../errors.js';
@@ -67,7 +68,10 @@ export const createProcessInstance: UnaryCommand<
     const variables = parseNewVariables(request.variables, caller.access, settings);
     const creation = creationOf('CREATE', request, variables, [], tenantId, scopedKey);
     const created = commands.create('PROCESS_INSTANCE_CREATION', creation, caller);
-    return (await (scopedKey === undefined ? created : created.catch(nameKeyDuringUpgrade))).value;
+    if (scopedKey === undefined) return (await created).value;
+    const { key, value } = await created.catch(nameKeyDuringUpgrade);
+    // A repetition writes no event, so its response has the key of the instance instead of an event's key.
+    return key === value.processInstanceKey ? markRepetition({ ...value }) : value;
   },
 };
 

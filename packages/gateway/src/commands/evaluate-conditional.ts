@@ -3,6 +3,7 @@ import { type ConditionalEvaluationValue, type Key, NO_KEY, perResource, VALUE_T
 import type { UnaryCommand } from '../command.js';
 import { rejected } from '../errors.js';
 import { definitionKeyOf, type GivenKey, givenKeyText } from '../given-key.js';
+import { warnOfIgnoredKey } from '../idempotency-keys.js';
 import { parseNewVariables } from '../variables.js';
 
 export interface EvaluateConditional {
@@ -20,7 +21,9 @@ export interface ConditionalEvaluation {
 
 export const evaluateConditional: UnaryCommand<EvaluateConditional, ConditionalEvaluation> = {
   permission: perResource('PROCESS_DEFINITION.CREATE_PROCESS_INSTANCE'),
-  execute: async (request, caller, { commands, tenants, settings }) => {
+  execute: async (request, caller, services) => {
+    const { commands, tenants, settings } = services;
+    warnOfIgnoredKey(caller, services);
     const variables = parseNewVariables(request.variables, caller.access, settings);
     const tenantId = tenants.ofRequest('EvaluateConditional', request.tenantId, caller.access);
     const givenKey = request.processDefinitionKey ?? NO_KEY;

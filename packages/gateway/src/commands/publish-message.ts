@@ -9,6 +9,7 @@ import {
 } from '@grevy/protocol';
 import type { UnaryCommand } from '../command.js';
 import { saturatedDurationMs } from '../durations.js';
+import { warnOfIgnoredKey } from '../idempotency-keys.js';
 import { type GivenVariables, parseNewVariables } from '../variables.js';
 import { authorize } from '../authorize.js';
 
@@ -26,7 +27,9 @@ export interface PublishMessage {
 export const publishMessage: UnaryCommand<PublishMessage, { readonly key: Key; readonly tenantId: string }> =
   {
     permission: perResource('MESSAGE.CREATE'),
-    execute: async (request, caller, { commands, tenants, settings }) => {
+    execute: async (request, caller, services) => {
+      const { commands, tenants, settings } = services;
+      warnOfIgnoredKey(caller, services);
       authorize(caller.access, 'MESSAGE.CREATE', request.name);
       const variables = parseNewVariables(request.variables, caller.access, settings);
       const tenantId = tenants.ofRequest('PublishMessage', request.tenantId, caller.access);

@@ -1,5 +1,6 @@
 /** CreateProcessInstance and CreateProcessInstanceWithResult. */
 import type { ValueOf } from '@grevy/protocol';
+import { isRepetition, markRepetition } from '@grevy/protocol/idempotency-header';
 import {
   type CreateProcessInstance,
   createProcessInstance,
@@ -25,7 +26,7 @@ const EMPTY_CREATION: CreateProcessInstance = {
 
 export const createProcessInstanceRpc = commandRpc('CreateProcessInstance', createProcessInstance, {
   request: creationOf,
-  response: responseOf,
+  response: (created) => (isRepetition(created) ? markRepetition(responseOf(created)) : responseOf(created)),
 });
 
 export const createProcessInstanceWithResultRpc = commandRpc(

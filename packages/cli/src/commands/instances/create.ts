@@ -1,6 +1,6 @@
 /** `grevy create ID`: starts a process instance, and waits for its result if asked to. */
 import type { GrevyClient } from '@grevy/client';
-import { IDEMPOTENCY_KEY_RULE, isIdempotencyKey } from '@grevy/protocol/idempotency-header';
+import { IDEMPOTENCY_KEY_RULE, isIdempotencyKey, isRepetition } from '@grevy/protocol/idempotency-header';
 import type { RestClient } from '../../rest/rest-client.js';
 import { unfinishedInstance } from '../../rest/unfinished-instance.js';
 import { restClientOf } from '../../rest/with-rest.js';
@@ -68,6 +68,11 @@ async function createOnly(
   const instance = await client.createProcessInstance(request);
   const { processInstanceKey, bpmnProcessId, version } = instance;
   printResult(options, `${processInstanceKey} (${bpmnProcessId}, version ${version})`, instance);
+  if (!isRepetition(instance)) return;
+  process.stderr.write(
+    'The idempotency key has started this instance earlier, so no new one was started. ' +
+      `See its state with: grevy instance ${processInstanceKey}\n`,
+  );
 }
 
 async function createWithResult(

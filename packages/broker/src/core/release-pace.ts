@@ -1,0 +1,41 @@
+/**
+ * Paces the release of expired idempotency keys. Each released key takes memory until the next checkpoint, and after a long
+ * outage millions have expired at once. An expired key no longer counts, so a late release changes no result.
+ *
+ * The pace limits how fast the table shrinks, and not the number of releases, so the releases keep up with any rate of starts.
+ */
+import { KEY_RELEASE_PAUSE_MS, KEYS_RELEASED_BETWEEN_PAUSES } from '../limits.js';
+import type { Moment } from './moment.js';
+import { Period } from './period.js';
+
+export class ReleasePace {
+  /** The size of the table at which the next pause begins. */
+  #sizeAtPause = 0;
+  #pause: Period | undefined;
+
+  constructor(private readonly table: { readonly size: number }) {}
+
+  /** Undefined unless a pass is pausing. */
+  restMs(at: Moment): number | undefined {
+    return this.#pause?.restMs(at);
+  }
+
+  beginPass(): void {
+    this.#sizeAtPause = this.table.size - KEYS_RELEASED_BETWEEN_PAUSES;
+  }
+
+  /** Returns whether the pass has to pause now. */
+  pauses(at: Moment): boolean {
+    if (this.table.size > this.#sizeAtPause) return false;
+    this.beginPass();
+    this.#pause = new Period(KEY_RELEASE_PAUSE_MS, at);
+    return true;
+  }
+
+  /** Returns true once when a pause is over. */
+  resumes(at: Moment): boolean {
+    if (this.restMs(at) !== 0) return false;
+    this.#pause = undefined;
+    return true;
+  }
+}
