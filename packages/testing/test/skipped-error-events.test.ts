@@ -152,7 +152,6 @@ it.each([
     [around(`callActivity calls=booking ${LOOP}`), `process booking${booking(ERROR_END)}`],
     'trip',
   ],
-  ['the caller of the process', [around('callActivity calls=trip', undefined, 'caller'), trip()], 'caller'],
 ])('%s gets the failure after the compensation, without a finding', (_, models, processId) => {
   const { incidents, ended } = run(models, processId);
   expect(incidents).toEqual([]);
@@ -162,6 +161,23 @@ it.each([
     processId,
   ]);
   expect(checked(models)).toEqual([]);
+});
+
+it.each([
+  [ERROR_END, 'warning', "This element ends the call 'book' of 'caller' with the error 'FAILED'."],
+  [
+    'serviceTask type=refund',
+    'note',
+    "If this element throws the error 'FAILED', it ends the call 'book' of 'caller'.",
+  ],
+])('names the skipped event also if a caller catches the error of %s', (last, severity, outcome) => {
+  const caller = around('callActivity calls=trip', undefined, 'caller').replaceAll('declined', 'gaveUp');
+  const { incidents, ended } = run([caller, trip(last)], 'caller');
+  expect(incidents).toEqual([]);
+  expect(ended.filter((id) => ['cancel', 'declined', 'gaveUp'].includes(id))).toEqual(['cancel', 'gaveUp']);
+  expect(checked([caller, trip(last)])).toMatchObject([
+    { severity, message: expect.stringContaining(`${outcome} ${REASON}`) },
+  ]);
 });
 
 it('says nothing about an error that is caught inside the handler, or that leaves a non-interrupting one', () => {

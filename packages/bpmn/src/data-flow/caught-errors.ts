@@ -60,7 +60,7 @@ export function catchersOf(
   return catchers;
 }
 
-function processOf(element: ProcessElement): ExecutableProcess {
+export function processOf(element: ProcessElement): ExecutableProcess {
   return 'flowScope' in element ? processOf(element.flowScope) : element;
 }
 

@@ -2,10 +2,16 @@
  * Finds the elements that can be active at the same time as another one. `ControlFlow.mayRace` cannot rule out a race behind a
  * join, whereas a finding needs two branches of one fork.
  */
-import type { ExecutableProcess, FlowNode, ProcessElement, SequenceFlow } from '../model/elements.js';
+import type {
+  ExecutableProcess,
+  FlowNode,
+  MultiInstanceBody,
+  ProcessElement,
+  SequenceFlow,
+} from '../model/elements.js';
 import type { Budget } from './budget.js';
 import { followers } from './followers.js';
-import { startedWithoutFlow } from './reachability.js';
+import { startedWithoutFlow, withFlowScopes } from './reachability.js';
 
 interface Fork {
   /** Each branch has all that follows it, so the elements behind a join are in several. */
@@ -76,4 +82,11 @@ export class ParallelBranches {
     branch.delete(fork);
     return branch;
   }
+}
+
+/** From the inside out. Their items run beside each other. */
+export function parallelLoopsAround(element: ProcessElement): readonly MultiInstanceBody[] {
+  return withFlowScopes(element)
+    .filter((scope) => 'loop' in scope)
+    .filter(({ loop }) => !loop.isSequential);
 }

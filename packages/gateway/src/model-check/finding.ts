@@ -43,6 +43,7 @@ const SEVERITIES = {
   'decision-table': 'warning',
   'unread-decision': 'warning',
   'stale-copy': 'warning',
+  'shared-variable': 'warning',
   'overwritten-input': 'warning',
   'input-order': 'warning',
   'copied-collection': 'note',

@@ -19,6 +19,7 @@ import { misspeltVariables } from './misspelt-variables.js';
 import type { Mistake } from './mistake.js';
 import { overlappingConditions } from './overlapping-conditions.js';
 import { overwrittenInputs } from './overwritten-inputs.js';
+import { sharedVariables } from './shared-variables.js';
 import { skippedErrorEvents } from './skipped-error-events.js';
 import { staleCopies } from './stale-copies.js';
 import { staticPaths } from './static-paths.js';
@@ -82,6 +83,7 @@ function* mistakesOfModels(flow: DataFlow): Generator<Mistake> {
     unreadDecisions,
     invisibleLocals,
     staleCopies,
+    sharedVariables,
     copiedCollections,
     overwrittenInputs,
     inputOrderMistakes,

@@ -14,6 +14,7 @@ export interface Mistake {
     | 'decision-table'
     | 'unread-decision'
     | 'stale-copy'
+    | 'shared-variable'
     | 'overwritten-input'
     | 'input-order'
     | 'copied-collection'

@@ -7,7 +7,7 @@ import {
   whyErrorIsNotCaught,
 } from '../../model/skipped-error-events.js';
 import { Budget } from '../budget.js';
-import { callersByProcessId, catchersOf } from '../caught-errors.js';
+import { callersByProcessId, catchersOf, processOf } from '../caught-errors.js';
 import type { DataFlow } from '../data-flow.js';
 import type { ElementData } from '../element-data.js';
 import type { ModelData } from '../model-data.js';
@@ -29,7 +29,7 @@ export function* skippedErrorEvents({ models }: DataFlow): Generator<Mistake> {
     const codes = handler === undefined ? [] : errors.thrownBy(by);
     if (handler === undefined || codes.length === 0) continue;
     const uncaught = (tried: readonly string[]): readonly string[] =>
-      tried.filter((code) => !errors.isCaught(element, code));
+      tried.filter((code) => catchersOf([element], 'ERROR', code, () => []).length === 0);
     const known = uncaught(codes.filter((code) => code !== ANY_CODE));
     // A worker is only suspected of an error if the event would otherwise be drawn in vain.
     const idle = codes.includes(ANY_CODE)
@@ -43,9 +43,11 @@ export function* skippedErrorEvents({ models }: DataFlow): Generator<Mistake> {
       if (reason === undefined) continue;
       const isCertain = known.includes(code);
       const error = code === '' ? 'an error' : `the error '${code}'`;
+      const call = errors.catchingCallOf(element, code);
+      const effect = call ? `ends the call '${call.id}' of '${processOf(call).id}'` : 'raises an incident';
       const outcome = isCertain
-        ? `This element raises an incident with ${error}.`
-        : `If this element throws ${error}, it raises an incident.`;
+        ? `This element ${effect} with ${error}.`
+        : `If this element throws ${error}, it ${effect}.`;
       yield { kind: 'uncaught-event', place: { file, xml }, message: `${outcome} ${reason}`, isCertain };
     }
   }
@@ -76,8 +78,9 @@ class ErrorPaths {
     return entry === undefined ? [ANY_CODE] : [...entry.throws.keys()];
   }
 
-  isCaught(element: ProcessElement, code: string): boolean {
-    return catchersOf([element], 'ERROR', code, (id) => this.#callers.get(id) ?? []).length > 0;
+  /** For an error that leaves its process, the call activity at or around which a caller catches that error. */
+  catchingCallOf(element: ProcessElement, code: string): ProcessElement | undefined {
+    return catchersOf([element], 'ERROR', code, (id) => this.#callers.get(id) ?? [])[0]?.from;
   }
 
   /** Whether an error of any element can get to the event. */

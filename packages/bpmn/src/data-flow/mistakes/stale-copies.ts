@@ -3,13 +3,12 @@
  * and by default returns all of them, also those that it has not changed (spec 11 §11.9).
  */
 import { groupBy } from '../../group-by.js';
-import type { CallActivity, MultiInstanceBody, ProcessElement } from '../../model/elements.js';
+import type { CallActivity, ProcessElement } from '../../model/elements.js';
 import { Budget } from '../budget.js';
 import type { DataFlow } from '../data-flow.js';
 import type { ElementData } from '../element-data.js';
 import { followers } from '../followers.js';
-import { ParallelBranches } from '../parallel-branches.js';
-import { withFlowScopes } from '../reachability.js';
+import { ParallelBranches, parallelLoopsAround } from '../parallel-branches.js';
 import type { Variable, Write } from '../variable.js';
 import type { Mistake } from './mistake.js';
 
@@ -47,18 +46,12 @@ export function* staleCopies(flow: DataFlow): Generator<Mistake> {
   }
 }
 
-function returnsAll(element: ProcessElement): element is CallActivity {
+export function returnsAll(element: ProcessElement): element is CallActivity {
   return (
     element.elementType === 'CALL_ACTIVITY' &&
     element.propagateAllChildVariables &&
     element.outputMappings === undefined
   );
-}
-
-function parallelLoopsAround(element: ProcessElement): readonly MultiInstanceBody[] {
-  return withFlowScopes(element)
-    .filter((scope) => 'loop' in scope)
-    .filter(({ loop }) => !loop.isSequential);
 }
 
 function outputCollectionConflict(call: Call): Conflict | undefined {
