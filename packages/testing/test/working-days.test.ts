@@ -97,7 +97,31 @@ it('sets a timer and a due date, and raises an incident without the cluster vari
         .map(({ elementId }) => elementId)
         .sort(),
     ).toEqual(['review', 'wait']);
+    expect(written('INCIDENT')[0].errorMessage).toMatch(/Assertion failure.*: HOLIDAYS must be a list/s);
   } finally {
     await engine.close();
   }
+});
+
+it.each([
+  [['2032-12-24T00:00:00.000Z', '2032-12-27T00:00:00.000Z']],
+  [['2032-12-24', '27.12.2032']],
+  [['2032-1-6']],
+  [['2032-12-27 ']],
+  [['2032-02-30']],
+  [['32-12-27']],
+  [['+2032-12-27']],
+  [[20321227]],
+  [[null]],
+  [[['2032-12-27']]],
+  [[{ date: '2032-12-27' }]],
+  ['2032-12-27'],
+  [{ 2032: ['2032-12-27'] }],
+])('fails for the holidays %j, and says which form they need', (HOLIDAYS) => {
+  const camunda = fromJson(JSON.stringify({ vars: { env: { HOLIDAYS } } }));
+  const runtime = { nowMs: Date.parse('2032-12-20'), zone: 'UTC', random: () => 0 };
+  expect(compile(RECIPE.slice(1)).expression.evaluate(() => camunda, runtime)).toMatchObject({
+    ok: false,
+    failure: expect.stringContaining('in the form YYYY-MM-DD'),
+  });
 });
