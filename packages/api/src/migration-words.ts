@@ -1,5 +1,6 @@
 /** The wording of a migration's findings on tokens, kept properties, kept models and missing variables, for the monitor and the command line. */
 import type {
+  ImmediateEvent,
   KeptModel,
   KeptProperty,
   MigrationDryRun,
@@ -54,6 +55,12 @@ export function formatKeptProperty({ elementId, property, name, kept, target }: 
   return `'${elementId}' keeps the ${subject}${value}; the target has ${wanted}.`;
 }
 
+export function formatImmediateEvent({ elementId, isTimer }: ImmediateEvent): string {
+  return isTimer
+    ? `The timer '${elementId}' fires at once, because its time in the target has passed.`
+    : `The event '${elementId}' fires at once, because its condition in the target is true already.`;
+}
+
 export type Remedy = KeptProperty['remedy'];
 
 /** The remedies that a migration applies itself, each with its field of a request and its option of the command line. */
@@ -73,7 +80,7 @@ export function isOption(remedy: Remedy): remedy is RemedyOption {
 /** The side effects that a person should know before choosing a remedy. */
 export const REMEDY_WARNINGS = {
   RESUBSCRIBE:
-    'A resubscribed timer starts again in every selected instance, also in those that run the target already.',
+    'A resubscribed timer starts again in every selected instance, also in those that run the target already. If its new date has passed, it fires at once.',
   RECREATE_JOB:
     'The old job is canceled, even if a worker is working on it or a person has claimed it. Changed input mappings are evaluated again.',
   UPDATE_TASK:

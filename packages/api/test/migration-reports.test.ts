@@ -16,6 +16,7 @@ it.each([
         reportsTokenConflicts: reports,
         keptProperties: [],
         tokenConflicts: [],
+        immediateEvents: [],
       },
       ...{ changedEvents: [], changedJobs: [{ elementId: 'pay', kept: 'a', target: 'b' }] },
     });

@@ -406,3 +406,17 @@ it('names a variable that only the inputs of a new job would miss', async () => 
     stdout: expect.stringContaining("'gross' is missing. The target reads it at 'charge'"),
   });
 });
+
+it('says in how many instances a resubscribed timer would fire at once', async () => {
+  const waiting = (variable: string) => `process deadline
+    start: startEvent
+    wait: intermediateCatchEvent timeDate="=date and time(${variable})"
+    f: start -> wait`;
+  const dated = (year: number) => ({ late: '2999-01-01T00:00:00Z', early: `${year}-01-01T00:00:00Z` });
+  await between(waiting('late'), waiting('early'), dated(2001), dated(2002), dated(2998));
+
+  expect((await migrate('deadline', '--dry-run')).stdout).toContain('If its new date has passed, it fires');
+  expect((await migrate('deadline', '--resubscribe', 'wait', '--dry-run')).stdout).toMatch(
+    /Warning: .*\n {2}2, such as \d+: The timer 'wait' fires at once, because its time in the target has passed/,
+  );
+});

@@ -6,7 +6,7 @@ import { containing } from './mock-api.js';
 const SELECTION = { words: 'process:order', command: 'the command' };
 const NONE = {
   ...{ tokenConflicts: [], keptProperties: [], keptModels: [], missingVariables: [] },
-  ...{ partlyComparedInstances: 0, instancesWithUncheckedTokens: 0 },
+  ...{ partlyComparedInstances: 0, instancesWithUncheckedTokens: 0, immediateEvents: [] },
 };
 const GROUP = { count: 1, processInstanceKeys: ['7'] };
 const linesOf = (findings: object) => formatFindings({ ...NONE, ...findings }, SELECTION);

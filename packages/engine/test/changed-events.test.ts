@@ -172,3 +172,37 @@ it('rejects to resubscribe an element that is no catch event, and reports only o
   expect(migrate({ resubscribedIds: ['caught'] })).toMatch(/'caught' cannot be resubscribed/);
   expect(migrate({ reportsChangedEvents: false })).toEqual([]);
 });
+
+describe.each(Object.entries(PLACES))('the dry run for %s', (_, place) => {
+  const [PAST, FUTURE] = ['1970', '2999'].map((year) => `timeDate=${year}-01-01T00:00:00Z`);
+
+  it.each([
+    [FUTURE, PAST, ['e'], true],
+    [FUTURE, PAST, [], false],
+    ['timeDuration=PT1H', FUTURE, ['e'], false],
+    [FUTURE, 'timeDuration=PT1H', ['e'], false],
+    ['condition="=level = 1"', 'condition="=level = 0"', ['e'], true],
+    ['condition="=level = 1"', 'condition="=level = 2"', ['e'], false],
+  ])(
+    'from %s to %s, with %j resubscribed, knows whether it fires at once',
+    (from, to, resubscribedIds, fires) => {
+      const { scene, key } = between(place(from), place(to));
+      const fields = { resubscribedIds, reportsImmediateEvents: true };
+
+      const { immediateEvents } = scene.migrate(key, 'p', fields, 'CHECK').record.value;
+      scene.migrate(key, 'p', fields);
+      scene.cluster.advance(1);
+
+      expect(scene.active('caught')).toHaveLength(Number(fires));
+      expect(immediateEvents).toEqual(fires ? [{ elementId: 'e', isTimer: to.startsWith('time') }] : []);
+    },
+  );
+});
+
+it('reports a timer that is new in the target and has passed, if the client asks', () => {
+  const target = PLACES['a boundary event']('timeDate=1970-01-01T00:00:00Z');
+  const { scene, key } = between('work: serviceTask type=work\nf1: start -> work', target);
+  const reported = (fields) => scene.migrate(key, 'p', fields, 'CHECK').record.value.immediateEvents;
+  expect(reported({ reportsImmediateEvents: true })).toEqual([{ elementId: 'e', isTimer: true }]);
+  expect(reported({})).toEqual([]);
+});

@@ -116,6 +116,9 @@ const tokenConflict = object({
   ...instanceFields,
 });
 
+/** The instances in which a new or resubscribed event fires at once. It is a timer, or else a conditional event. */
+const immediateEvent = object({ elementId: text, isTimer: flag, ...instanceFields });
+
 /** A finding of any kind that a strict migration refuses. Findings that differ only in their values have the same ID. */
 const conflict = object({ id: text, message: text, count: integer });
 
@@ -126,6 +129,8 @@ const reportFields = {
   keptProperties: listOf(keptProperty),
   /** During a rolling upgrade, only events and job types are compared. */
   partlyComparedInstances: integer,
+  /** During a rolling upgrade, this list is empty. */
+  immediateEvents: listOf(immediateEvent),
   /** These two lists are the part of `keptProperties` that earlier releases have reported. */
   changedEvents: listOf(changedEvent),
   changedJobs: listOf(changedJob),
@@ -162,6 +167,7 @@ export type ChangedEvent = Result<typeof changedEvent>;
 export type ChangedJob = Result<typeof changedJob>;
 export type KeptProperty = Result<typeof keptProperty>;
 export type TokenConflict = Result<typeof tokenConflict>;
+export type ImmediateEvent = Result<typeof immediateEvent>;
 export type MigrationConflict = Result<typeof conflict>;
 export type MigrationResult = Result<typeof migrationResult>;
 export type MigrationDryRun = Result<typeof migrationDryRun>;
@@ -191,6 +197,7 @@ export function resultOfReport(processInstanceKey: string, report: MigrationRepo
     {
       tokenConflicts: report.tokenConflicts.map(counted),
       instancesWithUncheckedTokens: report.reportsTokenConflicts ? 0 : 1,
+      immediateEvents: report.immediateEvents.map(counted),
       changedEvents: report.changedEvents.map(counted),
       changedJobs: report.changedJobs.map(counted),
       ...(report.reportsKeptProperties ? { keptProperties } : { partlyComparedInstances: 1 }),
@@ -217,6 +224,10 @@ export function groupedByChange(results: readonly Partial<MigrationResult>[]): M
       [each.property, each.name, each.remedy, each.remedyElementId, likenessOf(each)].join(),
     ),
     partlyComparedInstances: results.reduce((sum, each) => sum + (each.partlyComparedInstances ?? 0), 0),
+    immediateEvents: grouped(
+      results.flatMap(({ immediateEvents = [] }) => immediateEvents),
+      ({ elementId }) => elementId,
+    ),
     changedEvents: grouped(events, (event) => event.property + likenessOf(event)),
     changedJobs: grouped(jobs, likenessOf),
   };

@@ -31,6 +31,7 @@ type MigrationCommand = UnaryCommand<MigrateProcessInstance, MigrationReport>;
 
 /** The newest first. Until every broker is upgraded, an instance is migrated without the reports that some cannot read. */
 const REPORTS = [
+  'reportsImmediateEvents',
   'reportsTokenConflicts',
   'reportsKeptProperties',
   'reportsChangedJobs',

@@ -1,7 +1,12 @@
 /** Shows the result of a migration's dry run. */
 import type { MigrationDryRun } from '@grevy/api';
 import { uncheckedParts } from '@grevy/api/migration-conflicts';
-import { commandToSet, formatMissingVariable, MISSING_VARIABLE_ADVICE } from '@grevy/api/migration-words';
+import {
+  commandToSet,
+  formatImmediateEvent,
+  formatMissingVariable,
+  MISSING_VARIABLE_ADVICE,
+} from '@grevy/api/migration-words';
 import { toInstance } from '../address.js';
 import { counted, numberText } from '../format/numbers.js';
 import { formatRejection } from '../format/rejections.js';
@@ -46,6 +51,11 @@ export function DryRun({ dryRun: { value, rejection }, selection }: DryRunProps)
         </div>
       ))}
       <TokenConflicts conflicts={tokenConflicts} />
+      {value.immediateEvents.map((event) => (
+        <p key={event.elementId} class="error-box finding">
+          {counted(event.count, 'instance')}: {formatImmediateEvent(event)}
+        </p>
+      ))}
       {missingVariables.length > 0 && (
         <div class="error-box finding" role="group" aria-label="Missing variables">
           {missingVariables.map(({ processInstanceKeys: [example = ''], ...variable }) => (

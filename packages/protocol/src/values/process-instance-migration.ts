@@ -9,6 +9,7 @@ import {
   STORED_ONLY_SINCE_1_4,
   STORED_ONLY_SINCE_1_5,
   STORED_ONLY_SINCE_1_6,
+  STORED_ONLY_SINCE_1_7,
   STORED_ONLY_SINCE_8_9,
   STORED_ONLY_SINCE_HARDENING,
 } from '../schema/since.js';
@@ -127,6 +128,12 @@ export const tokenConflict = object((field) => ({
 }));
 export type TokenConflictValue = Infer<typeof tokenConflict>;
 
+/** A catch event of the new definition that the migration subscribes to, although its time has passed or its condition is true. */
+export const immediateEvent = object((field) => ({
+  elementId: field.identifier(''),
+  isTimer: field.boolean(false),
+}));
+
 /** A declaration of an earlier definition that an element instance keeps, or its job or subscription with the key `ownerKey`. */
 export const keptDeclaration = object((field) => ({
   ownerKey: field.key(),
@@ -181,6 +188,10 @@ export const processInstanceMigration = object((field) => ({
   tokenConflicts: field.listOf(tokenConflict, STORED_ONLY_SINCE_1_6),
   /** MIGRATED and CHECKED have that of the instance before the migration. A command that has one is rejected unless the instance still has it. */
   fingerprint: field.string('', STORED_ONLY_SINCE_1_6),
+  /** Our own: asks for `immediateEvents`. */
+  reportsImmediateEvents: field.boolean(false, STORED_ONLY_SINCE_1_7),
+  /** This field is set in MIGRATED and CHECKED. */
+  immediateEvents: field.listOf(immediateEvent, STORED_ONLY_SINCE_1_7),
 }));
 export type ProcessInstanceMigrationValue = Infer<typeof processInstanceMigration>;
 export type MigrationReport = Pick<
@@ -192,6 +203,7 @@ export type MigrationReport = Pick<
   | 'tokenConflicts'
   | 'reportsTokenConflicts'
   | 'fingerprint'
+  | 'immediateEvents'
 >;
 
 export const processInstanceMigrationIntents = {

@@ -20,6 +20,7 @@ import {
 import {
   commandToModify,
   commandToSet,
+  formatImmediateEvent,
   formatKeptModel,
   formatKeptProperty,
   formatMissingVariable,
@@ -105,6 +106,7 @@ export function formatFindings(findings: Findings, selection: Selection): readon
   const properties = listedProperties(findings);
   return [
     ...formatTokenConflicts(findings),
+    ...formatImmediateEvents(findings),
     ...formatKeptModels(findings),
     ...MIGRATION_REMEDIES.flatMap((remedy) => [
       ...formatKeptProperties(
@@ -148,6 +150,14 @@ function formatTokenConflicts({ tokenConflicts: conflicts, repairCommands }: Fin
     }),
     TOKEN_CONFLICT_ADVICE,
     ...(conflicts.some(({ terminateIds }) => terminateIds.length > 0) ? [MODIFICATION_ADVICE] : []),
+  ];
+}
+
+function formatImmediateEvents({ immediateEvents: events }: Findings): readonly string[] {
+  if (events.length === 0) return [];
+  return [
+    'Warning: in some instances, the migration triggers an event:',
+    ...events.map((event) => groupLine(event, formatImmediateEvent(event))),
   ];
 }
 

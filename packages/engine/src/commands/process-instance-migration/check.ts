@@ -44,9 +44,24 @@ export const checkMigration = guarded<'PROCESS_INSTANCE_MIGRATION', MigrationSub
 function writeChecked(
   processing: Processing,
   { key, value }: RecordOf<'PROCESS_INSTANCE_MIGRATION'>,
-  { changedEvents, changedJobs, keptProperties, tokenConflicts, fingerprint }: MigrationReport,
+  {
+    changedEvents,
+    changedJobs,
+    keptProperties,
+    tokenConflicts,
+    fingerprint,
+    immediateEvents,
+  }: MigrationReport,
 ): void {
-  const checked = { ...value, changedEvents, changedJobs, keptProperties, tokenConflicts, fingerprint };
+  const checked = {
+    ...value,
+    changedEvents,
+    changedJobs,
+    keptProperties,
+    tokenConflicts,
+    fingerprint,
+    immediateEvents,
+  };
   processing.event('PROCESS_INSTANCE_MIGRATION', 'CHECKED', key, checked);
   processing.respond('PROCESS_INSTANCE_MIGRATION', 'CHECKED', key, checked);
 }

@@ -1,8 +1,11 @@
-/** Builds the part of a migration's response that lists kept properties and tokens that do not fit (spec 30 §8.6, §8.9). */
-import type { KeptPropertyValue, ProcessInstanceMigrationValue } from '@grevy/protocol';
+/** Builds the part of a migration's response that lists kept properties, tokens that do not fit, and events that fire at once (spec 30 §8.6, §8.9). */
+import type { KeptPropertyValue, MigrationReport, ProcessInstanceMigrationValue } from '@grevy/protocol';
+import { isConditionMet } from '../../behaviours/events/conditions.js';
+import { evaluationContextOf } from '../../behaviours/variables/expressions.js';
 import { KEPT_PROPERTY_REPORT } from '../../limits.js';
 import { OMITTED } from './declared-properties.js';
 import { isOfSubscription } from './differences.js';
+import type { ElementPlan } from './element-plan.js';
 import { fingerprintOf } from './fingerprint.js';
 import type { MigrationPlan } from './migration-plan.js';
 import { tokenConflictsOf, tooLarge } from './token-conflicts/token-conflicts.js';
@@ -33,7 +36,20 @@ export function withReport(
     keptProperties: properties.slice(0, KEPT_PROPERTY_REPORT.properties),
     tokenConflicts: conflicts === undefined ? [] : distinct([...conflicts, ...leftOut]),
     fingerprint: conflicts === undefined ? '' : fingerprintOf(elements, conflicts),
+    immediateEvents: value.reportsImmediateEvents ? distinct(elements.flatMap(immediateEventsOf)) : [],
   };
+}
+
+/** An event is subscribed to if it is resubscribed, and also if it is new in the target. */
+function immediateEventsOf({ context, subscriptions }: ElementPlan): MigrationReport['immediateEvents'] {
+  const { processing, key } = context;
+  return subscriptions.opened
+    .filter((awaited) =>
+      awaited.kind === 'condition'
+        ? isConditionMet(awaited.definition.condition.compiled, evaluationContextOf(processing, key))
+        : awaited.kind === 'timer' && awaited.occurrence.dueDateMs <= processing.now,
+    )
+    .map(({ event, kind }) => ({ elementId: event.id, isTimer: kind === 'timer' }));
 }
 
 function distinct<Entry>(entries: readonly Entry[]): readonly Entry[] {
