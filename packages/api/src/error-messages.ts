@@ -1,5 +1,6 @@
 /** The messages of incidents and failed jobs, as workers write them: their first line, their stack trace and their cause. */
 import { MAX_CAUSE_LENGTH, MAX_SUMMARY_LENGTH } from './limits.js';
+import { reasonsIn } from './response-reasons.js';
 
 export interface MessageLine {
   readonly text: string;
@@ -73,15 +74,32 @@ const VARYING_PARTS: readonly (readonly [RegExp, string])[] = [
 /** An HTTP status code of a failure: at the start, in brackets, or after a word that announces it. */
 const STATUS_CODE =
   /(?:30[0-8]|4[0-3]\d|451|499|5[0-3]\d)(?<=(?:^|[[(]|(?:status|code|http(?:\/[\d.]{1,3})?|error|exception|response|returned|responded|(?:responded|failed) with)[\s"'\\:=]{1,6})\d{3})(?!\w|[.,:/-]\d| ?ms\b)/i;
+/** After a colon, a word with a capital letter may also begin a sentence. */
+const NAME = /(?:(?<=[^.!?:] |[\p{L}]-|\()|(?<=: )(?!\p{L}+ \p{Ll}))\p{Lu}\p{Ll}+(?![\p{L}\d_])/gu;
 /** A private-use character, which keeps the place of the status code while the other numbers are replaced. */
 const STATUS_PLACE = '\ue000';
 
 /**
  * What the messages of one cause have in common: no stack frames, `#` for ids, dates and numbers other than a status code, and `…`
- * for quoted text and addresses. The read model stores it, so an incident keeps the cause and the ID that it was created with.
+ * for quoted text and addresses, followed by the reasons in a quoted response. The read model stores it, so an incident keeps the cause and the ID that it was created with.
  */
 export function causeOf(message: string): string {
   const text = statementsOf(message).join('\n').slice(0, MAX_CAUSE_LENGTH);
+  const { codes, texts } = reasonsIn(text);
+  const reasons = texts.map((reason) => withPlaceholders(withoutNames(reason)).trim());
+  const distinct = new Set([...codes, ...reasons.filter((reason) => /\p{L}/u.test(reason))].sort());
+  return distinct.size === 0 ? outlineOf(text) : `${outlineOf(text)} (${[...distinct].join('; ')})`;
+}
+
+/** A capital letter inside a sentence begins the name of a customer or a product. A title such as "Not Found" has no names. */
+function withoutNames(reason: string): string {
+  if (!/(?<!\p{L})\p{Ll}{2}/u.test(reason)) return reason;
+  return reason.replace(NAME, '…').replace(/…(?:[ -]…)+/g, '…');
+}
+
+function outlineOf(quoted: string): string {
+  // Spring's clients put a response between quotes without escaping those inside, which would swap its strings and its syntax.
+  const text = quoted.replace(/"(\{"[^]*\})"/, '$1');
   const [status] = STATUS_CODE.exec(text) ?? [];
   if (status === undefined) return withPlaceholders(text);
   const cause = withPlaceholders(text.replace(STATUS_CODE, STATUS_PLACE));

@@ -50,6 +50,67 @@ describe('the cause of a message', () => {
   });
 });
 
+describe('the cause of a quoted response', () => {
+  const FORMS = [
+    '{"message":"R"}',
+    '{"id":"N","customer":"W","error":{"requestId":"N","message":"R"}}',
+    '{"type":"https://bank.example/problems/N","title":"Bad Request","status":400,"detail":"R"}',
+    '{"errors":[{"extensions":{"trace":"N"},"message":"R"}]}',
+    '{"errors":{"iban":["R"]}}',
+    '{"error":"invalid_request","error_description":"R","note":"for dear W"}',
+    '{\n  "meldung": "R",\n  "kunde": "W"\n}',
+    '["R"]',
+    '"R"',
+    '"{\\"message\\":\\"R\\",\\"customer\\":\\"W\\"}"',
+    '"{"message":"R","customer":"W"}"',
+    "{'detail': 'R', 'customer': 'W'}",
+    "{ message: 'R', customer: 'W' }",
+  ];
+  const REASONS = [
+    'Account N is closed',
+    'Card N is closed',
+    'Customer W has no address',
+    'Unknown customer: W',
+    'Validation failed: Card expired on 2026-01-N',
+    'Validation failed: Account expired on 2026-01-N',
+    'No mailbox mail-N@shop.example',
+  ];
+  const PEOPLE = ['Anna Müller', 'Bob', 'Émile Saint-Just'];
+  const messageOf = (form: string, reason: string, number: number) =>
+    `POST bank.example responded with 400 Bad Request: ${form.replace(/\bR\b/, reason)}`
+      .replace(/\bN\b/g, String(7 ** (number + 1)))
+      .replace(/\bW\b/g, PEOPLE[number]);
+
+  it.each(FORMS)('differs by the reason in %s, and by nothing else', (form) => {
+    const causes = REASONS.map((reason) => [
+      ...new Set([0, 1, 2].map((n) => causeOf(messageOf(form, reason, n)))),
+    ]);
+    expect(causes).toEqual(REASONS.map(() => [expect.any(String)]));
+    expect(new Set(causes.flat()).size).toBe(REASONS.length);
+  });
+
+  it.each([
+    ['{"code":1042}', '{"code":1043}'],
+    ['{"errorCode":"E12"}', '{"errorCode":"E13"}'],
+    ['{"result":"CARD_EXPIRED"}', '{"result":"CARD_STOLEN"}'],
+    ['{"title":"Invalid Token"}', '{"title":"Invalid Signature"}'],
+    ['{"message":"Invalid IBAN"}', '{"message":"Invalid BIC"}'],
+    ['{"field":"iban","message":"is missing"}', '{"field":"name","message":"is missing"}'],
+    ['{"message":"口座が凍結されています"}', '{"message":"残高が不足しています"}'],
+  ])('differs for %s and %s', (one, other) => {
+    expect(causeOf(`400: ${one}`)).not.toBe(causeOf(`400: ${other}`));
+  });
+
+  it.each([
+    ['{"message":"No \\"red shoes\\" left"}', '{"message":"No \\"hat\\" left"}'],
+    ['{"code":"9f2c41d7"}', '{"code":"a01b77e3"}'],
+    ['{"error":"denied","message":"Too long…"', '{"error":"denied","message":"Too…"'],
+    ['No product "red shoes"', 'No product "green hat"'],
+  ])('is the same for %s and %s', (one, other) => {
+    expect(causeOf(`400: ${one}`)).toBe(causeOf(`400: ${other}`));
+  });
+});
+
 describe('the summary of a message', () => {
   it.each([
     ['\nError: boom\n    at run (a.js:1:2)', 'Error: boom'],

@@ -132,7 +132,7 @@ export { describeProcess } from './entities/process-definitions/model-descriptio
 export { clusterVariableId } from './entities/cluster-variables/fields.js';
 export { permissionToRead } from './entities/entities.js';
 export { seesEveryProcess } from './search/permissions.js';
-export { isCauseMasked } from './masking/masked-cause.js';
+export { causeOfMasked, isCauseMasked } from './masking/masked-cause.js';
 export { formValueMask } from './masking/form-value.js';
 export { HIDDEN, HIDDEN_TEXT } from './masking/masked-names.js';
 export { variablesOfPath } from './search/business-value.js';

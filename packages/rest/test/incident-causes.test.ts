@@ -76,3 +76,32 @@ it('resolves the incidents of one cause, and not the others of the same instance
   await expect.poll(() => groupAt('charge'), { timeout: 20_000 }).toBeUndefined();
   expect(await groupAt('login')).toBeDefined();
 });
+
+it('tells the reasons of a service apart, but not the IDs and the masked values in them', async () => {
+  const reasons = [
+    ...[1, 2, 3].map((id) => [`Account ${id} is closed`, 'unused']),
+    ...['sesame', 'swordfish'].map((password) => [`The password ${password} has expired`, password]),
+    ...['sesame', 'swordfish', 'mellon', 'abracadabra'].map((password) => ['Limit exceeded', password]),
+  ];
+  await post('/jobs/activation', { type: 'mail', timeout: 600_000, maxJobsToActivate: 10 });
+  for (const [message, password] of reasons) {
+    await post('/process-instances', { processDefinitionId: 'child' });
+    const sent = message === 'Limit exceeded' ? { password } : {};
+    await fail('mail', `POST bank responded with 400: ${JSON.stringify({ message, ...sent })}`, { password });
+  }
+  const listed = async (path: string) =>
+    (await get(path)).items
+      .filter(({ elementId, errorMessage }) => elementId === 'mail' && errorMessage !== undefined)
+      .map((each) => [each.count ?? each.activeIncidents, each.errorMessage, each.hasOneMessage]);
+
+  for (const path of ['/grevy/incidents/groups', '/grevy/problems']) {
+    await expect
+      .poll(() => listed(path), { timeout: 20_000 })
+      .toEqual([
+        [4, expect.stringContaining('Limit exceeded'), false],
+        [3, expect.stringContaining('is closed'), false],
+        [2, expect.stringContaining('The password (hidden) has expired'), false],
+      ]);
+    expect(JSON.stringify(await get(path))).not.toMatch(/sesame|swordfish|mellon|abracadabra/);
+  }
+}, 60_000);

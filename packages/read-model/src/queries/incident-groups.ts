@@ -22,14 +22,16 @@ export const INCIDENT_GROUPS: QueryDefinition<IncidentGroupsQuery, readonly Inci
   run: incidentGroups,
   merge: async (query, shards) => {
     const groups = await shards.askAll({ ...query, limit: EVERY_ROW.limit });
-    return [...combined(groups, groupKeyOf, joinGroups)]
-      .sort((one, other) => other.activeIncidents - one.activeIncidents)
-      .slice(0, query.limit);
+    return largestFirst(combined(groups, groupKeyOf, joinGroups)).slice(0, query.limit);
   },
-  mask: async (groups, query, masking) =>
-    (await maskEachEntry(groups, query, masking)).map((group, index) =>
+  mask: async (groups, query, masking) => {
+    const masked = (await maskEachEntry(groups, query, masking)).map((group, index) =>
       group.errorMessage === groups[index]?.errorMessage ? group : withMaskedCause(group),
-    ),
+    );
+    // Causes that differ only in masked values are one.
+    const keyOfMasked = (group: IncidentGroup) => `${groupKeyOf(group)} ${group.causeId}`;
+    return largestFirst(combined([masked], keyOfMasked, joinGroups));
+  },
 };
 
 /**
@@ -100,6 +102,10 @@ export function incidentGroups(
 function withMaskedCause(group: IncidentGroup): IncidentGroup {
   const causeId = isCauseMasked(group.cause, group.errorMessage) ? null : group.causeId;
   return { ...group, hasOneMessage: false, cause: causeOfMasked(group.errorMessage), causeId };
+}
+
+function largestFirst(groups: Iterable<IncidentGroup>): readonly IncidentGroup[] {
+  return [...groups].sort((one, other) => other.activeIncidents - one.activeIncidents);
 }
 
 function groupKeyOf({ processDefinitionKey, elementId, errorType, cause }: IncidentGroup): string {

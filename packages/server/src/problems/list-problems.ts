@@ -11,7 +11,7 @@ import {
   withoutMasks,
 } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
-import { type Filter, isCauseMasked, type Query, type ReadModel } from '@grevy/read-model';
+import { causeOfMasked, type Filter, isCauseMasked, type Query, type ReadModel } from '@grevy/read-model';
 import { MAX_LISTED_PROBLEMS } from '../limits.js';
 import { type CheckedKind, checkProblems, withoutDoubts } from './check-problems.js';
 import type { Finding, ProblemSources } from './problem-check.js';
@@ -29,9 +29,10 @@ export async function listProblems(sources: ProblemSources, access: Access): Pro
   const items = await Promise.all(kinds.map((checked) => itemsOf(checked, sources, access)));
   return {
     items: items.flat(),
-    totals: kinds.map(({ kind, findings }) => ({
+    totals: kinds.map(({ kind, findings }, index) => ({
       kind,
-      problems: findings.length,
+      // Some of the listed findings may have been joined.
+      problems: (items[index]?.length ?? 0) + Math.max(0, findings.length - MAX_LISTED_PROBLEMS),
       count: sumOf(findings, ({ count }) => count),
     })),
     unchecked: kinds.flatMap(({ kind, unchecked: reason }) => (reason === undefined ? [] : { kind, reason })),
@@ -117,7 +118,7 @@ async function itemsOf(
     permissions: FULL_ACCESS.permissions,
   });
   const audience = tasks.length === 0 ? undefined : await TaskAudience.of(gateway).catch(() => undefined);
-  return largest.map(
+  const problems = largest.map(
     ({
       key: _key,
       doubt: _doubt,
@@ -128,7 +129,7 @@ async function itemsOf(
       causeId,
       hasOneMessage,
       ...finding
-    }) => {
+    }): ListedProblem => {
       const task = tasks.find((each) => each.userTaskKey === userTaskKey);
       if (task !== undefined) {
         const { assignee, candidateUsers, candidateGroups, processInstanceKey } = task;
@@ -156,9 +157,41 @@ async function itemsOf(
       if (causeId === undefined || errorMessage === undefined || whole === undefined) return problem;
       const withCause = { ...problem, causeId, search: `${finding.search} cause:${causeId}` };
       if (errorMessage === whole) return { ...withCause, hasOneMessage };
-      return isCauseMasked(causeOf(whole), errorMessage) ? problem : withCause;
+      // Whether the messages are equal would tell whether their masked values are, so several always count as different.
+      const masked = isCauseMasked(causeOf(whole), errorMessage) ? problem : withCause;
+      return { ...masked, hasOneMessage: finding.count === 1 };
     },
   );
+  return kind === 'incidents' ? withMaskedCausesJoined(problems) : problems;
+}
+
+/** Causes that differ only in masked values are one. The ID of each is withheld, so their searches are equal already. */
+function withMaskedCausesJoined(problems: readonly ListedProblem[]): readonly ListedProblem[] {
+  const joined = new Map<unknown, ListedProblem>();
+  for (const problem of problems) {
+    const { tenantId, processDefinitionId, search, errorType, errorMessage = '', causeId } = problem;
+    const isMasked = causeId === undefined && problem.hasOneMessage !== undefined;
+    const key = isMasked
+      ? JSON.stringify([tenantId, processDefinitionId, search, errorType, causeOfMasked(errorMessage)])
+      : problem;
+    const other = joined.get(key);
+    joined.set(key, other === undefined ? problem : sumOfCauses(other, problem));
+  }
+  return [...joined.values()].sort((one, other) => other.count - one.count);
+}
+
+function sumOfCauses(one: ListedProblem, other: ListedProblem): ListedProblem {
+  const both = [one, other];
+  return {
+    ...((one.lastDate ?? '') < (other.lastDate ?? '') ? other : one),
+    count: one.count + other.count,
+    instances: sumOf(both, ({ instances = 0 }) => instances),
+    sinceDate: one.sinceDate < other.sinceDate ? one.sinceDate : other.sinceDate,
+    processDefinitionKeys: [
+      ...new Set(both.flatMap(({ processDefinitionKeys = [] }) => processDefinitionKeys)),
+    ],
+    hasOneMessage: false,
+  };
 }
 
 function firstRows(limit: number, filter: Filter): Query {

@@ -1,0 +1,45 @@
+/** The reasons that a service gives in a response, which an error message quotes as JSON or as an object of the worker's language. */
+
+export interface Reasons {
+  /** Such as `E1042`. Unlike the numbers in a text, they tell causes apart. */
+  readonly codes: readonly string[];
+  readonly texts: readonly string[];
+}
+
+/**
+ * A value in braces or brackets, with its key if it has one. The quotes may be escaped, if the response was itself put into JSON.
+ * The value has to be complete, because a message is cut at a different place in each incident.
+ */
+const ENTRY =
+  /(?<=[{[,])\s*(?:\\?["']?([\w@-]+)\\?["']?\s*[:=]\s*(?:\[\s*)?)?(?:(\\?["'])((?:(?!\2)(?:[^\\]|\\.))*)\2|(\d+))(?=\s*[,}\]])/g;
+/** A response that is one string of JSON. */
+const WHOLE_RESPONSE = /\b[3-5]\d\d[ a-z]*: "([^"{]*[^"{…])"$/i;
+const CODE_KEY = /^(?:(?:err|error|fault|reason|result|decline|sub)[_-]?)?code$|^errno$/i;
+const CODE = /^[a-z_.-]*\d{1,5}$/i;
+const REASON_KEY =
+  /(?:message|msg|error|reason)s?$|^(?:error|fault|decline)[_-]?(?:code|description|details?|string|text|type)$|^(?:code|details?|title|type|status|cause|field|param)$/i;
+/** Under another key, a reason is a constant such as `CARD_EXPIRED`, or words that are no name. */
+const CONSTANT = /^[a-z]+(?:_[a-z]+)+$/i;
+const SENTENCE = /\p{L}{2} \p{Ll}{2}/u;
+
+export function reasonsIn(message: string): Reasons {
+  const start = message.search(/[{[]/);
+  const entries = [...(start < 0 ? [] : message.slice(start).matchAll(ENTRY))].map(
+    ([, key = '', , text, number = '']) => ({ key, text: (text ?? number).replace(/\\+(["'/])/g, '$1') }),
+  );
+  const codes = entries.filter(({ key, text }) => CODE_KEY.test(key) && CODE.test(text));
+  const named = entries.filter(({ key }) => REASON_KEY.test(key) || CODE_KEY.test(key));
+  // Other fields often repeat the request, so they count only if no field with a known name explains the failure in words.
+  const others = named.some(({ text }) => isWorded(text)) ? [] : entries.filter(({ text }) => isWorded(text));
+  return {
+    codes: codes.map(({ text }) => text),
+    texts: [
+      ...[...named, ...others].map(({ text }) => text),
+      ...(WHOLE_RESPONSE.exec(message)?.slice(1) ?? []),
+    ],
+  };
+}
+
+function isWorded(text: string): boolean {
+  return CONSTANT.test(text) || SENTENCE.test(text);
+}
