@@ -9,7 +9,6 @@ import {
   drawn,
   MonitorBrowser,
   NARROW,
-  unfold,
   WIDE,
   widerThanScreen,
 } from '@grevy/test-support/browser/browser';
@@ -21,6 +20,7 @@ import { button } from './office.js';
 
 const company = await Company.start();
 const headers = company.headersOf('root', 'secret');
+const WAIT = { timeout: 30_000 };
 const CONNECTOR = 'io.camunda:http-json:1';
 const MODEL = modelToXml(`process order
   start: startEvent
@@ -78,16 +78,12 @@ describe.skipIf(CHROMIUM === undefined)('the ready role support', { timeout: 120
   it.each([WIDE, NARROW])('is offered repairs and messages alone at $width pixels', async (viewport) => {
     const page = await signIn('sam', `/processes/${key}`, viewport);
     await button(page, 'Fix and retry…').waitFor();
-    await unfold(page, 'Actions');
-    await button(page, 'Develop').click();
 
-    expect(await buttonsIn(page, '.title-bar .end')).toEqual(['Develop', 'Make a test…', 'Download model']);
+    expect(await buttonsIn(page, '.title-bar .end')).toEqual([]);
+    expect(await button(page, 'Actions').isVisible()).toBe(false);
     expect((await buttonsIn(page, '.wait .act')).sort()).toEqual(['Fix and retry…', 'Publish message…']);
     expect(await seriousFindings(page)).toEqual([]);
     expect(await widerThanScreen(page)).toEqual([]);
-    await page.keyboard.press('Escape');
-    await button(page, 'Download model').waitFor({ state: 'hidden' });
-    expect(page.url()).toContain(key);
   });
 
   it('reads the events before the variables on a phone, and unfolds the details of a connector', async () => {
@@ -123,6 +119,9 @@ describe.skipIf(CHROMIUM === undefined)('the ready role support', { timeout: 120
     expect(await buttonsIn(page, '.menu')).toEqual(['Develop', 'Make a test…', 'Download model']);
     // The key `n` presses such a button.
     expect(await page.locator('[data-step]').count()).toBe(0);
+    await page.keyboard.press('Escape');
+    await button(page, 'Download model').waitFor({ state: 'hidden' });
+    expect(page.url()).toContain(key);
 
     await page.getByRole('link', { name: 'order v1' }).click();
     await button(page, 'Start instance…').click();
@@ -134,6 +133,100 @@ describe.skipIf(CHROMIUM === undefined)('the ready role support', { timeout: 120
     ]);
     expect(request.postDataJSON().variables).toEqual({});
   });
+
+  it('is told to ask an operator for a modification, which an administrator is advised to make', async () => {
+    const deadlocked = modelToXml(`process stuck
+      start: startEvent
+      choose: exclusiveGateway default=f3
+      join: parallelGateway
+      f1: start -> choose
+      f2: choose -> join if "=false"
+      f3: choose -> join`);
+    await deployed(server, deadlocked, 'stuck.bpmn', headers);
+    const { processInstanceKey } = await call('POST', '/process-instances', { processDefinitionId: 'stuck' });
+    for (const [username, advice] of [
+      ['sam', /Ask an operator to modify the instance/],
+      ['root', /\. Modify the instance|^Modify the instance/m],
+    ] as const) {
+      const page = await signIn(username, `/processes/${processInstanceKey}`);
+      await expect.poll(() => page.locator('.wait').innerText(), WAIT).toMatch(advice);
+      await page.getByRole('link', { name: 'Grevy' }).first().click();
+      await expect.poll(() => page.locator('.needs').innerText(), WAIT).toMatch(advice);
+    }
+  });
+
+  it('is told of a missing permission only if a blocked call is one that it may not read', async () => {
+    const calling = (id: string) => `process ${id}
+      start-${id}: startEvent
+      call-${id}: callActivity calls="=callee"
+      f-${id}: start-${id} -> call-${id}`;
+    const broken = (id: string) => `process ${id}
+      start-${id}: startEvent
+      task-${id}: serviceTask type="=missing"
+      f-${id}: start-${id} -> task-${id}`;
+    await deployed(
+      server,
+      modelToXml([calling('claim'), broken('open'), broken('secret')].join('\n')),
+      'claim.bpmn',
+      headers,
+    );
+    await company.addUser(server, headers, { username: 'sue', password: 'secret' });
+    const role = { role: 'support', ownerType: 'USER', ownerId: 'sue', processes: ['claim', 'open'] };
+    await call('POST', '/grevy/ready-roles', role);
+    const start = (callee: string) =>
+      call('POST', '/process-instances', { processDefinitionId: 'claim', variables: { callee } });
+    await Promise.all([start('open'), start('unknown')]);
+
+    const page = await browser.open('/', WIDE);
+    onTestFinished(() => page.context().close());
+    const text = () => page.locator('.needs').innerText();
+    const callsWereChecked = page.waitForResponse(
+      (response) => response.request().postData()?.includes('parentElementInstanceKey') === true,
+    );
+    await signInAs(page, 'sue', 'secret');
+    await expect.poll(text, WAIT).toMatch(/^2 incidents/);
+    await callsWereChecked;
+    await page.locator('.procs .red').first().waitFor();
+    expect(await text()).not.toContain('READ_PROCESS_INSTANCE');
+
+    await start('secret');
+    await expect.poll(text, WAIT).toContain('you need the permission READ_PROCESS_INSTANCE');
+  });
+
+  it.each([WIDE, NARROW])(
+    'sees a heat map whose badges do not overlap at $width pixels',
+    async (viewport) => {
+      const id = `dense${viewport.width}`;
+      const steps = Array.from({ length: 12 }, (_, at) => [
+        `t${at}: ${at % 4 === 0 ? 'task' : 'intermediateThrowEvent'}`,
+        `w${at}: ${at % 2 === 0 ? 'userTask' : 'intermediateCatchEvent signal=never'}`,
+        `f${at}: ${at === 0 ? 'start' : `t${at - 1}`} -> t${at}`,
+        `g${at}: t${at} -> w${at}`,
+      ]);
+      await deployed(
+        server,
+        modelToXml([`process ${id}`, 'start: startEvent', ...steps.flat()].join('\n')),
+        `${id}.bpmn`,
+        headers,
+      );
+      await call('POST', '/process-instances', { processDefinitionId: id });
+      const page = await signIn('sam', `/processes?process=${id}&view=heat`, viewport);
+      await page.locator('.b-plain:visible').first().waitFor();
+      const overlaps = () =>
+        page.locator('.badge:visible').evaluateAll((badges) => {
+          const boxes = badges.map((badge) => badge.getBoundingClientRect());
+          const covers = (a, b) =>
+            a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+          return boxes.filter((box, at) => boxes.slice(0, at).some((other) => covers(box, other))).length;
+        });
+
+      await expect.poll(overlaps, WAIT).toBe(0);
+      const count = await page.locator('.badge').count();
+      for (let step = 0; step < 10; step++) await button(page, 'Zoom in').click();
+      await expect.poll(() => page.locator('.badge:visible').count(), WAIT).toBe(count);
+      expect(await overlaps()).toBe(0);
+    },
+  );
 
   it('retries the failed step', async () => {
     const page = await signIn('sam', `/processes/${key}?do=fix`);

@@ -9,11 +9,16 @@ interface KindWords {
   readonly title: string;
   /** The words after a count. */
   readonly counted: readonly [one: string, several: string];
-  /** One line that says what is wrong. */
-  readonly describe: (problem: ListedProblem) => string;
+  /** One line that says what is wrong. By default, its advice assumes that the reader may follow it. */
+  readonly describe: (problem: ListedProblem, mayRepair?: boolean) => string;
 }
 
 export const DEADLOCK_REPAIR = 'Modify the instance to add a token to each missing branch, or cancel it.';
+
+/** @param repair a sentence in the imperative */
+export function advise(repair: string, mayRepair = true): string {
+  return mayRepair ? repair : `Ask an operator to ${repair.charAt(0).toLowerCase()}${repair.slice(1)}`;
+}
 
 function formatError({ errorType = '', errorMessage = '' }: ListedProblem): string {
   return summaryOf(incidentInPlainWords(errorType, errorMessage)) || 'No error message';
@@ -59,13 +64,14 @@ export const PROBLEM_WORDS: Readonly<Record<ProblemKind, KindWords>> = {
   'fast-loops': {
     title: 'Fast loops',
     counted: ['instance in a fast loop', 'instances in fast loops'],
-    describe: () =>
-      'A loop through a worker repeats without a pause. Suspend the instances, and give the loop a timer or a limit.',
+    describe: (_, mayRepair) =>
+      `A loop through a worker repeats without a pause. ${advise('Suspend the instances, and give the loop a timer or a limit.', mayRepair)}`,
   },
   deadlocks: {
     title: 'Deadlocks',
     counted: ['deadlocked instance', 'deadlocked instances'],
-    describe: () => `A join waits for a token that can no longer arrive. ${DEADLOCK_REPAIR}`,
+    describe: (_, mayRepair) =>
+      `A join waits for a token that can no longer arrive. ${advise(DEADLOCK_REPAIR, mayRepair)}`,
   },
   deadlines: {
     title: 'Missed deadlines',
@@ -80,7 +86,8 @@ export const PROBLEM_WORDS: Readonly<Record<ProblemKind, KindWords>> = {
   'banned-instances': {
     title: 'Engine errors',
     counted: ['instance with an engine error', 'instances with an engine error'],
-    describe: () => 'An error of the engine has stopped these instances. Cancel them and start new ones.',
+    describe: (_, mayRepair) =>
+      `An error of the engine has stopped these instances. ${advise('Cancel them and start new ones.', mayRepair)}`,
   },
   'stopped-schedules': {
     title: 'Stopped schedules',

@@ -37,10 +37,14 @@ const PLACEHOLDER_PROBLEMS: Readonly<Record<PlaceholderProblem, string>> = {
   TOO_LARGE: 'the variable is too large. Enter the real value',
 };
 
-export function formatCorrectionReason(reason: CorrectionReason, syntax?: OptionSyntax): string {
+export function formatCorrectionReason(
+  reason: CorrectionReason,
+  syntax?: OptionSyntax,
+  mayModify = true,
+): string {
   const override =
     isOverridable(reason) && !offersToKeep(reason) ? `. To apply it as it is, ${forceIt(syntax)}` : '';
-  return `Nothing was changed. ${explain(reason, syntax)}${override}`;
+  return `Nothing was changed. ${explain(reason, syntax, mayModify)}${override}`;
 }
 
 function forceIt(syntax: OptionSyntax | undefined): string {
@@ -52,7 +56,7 @@ function offersToKeep(reason: CorrectionReason): boolean {
   return reason.kind === 'OUTDATED_COPIES' && !reason.copies.some(({ isMovedItem }) => isMovedItem);
 }
 
-function explain(reason: CorrectionReason, syntax: OptionSyntax | undefined): string {
+function explain(reason: CorrectionReason, syntax: OptionSyntax | undefined, mayModify: boolean): string {
   switch (reason.kind) {
     case 'INVALID_PATH':
       return `'${reason.path}' cannot be edited, because ${reason.part === reason.path ? 'it' : `'${reason.part}'`} ${PATH_PROBLEMS[reason.problem]}`;
@@ -121,11 +125,17 @@ function explain(reason: CorrectionReason, syntax: OptionSyntax | undefined): st
     case 'TOO_LARGE':
       return 'The corrected variables and their copies exceed the maximum message size. Correct fewer incidents at a time, or refresh fewer copies';
     default:
-      return `The correction would not reach '${reason.stepId}', because ${explainObstacle(reason, syntax)}`;
+      return `The correction would not reach '${reason.stepId}', because ${explainObstacle(reason, syntax, mayModify)}`;
   }
 }
 
-function explainObstacle(obstacle: CorrectionObstacle, syntax: OptionSyntax | undefined): string {
+function explainObstacle(
+  obstacle: CorrectionObstacle,
+  syntax: OptionSyntax | undefined,
+  mayModify: boolean,
+): string {
+  const restart = (step: string) =>
+    mayModify ? `restart the ${step} with a modification` : `ask an operator to restart the ${step}`;
   switch (obstacle.kind) {
     case 'OUTDATED_COPIES': {
       const item = obstacle.copies.find(({ isMovedItem }) => isMovedItem === true);
@@ -154,13 +164,13 @@ function explainObstacle(obstacle: CorrectionObstacle, syntax: OptionSyntax | un
     case 'KEPT_LOOP_ITEM':
       return `the loop over '${obstacle.name}' takes its items by position, and they may have moved. Correct the collection without adding, removing or reordering items`;
     case 'RESTORED_RESULT':
-      return `the retry would compute '${obstacle.name}' again from the stored result. Restart the element with a modification`;
+      return `the retry would compute '${obstacle.name}' again from the stored result. ${mayModify ? 'Restart the element with a modification' : 'Ask an operator to restart the element'}`;
     case 'APPLIED_OUTPUT':
       return `an output mapping has already computed '${obstacle.name}' from a corrected variable. Add its value to the correction`;
     case 'KEPT_JOB_TYPE':
-      return `its job keeps the type that was computed from '${obstacle.name}'. Set the variable, and restart the element with a modification`;
+      return `its job keeps the type that was computed from '${obstacle.name}'. Set the variable, and ${restart('element')}`;
     case 'SUBMITTED_VARIABLE':
-      return `its listener reads '${obstacle.name}' as it was submitted with the task. Let the listener deny that change, or restart the task with a modification`;
+      return `its listener reads '${obstacle.name}' as it was submitted with the task. Let the listener deny that change, or ${restart('task')}`;
   }
 }
 
@@ -172,7 +182,11 @@ interface KeptValue {
 }
 
 /** Says what keeps an old value. The client adds its own option for a copy that can be refreshed. */
-export function formatKeptValue({ kind, name, elementId, count }: KeptValue): string {
+export function formatKeptValue({ kind, name, elementId, count }: KeptValue, mayModify = true): string {
+  const renewal = (step: string) =>
+    mayModify
+      ? `A modification that restarts ${step} renews it`
+      : `To renew it, ask an operator to restart ${step}`;
   const element = `'${elementId}'${count > 1 ? ` (${count} instances)` : ''}`;
   switch (kind) {
     case 'COPY':
@@ -186,9 +200,9 @@ export function formatKeptValue({ kind, name, elementId, count }: KeptValue): st
     case 'JOB':
       return `A worker has already activated the job of ${element}, with the old value of '${name}'`;
     case 'SUBSCRIPTION':
-      return `${element} still waits with the old ${name}. A modification that restarts its step renews it`;
+      return `${element} still waits with the old ${name}. ${renewal('its step')}`;
     case 'PROPERTY':
-      return `${element} keeps the old ${name}. A modification that restarts the step renews it`;
+      return `${element} keeps the old ${name}. ${renewal('the step')}`;
     case 'LOOP':
       return `The loop ${element} keeps the number or the values of the items that it has read from '${name}'`;
     case 'RESULT':

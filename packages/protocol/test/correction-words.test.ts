@@ -52,3 +52,13 @@ it.each([
 ])('says what a kept %s means', (kind, count, text) => {
   expect(formatKeptValue({ kind, name: 'v', elementId: 'e', count })).toBe(text);
 });
+
+it('sends a person who may not modify the instance to an operator', () => {
+  const obstacles = ['RESTORED_RESULT', 'KEPT_JOB_TYPE', 'SUBMITTED_VARIABLE'].map((kind) =>
+    formatCorrectionReason({ kind, stepId: 'e', name: 'v' }, undefined, false),
+  );
+  const kept = ['SUBSCRIPTION', 'PROPERTY'].map((kind) =>
+    formatKeptValue({ kind, name: 'v', elementId: 'e', count: 1 }, false),
+  );
+  for (const text of [...obstacles, ...kept]) expect(text).toMatch(/ask an operator to restart [\w ]+$/i);
+});

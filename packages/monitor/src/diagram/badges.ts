@@ -16,6 +16,7 @@ export interface Badge {
 const ORDER: readonly BadgeKind[] = ['incident', 'idle', 'active', 'wait', 'plain'];
 /** Elements inside a collapsed sub-process are drawn on a plane of their own, which is called after it. */
 const PLANE = /_plane$/;
+const GAP_PX = 2;
 
 /** By the element that shows them: what happens inside a collapsed sub-process is shown on it too. */
 export function badgesByElement(
@@ -89,4 +90,27 @@ export function badgePosition(shape: Shape): {
     top: (longest.from.y + longest.to.y) / 2 - Math.min(...points.map(({ y }) => y)),
     place: longest.from.y === longest.to.y ? 'middle over' : 'middle',
   };
+}
+
+/**
+ * Badges keep their size while the diagram shrinks, so neighbours can overlap. A group that would cover another moves a row up or
+ * down. If neither row is free, a group of the heat map or a flow's count is hidden until the person zooms in.
+ */
+export function separateBadges(groups: readonly HTMLElement[]): void {
+  for (const { style } of groups) style.translate = style.visibility = '';
+  const placed: DOMRect[] = [];
+  const isFree = (box: DOMRect) =>
+    placed.every(
+      ({ left, right, top, bottom }) =>
+        box.left >= right + GAP_PX || left >= box.right + GAP_PX || box.top >= bottom || top >= box.bottom,
+    );
+  // All boxes are measured before any is moved, so that the browser computes the layout only once.
+  for (const [group, box] of groups.map((each) => [each, each.getBoundingClientRect()] as const)) {
+    const free = [0, 1, -1]
+      .map((rows) => new DOMRect(box.x, box.y + rows * (box.height + GAP_PX), box.width, box.height))
+      .find(isFree);
+    if (free === undefined && group.querySelector('.b-plain') !== null) group.style.visibility = 'hidden';
+    else if (box.width > 0) placed.push(free ?? box);
+    if (free !== undefined && free.y !== box.y) group.style.translate = `0 ${free.y - box.y}px`;
+  }
 }

@@ -1,6 +1,13 @@
 /** bpmn-js with our colours. They are custom properties, so a change of theme needs no new picture. */
 import NavigatedViewer from 'bpmn-js/lib/NavigatedViewer';
-import { type Badge, badgeElement, badgePosition, badgesByElement, placesOf } from './badges.js';
+import {
+  type Badge,
+  badgeElement,
+  badgePosition,
+  badgesByElement,
+  placesOf,
+  separateBadges,
+} from './badges.js';
 import { fit, type Framing } from './fit.js';
 import { keepWordsWhole, type TextRendererService, textStyles } from './labels.js';
 import { withCompleteDiagram } from './layout.js';
@@ -55,6 +62,7 @@ export class Canvas {
       const isPicked = (element.parent ?? undefined) !== undefined && element.waypoints === undefined;
       onPick(isPicked ? element.id.replace(/_label$/, '') : undefined);
     });
+    this.#viewer.get<EventBusService>('eventBus').on('canvas.viewbox.changed', () => this.#separateBadges());
     this.#watch = new ResizeObserver(() => this.fit());
   }
 
@@ -172,6 +180,14 @@ export class Canvas {
       overlays.add(elementId, BADGES, { position: { top, left }, html, scale: false });
       this.#badges.set(elementId, { text, html });
     }
+    this.#separateBadges();
+  }
+
+  /** The elements with tokens come first, so they keep their places. */
+  #separateBadges(): void {
+    const groups = [...this.#badges.values()].map(({ html }) => html);
+    const rankOf = (group: HTMLElement) => Number(group.querySelector('.badge:not(.b-plain)') === null);
+    separateBadges(groups.sort((one, other) => rankOf(one) - rankOf(other)));
   }
 
   get #canvas(): CanvasService {

@@ -5,11 +5,12 @@ import { summaryOf } from '@grevy/api/error-messages';
 import { citeBackoffPolicy, citeHoldingPolicy, citeLimits } from '@grevy/api/job-policy-words';
 import { formatListenerEvent, incidentInPlainWords, isOutOfRetries } from '@grevy/api/plain-words';
 import { problemOfWaitState } from '@grevy/api/job-problems';
-import { problemWordsOf } from '@grevy/api/problem-words';
+import { advise, problemWordsOf } from '@grevy/api/problem-words';
 import { formatUnserved, isThere, type ProcessOfJob } from '@grevy/api/worker-presence';
 import { formatUnknownKind } from '@grevy/api/unknown-kind';
 import type { StateName } from '../parts/icon.js';
 import type { Names } from '../people/names.js';
+import type { MayRepair } from '../sign-in/repairs.js';
 import { counted, numberText } from './numbers.js';
 import { durationText, timeText } from './times.js';
 
@@ -50,6 +51,8 @@ interface MonitorContext {
   /** Names of the elements that the flows come from. */
   sourcesOf(flowIds: readonly string[]): readonly string[];
   readonly names: Names;
+  /** Absent where no advice is shown. */
+  readonly mayRepair?: MayRepair;
   readonly now: number;
 }
 
@@ -78,7 +81,7 @@ export function messageOf(place: WaitState, around: MonitorContext): ReasonMessa
         state: 'incident',
         title: 'Engine error: this instance has stopped',
         short: 'Engine error: this instance has stopped',
-        detail: `The error occurred at record ${numberText(reason.position)}. This instance cannot continue; cancel it and start a new one.`,
+        detail: `The error occurred at record ${numberText(reason.position)}. This instance cannot continue; ${around.mayRepair?.('banned-instances') === false ? 'ask an operator to ' : ''}cancel it and start a new one.`,
         actions: [],
       };
     case 'SUSPENDED': {
@@ -200,7 +203,7 @@ export function messageOf(place: WaitState, around: MonitorContext): ReasonMessa
           title: `${elementName} is deadlocked`,
           short: 'Deadlocked',
           detail: `No token can arrive any more from: ${around.sourcesOf(reason.deadlock.unreachableFlowIds).join(', ')}.`,
-          outlook: reason.deadlock.repair,
+          outlook: advise(reason.deadlock.repair, around.mayRepair?.('deadlocks')),
           actions: [],
         };
       return {

@@ -7,9 +7,9 @@ import type { Need } from '../sign-in/permissions.js';
 import { texts } from '../texts/texts.js';
 import { alreadyDoneText } from './already-done.js';
 
-export function formatRejection(error: unknown): string {
+export function formatRejection(error: unknown, mayModify = true): string {
   if (!(error instanceof Rejection)) return messageOf(error);
-  if (error.reason !== undefined) return formatCorrectionReason(error.reason);
+  if (error.reason !== undefined) return formatCorrectionReason(error.reason, undefined, mayModify);
   if (error.status === 503 && error.message.startsWith('The server is on hold')) return error.message;
   if (error.status === 503 || error.status === 429) return 'The server is busy. Try again in a moment.';
   if (error.status === 502) return `The response was lost. ${LOST_RESPONSE_ADVICE}`;

@@ -16,6 +16,7 @@ import { PausedJobs } from '../job-types/paused-jobs.js';
 import { NEEDS } from '../sign-in/needs.js';
 import { useMissingPermission } from '../sign-in/permissions.js';
 import { BusiestInstances } from './busiest-instances.js';
+import { HiddenIncidents } from './hidden-incidents.js';
 import { NOT_CHECKED, Problems } from './problems.js';
 import { Spark } from './spark.js';
 
@@ -77,15 +78,7 @@ export function Home() {
           ) : (
             <Loading />
           )}
-          {!readsAllInstances && blocked !== undefined && blocked > 0 && (
-            <p class="soft lead">
-              To see an incident in a called process, you need the permission READ_PROCESS_INSTANCE on that
-              process.{' '}
-              <a class="link" href={toInstances('state:incident')}>
-                Show the blocked instances
-              </a>
-            </p>
-          )}
+          {!readsAllInstances && blocked !== undefined && blocked > 0 && <HiddenIncidents />}
           <PausedJobs />
           {suspended > 0 && (
             <p class="lead">

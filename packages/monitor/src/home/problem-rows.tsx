@@ -24,6 +24,7 @@ import { useDeniedText } from '../sign-in/denial.js';
 import { NEEDS } from '../sign-in/needs.js';
 import { useOffer } from '../sign-in/offer.js';
 import { toList } from '../tasklist/list-address.js';
+import { useMayRepair } from '../sign-in/repairs.js';
 
 /** Each count of instances is a search, so only the largest problems get one. */
 const INSTANCE_COUNTS = { rows: 3, intervalMs: 30_000 };
@@ -88,13 +89,15 @@ interface RowProps extends Pick<KindProps, 'problem'> {
 function Row({
   problem,
   sign = 'idle',
-  description = problemWordsOf(problem.kind).describe(problem),
+  description: given,
   instances = problem.instances,
   to = toProcess(problem.processDefinitionId, problem.search, undefined, problem.tenantId),
   when = <p>Since {clockText(problem.sinceDate)}</p>,
   children,
 }: RowProps) {
   const { processDefinitionId, tenantId, elementId, jobType, count } = problem;
+  const mayRepair = useMayRepair(processDefinitionId);
+  const description = given ?? problemWordsOf(problem.kind).describe(problem, mayRepair(problem.kind));
   const hasCount = !isOutage(problem.kind);
   return (
     <li class={`need n-${sign}`} data-row tabIndex={-1} data-open={to}>

@@ -10,6 +10,7 @@ import { openDialog } from '../parts/stage.js';
 import { WriteButton } from '../parts/write-button.js';
 import { NEEDS } from '../sign-in/needs.js';
 import { HasPlay, useOffer } from '../sign-in/offer.js';
+import { useMissingPermission } from '../sign-in/permissions.js';
 
 /** Where this is false, neither a button nor a link nor a key plays the instance. */
 export function useMayPlay(instance: ProcessInstance | undefined): boolean {
@@ -30,6 +31,10 @@ interface DevelopMenuProps {
 export function DevelopMenu({ instance, model, isPlaying }: DevelopMenuProps) {
   const { processInstanceKey, processDefinitionId, processDefinitionVersion } = instance;
   const offersPlay = useMayPlay(instance) && !isPlaying;
+  const mayUpdate = useMissingPermission(...NEEDS.updateInstance(processDefinitionId)) === undefined;
+  const mayRepair = useMissingPermission(...NEEDS.repairInstance(processDefinitionId)) === undefined;
+  // The role `support` answers customers, and would find this menu as its only button.
+  if (mayRepair && !mayUpdate) return null;
   return (
     <>
       {isPlaying && (

@@ -10,6 +10,7 @@ import { openDialog } from '../parts/stage.js';
 import { Time } from '../parts/time.js';
 import { WriteButton } from '../parts/write-button.js';
 import { useNames } from '../people/names.js';
+import { useMayRepair } from '../sign-in/repairs.js';
 import { get } from '../server/request.js';
 import { ofDefinition, useQuery } from '../server/use-query.js';
 import { NEEDS } from '../sign-in/needs.js';
@@ -60,6 +61,7 @@ export function Why({
   const isSuspended = facts?.instance.state === 'SUSPENDED';
   const around = {
     names: useNames(),
+    mayRepair: useMayRepair(facts?.instance.processDefinitionId),
     jobTypes: facts?.jobTypes,
     problems: facts?.problems,
     process: facts?.instance,

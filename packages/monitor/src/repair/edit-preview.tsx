@@ -2,11 +2,14 @@
 import type { CorrectedStep, CorrectedVariable, KeptValue } from '@grevy/api';
 import { formatKeptValue } from '@grevy/protocol/correction-words';
 import type { ComponentChildren } from 'preact';
-import { useEffect } from 'preact/hooks';
+import { useContext, useEffect } from 'preact/hooks';
 import { counted } from '../format/numbers.js';
 import { formatRejection } from '../format/rejections.js';
 import { Icon } from '../parts/icon.js';
 import { Rejection } from '../server/request.js';
+import { deniedChangeText } from '../sign-in/denial.js';
+import { NEEDS } from '../sign-in/needs.js';
+import { CurrentUser } from '../sign-in/permissions.js';
 import type { Outcome, Preview } from './use-preview.js';
 
 export interface DryRun {
@@ -51,6 +54,7 @@ export async function isRejectedInPreview(
 
 interface EditPreviewProps {
   readonly preview: Preview<DryRun>;
+  readonly processId: string | undefined;
   readonly nameOf: (elementId: string) => string;
   readonly refreshesCopies: boolean;
   /** Undefined if the choice is not offered. */
@@ -63,6 +67,7 @@ interface EditPreviewProps {
 
 export function EditPreview({
   preview,
+  processId,
   nameOf,
   refreshesCopies,
   onRefreshCopies,
@@ -70,6 +75,7 @@ export function EditPreview({
   children,
 }: EditPreviewProps) {
   const { outcome, isCurrent } = preview;
+  const mayModify = deniedChangeText(useContext(CurrentUser), NEEDS.moveTokens(processId)) === undefined;
   // A preview that has grown would cover the field in which the person types.
   useEffect(() => {
     document
@@ -81,10 +87,10 @@ export function EditPreview({
   return (
     <section class="edit-preview" aria-label="Preview" aria-busy={!isCurrent} aria-live="polite" tabIndex={0}>
       <h3>Preview</h3>
-      {result === undefined && <p class="red">{formatRejection(error)}</p>}
+      {result === undefined && <p class="red">{formatRejection(error, mayModify)}</p>}
       {result?.kept.map((each, index) => (
         <p key={index} class="warning">
-          {formatKeptValue({ ...each, elementId: nameOf(each.elementId) })}.
+          {formatKeptValue({ ...each, elementId: nameOf(each.elementId) }, mayModify)}.
         </p>
       ))}
       {result?.hasMoreKept === true && <p class="warning">More may keep an old value than can be listed.</p>}

@@ -118,6 +118,7 @@ export function EditVariables({
         <SameAs command={editCommandOf(edits, refreshCopies)} call={callText('POST', path, jsonOf(body))} />
       )}
       <EditPreview
+        processId={processId}
         preview={preview}
         nameOf={nameOf}
         refreshesCopies={refreshCopies}

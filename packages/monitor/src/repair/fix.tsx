@@ -172,6 +172,7 @@ export function Fix({ processInstanceKey, processId, scopes, place, others, mode
         call={steps.map(textOf).join('\n\n')}
       />
       <EditPreview
+        processId={processId}
         preview={preview}
         nameOf={(elementId) => nameAmong(model, ofCallers, elementId)}
         refreshesCopies={refreshCopies}
