@@ -217,8 +217,13 @@ describe('during an upgrade', () => {
   });
 
   it.each([
-    ['drops the newest report first', (value) => !value.reportsKeptProperties, 'done', [4, 3, 2]],
-    ['fails if that does not help', () => false, duringUpgrade('A feature of this request'), [4, 3, 2, 1, 0]],
+    ['drops the newest report first', (value) => !value.reportsKeptProperties, 'done', [5, 4, 3, 2]],
+    [
+      'fails if that does not help',
+      () => false,
+      duringUpgrade('A feature of this request'),
+      [5, 4, 3, 2, 1, 0],
+    ],
   ])('a migration %s', async (_, isReadable, outcome, reportCounts) => {
     const { bus, execute } = scriptedGateway();
     bus.script = (command) => (isReadable(command.value) ? accept(command) : upgradeNotFinished());

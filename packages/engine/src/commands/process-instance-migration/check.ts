@@ -44,24 +44,9 @@ export const checkMigration = guarded<'PROCESS_INSTANCE_MIGRATION', MigrationSub
 function writeChecked(
   processing: Processing,
   { key, value }: RecordOf<'PROCESS_INSTANCE_MIGRATION'>,
-  {
-    changedEvents,
-    changedJobs,
-    keptProperties,
-    tokenConflicts,
-    fingerprint,
-    immediateEvents,
-  }: MigrationReport,
+  report: MigrationReport,
 ): void {
-  const checked = {
-    ...value,
-    changedEvents,
-    changedJobs,
-    keptProperties,
-    tokenConflicts,
-    fingerprint,
-    immediateEvents,
-  };
+  const checked = { ...value, ...report, processInstanceKey: value.processInstanceKey };
   processing.event('PROCESS_INSTANCE_MIGRATION', 'CHECKED', key, checked);
   processing.respond('PROCESS_INSTANCE_MIGRATION', 'CHECKED', key, checked);
 }
