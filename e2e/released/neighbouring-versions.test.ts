@@ -22,7 +22,7 @@ describe.skipIf(RELEASE === undefined)('every reading command works', () => {
     const folder = directoryWith({});
     const server = await startServer(
       ['--data', join(folder, 'data')],
-      temporaryBackupStore(),
+      { ...temporaryBackupStore(), GREVY_SECRETS_ALLOWUNPROTECTEDAPI: 'true' },
       'start',
       serverEntry,
     );

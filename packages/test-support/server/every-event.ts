@@ -24,6 +24,7 @@ const modelOf = (versionTag: string) => `
     ${extension(`<zeebe:versionTag value="${versionTag}&#10;FAKED"/>`)}
     <startEvent ${named('start')}/><parallelGateway id="fork"/>${flow('start', 'fork')}
     <serviceTask ${named('pay')}>${extension(`<zeebe:taskDefinition type="${FAKED_FEEL}"/>${INPUT}`)}</serviceTask>
+    <boundaryEvent ${named('declined')} attachedToRef="pay"><errorEventDefinition errorRef="error"/></boundaryEvent>
     <userTask ${named('review')}>${extension(`<zeebe:userTask/><zeebe:assignmentDefinition assignee="${FAKED_FEEL}"/>
       <zeebe:taskListeners><zeebe:taskListener eventType="completing" type="listen"/><zeebe:taskListener eventType="canceling" type="listen"/></zeebe:taskListeners>`)}
     </userTask>
