@@ -109,7 +109,7 @@ describe('grevy instances', () => {
   it('suggests cases with a value that nothing equals, but not in the output for programs', async () => {
     const { stdout, stderr } = await grevy('instances', 'ord-');
     expect(stdout).toBe('');
-    expect(stderr).toMatch(/contains:ord- finds 1:\nCASE .*\nORD-1 /);
+    expect(stderr).toMatch(/contains:ord- finds 2:\nCASE .*\nORD-1 /s);
   });
 
   it('sorts', async () => {

@@ -23,6 +23,7 @@ it.each([
 
 it.each([
   ['inst', "unknown command 'inst'\nDid you mean instances or instance?"],
+  ['status --rest-adress a', 'Did you mean --rest-address?'],
   ['deplyo', 'Did you mean deploy?'],
   ['__comp', '"grevy --help-all" lists the commands.'],
   ['update', 'update what? There are: update retries, update timeout'],

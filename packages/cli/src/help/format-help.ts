@@ -16,9 +16,12 @@ export function addHelp(command: Command): void {
       commandDescription: (each) => withPreferred(each, each.description()),
       // These flags take a value only after an equals sign.
       optionTerm: ({ flags }) => flags.replace(' [bool]', '').replace(' [strings]', '[=strings]'),
-      visibleOptions: (each) =>
-        new Help().visibleOptions(each).filter((option) => isFull || isEveryday(each, option)),
-      formatHelp: (each, helper) => (each.parent === null ? programHelp : commandHelp)(each, helper, isFull),
+      formatHelp: (each, helper) => {
+        // The options are narrowed only here, because the suggestions for a mistyped flag come from the same list.
+        const options = helper.visibleOptions(each).filter((option) => isFull || isEveryday(each, option));
+        helper.visibleOptions = () => options;
+        return (each.parent === null ? programHelp : commandHelp)(each, helper, isFull);
+      },
     });
   configure(false)
     .option('--help-all', `show all ${command.parent === null ? 'commands' : 'options'}`)

@@ -79,7 +79,7 @@ export function ReadyRoleTable({ rows, of, whenEmpty }: ReadyRoleTableProps) {
   const columns: readonly Column<HeldReadyRole>[] = [
     of === undefined
       ? { title: 'Who', cell: ownerOf }
-      : { title: 'Ready role', cell: ({ role }) => READY_ROLES[role].name },
+      : { title: 'Ready role', cell: ({ role }) => (role in READY_ROLES ? READY_ROLES[role].name : role) },
     SCOPES,
     ...(rows.some(isInherited)
       ? [{ title: 'Through', cell: (row: HeldReadyRole) => isInherited(row) && ownerOf(row) }]

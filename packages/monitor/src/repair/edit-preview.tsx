@@ -3,6 +3,7 @@ import type { CorrectedStep, CorrectedVariable, KeptValue } from '@grevy/api';
 import { formatKeptValue } from '@grevy/protocol/correction-words';
 import type { ComponentChildren } from 'preact';
 import { useContext, useEffect } from 'preact/hooks';
+import { labelOf } from '@grevy/api/unknown-kind';
 import { counted } from '../format/numbers.js';
 import { formatRejection } from '../format/rejections.js';
 import { Icon } from '../parts/icon.js';
@@ -125,7 +126,7 @@ function Effects({ dryRun, nameOf }: { dryRun: DryRun; nameOf: EditPreviewProps[
       {hasMoreSteps === true && <p class="soft">The inputs of further items are not shown.</p>}
       {changes.map(({ kind, name, path = name, elementId, count, lostFields }, index) => (
         <p key={index} class="soft">
-          {VERBS[kind]} <bdi>{path}</bdi> in {count > 1 && `${counted(count, 'instance')} of `}
+          {labelOf(VERBS, kind)} <bdi>{path}</bdi> in {count > 1 && `${counted(count, 'instance')} of `}
           {nameOf(elementId)}
           {lostFields.length > 0 && `, which loses ${lostFields.join(', ')}`}.
         </p>

@@ -65,7 +65,7 @@ function Rights({ granted }: { granted: Granted }) {
       <dl>
         {roles.map(({ role, scopes, ownerType, ownerId }) => (
           <div key={`${role} ${ownerType} ${ownerId}`}>
-            <dt>{READY_ROLES[role].name}</dt>
+            <dt>{role in READY_ROLES ? READY_ROLES[role].name : role}</dt>
             <dd>for {formatScopes(scopes)}</dd>
           </div>
         ))}

@@ -118,6 +118,10 @@ export function formatFindings(findings: Findings, selection: Selection): readon
         .filter((each) => each.remedy === remedy)
         .map((each) => formatMissingAfterRemedy(each, selection)),
     ]),
+    // A newer server may know further remedies.
+    ...properties
+      .filter(({ remedy }) => !MIGRATION_REMEDIES.includes(remedy))
+      .map((each) => groupLine(each, formatKeptProperty(each), idOfProperty(each))),
     ...formatMissingVariables(findings.missingVariables, selection),
     ...uncheckedParts(findings).map(({ id, message }) => `${message} [${id}]`),
   ].map(formatText);
