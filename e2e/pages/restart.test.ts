@@ -42,6 +42,13 @@ describe.skipIf(CHROMIUM === undefined)('the page of a canceled instance', { tim
     await page.setViewportSize({ width: 390, height: 800 });
     const facts = page.locator('.instance-title .counts');
     expect(await facts.evaluate((each) => each.scrollHeight - each.clientHeight)).toBe(0);
+
+    await page.setViewportSize({ width: 1280, height: 800 });
+    await page.getByRole('button', { name: 'Erase…' }).click();
+    await page.getByText(/Keeps 1 instance with copies of the data/).waitFor();
+    await page.getByRole('link', { name: /Open the linked instance/ }).click();
+    await page.getByRole('link', { name: /Restarted from/ }).waitFor();
+    await page.getByRole('dialog').waitFor({ state: 'detached' });
     expect(browser.takeProblems()).toEqual([]);
   });
 });

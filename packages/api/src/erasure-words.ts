@@ -12,7 +12,8 @@ export function formatErased(
 }
 
 /** One sentence for each kind of data that stays. */
-export function formatRemains({ kept, skipped }: ErasurePreview, counted: Counted): readonly string[] {
+export function formatRemains(preview: ErasurePreview, counted: Counted): readonly string[] {
+  const { kept, skipped } = preview;
   const remains = [
     [kept.sharedMessages, 'message', 'that another case has also received'],
     [kept.waitingMessages, 'waiting message', 'that another case may need'],
@@ -20,11 +21,24 @@ export function formatRemains({ kept, skipped }: ErasurePreview, counted: Counte
   ] as const;
   const examples = new Map(skipped.map((each) => [each.reason, each]));
   return [
+    ...formatLinked(preview, counted),
     ...remains.flatMap(([count, noun, why]) => (count === 0 ? [] : `Keeps ${counted(count, noun)} ${why}.`)),
     ...[...examples.values()].map((example) => {
       const count = skipped.filter(({ reason }) => reason === example.reason).length;
       return `Skips ${counted(count, 'case')}${count > 1 ? ', for example' : ''}: ${formatSkipped(example)}`;
     }),
+  ];
+}
+
+/** A server before 1.7 does not report the linked instances. */
+export function formatLinked({ linked = [] }: Partial<ErasurePreview>, counted: Counted): readonly string[] {
+  if (linked.length === 0) return [];
+  const keysOf = (instances: typeof linked) => instances.map((each) => each.processInstanceKey).join();
+  const running = keysOf(linked.filter(({ isRunning }) => isRunning));
+  const cancel = running && `Cancel what still runs with "grevy cancel key:${running}". `;
+  return [
+    `Keeps ${counted(linked.length, 'instance')} with copies of the data, linked by a restart. ` +
+      `${cancel}Erase the copies with "grevy erase key:${keysOf(linked)}".`,
   ];
 }
 

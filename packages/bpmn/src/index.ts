@@ -7,6 +7,7 @@ export { SEMANTICS_LEVELS, type ModelFeature, type Semantics } from './document/
 export type { Binding } from './model/binding.js';
 export { businessIdViolation } from './model/business-id.js';
 export type { BpmnElementType, BpmnEventType } from './model/element-type.js';
+export { elementIn } from './model/element-in-scope.js';
 export type * from './model/elements.js';
 export type * from './model/event-definition.js';
 export type { CompiledExpression, Expression, StaticExpression } from './model/expression.js';

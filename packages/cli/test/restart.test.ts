@@ -17,6 +17,7 @@ async function restart(words: string, previews: Record<string, object>) {
     const path = `POST /grevy/process-instances/${key}`;
     routes[`GET /process-instances/${key}`] = INSTANCE;
     routes[`${path}/restart-dry-run`] = { ...plan, refusals: [], restartedAs: null, ...previews[key] };
+    routes[`GET /grevy/process-instances/${key}/restart`] = { restartedFrom: null };
     routes[`${path}/restart`] = { ...plan, processInstanceKey: `${key}0`, ...previews[key] };
   }
   const result = await grevy(`restart ${words}`, routes);
@@ -77,19 +78,35 @@ describe('grevy restart', () => {
     ]);
   });
 
+  it('lists the listeners of all instances before their other differences', async () => {
+    const listener = { kind: 'LISTENER_RAN', message: 'It ran.' };
+    const { lines } = await restart('process:order --dry-run', {
+      1: { differences: [TIMER] },
+      2: { differences: [listener] },
+    });
+    expect(lines.slice(-2)).toEqual(['|1 × It ran.', '|1 × The timer begins again.']);
+  });
+
   it('fails for a key that names no instance', async () => {
     expect(await restart('9 --yes', {})).toMatchObject({ exitCode: 1, lines: [] });
   });
 
   it.each([
-    ['process:order', { $in: ['TERMINATED'] }, { rerunElementIds: [] }, ''],
+    ['process:order', { $in: ['TERMINATED'] }, { from: 'CANCELLATION', rerunElementIds: [] }, ''],
     [
       'process:order --from-beginning',
       { $in: ['TERMINATED', 'COMPLETED'] },
       { from: 'BEGINNING', rerunElementIds: [] },
       ' from the beginning',
     ],
-    ['1 --rerun pack', undefined, { rerunElementIds: ['pack'] }, ''],
+    ['1 --rerun pack', undefined, { from: 'CANCELLATION', rerunElementIds: ['pack'] }, ''],
+    ['process:order state:canceled', 'TERMINATED', { from: 'CANCELLATION', rerunElementIds: [] }, ''],
+    [
+      '1 --accept-lost-compensation',
+      undefined,
+      { from: 'CANCELLATION', rerunElementIds: [], acceptLostCompensation: true },
+      '',
+    ],
   ])('selects and sends what %s says', async (words, state, body, point) => {
     const result = await restart(`${words} --yes`, { 1: {} });
 

@@ -544,3 +544,6 @@ export const FAST_LOOP = {
 
 /** The active elements with which a canceled instance can start again. The content of a loop does not count. */
 export const MAX_RESTARTED_ELEMENTS = 5_000;
+
+/** The instances of activities that a restart reads to restore compensations. With more, the operator has to accept their loss. */
+export const MAX_RESTARTED_STEPS = 10_000;

@@ -19,6 +19,7 @@ import { CaseDocuments, type StoredDocument, uploadsFor } from './documents/case
 import { ERASURE_WAIT_MS, MAX_DOCUMENTS_ERASED_IN_REQUEST } from './limits.js';
 import { checkSelection } from './permissions.js';
 import { conflict, invalidArgument } from './problem.js';
+import { linkedInstancesOf } from './process-instances/restart-links.js';
 
 export interface ErasurePlan {
   readonly preview: ErasurePreview;
@@ -72,7 +73,8 @@ export async function planErasure(
     documents: unreferenced.length,
   };
   const kept = { ...keptMessages, documents: otherCount + own.length - unreferenced.length };
-  return { preview: { processInstanceKeys: caseKeys, erased, kept, skipped }, items, documents: own };
+  const linked = await linkedInstancesOf(caseKeys, readModel, call);
+  return { preview: { processInstanceKeys: caseKeys, erased, kept, skipped, linked }, items, documents: own };
 }
 
 export async function startErasure(

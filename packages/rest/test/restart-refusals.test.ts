@@ -1,8 +1,9 @@
 // Why a restart is refused when the history, an older broker or the engine stands in its way (spec 30 §7.6).
 import { GrpcError, RejectionError, StatusCode } from '@grevy/gateway';
-import { FEATURE_LEVELS } from '@grevy/protocol';
+import { FEATURE_LEVELS, keyFromText } from '@grevy/protocol';
 import { expect, it } from 'vitest';
-import { linksOf, restart } from '../src/process-instances/restart.js';
+import { linkedKeysOf, linksOf } from '../src/process-instances/restart-links.js';
+import { restart } from '../src/process-instances/restart.js';
 import { mockCall } from './mock-call.js';
 
 const KEY = '2251799813685249';
@@ -16,7 +17,13 @@ const PLAN = {
   start: { elements: [], startEventVariables: '{}' },
 };
 
-function scene({ instance = {}, results = {}, lowerFeatureLevel = undefined, error = undefined }) {
+function scene({
+  instance = {},
+  results = {},
+  lowerFeatureLevel = undefined,
+  error = undefined,
+  response = undefined,
+}) {
   const byQuery = {
     'restart-links': [{ links: [], completeSinceMs: END_MS }],
     'restart-source': [{}],
@@ -26,7 +33,7 @@ function scene({ instance = {}, results = {}, lowerFeatureLevel = undefined, err
   return mockCall({
     readModel: { find: async () => ({ ...CANCELED, ...instance }), ask: async (name) => byQuery[name] },
     gateway: { bus: { topology: () => ({ lowerFeatureLevel }) }, reader: { run: async () => PLAN } },
-    send: () => Promise.reject(error),
+    send: async () => response ?? Promise.reject(error),
   });
 }
 
@@ -50,13 +57,39 @@ it.each([
 it.each([
   ['NOT_FOUND', 'No definition', /^VERSION_DELETED /],
   ['EXCEEDED_BATCH_RECORD_SIZE', '', /^TOO_LARGE /],
-  ['ALREADY_EXISTS', "'DE02' exists (key 42)", /^BUSINESS_ID_TAKEN \D* instance 42\.$/],
-  ['INVALID_ARGUMENT', "The idempotency key has started '42' before", /^ALREADY_RESTARTED .* instance 42\.$/],
+  ['ALREADY_EXISTS', "'DE02' exists (key 42)", /^BUSINESS_ID_TAKEN \D*$/],
   ['INVALID_ARGUMENT', "The timer 'late' fails", /^REJECTED The timer 'late' fails\.$/],
   ['FORBIDDEN', 'No', /^403 /],
 ])("translates the engine's rejection %s: %s", async (type, reason, refusal) => {
   expect(await refusalOf(scene({ error: new RejectionError('CREATE', type, reason) }))).toMatch(refusal);
 });
+
+it.each(['BUSINESS_ID_TAKEN', 'ALREADY_RESTARTED'])(
+  'names the other instance of the conflict %s',
+  async (conflict) => {
+    const response = { conflict, processInstanceKey: keyFromText(KEY), isRepeated: false };
+    expect(await refusalOf(scene({ response }))).toMatch(new RegExp(`^${conflict} .* instance ${KEY}\\.$`));
+  },
+);
+
+it.each([FEATURE_LEVELS.GREVY_1_6, FEATURE_LEVELS.GREVY_1_7])(
+  'follows chains of restarts in both directions (level %i)',
+  async (lowerFeatureLevel) => {
+    const all = ['1 2', '2 3', '3 4', '7 8'].map((pair) => ({
+      sourceKey: pair[0],
+      processInstanceKey: pair[2],
+    }));
+    const ask = async (_name, { processInstanceKey, otherKeys }) => {
+      const keys = [processInstanceKey, ...(lowerFeatureLevel === FEATURE_LEVELS.GREVY_1_6 ? [] : otherKeys)];
+      return [{ links: all.filter((link) => Object.values(link).some((key) => keys.includes(key))) }];
+    };
+    expect((await linkedKeysOf(['5', '2'], { ask }, scene({ lowerFeatureLevel }).call)).toSorted()).toEqual([
+      '1',
+      '3',
+      '4',
+    ]);
+  },
+);
 
 it.each([
   [new GrpcError(StatusCode.DEADLINE_EXCEEDED, 'Late'), /^504 Late$/],

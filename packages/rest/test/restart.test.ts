@@ -146,7 +146,7 @@ describe('a restart where the instance stood', () => {
         },
       ]);
 
-      await restarted(key);
+      await restarted(key, { from: 'BEGINNING' });
       expect((await activate('order-pack')).variables).toEqual({ total: 1 });
     },
   );
@@ -255,10 +255,75 @@ describe('a restart where the instance stood', () => {
       expect(await refusalsOf(source)).toEqual(['RUNNING']);
       await work('tidy', { status: 'canceled' });
 
-      expect(kindsOf((await restart(source)).body.differences)).toEqual(['MIGRATED', 'SUSPENDED']);
+      expect(kindsOf((await restart(source)).body.differences)).toEqual([
+        'LISTENER_RAN',
+        'MIGRATED',
+        'SUSPENDED',
+      ]);
       expect((await activate('moved-2')).variables).toEqual({ status: 'open' });
     },
   );
+});
+
+describe('the work of a restarted instance', { tags: 'long' }, () => {
+  const saga = (
+    id: string,
+    last = 'wait',
+  ) => `${chain(id, `serviceTask type=${id}-pay`, `serviceTask type=${id}-${last}`, 'intermediateThrowEvent compensate=*')}
+    b: boundaryEvent attachedTo=s1 compensatedBy=refund
+    refund: serviceTask type=${id}-refund forCompensation=true`;
+
+  it('includes the compensation of an earlier step, also after a second restart', async () => {
+    const source = await start(saga('saga'));
+    await work('saga-pay');
+    const key = await restarted(await cancel(await restarted(await cancel(source))));
+    await work('saga-wait');
+
+    expect(await activate('saga-refund')).toMatchObject({ processInstanceKey: key });
+  });
+
+  it('loses a compensation after a migration only if the operator accepts that', async () => {
+    const source = await start(saga('moving'));
+    await work('moving-pay');
+    const targetProcessDefinitionKey = await deploy(saga('moving', 'other'));
+    const migrate = async () =>
+      (await post(`/grevy/process-instances/${source}/migration`, { targetProcessDefinitionKey })).status;
+    await expect.poll(migrate, EVENTUALLY).toBeLessThan(300);
+
+    expect((await restart(await cancel(source))).body.detail).toMatch(
+      /'s1' was completed.*"acceptLostCompensation": true/,
+    );
+    const key = await restarted(source, { acceptLostCompensation: true });
+    await first('/jobs', { processInstanceKey: key });
+    expect((await get(`/grevy/process-instances/${key}/events`)).items[0].text).toContain(
+      'will not be compensated',
+    );
+  });
+
+  it('has no second job for a step whose output has failed before each of two restarts', async () => {
+    const source = await start(chain('twice', 'serviceTask type=twice out.a="=assert(a, a != null)"'));
+    await work('twice');
+    const key = await restarted(await cancel(await restarted(await cancel(source))));
+
+    await first('/incidents', { processInstanceKey: key });
+    expect(await search('/jobs', { type: 'twice' })).toHaveLength(1);
+  });
+
+  it('is not started again after its successor was erased, and an erasure names the whole chain', async () => {
+    const source = await cancel(await start(chain('linked', 'serviceTask type=linked')));
+    const second = await cancel(await restarted(source));
+    const third = await restarted(second);
+    const erase = async (key: string) => (await post(`/grevy/process-instances/${key}/erasure`)).body.linked;
+
+    expect(await erase(second)).toEqual(
+      expect.arrayContaining([
+        { processInstanceKey: source, isRunning: false },
+        { processInstanceKey: third, isRunning: true },
+      ]),
+    );
+    expect(await preview(source)).toMatchObject({ restartedAs: second });
+    expect(await erase(source)).toEqual([{ processInstanceKey: third, isRunning: true }]);
+  });
 });
 
 describe('a restart after corrections', () => {
@@ -337,8 +402,12 @@ describe('a restart from the beginning', () => {
     });
     await work('short', { n: 2, more: true });
 
-    expect(await refusalsOf(source, { from: 'CANCELLATION' })).toEqual(['NOT_CANCELED']);
-    expect(kindsOf((await restart(source)).body.differences)).toEqual(['STEPS_REPEATED', 'VARIABLES_RESET']);
+    expect(await refusalsOf(source)).toEqual(['NOT_CANCELED']);
+    expect((await restart(source)).body.detail).toContain('Accept that with "from": "BEGINNING"');
+    expect(kindsOf((await restart(source, { from: 'BEGINNING' })).body.differences)).toEqual([
+      'STEPS_REPEATED',
+      'VARIABLES_RESET',
+    ]);
     expect((await activate('short')).variables).toEqual({ n: 1 });
   });
 

@@ -1,5 +1,6 @@
-// The law of restarts (spec 30 §7.6): an instance that is canceled and started again does what its twin does that was never canceled,
-// except for what the preview has listed. Two installations get the same requests, and the states of their engines are compared.
+// The law of restarts (spec 30 §7.6): apart from timers that begin again, every job that a restarted case runs more or less often than
+// its twin was under way at the cancellation, or needed an option. A repeated request starts nothing. Two installations get the same
+// requests, and their jobs and the states of their engines are compared. The law for searches is in cli/test/restart.system.test.ts.
 import assert from 'node:assert/strict';
 import { keyFromText, keyToText, partitionOfKey } from '@grevy/protocol';
 import { modelToXml } from '@grevy/test-support/models/model-language';
@@ -12,6 +13,10 @@ import { startProduct } from '../src/explorer/product/start-product.js';
 
 const RUNS = Number(process.env['GREVY_RANDOM_RUNS'] ?? 100);
 const STEPS_AFTER_RESTART = 12;
+const KEY_RETENTION_MS = 60_000;
+
+const nameOfJob = ({ elementId, jobKind, jobListenerEventType, type }) =>
+  `${elementId} ${jobKind} ${jobListenerEventType} ${type}`;
 
 class Case {
   key = '';
@@ -19,7 +24,14 @@ class Case {
   constructor(readonly product: Product) {}
 
   static async start(model: string): Promise<Case> {
-    const installation = { brokers: 1, partitions: 1, hasAuthorizations: false, hasTenants: false };
+    const environment = { GREVY_STARTS_IDEMPOTENCYKEYRETENTION: `${KEY_RETENTION_MS}ms` };
+    const installation = {
+      brokers: 1,
+      partitions: 1,
+      hasAuthorizations: false,
+      hasTenants: false,
+      environment,
+    };
     const started = new Case(await startProduct(installation, 1));
     const parts = [
       { name: 'resources', fileName: 'random.bpmn', text: modelToXml(model) },
@@ -47,14 +59,20 @@ class Case {
     );
   }
 
+  events(valueType: string, intent: string) {
+    return this.product.records.filter((each) => each.valueType === valueType && each.intent === intent);
+  }
+
   /** The element instances in an order that does not depend on keys, each with what can be done to it. */
   tree(key = keyFromText(this.key)) {
     const state = this.product.stateOf(partitionOfKey(key));
     const instance = state.elementInstances.get(key);
     if (instance === undefined) return { shown: 'ended', actions: [], scopes: [] };
     const own = (table) =>
-      [...table.entries()].map(([, row]) => row).filter(({ value }) => value.elementInstanceKey === key);
-    const job = state.jobs.get(instance.jobKey) ?? own(state.jobs)[0];
+      [...table.entries()]
+        .map(([key, row]) => ({ key, ...row }))
+        .filter(({ value }) => value.elementInstanceKey === key);
+    const job = own(state.jobs).find((each) => each.key === instance.jobKey) ?? own(state.jobs)[0];
     const jobKey = job && keyToText(job.key);
     const task = state.userTasks.ofElement(key);
     const [incident] = own(state.incidents);
@@ -77,6 +95,8 @@ class Case {
         id: value.targetElementId,
         left: value.repetitions,
       });
+    // A scope that only waits for its end listeners has no content and no events that an interruption could affect.
+    const interruptedBy = instance.state === 'ELEMENT_COMPLETING' ? '' : instance.interruptingElementId;
     const shown = {
       id: instance.value.elementId,
       state: instance.state,
@@ -86,9 +106,10 @@ class Case {
         .sort(),
       // No join fires in an interrupted scope.
       tokens:
-        instance.interruptingElementId === '' &&
+        interruptedBy === '' &&
+        instance.state !== 'ELEMENT_COMPLETING' &&
         instance.takenSequenceFlows.map((each) => `${each.sequenceFlowId} × ${each.count}`).sort(),
-      interruptedBy: instance.interruptingElementId,
+      interruptedBy,
       listener: instance.startedListeners,
       job: job && `${job.value.type} ${job.value.jobListenerEventType}`,
       task: task && `${task.state} ${task.value.assignee}`,
@@ -96,6 +117,9 @@ class Case {
       timers: timers.map(({ value }) => value.targetElementId),
       messages: own(state.processMessageSubscriptions.table)
         .map(({ value }) => `${value.elementId} ${value.correlationKey}`)
+        .sort(),
+      compensations: [...state.compensationSubscriptions.openIn(key)]
+        .map(({ value }) => `${value.compensableActivityId} ${value.compensationHandlerId}`)
         .sort(),
       children: children.map((child) => child.shown),
     };
@@ -160,22 +184,101 @@ class Case {
   }
 
   async finishAll(kind: string) {
-    for (let next; (next = this.tree().actions.find((action) => action.kind === kind));)
-      await this.act(next, 1);
+    for (let next; (next = this.tree().actions.find((action) => action.kind === kind));) {
+      const { isSuccess, body } = await this.act(next, 1);
+      assert(isSuccess, JSON.stringify(body));
+    }
   }
+}
+
+/** Returns a check that both cases have created the same jobs since this call, except for the work that is under way now. */
+function watchJobs(twin: Case, restarted: Case) {
+  const state = twin.product.stateOf(1);
+  const open = [...state.jobs.entries()].map(([, { value }]) => nameOfJob(value));
+  // A task is created again as a whole, and its listeners have to learn of the new one.
+  const tasks = [...state.elementInstances.entries()].flatMap(([key, { value }]) =>
+    state.userTasks.ofElement(key) === undefined ? [] : `${value.elementId} TASK_LISTENER`,
+  );
+  const counts = [twin, restarted].map((each) => each.events('JOB', 'CREATED').length);
+  return (cancelListeners: readonly object[]) => {
+    const [expected, found] = [twin, restarted].map((each, index) =>
+      each
+        .events('JOB', 'CREATED')
+        .slice(counts[index])
+        .filter((job) => !cancelListeners.includes(job))
+        .map(({ value }) => nameOfJob(value))
+        .filter((name) => !open.includes(name) && !tasks.some((task) => name.startsWith(task)))
+        .sort(),
+    );
+    assert.deepEqual(found, expected);
+  };
+}
+
+/** The elements whose jobs have completed inside the active instances of an element, also in the processes that those have called. */
+function finishedInside(twin: Case, elementId: string): readonly string[] {
+  const inside = new Set();
+  for (const { key, value } of twin.events('PROCESS_INSTANCE', 'ELEMENT_ACTIVATING')) {
+    const isActive = value.elementId === elementId && twin.product.stateOf(1).elementInstances.has(key);
+    if (isActive || inside.has(value.flowScopeKey) || inside.has(value.parentElementInstanceKey))
+      inside.add(key);
+  }
+  return twin
+    .events('JOB', 'COMPLETED')
+    .filter(({ value }) => value.jobKind === 'BPMN_ELEMENT' && inside.has(value.elementInstanceKey))
+    .map(({ value }) => value.elementId);
+}
+
+/** The request is repeated after its successor has been erased, and after its idempotency key has expired. */
+async function checkRepetition(source: Case, body: object, successor: string) {
+  await source.post(
+    '/process-instances/{processInstanceKey}/cancellation',
+    { processInstanceKey: successor },
+    { skipListeners: true },
+  );
+  await source.post(
+    '/grevy/process-instances/{processInstanceKey}/erasure',
+    { processInstanceKey: successor },
+    {},
+  );
+  await source.product.advance(2 * KEY_RETENTION_MS);
+  const started = source.events('PROCESS_INSTANCE_CREATION', 'CREATED').length;
+  assert.equal((await source.ofInstance('/grevy/restart', body)).body.isRepeated, true);
+  assert.equal(source.events('PROCESS_INSTANCE_CREATION', 'CREATED').length, started);
+}
+
+async function restartCompleted(completed: Case): Promise<string> {
+  assert.equal((await completed.ofInstance('/grevy/restart', {})).status, 409);
+  const body = { from: 'BEGINNING' };
+  await checkRepetition(
+    completed,
+    body,
+    (await completed.ofInstance('/grevy/restart', body)).body.processInstanceKey,
+  );
+  return 'completed before';
 }
 
 /** Returns how the comparison has ended. */
 async function compare(twin: Case, restarted: Case, before: number[][], after: number[][]): Promise<string> {
   for (const dice of before) for (const each of [twin, restarted]) await each.step(dice);
-  if (twin.tree().shown === 'ended') return 'completed before';
+  if (twin.tree().shown === 'ended') return restartCompleted(restarted);
   const stood = JSON.stringify(twin.tree().shown);
+  const checkJobs = watchJobs(twin, restarted);
+  const jobCount = restarted.events('JOB', 'CREATED').length;
+  if (after[0][1] % 4 === 0) await restarted.ofInstance('/suspension');
   await restarted.ofInstance('/cancellation');
-  await restarted.finishAll('TASK_LISTENER');
+  for (const kind of ['TASK_LISTENER', 'EXECUTION_LISTENER']) await restarted.finishAll(kind);
+  const cancelListeners = restarted.events('JOB', 'CREATED').slice(jobCount);
 
   const { refusals, differences } = (await restarted.ofInstance('/grevy/restart-dry-run', {})).body;
   const lists = (kind: string, id?: string) =>
     differences.some((each) => each.kind === kind && (!id || each.elementId === id));
+  const first = differences.filter(({ kind }) => kind === 'LISTENER_RAN');
+  assert.deepEqual(differences.slice(0, first.length), first);
+  for (const { value } of cancelListeners)
+    assert(
+      first.some(({ message }) => message.includes(`'${value.type}' of '${value.elementId}'`)),
+      nameOfJob(value),
+    );
   const response = await restarted.ofInstance('/grevy/restart', {});
   assert.equal(response.status, refusals.length === 0 ? 200 : 409);
   if (refusals.length > 0) {
@@ -189,10 +292,13 @@ async function compare(twin: Case, restarted: Case, before: number[][], after: n
     for (const { kind, message } of refusals)
       assert.match(stood, causes[kind] ?? /^$/, `${message} ${stood}`);
     if (refusals.every(({ kind }) => kind === 'PARTLY_DONE')) {
-      const rerun = await restarted.ofInstance('/grevy/restart', {
-        rerunElementIds: refusals.map((each) => each.elementId),
-      });
+      const body = { rerunElementIds: refusals.map((each) => each.elementId) };
+      const rerun = await restarted.ofInstance('/grevy/restart', body);
       assert.equal(rerun.status, 200, JSON.stringify(rerun.body));
+      const named = rerun.body.differences.map(({ message }) => message).join('\n');
+      for (const id of body.rerunElementIds.flatMap((each) => finishedInside(twin, each)))
+        assert(named.includes(`the finished step '${id}'`), `${id} is missing in ${named}`);
+      await checkRepetition(restarted, body, rerun.body.processInstanceKey);
     }
     return refusals[0].kind;
   }
@@ -201,18 +307,12 @@ async function compare(twin: Case, restarted: Case, before: number[][], after: n
 
   // The twin catches up on what the preview has listed.
   if (differences.some(({ message }) => message.endsWith('is lost.'))) return 'lost a change of a task';
-  const compensations = () =>
-    twin.product.records.filter(
-      (each) => each.valueType === 'COMPENSATION_SUBSCRIPTION' && each.intent === 'TRIGGERED',
-    ).length;
-  const compensated = compensations();
   const incidents = twin.tree().actions.filter(({ kind }) => kind === 'incident');
   assert.equal(lists('INCIDENT'), incidents.length > 0);
   for (const incident of incidents) await twin.act(incident, 1);
   if (lists('USER_TASK')) for (const each of [twin, restarted]) await each.finishAll('TASK_LISTENER');
 
   for (const dice of [...after, undefined]) {
-    if (lists('COMPENSATION_LOST') && compensations() > compensated) return 'lost a compensation';
     const [expected, found] = [twin.tree(), restarted.tree()];
     const runs = (tree, id: string) =>
       tree.actions.reduce((sum, each) => sum + (each.id === id ? each.left : 0), 0);
@@ -220,12 +320,18 @@ async function compare(twin: Case, restarted: Case, before: number[][], after: n
     if (cycles.some(({ elementId }) => runs(found, elementId) > runs(expected, elementId)))
       return 'began a cycle again';
     assert.deepEqual(found.shown, expected.shown);
+    checkJobs(cancelListeners);
     if (dice === undefined || expected.shown === 'ended') break;
-    assert.equal((await restarted.step(dice)).status, (await twin.step(dice)).status);
+    const { status, body } = await twin.step(dice);
+    // Twins would also stay equal if both rejected every request as malformed.
+    assert.doesNotMatch(body?.detail ?? '', /cannot be parsed/);
+    assert.equal((await restarted.step(dice)).status, status);
   }
   const path = ({ product, key }: Case) =>
-    product.records.findLast((each) => each.valueType === 'PROCESS_INSTANCE' && keyToText(each.key) === key)
-      .intent;
+    product.records.findLast(
+      (each) =>
+        each.recordType === 'EVENT' && each.valueType === 'PROCESS_INSTANCE' && keyToText(each.key) === key,
+    ).intent;
   assert.equal(path(restarted), path(twin));
   return 'equal';
 }
@@ -233,19 +339,41 @@ async function compare(twin: Case, restarted: Case, before: number[][], after: n
 test('a restarted instance does what its twin does', { timeout: RUNS * 10_000 }, async () => {
   const dice = fc.noBias(fc.tuple(fc.nat(12), fc.nat(99), fc.nat(5)));
   const job = { kind: 'job', type: 'serviceTask', mapped: true };
+  const task = { kind: 'task', type: 'task' };
+  const undoable = (body) => ({ kind: 'compensable', body, handler: job, isThrown: false });
+  const nested = (body) => ({ kind: 'subProcess', body, end: 'none' });
+  const looped = (body) => ({ kind: 'multiInstance', body, sequential: true, endsEarly: false });
+  const undo = { kind: 'compensate' };
+  // These have usually completed when the case is canceled, and some have been compensated already.
+  const earlierWork = fc.array(
+    fc.constantFrom(
+      ...[undoable(task), nested(undoable(task)), looped(undoable(task)), undoable(undoable(task)), undo],
+      nested({ kind: 'sequence', blocks: [undoable(task), undo, undoable(task)] }),
+    ),
+    { maxLength: 3 },
+  );
   const outcomes: Record<string, number> = {};
 
   await fc.assert(
     fc.asyncProperty(
       fc.noBias(processArbitrary),
       fc.noBias(blockArbitrary),
+      fc.noBias(earlierWork),
       fc.option(fc.nat(), { nil: undefined, freq: 2 }),
       fc.array(dice, { maxLength: 12, size: 'max' }),
       fc.array(dice, { minLength: STEPS_AFTER_RESTART, maxLength: STEPS_AFTER_RESTART }),
-      async ({ body, events }, beside, listenerSeed, before, after) => {
+      async ({ body, events }, beside, earlier, listenerSeed, before, after) => {
         // Most blocks pass without waiting, so the last job keeps the instance running.
-        const blocks = [{ kind: 'parallel', branches: [body, beside] }, job, job];
-        const model = modelOf({ body: { kind: 'sequence', blocks }, startEvents: [], events, listenerSeed });
+        const blocks = [...earlier, { kind: 'parallel', branches: [body, beside] }, job, undo, job];
+        const model = modelOf({
+          body: { kind: 'sequence', blocks },
+          startEvents: [],
+          events,
+          listenerSeed,
+        }).replace(
+          /^process random(?: listeners=(.*))?$/m,
+          (_, others) => `process random listeners=${others ? `${others},` : ''}cancel:release`,
+        );
         const cases = [await Case.start(model), await Case.start(model)];
         try {
           // A restarted instance can be the source of another restart.
@@ -269,6 +397,6 @@ test('a restarted instance does what its twin does', { timeout: RUNS * 10_000 },
   );
 
   expect(Object.keys(outcomes), JSON.stringify(outcomes)).toEqual(
-    expect.arrayContaining(['equal', 'PARTLY_DONE']),
+    expect.arrayContaining(['equal', 'PARTLY_DONE', 'completed before']),
   );
 });

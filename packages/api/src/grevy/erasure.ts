@@ -30,6 +30,8 @@ const preview = {
   kept: object({ sharedMessages: integer, waitingMessages: integer, documents: integer }),
   /** One for each case that the filter matches, but that cannot be erased. */
   skipped: listOf(skippedInstance),
+  /** The instances that restarts link to the erased cases. They have copies of the variables, and are not erased with them. */
+  linked: listOf(object({ processInstanceKey: key, isRunning: flag })),
 };
 
 export const erasurePreview = object(preview);

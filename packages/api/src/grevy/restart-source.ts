@@ -37,6 +37,52 @@ export interface RestartSource {
   readonly flows: readonly { readonly elementId: string; readonly taken: number; readonly since: number }[];
   /** A JSON list of the values that masks need to recognize the copies. */
   readonly repeatedValues: string;
+  /** Missing if a broker of 1.6 has read the source. */
+  readonly details?: SourceDetails;
+}
+
+export interface SourceDetails {
+  /** The time at which the cancellation began, or at which the instance completed. */
+  readonly stoppedMs: number;
+  /** The position of the last migration; 0 for none, and null if the audit log lacks it. */
+  readonly migratedAt: number | null;
+  /** A restart before 1.7 has restored the elements before this position, without noting how far they had come. */
+  readonly unknownProgressBefore: number;
+  /** The names of the variables that were written during a suspension that lasted until the cancellation; null if unknown. */
+  readonly changedWhileSuspended: readonly string[] | null;
+  /** The listeners that a worker has had because of the cancellation, also in called instances. */
+  readonly cancelListeners: readonly { readonly elementId: string; readonly jobType: string }[];
+  /** The steps that had finished inside each canceled loop, call activity or ad-hoc sub-process, whose key is the owner. */
+  readonly finishedSteps: readonly { readonly owner: number; readonly elementId: string }[];
+  /** The messages that the canceled elements have waited for, also inside loops and called instances. */
+  readonly awaitedMessages: readonly AwaitedMessage[];
+  /** The activities that the source has itself taken over from a restart, followed by its own element instances. */
+  readonly steps: readonly SourceStep[];
+  /** Whether `steps` has reached its limit. */
+  readonly hasMoreSteps: boolean;
+}
+
+export interface AwaitedMessage {
+  readonly elementId: string;
+  readonly messageName: string;
+  readonly correlationKey: string;
+}
+
+/** An instance of an activity, a scope or a boundary event. These show what can still be compensated. */
+export interface SourceStep {
+  readonly key: number;
+  readonly scopeKey: number;
+  readonly elementId: string;
+  /** The position of its completion; 0 if the source has taken it over, and null if it has not completed. */
+  readonly completedAt: number | null;
+}
+
+/** What has happened on any partition since the source stopped. */
+export interface SinceCancellation {
+  /** The first other root instance of the process that has started with the same business ID. */
+  readonly sameBusinessId: readonly string[];
+  readonly newestVersion: number;
+  readonly messages: readonly (Omit<AwaitedMessage, 'correlationKey'> & { readonly isBuffered: boolean })[];
 }
 
 /** An element instance that was active when the cancellation began. */

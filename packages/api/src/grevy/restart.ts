@@ -8,16 +8,20 @@ export const restartPoint = choice('BEGINNING', 'CANCELLATION');
 export type RestartPoint = Result<typeof restartPoint>;
 
 export const restartRequest = object({
-  /** By default `CANCELLATION` for a canceled instance, and `BEGINNING` for a completed one. */
+  /** By default `CANCELLATION`. A completed instance can only start from the `BEGINNING`. */
   from: optional(restartPoint),
   /** The steps that may run again as a whole if they were under way. */
   rerunElementIds: optional(listOf(text)),
+  /** Restarts the instance even if some of its completed activities can then no longer be compensated. */
+  acceptLostCompensation: optional(flag),
 });
 
 const note = { elementId: nullable(text), message: text };
 
 const difference = object({
   kind: choice(
+    'LISTENER_RAN',
+    'BUSINESS_ID_REUSED',
     'STEPS_REPEATED',
     'VARIABLES_RESET',
     'STEP_RERUN',
@@ -31,6 +35,9 @@ const difference = object({
     'MESSAGE_LOCK',
     'MIGRATED',
     'SUSPENDED',
+    'OLD_CORRELATION_KEY',
+    'OLD_INSTANCE_KEY',
+    'NEWER_VERSION',
   ),
   ...note,
 });
@@ -48,6 +55,7 @@ const refusal = object({
     'PARTLY_DONE',
     'IN_TRANSITION',
     'COMPENSATING',
+    'COMPENSATION_LOST',
     'START_INSTRUCTIONS',
     'BUSINESS_ID_TAKEN',
     'CORRELATION_KEY_TAKEN',

@@ -278,6 +278,10 @@ function restartCommand(program: Command): Command {
       'accept that this unfinished call activity, loop or ad-hoc sub-process runs again as a whole; may be repeated',
       (id: string, ids: readonly string[] | undefined) => [...(ids ?? []), id],
     )
+    .option(
+      '--accept-lost-compensation',
+      'accept that some completed activities can no longer be compensated',
+    )
     .option('--dry-run', 'only show where the instances would continue, and what would differ')
     .option('--yes', 'do not ask for confirmation')
     .option('--json', 'print JSON')

@@ -2,7 +2,7 @@
 import type { CatchEvent, ExecutableProcess, FlowNode } from '@grevy/bpmn';
 import type { RestoredElement } from '@grevy/protocol';
 import { isOpen, listenersOf, ownJobOf } from './element-phase.js';
-import type { Cancellation, Step } from './step.js';
+import type { Step } from './step.js';
 
 export function listDifferences(step: Step, restored: RestoredElement, wasSubscribed: boolean): void {
   const { canceled, element, findings } = step;
@@ -51,7 +51,7 @@ function listUserTask({ canceled, element, findings }: Step, { assignee }: Resto
     );
 }
 
-function listEvent({ findings }: Step, event: CatchEvent): void {
+function listEvent({ findings, since }: Step, event: CatchEvent): void {
   const { id } = event;
   const definition = event.elementType === 'RECEIVE_TASK' ? undefined : event.event;
   if (definition?.type === 'TIMER') {
@@ -65,28 +65,11 @@ function listEvent({ findings }: Step, event: CatchEvent): void {
     findings.differs('EVENTS_MISSED', id, `'${id}' has missed the signals since the cancellation.`);
     if (definition.name.kind === 'feel')
       findings.differs('EVALUATED_AGAIN', id, `The signal name of '${id}' is evaluated again.`);
-  } else if (definition?.type !== 'CONDITIONAL') {
+  } else if (definition?.type !== 'CONDITIONAL' && since === undefined) {
     findings.differs(
       'EVENTS_MISSED',
       id,
-      `'${id}' has missed the messages since the cancellation, unless they are still buffered.`,
+      `'${id}' has missed any messages since the cancellation, unless they are still buffered.`,
     );
-  }
-}
-
-export function listLostCompensation({ source, process, findings }: Cancellation): void {
-  for (const { elementId, completed } of source.runs) {
-    const element = process.elementsById.get(elementId);
-    const activities =
-      element?.elementType === 'MULTI_INSTANCE_BODY' ? [element, element.innerActivity] : [element];
-    if (
-      completed > 0 &&
-      activities.some((each) => each && 'compensations' in each && each.compensations.length > 0)
-    )
-      findings.differs(
-        'COMPENSATION_LOST',
-        elementId,
-        `'${elementId}' was completed in the source, and will not be compensated.`,
-      );
   }
 }

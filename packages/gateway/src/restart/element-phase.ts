@@ -55,7 +55,9 @@ export function listenersOf(
   jobs: readonly SourceJobs[],
   ...types: readonly JobListenerEventType[]
 ): SourceJobs | undefined {
-  return jobs.find(({ eventType }) => types.includes(eventType));
+  const matching = jobs.filter(({ eventType }) => types.includes(eventType));
+  const sum = (count: 'completed' | 'open') => matching.reduce((total, each) => total + each[count], 0);
+  return matching[0] && { ...matching[0], completed: sum('completed'), open: sum('open') };
 }
 
 export function ownJobOf(jobs: readonly SourceJobs[]): SourceJobs | undefined {

@@ -6,8 +6,10 @@ export class Findings {
   readonly #differences = new Map<string, RestartDifference>();
   readonly #refusals = new Map<string, RestartRefusal>();
 
+  /** The listeners of the cancellation come first, because somebody may have to undo their work. */
   get differences(): readonly RestartDifference[] {
-    return [...this.#differences.values()];
+    const rank = ({ kind }: RestartDifference) => Number(kind !== 'LISTENER_RAN');
+    return [...this.#differences.values()].sort((one, other) => rank(one) - rank(other));
   }
 
   get refusals(): readonly RestartRefusal[] {

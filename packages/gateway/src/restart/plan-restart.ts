@@ -2,24 +2,25 @@
  * Derives a restart from the history of its source and from its model (spec 30 §7.6, ADR 320). The plan is pure, and serves the
  * preview and the request alike.
  *
- * Invariant: the new instance does what the source would have done, except for the listed differences. Where the history cannot
- * show that, the plan has a refusal.
+ * Invariant: apart from timers and missed events, the new instance repeats or loses only the work that was under way, or that an
+ * option of the request has accepted. Where the history cannot show that, the plan has a refusal.
  */
 import type { RestartDifference, RestartRefusal, RestartSource } from '@grevy/api';
 import { type ExecutableProcess, readDeployedBpmn, SEMANTICS_LEVELS } from '@grevy/bpmn';
-import { EMPTY_DOCUMENT, type JsonDocument, type RestartInstruction } from '@grevy/protocol';
+import { EMPTY_DOCUMENT, invariant, type JsonDocument, type RestartInstruction } from '@grevy/protocol';
+import { completedActivitiesOf } from './compensations.js';
 import { Findings, wholeValuesOf } from './findings.js';
 import { restoredElementsOf } from './restored-elements.js';
+import { listChangesSince, listMissedMessages } from './since-cancellation.js';
+import type { Cancellation, RestartFacts } from './step.js';
 
-export interface RestartInput {
-  readonly source: RestartSource;
+export interface RestartInput extends RestartFacts {
   readonly model: { readonly id: string; readonly base64: string };
-  readonly rerunElementIds: readonly string[];
 }
 
 type Start = Pick<
   RestartInstruction,
-  'elements' | 'startEventId' | 'startEventVariables' | 'hasFirstVariables'
+  'elements' | 'completedActivities' | 'startEventId' | 'startEventVariables' | 'hasFirstVariables'
 >;
 
 export interface RestartPlan {
@@ -33,19 +34,22 @@ export interface RestartPlan {
 
 const NO_START: Start = {
   elements: [],
+  completedActivities: [],
   startEventId: '',
   startEventVariables: EMPTY_DOCUMENT,
   hasFirstVariables: false,
 };
 
-export function planRestart({ source, model, rerunElementIds }: RestartInput): RestartPlan {
+export function planRestart({ model, ...facts }: RestartInput): RestartPlan {
+  const { source } = facts;
   const findings = new Findings();
+  listChangesSince(facts, findings);
   const process = processOf(model);
   let planned: Pick<RestartPlan, 'start' | 'elementIds'> = { start: NO_START, elementIds: [] };
   if (source.gap !== null) findings.refuse('INCOMPLETE_HISTORY', null, source.gap);
   else if (process === undefined) findings.refuse('INCOMPLETE_HISTORY', null, 'Its model cannot be read.');
   else if (source.from === 'BEGINNING') planned = fromBeginning(source, process, findings);
-  else planned = fromCancellation(source, process, rerunElementIds, findings);
+  else planned = fromCancellation({ ...facts, process, findings });
   checkWholeInstance(source, findings);
   const { differences, refusals } = findings;
   return { variables: wholeValuesOf(source.firstVariables), ...planned, differences, refusals };
@@ -113,13 +117,11 @@ function startEventOf(
   return firstElement.variables.length === 0 && messageLock === null ? (event ?? onlyStart) : undefined;
 }
 
-function fromCancellation(
-  source: RestartSource,
-  process: ExecutableProcess,
-  rerunElementIds: readonly string[],
-  findings: Findings,
-): Pick<RestartPlan, 'start' | 'elementIds'> {
-  const elements = restoredElementsOf({ source, process, rerunElementIds, findings });
+function fromCancellation(cancellation: Cancellation): Pick<RestartPlan, 'start' | 'elementIds'> {
+  const { source, process, findings } = cancellation;
+  const { elements, rerunKeys } = restoredElementsOf(cancellation);
+  const completedActivities = completedActivitiesOf(cancellation, rerunKeys);
+  listMissedMessages(cancellation);
   const event = startEventOf(source, process);
   const hasFirstVariables =
     event !== undefined &&
@@ -129,7 +131,7 @@ function fromCancellation(
     findings.differs(
       'SUSPENDED',
       null,
-      'The source was suspended, but the new instance runs. It gets no event that waited for the resumption, and evaluates its conditions again.',
+      'The source was suspended, but the new instance runs. It gets no event that waited for the resumption.',
     );
   }
   const elementIds = elements.flatMap(({ elementId, phase, sequenceFlowIds }) => [
@@ -139,7 +141,23 @@ function fromCancellation(
       return flow?.elementType === 'SEQUENCE_FLOW' ? flow.target.id : [];
     }),
   ]);
-  return { start: { ...NO_START, elements, hasFirstVariables }, elementIds: [...new Set(elementIds)] };
+  if (findings.refusals.length === 0) {
+    // The engine takes a command without elements for a restart from the beginning, which would repeat every step.
+    invariant(elements[0]?.elementId === process.id, 'Expected a restart to restore its process first');
+    invariant(
+      elements.length === source.elements.length,
+      'Expected a restart to restore every canceled element',
+    );
+    invariant(
+      elements.every(
+        ({ scopeIndex }, index) =>
+          index === 0 || (scopeIndex < index && elements[scopeIndex]?.phase === 'RUNNING_CHILDREN'),
+      ),
+      'Expected each restored element to follow its running scope',
+    );
+  }
+  const start = { ...NO_START, elements, completedActivities, hasFirstVariables };
+  return { start, elementIds: [...new Set(elementIds)] };
 }
 
 function checkWholeInstance(

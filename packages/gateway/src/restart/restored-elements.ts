@@ -3,18 +3,26 @@ import type { CanceledElement } from '@grevy/api';
 import type { CatchEvent } from '@grevy/bpmn';
 import { EMPTY_DOCUMENT, restoredElement, type RestoredElement, type TaskCompletion } from '@grevy/protocol';
 import { groupBy } from '@grevy/protocol/group-by';
-import { listDifferences, listLostCompensation } from './element-differences.js';
+import { listDifferences } from './element-differences.js';
 import { listenersOf, type Phase, phaseOf } from './element-phase.js';
+import { listOldValues } from './old-values.js';
 import { SourceRuns } from './scope-tokens.js';
 import type { Cancellation, Step } from './step.js';
 
-export function restoredElementsOf(cancellation: Cancellation): readonly RestoredElement[] {
+interface RestoredElements {
+  readonly elements: readonly RestoredElement[];
+  /** The keys of the canceled elements that run again as a whole. */
+  readonly rerunKeys: ReadonlySet<number>;
+}
+
+export function restoredElementsOf(cancellation: Cancellation): RestoredElements {
+  const rerunKeys = new Set<number>();
   const { source, process, findings } = cancellation;
   const runs = new SourceRuns(source, process);
   const indexes = new Map<number | null, number>(source.elements.map(({ key }, index) => [key, index]));
   const byScope = groupBy(source.elements, ({ scopeKey }) => scopeKey);
   const byPlace = groupBy(source.elements, ({ scopeKey, elementId }) => `${scopeKey} ${elementId}`);
-  const restored = source.elements.flatMap((canceled) => {
+  const elements = source.elements.flatMap((canceled) => {
     const { key, scopeKey, elementId } = canceled;
     const element = scopeKey === null ? process : process.elementsById.get(elementId);
     if (element === undefined || element.elementType === 'SEQUENCE_FLOW') {
@@ -23,14 +31,13 @@ export function restoredElementsOf(cancellation: Cancellation): readonly Restore
     }
     const hasSibling = (byPlace.get(`${scopeKey} ${elementId}`)?.length ?? 0) > 1;
     const step = { ...cancellation, canceled, element, children: byScope.get(key) ?? [], hasSibling, runs };
-    return { ...restore(step), scopeIndex: indexes.get(scopeKey) ?? -1 };
+    return { ...restore(step, rerunKeys), scopeIndex: indexes.get(scopeKey) ?? -1 };
   });
-  listLostCompensation(cancellation);
-  return restored;
+  return { elements, rerunKeys };
 }
 
-function restore(step: Step): RestoredElement {
-  const { canceled, element, children, runs, source, findings } = step;
+function restore(step: Step, rerunKeys: Set<number>): RestoredElement {
+  const { canceled, element, children, runs, findings } = step;
   const interruptingElementId = interruptionOf(step);
   const sequenceFlowIds = interruptingElementId === '' ? tokensOf(step) : [];
   const moving =
@@ -44,6 +51,7 @@ function restore(step: Step): RestoredElement {
     hadChildren: runs.in(canceled.key).length > 0,
   });
   const isRerun = found === 'PARTLY_DONE';
+  if (isRerun) rerunKeys.add(canceled.key);
   const phase = settle(step, found);
   const wasSubscribed = phase === 'WAITING' || phase === 'RUNNING_CHILDREN' || isRerun;
   const isLoop =
@@ -60,37 +68,80 @@ function restore(step: Step): RestoredElement {
     subscriptions: [...new Map(canceled.subscriptions.map((each) => [each.elementId, each])).values()].map(
       ({ elementId, messageName, correlationKey }) => ({ elementId, messageName, correlationKey }),
     ),
-    hasEvaluatedConditions: wasSubscribed && !source.wasSuspended,
+    hasEvaluatedConditions: wasSubscribed && !hasDeferredCondition(step),
     assignee: canceled.userTask?.assignee ?? '',
     completions: isRerun ? [] : completionsOf(step),
   });
   listDifferences(step, restored, wasSubscribed);
+  listOldValues(
+    step,
+    wasSubscribed
+      ? restored.subscriptions.filter(({ elementId }) => !restored.endedEventIds.includes(elementId))
+      : [],
+  );
   return restored;
 }
 
 /** The phase in which the element is restored. It does not matter after a refusal. */
 function settle(step: Step, found: ReturnType<typeof phaseOf>): Phase {
-  const { element, findings, rerunElementIds } = step;
+  const { element, findings } = step;
   const { id } = element;
   if ('event' in element && element.event.type === 'COMPENSATION' && found === 'IN_TRANSITION') {
     findings.refuse('COMPENSATING', id, `The compensation that '${id}' throws was running.`);
-  } else if (found === 'IN_TRANSITION' || lacksItsEvent(step, found)) {
+  } else if (found === 'IN_TRANSITION' || lacksItsEvent(step, found) || lacksItsProgress(step, found)) {
     refuseTransition(step, id);
   } else if (found !== 'PARTLY_DONE') {
     return found;
-  } else if (rerunElementIds.includes(id)) {
-    findings.differs('STEP_RERUN', id, `'${id}' runs again as a whole, including any work that it has done.`);
   } else {
-    findings.refuse('PARTLY_DONE', id, `'${id}' was under way, and can only run again as a whole.`);
+    settleRerun(step);
   }
   // A call activity keeps its inputs, and calls its process again.
   return element.elementType === 'CALL_ACTIVITY' ? 'WAITING' : 'BEFORE_INPUTS';
+}
+
+/** Each finished step has a sentence of its own, so that a preview of many instances can count it. */
+function settleRerun({ canceled, element: { id }, source, findings, rerunElementIds }: Step): void {
+  const finished = source.details?.finishedSteps.flatMap(({ owner, elementId }) =>
+    owner === canceled.key ? `the finished step '${elementId}'` : [],
+  );
+  if (!rerunElementIds.includes(id)) {
+    const repeats = finished?.length ? ` That repeats ${finished.join(' and ')}.` : '';
+    return findings.refuse(
+      'PARTLY_DONE',
+      id,
+      `'${id}' was under way, and can only run again as a whole.${repeats}`,
+    );
+  }
+  const rerun = (rest: string) => findings.differs('STEP_RERUN', id, `'${id}' runs again as a whole${rest}.`);
+  if (finished === undefined) rerun(', including any work that it has done');
+  else if (finished.length === 0) rerun('. No step inside it had finished');
+  else for (const step of finished) rerun(`, and repeats ${step}`);
+}
+
+/** A resumption evaluates only the conditions whose variables have changed. Any other could fire a second time. */
+function hasDeferredCondition({ element, source }: Step): boolean {
+  const changed = source.details?.changedWhileSuspended;
+  if (!source.wasSuspended || !('catchEvents' in element)) return false;
+  return element.catchEvents.some(
+    (each) =>
+      'event' in each &&
+      each.event.type === 'CONDITIONAL' &&
+      each.event.condition.compiled.freeNames.some((name) => changed?.includes(name) ?? true),
+  );
 }
 
 /** Until its start event is activated, only the engine knows which event has started a scope, and with which variables. */
 function lacksItsEvent({ element }: Step, found: ReturnType<typeof phaseOf>): boolean {
   if (found !== 'BEFORE_INPUTS' && found !== 'START_LISTENERS') return false;
   return 'startEvents' in element && element.startEvents.some(({ event }) => event.type !== 'NONE');
+}
+
+/** An element that an older release has restored may have done its work or some listeners in an earlier instance. */
+function lacksItsProgress({ canceled, element, source }: Step, found: ReturnType<typeof phaseOf>): boolean {
+  if (canceled.since >= (source.details?.unknownProgressBefore ?? 0)) return false;
+  if (found === 'START_LISTENERS') return element.listeners.start.length > 1;
+  if (found === 'END_LISTENERS') return element.listeners.end.length > 1;
+  return found === 'BEFORE_INPUTS' && 'outputMappings' in element && element.outputMappings !== undefined;
 }
 
 function refuseTransition({ findings }: Step, id: string): void {

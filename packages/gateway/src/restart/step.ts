@@ -1,13 +1,22 @@
 /** The facts that the plan of a restart has about a cancellation, and about each element that the cancellation has ended. */
-import type { CanceledElement, RestartSource } from '@grevy/api';
+import type { CanceledElement, RestartSource, SinceCancellation } from '@grevy/api';
 import type { ExecutableProcess, FlowNode } from '@grevy/bpmn';
 import type { Findings } from './findings.js';
 import type { SourceRuns } from './scope-tokens.js';
 
-export interface Cancellation {
+export interface RestartFacts {
   readonly source: RestartSource;
-  readonly process: ExecutableProcess;
+  /** The version of the source, and the keys of the source and of the other instances that restarts link to it. */
+  readonly version: number;
+  readonly linkedKeys: readonly string[];
+  /** Undefined until all brokers are upgraded. The older ones can neither read these facts nor restore compensations. */
+  readonly since: readonly SinceCancellation[] | undefined;
   readonly rerunElementIds: readonly string[];
+  readonly acceptLostCompensation: boolean;
+}
+
+export interface Cancellation extends RestartFacts {
+  readonly process: ExecutableProcess;
   readonly findings: Findings;
 }
 

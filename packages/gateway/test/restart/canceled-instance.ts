@@ -34,16 +34,29 @@ export const listener = (eventType: string, counts = {}) =>
 export const incident = (errorType: string) => ({ incident: { errorType, isOfJob: false } });
 
 /** @param lines the elements and flows of the process, separated by semicolons or line breaks */
-export function planOf(lines: string, history = {}, rerunElementIds = []) {
+export function planOf(lines: string, history = {}, rerunElementIds = [], facts = {}) {
   const source = {
     ...{ from: 'CANCELLATION', gap: null, isMigrated: false, wasSuspended: false },
     ...{ hasRuntimeInstructions: false, continuation: null, messageLock: null, position: CANCELED_AT },
     ...{ firstVariables: [], firstElement: null, elements: [root()], runs: [], flows: [] },
+    businessId: '',
     ...history,
+    details: {
+      ...{ migratedAt: 0, changedWhileSuspended: null, cancelListeners: [], finishedSteps: [] },
+      ...{ steps: [], hasMoreSteps: false, ...history.details },
+    },
   };
   const xml = modelToXml(`process p\n${lines.replaceAll(';', '\n')}`);
   const model = { id: 'p', base64: Buffer.from(xml).toString('base64') };
-  const plan = planRestart({ source, model, rerunElementIds });
+  const plan = planRestart({
+    source,
+    model,
+    rerunElementIds,
+    version: 1,
+    linkedKeys: [],
+    since: [],
+    ...facts,
+  });
   const named = ({ kind, elementId }) => (elementId === null ? kind : `${kind} ${elementId}`);
   return {
     ...plan,

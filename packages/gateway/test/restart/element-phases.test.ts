@@ -186,7 +186,7 @@ it.each([
   [['USER_TASK'], TASK, OPEN_TASK],
   [['USER_TASK', 'USER_TASK'], TASK, { ...OPEN_TASK, jobs: [listener('COMPLETING', { open: 1 })] }],
   [['TIMER'], `${CATCH} timeDuration=P1D`, {}],
-  [['EVENTS_MISSED'], RECEIVE, {}],
+  [[], RECEIVE, {}],
   [['INCIDENT'], RECEIVE, EXPRESSION],
   [['EVENTS_MISSED'], `${CATCH} signal=go`, {}],
   [['EVENTS_MISSED', 'EVALUATED_AGAIN'], `${CATCH} signal="=name"`, {}],

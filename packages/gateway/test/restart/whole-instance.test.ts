@@ -34,19 +34,88 @@ it('knows no first variables of a source that began with start instructions', ()
   expect(plan).toMatchObject({ refuses: [], start: { hasFirstVariables: false } });
 });
 
-it.each([false, true])('evaluates conditions again only after a suspension (%s)', (wasSuspended) => {
-  expect(planAt(JOB, OPEN, { wasSuspended }).restored('e').hasEvaluatedConditions).toBe(!wasSuspended);
-});
+it.each([
+  [false, null, true],
+  [true, ['note'], true],
+  [true, ['isLate'], false],
+  [true, null, false],
+])(
+  'evaluates a condition again only if a suspension (%s) has deferred its change (%j)',
+  (wasSuspended, changedWhileSuspended, isEvaluated) => {
+    const model = `${JOB}; late: boundaryEvent attachedTo=e cancelActivity=false condition="=isLate"`;
+    const plan = planAt(model, OPEN, { wasSuspended, details: { changedWhileSuspended } });
+    expect(plan.restored('e').hasEvaluatedConditions).toBe(isEvaluated);
+  },
+);
 
 it.each([
-  [JOB, 1, ['COMPENSATION_LOST book']],
-  [`${JOB} loop.inputCollection="=[1]"`, 1, ['COMPENSATION_LOST book']],
-  [JOB, 0, []],
-])('says that %s will not be compensated if it has completed %i times', (activity, completed, differs) => {
-  const others = `book: ${activity}; b: boundaryEvent attachedTo=book compensatedBy=undo
-    undo: ${JOB} forCompensation=true; plain: ${JOB}`;
-  const runs = [ran('book', { completed }), ran('plain'), ran('gone')];
-  expect(planAt(`${JOB}; ${others}`, OPEN, { runs }).differs).toEqual(differs);
+  [0, []],
+  [11, ['IN_TRANSITION e']],
+])(
+  'refuses to guess the listener of an element that an older release has restored (%i)',
+  (unknownProgressBefore, refuses) => {
+    const evidence = { jobs: [job({ kind: 'EXECUTION_LISTENER', eventType: 'END', open: 1 })] };
+    expect(
+      planAt(`${JOB} listeners=end:a,end:b`, evidence, { details: { unknownProgressBefore } }).refuses,
+    ).toEqual(refuses);
+  },
+);
+
+describe('compensations', () => {
+  const MODEL = `s: startEvent; f: s -> e; e: ${JOB}; book: ${JOB}; plain: ${JOB}
+    b: boundaryEvent attachedTo=book compensatedBy=undo; undo: ${JOB} forCompensation=true`;
+  const plan = (ids: string[], details = {}, facts = {}) => {
+    const steps = ids.map((elementId, index) => ({
+      key: 10 + index,
+      scopeKey: 1,
+      elementId,
+      completedAt: 20 + index,
+    }));
+    const history = {
+      elements: [root(), canceled('e', OPEN)],
+      runs: ids.map((id) => ran(id)),
+      details: { steps, ...details },
+    };
+    return planOf(MODEL, history, [], facts);
+  };
+
+  it.each([
+    [['plain', 'book', 'book'], 2],
+    [['book', 'b', 'undo'], 0],
+    [['book', 'b', 'undo', 'book'], 1],
+  ])('after the steps %j are restored %i times', (ids, count) => {
+    expect(plan(ids)).toMatchObject({
+      refuses: [],
+      differs: [],
+      start: { completedActivities: Array(count).fill({ elementId: 'book', scopeIndex: 0 }) },
+    });
+  });
+
+  it('are restored for the steps that have completed since a migration', () => {
+    expect(plan(['plain', 'book'], { migratedAt: 21 }).start.completedActivities).toHaveLength(1);
+  });
+
+  it.each([
+    [{ migratedAt: 50 }, {}],
+    [{ migratedAt: null }, {}],
+    [{ hasMoreSteps: true }, {}],
+    [{}, { since: undefined }],
+  ])('are lost with %j %j only if that is accepted', (details, facts) => {
+    expect(plan(['plain', 'book'], details, facts).refuses).toEqual(['COMPENSATION_LOST book']);
+    expect(plan(['plain', 'book'], details, { ...facts, acceptLostCompensation: true })).toMatchObject({
+      refuses: [],
+      differs: ['COMPENSATION_LOST book'],
+      start: { completedActivities: [] },
+    });
+  });
+});
+
+it('says during an upgrade that it knows neither the missed messages nor other uses of the business ID', () => {
+  const history = { businessId: 'A-1', elements: [root(), canceled('e')] };
+  const plan = planOf('s: startEvent; f: s -> e; e: receiveTask message=m correlationKey="=1"', history, [], {
+    since: undefined,
+  });
+  expect(plan.differs).toEqual(['BUSINESS_ID_REUSED', 'EVENTS_MISSED e']);
 });
 
 describe('variables', () => {

@@ -98,7 +98,8 @@ export function CancelInstances({ count, filter, terms }: CancelInstancesProps) 
       {items === undefined && <p>{status}</p>}
       {items !== undefined && items > 0 && (
         <p>
-          Cancels {instances}, including any called instances. {UNDO}
+          Cancels {instances}, including any called instances. {UNDO} After that, a restart cannot undo
+          everything. Suspend stops instances without ending them.
         </p>
       )}
       {items !== undefined && items < count && (

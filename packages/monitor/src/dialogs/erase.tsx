@@ -1,8 +1,9 @@
 /** Erases finished cases, after it has shown what goes and what stays. */
 import type { ErasurePreview, ErasureResult } from '@grevy/api';
-import { formatErased, formatRemains } from '@grevy/api/erasure-words';
+import { formatErased, formatLinked, formatRemains } from '@grevy/api/erasure-words';
 import { previewedCases } from '@grevy/api/search';
 import { useState } from 'preact/hooks';
+import { toInstance } from '../address.js';
 import { callText } from '../format/commands.js';
 import { counted } from '../format/numbers.js';
 import { formatRejection } from '../format/rejections.js';
@@ -14,6 +15,7 @@ import { never, useQuery } from '../server/use-query.js';
 import { ActionFoot } from './action-foot.js';
 
 const PATH = '/grevy/process-instances/erasure';
+const SHOWN_LINKS = 5;
 
 export function EraseCases({ filter, onErased }: { filter: object; onErased?: () => void }) {
   const [includeWaitingMessages, setIncludeWaitingMessages] = useState(false);
@@ -27,9 +29,10 @@ export function EraseCases({ filter, onErased }: { filter: object; onErased?: ()
   const isReady = preview !== undefined && preview.erased.cases > 0;
   const shown = previewedCases(preview ?? { processInstanceKeys: [], skipped: [] });
   const send = async () => {
-    const { erased, isComplete } = await post<ErasureResult>(PATH, { ...shown, includeWaitingMessages });
+    const result = await post<ErasureResult>(PATH, { ...shown, includeWaitingMessages });
     onErased?.();
-    return { text: `${isComplete ? 'Erased' : 'Erasing'} ${formatErased(erased, counted)}.` };
+    const summary = `${result.isComplete ? 'Erased' : 'Erasing'} ${formatErased(result.erased, counted)}.`;
+    return { text: [summary, ...formatLinked(result, counted)].join(' ') };
   };
   return (
     <Dialog
@@ -44,6 +47,14 @@ export function EraseCases({ filter, onErased }: { filter: object; onErased?: ()
             {line}
           </p>
         ))}
+      {preview?.linked.slice(0, SHOWN_LINKS).map(({ processInstanceKey: key }) => (
+        <p key={key}>
+          <a class="link" href={toInstance(key)}>
+            Open the linked instance {key}
+          </a>{' '}
+          to erase it.
+        </p>
+      ))}
       {(includeWaitingMessages || (preview?.kept.waitingMessages ?? 0) > 0) && (
         <label class="check">
           <input

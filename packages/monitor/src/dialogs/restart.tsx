@@ -34,7 +34,13 @@ export function RestartInstance({ processInstanceKey, isCanceled, model }: Resta
   const [from, setFrom] = useState<RestartPoint>(isCanceled ? 'CANCELLATION' : 'BEGINNING');
   const [accepted, setAccepted] = useState<readonly string[]>([]);
   const rerunElementIds = from === 'BEGINNING' ? [] : accepted;
-  const body = { from, ...(rerunElementIds.length > 0 && { rerunElementIds }) };
+  const [isLossChecked, setLossChecked] = useState(false);
+  const acceptLostCompensation = isLossChecked && from === 'CANCELLATION';
+  const body = {
+    from,
+    ...(rerunElementIds.length > 0 && { rerunElementIds }),
+    ...(acceptLostCompensation && { acceptLostCompensation }),
+  };
   const { value, rejection } = useQuery(
     `${path} ${jsonOf(body)}`,
     (signal) => post<RestartPreview>(`${path}-dry-run`, body, signal),
@@ -55,6 +61,7 @@ export function RestartInstance({ processInstanceKey, isCanceled, model }: Resta
   };
   const flags =
     from === 'BEGINNING' ? ['--from-beginning'] : rerunElementIds.flatMap((id) => ['--rerun', id]);
+  if (acceptLostCompensation) flags.push('--accept-lost-compensation');
   const isReady = preview !== undefined && refusals.length === 0 && restartedAs === null;
   return (
     <Dialog
@@ -69,6 +76,7 @@ export function RestartInstance({ processInstanceKey, isCanceled, model }: Resta
             {label}
           </label>
         ))}
+        {!isCanceled && <p class="red">This instance has completed. All its work runs a second time.</p>}
         {preview === undefined && <p>{rejection === undefined ? 'Checking…' : formatRejection(rejection)}</p>}
         {restartedAs !== null && refusals.length === 0 && <p>It was already restarted as {restartedAs}.</p>}
         {refusals.map((refusal) => (
@@ -88,6 +96,12 @@ export function RestartInstance({ processInstanceKey, isCanceled, model }: Resta
             Run {nameOf(id)} again as a whole
           </label>
         ))}
+        {(acceptLostCompensation || refusals.some(({ kind }) => kind === 'COMPENSATION_LOST')) && (
+          <label class="check">
+            <input type="checkbox" checked={isLossChecked} onChange={() => setLossChecked(!isLossChecked)} />
+            Accept the loss of these compensations
+          </label>
+        )}
         {elementIds.length > 0 && (
           <p>
             Continues at <b>{elementIds.map(nameOf).join(', ')}</b>.

@@ -7,6 +7,7 @@ import { NO_KEY } from '../key.js';
 import type { Infer } from '../schema/description.js';
 import { event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
+import { STORED_ONLY_SINCE_1_7 } from '../schema/since.js';
 import { taskCompletion } from './user-task-actor.js';
 
 /** The order is stored: append only. */
@@ -56,6 +57,32 @@ export const restoredElement = object((field) => ({
 }));
 export type RestoredElement = Infer<typeof restoredElement>;
 
+/** An activity that the source has completed and can still compensate, or a completed scope around such an activity. */
+const completedActivity = object((field) => ({
+  elementId: field.identifier(),
+  /** The place of its flow scope in a list of the restored elements that is followed by the completed activities. */
+  scopeIndex: field.int(0),
+}));
+export type CompletedActivity = Infer<typeof completedActivity>;
+
+/** A completed activity with the keys that the restart has given it. */
+const restoredActivity = object((field) => ({
+  key: field.key(),
+  scopeKey: field.key(),
+  elementId: field.identifier(),
+}));
+export type RestoredActivity = Infer<typeof restoredActivity>;
+
+/** How far a restored element had come in the source. The new instance has no jobs that would show this. */
+const restoredProgress = object((field) => ({
+  key: field.key(),
+  phase: field.enumeration(RESTORED_PHASES),
+  completedListeners: field.int(0),
+}));
+
+/** Why another instance stands in the way of a restart. The order is stored: append only. */
+const RESTART_CONFLICTS = ['NONE', 'BUSINESS_ID_TAKEN', 'ALREADY_RESTARTED'] as const;
+
 export const restartInstruction = object((field) => ({
   sourceKey: field.key(NO_KEY),
   startedBy: field.identifier(''),
@@ -67,6 +94,13 @@ export const restartInstruction = object((field) => ({
   /** The next two are passed on to RESTARTED. */
   hasFirstVariables: field.boolean(false),
   repeatedValues: field.string('[]'),
+  /** In the order of their completion. */
+  completedActivities: field.listOf(completedActivity, STORED_ONLY_SINCE_1_7),
+  /** The history shows these sentences at the start of the new instance. */
+  notice: field.string('', STORED_ONLY_SINCE_1_7),
+  /** The sender asks for a response with `conflict` and the other instance's key, instead of the text of the rejection. */
+  reportsConflict: field.boolean(false, STORED_ONLY_SINCE_1_7),
+  conflict: field.enumeration(RESTART_CONFLICTS, 'NONE', STORED_ONLY_SINCE_1_7),
 }));
 export type RestartInstruction = Infer<typeof restartInstruction>;
 
@@ -80,10 +114,14 @@ export const processInstanceRestart = object((field) => ({
   hasFirstVariables: field.boolean(false),
   /** Only the history reads this: the values of the source that the copies repeat, by which masks recognize those copies. */
   repeatedValues: field.string('[]'),
-  /** The remaining fields are those of ELEMENT_RESTORED. */
+  /** The next three are those of ELEMENT_RESTORED. */
   completedListeners: field.int(0),
   interruptingElementId: field.identifier(''),
   completions: field.listOf(taskCompletion),
+  /** Only the history reads these three. A restart of the new instance needs the two lists. */
+  restoredProgress: field.listOf(restoredProgress, STORED_ONLY_SINCE_1_7),
+  restoredActivities: field.listOf(restoredActivity, STORED_ONLY_SINCE_1_7),
+  notice: field.string('', STORED_ONLY_SINCE_1_7),
 }));
 
 export const processInstanceRestartIntents = {

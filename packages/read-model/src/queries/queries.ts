@@ -14,6 +14,7 @@ import type {
   InstanceGroup,
   InstanceSteps,
   RestartSource,
+  SinceCancellation,
   RunningVersion,
   JobFailure,
   MessageOverview,
@@ -89,6 +90,7 @@ import type { NextStepQuery, NextStepResult } from './next-step.js';
 import type { FoundRequest, RequestsQuery } from './requests.js';
 import type { FoundRestarts, RestartLinksQuery } from './restarts/restart-links.js';
 import type { RestartSourceQuery } from './restarts/restart-source.js';
+import type { SinceCancellationQuery } from './restarts/since-cancellation.js';
 import type { SequenceFlowsQuery } from './sequence-flows.js';
 import type { StartForm, StartFormQuery } from './start-form.js';
 import type { StoppedSchedule } from './problems/stopped-schedules.js';
@@ -198,6 +200,7 @@ export interface Queries {
   readonly 'missed-deadlines': QueryType<DeadlinesQuery, readonly MissedDeadline[]>;
   readonly 'restart-links': QueryType<RestartLinksQuery, readonly FoundRestarts[]>;
   readonly 'restart-source': QueryType<RestartSourceQuery, readonly RestartSource[]>;
+  readonly 'since-cancellation': QueryType<SinceCancellationQuery, readonly SinceCancellation[]>;
   readonly 'references-of-holders': QueryType<KeysQuery, readonly DocumentReference[]>;
   readonly 'released-references': QueryType<ReleasedReferencesQuery, readonly DocumentReference[]>;
 }

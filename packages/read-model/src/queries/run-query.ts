@@ -60,6 +60,7 @@ import type { QueryDefinition } from './query-definition.js';
 import { REQUESTS } from './requests.js';
 import { RESTART_LINKS } from './restarts/restart-links.js';
 import { RESTART_SOURCE } from './restarts/restart-source.js';
+import { SINCE_CANCELLATION } from './restarts/since-cancellation.js';
 import { SEQUENCE_FLOWS } from './sequence-flows.js';
 import { START_FORM } from './start-form.js';
 import { STOPPED_SCHEDULES } from './problems/stopped-schedules.js';
@@ -163,6 +164,7 @@ export const QUERY_DEFINITIONS: { readonly [Name in keyof Queries]: DefinitionOf
   'missed-deadlines': MISSED_DEADLINES,
   'restart-links': RESTART_LINKS,
   'restart-source': RESTART_SOURCE,
+  'since-cancellation': SINCE_CANCELLATION,
   'references-of-holders': REFERENCES_OF_HOLDERS,
   'released-references': RELEASED_REFERENCES,
 };

@@ -20,6 +20,9 @@ export const ADDED_COLUMNS: readonly AddedColumn[] = [
   { table: 'variables', name: 'writer', definition: 'INTEGER' },
   { table: 'formerValues', name: 'writer', definition: 'INTEGER' },
   { table: 'messages', name: 'publisher', definition: 'TEXT' },
+  { table: 'instanceRestarts', name: 'restoredProgress', definition: 'TEXT' },
+  { table: 'instanceRestarts', name: 'restoredActivities', definition: 'TEXT' },
+  { table: 'instanceRestarts', name: 'notice', definition: 'TEXT' },
 ];
 
 export function addColumns(database: Database, columns: readonly AddedColumn[]): void {

@@ -183,6 +183,10 @@ CREATE TABLE IF NOT EXISTS instanceRestarts (
 );
 CREATE INDEX IF NOT EXISTS restartsBySource ON instanceRestarts (source);
 
+-- The links of the restarted instances that have left the history. Those that a release before 1.7 has removed are missing.
+CREATE TABLE IF NOT EXISTS removedRestarts (instance INTEGER PRIMARY KEY, source INTEGER NOT NULL, point INTEGER NOT NULL);
+CREATE INDEX IF NOT EXISTS removedRestartsBySource ON removedRestarts (source);
+
 -- What a restart needs to know about a termination. A root instance whose termination an older release has projected has no row,
 -- so its tokens are derived from the taken flows. Retention removes the rows whose instances an older release has removed.
 CREATE TABLE IF NOT EXISTS terminatingElements (

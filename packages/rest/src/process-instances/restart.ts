@@ -6,16 +6,16 @@
 import type {
   ProcessInstance,
   Read,
-  RestartLinks,
   RestartPreview,
   RestartRefusal,
+  RestartSource,
+  SinceCancellation,
   restartRequest,
 } from '@grevy/api';
 import { GrpcError, RejectionError, StatusCode, UpgradeNotFinishedError } from '@grevy/gateway';
 import { restartProcessInstance, type RestartPlan } from '@grevy/gateway/commands/restart-process-instance';
 import {
   documentEntries,
-  FEATURE_LEVELS,
   FULL_ACCESS,
   insufficientPermissionsReason,
   isPermitted,
@@ -32,6 +32,7 @@ import { distinctStores } from '../documents/document-stores.js';
 import { asDamaged } from '../documents/document-sweep.js';
 import { entity, noSuch } from '../entity.js';
 import { forbidden } from '../problem.js';
+import { haveAllBrokers, linkedKeysOf } from './restart-links.js';
 
 type Request = Read<typeof restartRequest>;
 
@@ -57,9 +58,11 @@ export async function restart(
     (permission) => !isPermitted(unlimitedPermissions(call.access.permissions), permission, id),
   );
   if (missing !== undefined) throw forbidden(insufficientPermissionsReason(missing, id));
-  if (!areAllUpgraded(call)) throw new UpgradeNotFinishedError(upgradeNotFinishedMessage('A restart'));
+  if (!haveAllBrokers('GREVY_1_6', call))
+    throw new UpgradeNotFinishedError(upgradeNotFinishedMessage('A restart'));
 
-  const from = request.from ?? (instance.state === 'COMPLETED' ? 'BEGINNING' : 'CANCELLATION');
+  const isUpgraded = haveAllBrokers('GREVY_1_7', call);
+  const from = request.from ?? 'CANCELLATION';
   const nothing: RestartOutcome = {
     ...{ sourceProcessInstanceKey: sourceKey, from, elementIds: [], differences: [] },
     ...{ refusals: [], restartedAs: null, isRepeated: false },
@@ -76,7 +79,7 @@ export async function restart(
   if (earlier !== undefined) {
     const restartedAs = earlier.processInstanceKey;
     return {
-      ...(earlier.from === from ? nothing : refused(alreadyRestarted(restartedAs))),
+      ...(earlier.from === from ? nothing : refused(CONFLICTS.ALREADY_RESTARTED(restartedAs))),
       restartedAs,
       isRepeated: true,
     };
@@ -97,17 +100,27 @@ export async function restart(
   if (source === undefined) throw noSuch('process-instances', key);
   const base64 = await modelOf(processDefinitionKey, readModel);
   if (base64 === undefined) return refused(VERSION_DELETED);
-  const input = { source, model: { id, base64 }, rerunElementIds: request.rerunElementIds ?? [] };
+  const input = {
+    source,
+    model: { id, base64 },
+    version: instance.processDefinitionVersion,
+    linkedKeys: [sourceKey, ...(await linkedKeysOf([sourceKey], readModel, call))],
+    since: isUpgraded ? await sinceCancellation(instance, source, readModel, call) : undefined,
+    rerunElementIds: request.rerunElementIds ?? [],
+    acceptLostCompensation: request.acceptLostCompensation === true,
+  };
   const plan = await call.services.gateway.reader.run('planRestart', input, call);
   const planned = { ...nothing, elementIds: plan.elementIds, differences: plan.differences };
   const refusals = [...plan.refusals, ...(await missingDocuments(plan, call))];
   if (refusals.length > 0) return { ...planned, refusals };
   try {
-    const { processInstanceKey, isRepeated } = await call.send(restartProcessInstance, {
+    const { processInstanceKey, isRepeated, conflict } = await call.send(restartProcessInstance, {
       sourceKey: keyFromText(sourceKey) ?? NO_KEY,
       processDefinitionKey: keyFromText(processDefinitionKey) ?? NO_KEY,
-      ...{ tenantId, source, plan, isDryRun },
+      ...{ tenantId, source, plan, isDryRun, isUpgraded },
     });
+    if (conflict !== 'NONE')
+      return { ...planned, refusals: [CONFLICTS[conflict](keyToText(processInstanceKey))] };
     const restartedAs = processInstanceKey === NO_KEY ? null : keyToText(processInstanceKey);
     return { ...(isRepeated ? nothing : planned), restartedAs, isRepeated };
   } catch (error) {
@@ -115,22 +128,16 @@ export async function restart(
   }
 }
 
-export async function linksOf(key: string, call: Call): Promise<RestartLinks> {
-  const { processInstanceKey, endDate } = await entity('process-instances', key, call);
-  const readModel = await call.readModel();
-  // An older broker does not know the query, and has no restarts.
-  const found = areAllUpgraded(call)
-    ? await readModel.ask('restart-links', { processInstanceKey, hasEnded: endDate !== null }, FULL_ACCESS)
-    : [];
-  const links = found.flatMap((each) => each.links);
-  return {
-    restartedFrom: links.find((link) => link.processInstanceKey === processInstanceKey)?.sourceKey ?? null,
-    restartedAs: links.find((link) => link.sourceKey === processInstanceKey)?.processInstanceKey ?? null,
-  };
-}
-
-function areAllUpgraded({ services }: Call): boolean {
-  return (services.gateway.bus.topology()?.lowerFeatureLevel ?? Infinity) >= FEATURE_LEVELS.GREVY_1_6;
+async function sinceCancellation(
+  { processInstanceKey, processDefinitionId, tenantId }: ProcessInstance,
+  { businessId, details }: RestartSource,
+  readModel: ReadModel,
+  call: Call,
+): Promise<readonly SinceCancellation[] | undefined> {
+  if (details === undefined) return undefined;
+  const { awaitedMessages, stoppedMs } = details;
+  const query = { processInstanceKey, processDefinitionId, tenantId, businessId, awaitedMessages, stoppedMs };
+  return readModel.ask('since-cancellation', { ...query, nowMs: call.services.runtime.now() }, FULL_ACCESS);
 }
 
 const refusal = (kind: RestartRefusal['kind'], message: string): RestartRefusal => ({
@@ -141,8 +148,13 @@ const refusal = (kind: RestartRefusal['kind'], message: string): RestartRefusal 
 
 const VERSION_DELETED = refusal('VERSION_DELETED', 'Its version of the process has been deleted.');
 
-const alreadyRestarted = (key: string) =>
-  refusal('ALREADY_RESTARTED', `It has already been restarted from another point, as the instance ${key}.`);
+/** Each takes the key of the instance that stands in the way. */
+const CONFLICTS = {
+  ALREADY_RESTARTED: (key: string) =>
+    refusal('ALREADY_RESTARTED', `It has already been restarted from another point, as the instance ${key}.`),
+  BUSINESS_ID_TAKEN: (key: string) =>
+    refusal('BUSINESS_ID_TAKEN', `Its business ID is taken by the instance ${key}.`),
+};
 
 function stateRefusal(instance: ProcessInstance, from: RestartPreview['from']): RestartRefusal | undefined {
   const { parentProcessInstanceKey: parent, rootProcessInstanceKey: root } = instance;
@@ -153,7 +165,10 @@ function stateRefusal(instance: ProcessInstance, from: RestartPreview['from']): 
     );
   if (instance.endDate === null) return refusal('RUNNING', 'It has not ended.');
   return from === 'CANCELLATION' && instance.state === 'COMPLETED'
-    ? refusal('NOT_CANCELED', 'It has completed, so it can only start from the beginning.')
+    ? refusal(
+        'NOT_CANCELED',
+        'It has completed, so it can only start from the beginning, which runs every step again.',
+      )
     : undefined;
 }
 
@@ -207,18 +222,16 @@ function refusalOf(error: unknown): RestartRefusal {
     throw error;
   }
   const { rejectionType, reason } = error;
-  const otherKey = /(\d+)\D*$/.exec(reason)?.[1] ?? '';
   switch (rejectionType) {
     case 'NOT_FOUND':
       return VERSION_DELETED;
     case 'EXCEEDED_BATCH_RECORD_SIZE':
       return tooLarge;
+    // The engine reports a conflict in this way only until all brokers are upgraded.
     case 'ALREADY_EXISTS':
-      return refusal('BUSINESS_ID_TAKEN', `Its business ID is taken by the instance ${otherKey}.`);
+      return refusal('BUSINESS_ID_TAKEN', 'Its business ID is taken by another instance.');
     case 'INVALID_ARGUMENT':
-      return reason.includes('idempotency key')
-        ? alreadyRestarted(otherKey)
-        : refusal('REJECTED', `${reason}.`);
+      return refusal('REJECTED', `${reason}.`);
     default:
       throw error;
   }

@@ -80,6 +80,7 @@ describe('an erasure', () => {
         erased: { cases: 1, calledInstances: 1, messages: 2, documents: 2 },
         kept: { sharedMessages: 0, waitingMessages: 0, documents: 0 },
         skipped: [],
+        linked: [],
       });
       const { batchOperationKey, ...result } = (await post(`${PATH}/erasure`, body)).body;
 

@@ -13,6 +13,8 @@ export interface CancelOptions extends BatchOptions {
   readonly skipListeners?: boolean;
 }
 
+const NO_WAY_BACK = 'A restart cannot undo everything. "grevy suspend" stops instances without ending them.';
+
 /** Needs the gateway alone. */
 export async function cancel(key: string, gateway: GatewayOptions, options: OutputOptions): Promise<void> {
   const processInstanceKey = keyArgument(key);
@@ -50,6 +52,7 @@ export async function cancelFound(
       noun: 'process instance',
       ...(body && { destination: 'without listeners' }),
       isCertain: false,
+      warnings: () => Promise.resolve([NO_WAY_BACK]),
       apply: ({ processInstanceKey }) =>
         rest.send('POST', `/process-instances/${processInstanceKey}/cancellation`, body),
     },

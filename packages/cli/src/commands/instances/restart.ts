@@ -1,9 +1,16 @@
 /** `grevy restart`: starts ended process instances again. The server repeats no restart, so an interrupted run can be repeated. */
-import type { ProcessInstance, RestartPreview, RestartResult } from '@grevy/api';
-import { both } from '@grevy/api/search';
+import type {
+  ProcessInstance,
+  RestartLinks,
+  RestartPreview,
+  RestartRefusal,
+  RestartResult,
+} from '@grevy/api';
+import { groupBy } from '@grevy/protocol/group-by';
 import { DEFAULT_LISTED_ROWS } from '../../limits.js';
 import type { RestClient } from '../../rest/rest-client.js';
 import { counted } from '../../terminal/counted.js';
+import { keysIn } from '../../terminal/key-argument.js';
 import { printResult } from '../../terminal/output.js';
 import { type BatchOptions, type Narrowed, runBatchOperation, sendAll } from './batch-operation.js';
 import { selectInstances } from './instance-selection.js';
@@ -12,6 +19,7 @@ import { INSTANCE_COLUMNS } from './instances.js';
 export interface RestartOptions extends BatchOptions {
   readonly fromBeginning?: boolean;
   readonly rerun?: readonly string[];
+  readonly acceptLostCompensation?: boolean;
 }
 
 const NOUN = 'process instance';
@@ -21,9 +29,15 @@ export async function restart(
   rest: RestClient,
   options: RestartOptions,
 ): Promise<void> {
-  const isKey = words.length === 1 && /^\d+$/.test(words[0] ?? '');
+  const keys = keysIn(words);
+  const isSearch = keys.length === 0;
   const isFromBeginning = options.fromBeginning === true;
-  const body = { ...(isFromBeginning && { from: 'BEGINNING' }), rerunElementIds: options.rerun ?? [] };
+  const body = {
+    // Without this field, a server of 1.6 would run a completed instance again.
+    from: isFromBeginning ? 'BEGINNING' : 'CANCELLATION',
+    rerunElementIds: options.rerun ?? [],
+    ...(options.acceptLostCompensation === true && { acceptLostCompensation: true }),
+  };
   const send = <Result>({ processInstanceKey }: ProcessInstance, action: string) =>
     rest.send<Result>('POST', `/grevy/process-instances/${processInstanceKey}/${action}`, body);
   const previews = new Map<string, RestartPreview>();
@@ -32,10 +46,32 @@ export async function restart(
     rows.flatMap((row) => previews.get(row.processInstanceKey) ?? []);
   const earlier = () => [...previews.values()].filter(isRepetition);
   let leftOut: Narrowed<ProcessInstance>['leftOut'] = [];
+  const successors: string[] = [];
+  let completed: readonly string[] = [];
+  const skipped = () => [...formatEarlier(earlier()), ...formatSuccessors(successors)];
+
+  /** A repeated search also finds the instances that it has started, and must not repeat their work. */
+  const previewOne = async (row: ProcessInstance) => {
+    const key = row.processInstanceKey;
+    const preview = await send<RestartPreview>(row, 'restart-dry-run');
+    const repeatsWork = isFromBeginning || preview.differences.some(({ kind }) => kind === 'STEP_RERUN');
+    const links =
+      isSearch &&
+      repeatsWork &&
+      (await rest.send<RestartLinks>('GET', `/grevy/process-instances/${key}/restart`));
+    if (links && links.restartedFrom !== null) successors.push(key);
+    else previews.set(key, preview);
+  };
+  const obstaclesOf = ({ refusals, differences }: RestartPreview) => [
+    ...refusals.map(formatRefusal),
+    ...differences.flatMap(({ kind, message }) =>
+      isSearch && kind === 'BUSINESS_ID_REUSED' ? `${message} To restart this one anyway, name its key.` : [],
+    ),
+  ];
 
   const selection = await selectInstances(words, rest);
   // A key that names no instance must not pass for an empty selection.
-  if (isKey) await rest.send('GET', `/process-instances/${words[0]}`);
+  if (keys.length === 1) await rest.send('GET', `/process-instances/${keys[0]}`);
   // A completed instance would do all its work again, so a search selects one only with --from-beginning.
   const states = isFromBeginning ? ['TERMINATED', 'COMPLETED'] : ['TERMINATED'];
   const endedRoots = { state: { $in: states }, parentProcessInstanceKey: { $exists: false } };
@@ -43,7 +79,8 @@ export async function restart(
     rest,
     {
       path: '/process-instances/search',
-      filter: isKey ? selection : both(selection, endedRoots),
+      // The user's own terms for these fields win. The server then says why it cannot restart an instance.
+      filter: isSearch ? { ...endedRoots, ...selection } : selection,
       keyField: 'processInstanceKey',
       columns: INSTANCE_COLUMNS,
       verb: 'Restart',
@@ -52,27 +89,30 @@ export async function restart(
       ...(isFromBeginning && { destination: 'from the beginning' }),
       isCertain: false,
       async concerned(found) {
-        const apply = async (row: ProcessInstance) =>
-          previews.set(row.processInstanceKey, await send(row, 'restart-dry-run'));
-        leftOut = (await sendAll(found, apply, 'processInstanceKey', options)).failed;
+        leftOut = (await sendAll(found, previewOne, 'processInstanceKey', options)).failed;
         return found;
       },
       narrow(found) {
-        const refused = shown(found).filter(({ refusals }) => refusals.length > 0);
+        const refused = shown(found).filter((each) => obstaclesOf(each).length > 0);
         leftOut = [
           ...leftOut,
-          ...refused.map((each) => ({ key: each.sourceProcessInstanceKey, message: formatRefusals(each) })),
+          ...refused.map((each) => ({
+            key: each.sourceProcessInstanceKey,
+            message: obstaclesOf(each).join(' '),
+          })),
         ];
         const rows = found.filter((row) =>
-          shown([row]).some((each) => each.refusals.length === 0 && !isRepetition(each)),
+          shown([row]).some((each) => obstaclesOf(each).length === 0 && !isRepetition(each)),
         );
+        completed = formatCompleted(rows);
         return { rows, leftOut };
       },
-      warnings: (rows) => Promise.resolve(formatPlans(shown(rows))),
+      warnings: (rows) =>
+        Promise.resolve([...formatSuccessors(successors), ...formatPlans(shown(rows)), ...completed]),
       preview(rows, notes) {
         const summary = `This would restart ${counted(rows.length, NOUN)}${isFromBeginning ? ' from the beginning' : ''}.`;
-        const lines = [summary, ...formatPlans(shown(rows)), ...formatEarlier(earlier()), ...notes];
-        printResult(options, lines.join('\n'), { items: [...previews.values()], leftOut });
+        const lines = [summary, ...completed, ...formatPlans(shown(rows)), ...skipped(), ...notes];
+        printResult(options, lines.join('\n'), { items: [...previews.values()], leftOut, successors });
         return Promise.resolve();
       },
       apply: async (row) => results.push(await send(row, 'restart')),
@@ -81,10 +121,10 @@ export async function restart(
           ...listed(
             results.map((each) => `  ${each.sourceProcessInstanceKey} is now ${each.processInstanceKey}`),
           ),
-          ...(options.yes === true ? formatPlans(results) : []),
-          ...formatEarlier(earlier()),
+          ...(options.yes === true ? [...completed, ...formatPlans(results)] : []),
+          ...skipped(),
         ],
-        fields: { items: results, restartedBefore: earlier() },
+        fields: { items: results, restartedBefore: earlier(), successors },
       }),
     },
     options,
@@ -95,33 +135,61 @@ function isRepetition({ restartedAs, refusals }: RestartPreview): boolean {
   return restartedAs !== null && refusals.length === 0;
 }
 
-function formatRefusals({ refusals }: RestartPreview): string {
-  const sentences = refusals.map(({ kind, elementId, message }) =>
-    kind === 'PARTLY_DONE' ? `${message} Accept that with --rerun ${elementId}.` : message,
-  );
-  return sentences.join(' ');
+function formatRefusal({ kind, elementId, message }: RestartRefusal): string {
+  const options: Partial<Record<typeof kind, string>> = {
+    PARTLY_DONE: `--rerun ${elementId}`,
+    COMPENSATION_LOST: '--accept-lost-compensation',
+    NOT_CANCELED: '--from-beginning',
+  };
+  return options[kind] === undefined ? message : `${message} Accept that with ${options[kind]}.`;
 }
 
-/** Equal lines of many instances are counted. */
+function formatCompleted(rows: readonly ProcessInstance[]): readonly string[] {
+  const { length } = rows.filter(({ state }) => state === 'COMPLETED');
+  if (length === 0) return [];
+  return [`${length} of ${counted(rows.length, NOUN)} had completed. All their work runs a second time.`];
+}
+
+/** Equal lines of many instances are counted. Somebody has to send a missed event again, so its line names the instances. */
 function formatPlans(
-  plans: readonly Pick<RestartPreview, 'elementIds' | 'differences'>[],
+  plans: readonly Pick<RestartPreview, 'sourceProcessInstanceKey' | 'elementIds' | 'differences'>[],
 ): readonly string[] {
-  const section = (title: string, lines: readonly string[]) => {
-    const counts = new Map<string, number>();
-    for (const line of lines) counts.set(line, (counts.get(line) ?? 0) + 1);
-    const items = [...counts].map(([line, count]) => `  ${plans.length === 1 ? '' : `${count} × `}${line}`);
+  const section = (title: string, lines: readonly { message: string; key?: string | false }[]) => {
+    const items = [...groupBy(lines, ({ message }) => message)].map(([message, same]) => {
+      const keys = same.flatMap(({ key }) => key || []);
+      const named = keys.length === 0 || keys.length === plans.length ? '' : ` (${formatKeys(keys)})`;
+      return `  ${plans.length === 1 ? '' : `${same.length} × `}${message}${named}`;
+    });
     return items.length === 0 ? [] : [title, ...items];
   };
+  const differences = plans.flatMap(({ sourceProcessInstanceKey: key, differences }) =>
+    differences.map(({ kind, message }) => ({ kind, message, key: kind === 'EVENTS_MISSED' && key })),
+  );
   return [
     ...section(
       'Continues at:',
-      plans.flatMap(({ elementIds }) => elementIds),
+      plans.flatMap(({ elementIds }) => elementIds.map((message) => ({ message }))),
     ),
     ...section(
       'What differs:',
-      plans.flatMap(({ differences }) => differences.map(({ message }) => message)),
+      differences.toSorted(
+        (one, other) => Number(other.kind === 'LISTENER_RAN') - Number(one.kind === 'LISTENER_RAN'),
+      ),
     ),
   ];
+}
+
+function formatSuccessors(keys: readonly string[]): readonly string[] {
+  if (keys.length === 0) return [];
+  return [
+    `Left out, because they are themselves restarts: ${counted(keys.length, NOUN)}. To run one again, name its key.`,
+    `  ${formatKeys(keys.toSorted())}`,
+  ];
+}
+
+function formatKeys(keys: readonly string[]): string {
+  const more = keys.length - DEFAULT_LISTED_ROWS;
+  return keys.slice(0, DEFAULT_LISTED_ROWS).join(', ') + (more > 0 ? ` and ${more} more` : '');
 }
 
 function formatEarlier(previews: readonly RestartPreview[]): readonly string[] {

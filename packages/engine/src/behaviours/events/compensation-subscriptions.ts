@@ -31,7 +31,10 @@ export function deleteEndingSubscriptions({ processing, key }: ElementContext): 
   }
 }
 
-function createSubscription({ processing, key, value }: ElementContext, compensationHandlerId: string): void {
+export function createSubscription(
+  { processing, key, value }: ElementContext,
+  compensationHandlerId: string,
+): void {
   const subscription = VALUE_TYPES.COMPENSATION_SUBSCRIPTION.value.create({
     processInstanceKey: value.processInstanceKey,
     processDefinitionKey: value.processDefinitionKey,

@@ -25,6 +25,7 @@ import { forbidden, guarded, onProcess } from '../../permissions/guarded.js';
 import { startRejection } from '../../permissions/task-list-commands.js';
 import type { ProcessDefinition } from '../../state/process-definition.js';
 import type { CommandHandler } from '../handler.js';
+import { rejectConflict } from './conflict.js';
 import { repeatStart } from './repetition.js';
 import { checkingHandler } from './restart-check.js';
 import { InexactRestartError, isRestart, restartInstance } from './restart.js';
@@ -72,7 +73,8 @@ function creationHandler(
     process(processing, target, { value }) {
       if ('earlier' in target) return repeatStart(processing, target.earlier, value);
       const retained = retainedBusinessIdRejection(processing, target, value);
-      if (retained !== undefined) return processing.rejectWith(retained);
+      if (retained instanceof Rejection) return processing.rejectWith(retained);
+      if (retained !== undefined) return rejectConflict(processing, value.restart, retained);
       const created = create(processing, target, value);
       if (created === undefined) return;
       takeIdempotencyKey(processing, value, created.value);
@@ -115,11 +117,12 @@ function create(processing: Processing, definition: ProcessDefinition, value: Cr
   const holder = holderOfBusinessId(processing, definition.value, businessId);
   if (holder !== undefined) {
     verifyHolder(processing, holder, { ...definition.value, businessId });
-    processing.rejectAndRespond(
+    const rejection = new Rejection(
       'ALREADY_EXISTS',
       `Expected to create an instance of process '${bpmnProcessId}' with business id '${businessId}', ` +
         `but an active instance with this business id already exists (key ${keyToText(holder)})`,
     );
+    rejectConflict(processing, restart, { conflict: 'BUSINESS_ID_TAKEN', otherKey: holder, rejection });
     return undefined;
   }
 

@@ -10,6 +10,8 @@ import {
 import { recordRepetition } from '../../behaviours/instances/idempotency-keys.js';
 import { joinWaitForResult } from '../../behaviours/instances/process-results.js';
 import type { Processing } from '../../kernel/processing.js';
+import { Rejection } from '../../kernel/rejection.js';
+import { rejectConflict } from './conflict.js';
 import { distinctTags } from './tags.js';
 
 type Creation = ValueOf<'PROCESS_INSTANCE_CREATION'>;
@@ -17,11 +19,13 @@ type Creation = ValueOf<'PROCESS_INSTANCE_CREATION'>;
 export function repeatStart(processing: Processing, earlier: IdempotencyKeyValue, value: Creation): void {
   const { bpmnProcessId, processDefinitionKey, version, processInstanceKey } = earlier;
   if (earlier.requestHash !== value.requestHash) {
-    return processing.rejectAndRespond(
+    const rejection = new Rejection(
       'INVALID_ARGUMENT',
       `Expected the idempotency key to be new or the request to be the same, but the key has started process instance ` +
         `'${keyToText(processInstanceKey)}' with another request. Use a new key for a new instance`,
     );
+    const conflict = 'ALREADY_RESTARTED';
+    return rejectConflict(processing, value.restart, { conflict, otherKey: processInstanceKey, rejection });
   }
   recordRepetition(processing, processInstanceKey);
   if (processing.command.intent === 'CREATE_WITH_AWAITING_RESULT')

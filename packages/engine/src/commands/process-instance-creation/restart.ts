@@ -3,7 +3,7 @@
  *
  * Invariant: every element and token exists before the first element goes on, so that no scope completes and no join fires early.
  */
-import type { ExecutableProcess } from '@grevy/bpmn';
+import { elementIn, type ExecutableProcess } from '@grevy/bpmn';
 import { CAMUNDA_VARIABLE } from '@grevy/feel';
 import {
   documentEntries,
@@ -13,11 +13,14 @@ import {
   replaceStrings,
   SECRET_REFERENCE_PREFIX,
   VALUE_TYPES,
+  type CompletedActivity,
   type JsonDocument,
   type RestartInstruction,
+  type RestoredActivity,
   type RestoredElement,
   type SecretPlace,
 } from '@grevy/protocol';
+import { createSubscription } from '../../behaviours/events/compensation-subscriptions.js';
 import { subscribeToEvents } from '../../behaviours/events/event-subscriptions.js';
 import { startProcess } from '../../behaviours/instances/process-starts.js';
 import { evaluationContextOf } from '../../behaviours/variables/expressions.js';
@@ -49,8 +52,15 @@ export function restartInstance(root: ElementContext<ExecutableProcess>, restart
   const all: Restored[] = [];
   for (const element of restart.elements) all.push(restoreElement(root, all[element.scopeIndex], element));
   const from = all.length === 0 ? 'BEGINNING' : 'CANCELLATION';
-  const restarted = { processInstanceKey: key, sourceKey, from, hasFirstVariables, repeatedValues } as const;
-  processing.event('PROCESS_INSTANCE_RESTART', 'RESTARTED', key, RESTART.create(restarted));
+  const restarted = RESTART.create({
+    ...{ processInstanceKey: key, sourceKey, from, hasFirstVariables, repeatedValues },
+    restoredProgress: processing.state.featureLevel.has('GREVY_1_7')
+      ? all.map(({ key, restored: { phase, completedListeners } }) => ({ key, phase, completedListeners }))
+      : [],
+    restoredActivities: restoreCompensations(all, restart.completedActivities),
+    notice: restart.notice,
+  });
+  processing.event('PROCESS_INSTANCE_RESTART', 'RESTARTED', key, restarted);
   if (from === 'CANCELLATION') {
     for (const scope of all) restoreTokens(scope);
     for (const element of all) continueElement(element);
@@ -89,10 +99,34 @@ function restoreElement(
   return context;
 }
 
+/** Each activity gets a new key and the subscriptions that its completion has left in the source, but no element instance. */
+function restoreCompensations(
+  elements: readonly ElementContext[],
+  activities: readonly CompletedActivity[],
+): readonly RestoredActivity[] {
+  const contexts = new Map(elements.entries());
+  // A scope completes after its content, and so comes later in the list.
+  for (const [index, { elementId, scopeIndex }] of [...activities.entries()].toReversed()) {
+    const scope = contexts.get(scopeIndex);
+    invariant(scope !== undefined, `Expected the completed activity '${elementId}' to have a scope`);
+    contexts.set(elements.length + index, childOf(scope, elementId));
+  }
+  return [...contexts.values()]
+    .slice(elements.length)
+    .toReversed()
+    .map((context) => {
+      const { element, key, value } = context;
+      invariant('compensations' in element, `Expected '${element.id}' to be an activity`);
+      for (const { handler } of element.compensations) createSubscription(context, handler.id);
+      if (element.compensations.length === 0) createSubscription(context, '');
+      return { key, scopeKey: value.flowScopeKey, elementId: element.id };
+    });
+}
+
 function childOf(scope: ElementContext, elementId: string): ElementContext {
-  const element = scope.process.elementsById.get(elementId);
+  const element = elementIn(scope.process, scope.element, elementId);
   invariant(
-    element?.flowScope === scope.element && element.elementType !== 'SEQUENCE_FLOW',
+    element?.flowScope === scope.element,
     `Expected '${scope.element.id}' to contain the element '${elementId}'`,
   );
   return {

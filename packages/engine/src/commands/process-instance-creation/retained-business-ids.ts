@@ -10,12 +10,13 @@ import {
 import type { Processing } from '../../kernel/processing.js';
 import { Rejection } from '../../kernel/rejection.js';
 import type { ProcessDefinition } from '../../state/process-definition.js';
+import type { Conflict } from './conflict.js';
 
 export function retainedBusinessIdRejection(
   processing: Processing,
   { value: definition }: ProcessDefinition,
   { businessId, restart }: ValueOf<'PROCESS_INSTANCE_CREATION'>,
-): Rejection | undefined {
+): Rejection | Conflict | undefined {
   if (!isRetained(processing, businessId)) return undefined;
   if (!processing.state.featureLevel.has('GREVY_1_6'))
     return new Rejection('INVALID_STATE', upgradeNotFinishedMessage('The retention of business IDs'));
@@ -31,11 +32,12 @@ export function retainedBusinessIdRejection(
   // A restart takes the id over from its source, which may have taken it over in the same way.
   const holders = processing.state.idempotencyKeys.takenWith({ idempotencyHash, tenantId }, processing.now);
   if (holders.some(({ processInstanceKey }) => processInstanceKey === restart.sourceKey)) return undefined;
-  return new Rejection(
+  const rejection = new Rejection(
     'ALREADY_EXISTS',
     `Expected to create an instance of process '${bpmnProcessId}' with business id '${businessId}', ` +
       `but an instance with this business id was started recently (key ${keyToText(earlier.processInstanceKey)})`,
   );
+  return { conflict: 'BUSINESS_ID_TAKEN', otherKey: earlier.processInstanceKey, rejection };
 }
 
 export function retainBusinessId(

@@ -19,14 +19,18 @@ export function projectRestarts(tables: Tables): Projector<RestartEvents> {
 function linkToSource(tables: Tables, { key, value, position }: RecordOf<'PROCESS_INSTANCE_RESTART'>): void {
   tables.changes.touch(value.sourceKey, undefined);
   tables.statements.add(
-    `INSERT OR REPLACE INTO instanceRestarts (instance, source, point, since, hasFirstVariables, writtenValues)
-     VALUES (?, ?, ?, ?, ?, ?)`,
+    `INSERT OR REPLACE INTO instanceRestarts (instance, source, point, since, hasFirstVariables, writtenValues,
+       restoredProgress, restoredActivities, notice)
+     VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)`,
     key,
     value.sourceKey,
     RESTART_POINTS.indexOf(value.from),
     position,
     Number(value.hasFirstVariables),
     value.repeatedValues,
+    JSON.stringify(value.restoredProgress),
+    JSON.stringify(value.restoredActivities),
+    value.notice,
   );
 }
 

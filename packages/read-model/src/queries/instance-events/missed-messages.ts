@@ -39,14 +39,14 @@ export interface MissedMessage {
   readonly reason: string;
 }
 
-const OF_ADDRESS = `SELECT *, (SELECT businessId FROM messageBusinessIds WHERE message = key) AS businessId
+export const MESSAGES_OF_ADDRESS = `SELECT *, (SELECT businessId FROM messageBusinessIds WHERE message = key) AS businessId
   FROM messages INDEXED BY messagesByLooseKey WHERE ${looseKey('correlationKey')} = ${looseKey('?1')}
     AND correlationKey = ?1 AND messageName = ?2 AND tenantId = ?3 AND rejection IS NOT 'DUPLICATE_ID'`;
 
 /** Another case may use the key afterwards, so only the first message after the end counts. */
 const MESSAGES = `
-  SELECT * FROM (${OF_ADDRESS} AND publishedMs BETWEEN ?4 AND ?5 ORDER BY publishedMs DESC LIMIT ${MAX_MESSAGES_OF_ADDRESS})
-  UNION ALL SELECT * FROM (${OF_ADDRESS} AND publishedMs > ?5 ORDER BY publishedMs LIMIT 1)`;
+  SELECT * FROM (${MESSAGES_OF_ADDRESS} AND publishedMs BETWEEN ?4 AND ?5 ORDER BY publishedMs DESC LIMIT ${MAX_MESSAGES_OF_ADDRESS})
+  UNION ALL SELECT * FROM (${MESSAGES_OF_ADDRESS} AND publishedMs > ?5 ORDER BY publishedMs LIMIT 1)`;
 
 const WRONG_MOMENTS: ReadonlySet<string> = new Set(['EXPIRED_BEFORE', 'EXPIRED_SUSPENDED', 'SENT_AFTER']);
 

@@ -6,7 +6,7 @@ import { keyTextOf } from '../result-rows.js';
 import type { CallTree } from './call-tree.js';
 import type { EventFacts } from './event-facts.js';
 
-type Restart = Pick<InstanceRestartRow, 'instance' | 'source' | 'point' | 'since'>;
+type Restart = Pick<InstanceRestartRow, 'instance' | 'source' | 'point' | 'since' | 'notice'>;
 
 /** The restored elements that have no restored content. */
 const TARGETS = `WITH restored AS MATERIALIZED (SELECT key, scope, element FROM elementInstances WHERE instance = ?1 AND since < ?2)
@@ -22,16 +22,19 @@ const REPLACED_VALUES = `WITH own AS MATERIALIZED (SELECT key, since FROM variab
 
 export function restartOf(database: Database, instance: number): Restart | undefined {
   return database
-    .prepare<Restart>('SELECT instance, source, point, since FROM instanceRestarts WHERE instance = ?')
+    .prepare<Restart>(
+      'SELECT instance, source, point, since, notice FROM instanceRestarts WHERE instance = ?',
+    )
     .get(instance);
 }
 
 export function factsOfRestart(
   database: Database,
   { hiddenElements }: CallTree,
-  { instance, source, point, since }: Restart,
-): Pick<EventFacts, 'restart' | 'targets'> {
+  { instance, source, point, since, notice }: Restart,
+): Pick<EventFacts, 'restart' | 'targets' | 'text'> {
   return {
+    text: notice,
     restart: { sourceProcessInstanceKey: keyTextOf(source), from: RESTART_POINTS[point] ?? 'BEGINNING' },
     targets: database
       .prepare<{ id: string; name: string; element: number }>(TARGETS)

@@ -74,10 +74,22 @@ const VARIABLES = `
 
 const IS_DONE = `state = ${JOB_STATES.indexOf('COMPLETED')}`;
 
+/** A worker has had the job. */
+export const WAS_ACTIVATED = `(worker <> '' OR deadlineMs IS NOT NULL OR jobs.key IN (SELECT job FROM jobTimeouts))`;
+
+const WAS_ENDING = `value ->> 'phase' IN ('BEFORE_OUTPUTS', 'END_LISTENERS')`;
+
+/** The listeners that had run before an earlier restart count too, and an element that was ending then has done its work. */
 const JOBS = `
-  SELECT elementInstance AS owner, kind, listenerEventType, sum(${IS_DONE}) AS completed, sum(NOT ${IS_DONE}) AS open,
-    sum(NOT ${IS_DONE} AND (worker <> '' OR deadlineMs IS NOT NULL OR key IN (SELECT job FROM jobTimeouts))) AS activated
-  FROM jobs INDEXED BY jobsByInstance WHERE instance = ?1 AND elementInstance IN ${LISTED} GROUP BY 1, 2, 3`;
+  SELECT owner, kind, listenerEventType, sum(completed) AS completed, sum(open) AS open, sum(activated) AS activated FROM (
+    SELECT elementInstance AS owner, kind, listenerEventType, ${IS_DONE} AS completed, NOT ${IS_DONE} AS open,
+      NOT ${IS_DONE} AND ${WAS_ACTIVATED} AS activated
+    FROM jobs INDEXED BY jobsByInstance WHERE instance = ?1 AND elementInstance IN ${LISTED}
+    UNION ALL SELECT value ->> 'key', ${JOB_KINDS.indexOf('EXECUTION_LISTENER')},
+      iif(${WAS_ENDING}, ${JOB_LISTENER_EVENT_TYPES.indexOf('END')}, ${JOB_LISTENER_EVENT_TYPES.indexOf('START')}), value ->> 'completedListeners', 0, 0
+    FROM instanceRestarts CROSS JOIN json_each(restoredProgress)
+    WHERE instance = ?1 AND (${WAS_ENDING} OR value ->> 'completedListeners' > 0)
+  ) GROUP BY 1, 2, 3`;
 
 const INCIDENTS = `
   SELECT coalesce(elementInstance, instance) AS owner, errorType, job FROM incidents INDEXED BY incidentsByInstance

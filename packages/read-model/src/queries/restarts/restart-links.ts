@@ -1,13 +1,15 @@
 /** The restarts that an instance takes part in, as the source or as the new instance (ADR 320). */
 import type { RestartPoint } from '@grevy/api';
 import { RESTART_POINTS } from '@grevy/protocol';
-import type { InstanceRestartRow } from '../../entities/restarts/row.js';
-import { internalQuery } from '../erasure/internal-query.js';
+import type { RestartLinkRow } from '../../entities/restarts/row.js';
+import { internalQuery, LISTED } from '../erasure/internal-query.js';
 import { askOwnerOfInstance, type QueryDefinition } from '../query-definition.js';
 import { keyOf, keyTextOf } from '../result-rows.js';
 
 export interface RestartLinksQuery {
   readonly processInstanceKey: string;
+  /** Further instances whose links are wanted. A broker of 1.6 ignores them. */
+  readonly otherKeys?: readonly string[];
   /** Only an ended instance can have a successor, which may be on any partition. */
   readonly hasEnded: boolean;
 }
@@ -23,12 +25,13 @@ export interface FoundRestarts {
   readonly completeSinceMs: number;
 }
 
+const linksIn = (table: string) =>
+  `SELECT instance, source, point FROM ${table} WHERE instance IN ${LISTED} OR source IN ${LISTED}`;
+
 const ON_ALL_SHARDS = internalQuery<RestartLinksQuery, FoundRestarts>((database, query) => {
   const links = database
-    .prepare<Pick<InstanceRestartRow, 'instance' | 'source' | 'point'>>(
-      'SELECT instance, source, point FROM instanceRestarts WHERE instance = ?1 OR source = ?1',
-    )
-    .all(keyOf(query.processInstanceKey))
+    .prepare<RestartLinkRow>(`${linksIn('instanceRestarts')} UNION ALL ${linksIn('removedRestarts')}`)
+    .all(JSON.stringify([query.processInstanceKey, ...(query.otherKeys ?? [])].map(keyOf)))
     .map(({ instance, source, point }) => ({
       sourceKey: keyTextOf(source),
       processInstanceKey: keyTextOf(instance),

@@ -13,6 +13,7 @@ import {
 import { AuditResult } from '../../entities/audit-logs/row.js';
 import type { ProcessInstanceRow } from '../../entities/process-instances/row.js';
 import { MAX_RESTARTED_ELEMENTS } from '../../limits.js';
+import { KEYS_PER_PARTITION } from '../../storage/column-values.js';
 import { readGaps } from '../../storage/history-gaps.js';
 import type { Database } from '../../storage/sqlite.js';
 import { ACTIVE, type UnknownOutcome } from '../../storage/states.js';
@@ -27,6 +28,7 @@ import {
   variablesAt,
 } from './canceled-elements.js';
 import { repeatedValuesOf } from './repeated-values.js';
+import { detailsOf } from './source-details.js';
 
 export interface RestartSourceQuery {
   readonly processInstanceKey: string;
@@ -38,10 +40,19 @@ interface SourceRow extends ProcessInstanceRow, UnknownOutcome {
   readonly isTrimmed: number;
   readonly point: number | null;
   readonly hasFirstVariables: number | null;
+  readonly restoredActivities: string | null;
+  readonly unknownProgressBefore: number;
+}
+
+interface Change {
+  readonly operationType: number;
+  readonly description: string | null;
+  readonly position: number;
 }
 
 const SOURCE = `
-  SELECT i.*, s.username AS startedBy, r.point, r.hasFirstVariables,
+  SELECT i.*, s.username AS startedBy, r.point, r.hasFirstVariables, r.restoredActivities,
+    iif(coalesce(r.restoredProgress, '[]') = '[]', coalesce(r.since, 0), 0) AS unknownProgressBefore,
     EXISTS (SELECT 1 FROM trimmedInstances WHERE instance = i.key) AS isTrimmed
   FROM processInstances i LEFT JOIN instanceStarters s ON s.instance = i.key LEFT JOIN instanceRestarts r ON r.instance = i.key
   WHERE i.key = ?`;
@@ -50,7 +61,7 @@ const operations = (...names: readonly AuditedOperation[]) =>
   names.map((name) => AUDITED_OPERATIONS.indexOf(name)).join();
 
 const CHANGES = `
-  SELECT operationType, description FROM auditLog
+  SELECT operationType, description, key % ${KEYS_PER_PARTITION} AS position FROM auditLog
   WHERE instance = ? AND +entityType = ${AUDITED_ENTITIES.indexOf('PROCESS_INSTANCE')} AND +result = ${AuditResult.SUCCESS}
     AND +operationType IN (${operations('CREATE', 'MIGRATE', 'SUSPEND', 'RESUME')}) ORDER BY key`;
 
@@ -90,11 +101,15 @@ export const RESTART_SOURCE: QueryDefinition<RestartSourceQuery, readonly Restar
 
 function readSource(database: Database, row: SourceRow, from: RestartPoint): RestartSource {
   const { key, definition } = row;
-  const cancellation = from === 'CANCELLATION' ? cancellationOf(database, key) : undefined;
+  const termination = cancellationOf(database, key);
+  const cancellation = from === 'CANCELLATION' ? termination : undefined;
   const elements = cancellation === undefined ? [] : canceledElementsOf(database, row, cancellation);
   const runs = runsOf(database, row, elements);
-  const changes = database.prepare<{ operationType: number; description: string | null }>(CHANGES).all(key);
+  const changes = database.prepare<Change>(CHANGES).all(key);
   const done = changes.map(({ operationType }) => AUDITED_OPERATIONS[operationType]);
+  const lastPositionOf = (operation: AuditedOperation) =>
+    changes[done.lastIndexOf(operation)]?.position ?? null;
+  const isMigrated = done.includes('MIGRATE') || runs.some(({ isOfVersion }) => !isOfVersion);
   const lock = database.prepare<{ holder: number | null }>(MESSAGE_LOCK).get(key, row.process, row.endedMs);
   const firstVariables = variablesAt(database, key, [key], row.since).get(key) ?? [];
   const firstElement = firstElementOf(database, key);
@@ -112,7 +127,7 @@ function readSource(database: Database, row: SourceRow, from: RestartPoint): Res
     businessId,
     tags,
     gap: gapOf(database, row) ?? gapOfCancellation(from, cancellation !== undefined, elements.length),
-    isMigrated: done.includes('MIGRATE') || runs.some(({ isOfVersion }) => !isOfVersion),
+    isMigrated,
     wasSuspended: done.lastIndexOf('SUSPEND') > done.lastIndexOf('RESUME'),
     hasRuntimeInstructions: changes.some(({ description }) =>
       description?.includes(RUNTIME_INSTRUCTIONS_LABEL),
@@ -128,6 +143,14 @@ function readSource(database: Database, row: SourceRow, from: RestartPoint): Res
     elements,
     runs,
     flows: database.prepare<RestartSource['flows'][number]>(FLOWS).all(key, definition),
+    details: {
+      ...detailsOf(database, row, elements, {
+        canceledAt: termination?.position ?? null,
+        suspendedAt: lastPositionOf('SUSPEND'),
+      }),
+      unknownProgressBefore: row.unknownProgressBefore,
+      migratedAt: isMigrated ? lastPositionOf('MIGRATE') : 0,
+    },
     repeatedValues: repeatedValuesOf(
       database,
       key,

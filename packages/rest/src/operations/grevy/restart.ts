@@ -1,11 +1,12 @@
 /** Starting an ended process instance again (ADR 320). */
-import { restartLinks, restartPreview, restartRequest, restartResult } from '@grevy/api';
+import { restartLinks, restartPreview, type RestartRefusal, restartRequest, restartResult } from '@grevy/api';
 import { restartProcessInstance } from '@grevy/gateway/commands/restart-process-instance';
 import { optionalJsonBody } from '../../http/request-body.js';
 import { operation } from '../../operation.js';
 import { READS_INSTANCES } from '../../permissions.js';
 import { conflict } from '../../problem.js';
-import { linksOf, restart } from '../../process-instances/restart.js';
+import { linksOf } from '../../process-instances/restart-links.js';
+import { restart } from '../../process-instances/restart.js';
 import { ok } from '../../response.js';
 
 const { permission } = restartProcessInstance;
@@ -42,8 +43,13 @@ export const RESTART_OPERATIONS = [
       const rerun = refusals.flatMap(({ kind, elementId }) =>
         kind === 'PARTLY_DONE' ? (elementId ?? []) : [],
       );
-      const advice =
-        rerun.length === 0 ? '' : ` Accept that with "rerunElementIds": ${JSON.stringify(rerun)}.`;
+      const has = (kind: RestartRefusal['kind']) => refusals.some((each) => each.kind === kind);
+      const options = [
+        ...(rerun.length > 0 ? [`"rerunElementIds": ${JSON.stringify(rerun)}`] : []),
+        ...(has('COMPENSATION_LOST') ? ['"acceptLostCompensation": true'] : []),
+        ...(has('NOT_CANCELED') ? ['"from": "BEGINNING"'] : []),
+      ];
+      const advice = options.length === 0 ? '' : ` Accept that with ${options.join(' and ')}.`;
       throw conflict(`Process instance ${key} cannot be restarted. ${reasons}${advice}`);
     },
   }),

@@ -1,0 +1,149 @@
+/**
+ * Derives which completed activities the source could still compensate (spec 30 §1.2, §7.6). The history has no compensation
+ * subscriptions. But each completion has opened one, and a token has passed the boundary event of each one that was used.
+ */
+import type { SourceStep } from '@grevy/api';
+import {
+  type Compensation,
+  elementIn,
+  type ExecutableProcess,
+  type FlowNode,
+  type ProcessElement,
+} from '@grevy/bpmn';
+import { type CompletedActivity, invariant } from '@grevy/protocol';
+import { append } from '@grevy/protocol/group-by';
+import type { Cancellation } from './step.js';
+
+/** A step with its element and its scope. The element is undefined if the last version lacks it. */
+interface Node extends Pick<SourceStep, 'key' | 'elementId' | 'completedAt'> {
+  readonly element: ExecutableProcess | FlowNode | undefined;
+  readonly scope: Node | undefined;
+}
+
+/** @param rerunKeys the canceled elements whose content is not restored */
+export function completedActivitiesOf(
+  cancellation: Cancellation,
+  rerunKeys: ReadonlySet<number>,
+): readonly CompletedActivity[] {
+  const { source, process, since, findings } = cancellation;
+  const { details, elements, runs } = source;
+  const handlers = new Set(process.elements.flatMap(compensationsOf).map(({ handler }) => handler.id));
+  if (handlers.size === 0) return [];
+  if (details === undefined || details.hasMoreSteps) {
+    const inherited = details?.steps.filter(({ completedAt }) => completedAt === 0) ?? [];
+    const reason = details ? 'the instance has too many steps (MAX_RESTARTED_STEPS)' : UPGRADING;
+    for (const { elementId } of [...inherited, ...runs.filter(({ completed }) => completed > 0)])
+      if (compensationsOf(process.elementsById.get(elementId)).length > 0)
+        lose(cancellation, elementId, reason);
+    return [];
+  }
+  const indexes = new Map(elements.map(({ key }, index) => [key, index]));
+  const restored = new Set<Node>();
+  for (const node of uncompensated(nodesOf(cancellation, details.steps))) {
+    const { elementId: id, completedAt } = node;
+    const path = pathOf(node);
+    const completed = path.slice(
+      0,
+      path.findIndex((each) => each.completedAt === null),
+    );
+    // The subscriptions inside a handler or an event sub-process end with it, as do those inside a scope that is terminated.
+    if (
+      completed
+        .slice(1)
+        .some(
+          ({ element, elementId }) => element?.elementType === 'EVENT_SUB_PROCESS' || handlers.has(elementId),
+        )
+    )
+      continue;
+    if (path.some(({ key }) => rerunKeys.has(key)))
+      findings.differs(
+        'COMPENSATION_LOST',
+        id,
+        `'${id}' runs again, and only its new completions can be compensated.`,
+      );
+    else if (!indexes.has(path[completed.length]?.key ?? 0)) continue;
+    else if ((completedAt ?? 0) < (details.migratedAt ?? Infinity))
+      lose(cancellation, id, 'the instance was migrated');
+    else if (since === undefined) lose(cancellation, id, UPGRADING);
+    else for (const each of completed) restored.add(each);
+  }
+  const ordered = [...restored].sort(byCompletion);
+  for (const [index, { key }] of ordered.entries()) indexes.set(key, elements.length + index);
+  return ordered.map(({ elementId, scope }, index) => {
+    const scopeIndex = indexes.get(scope?.key ?? 0) ?? -1;
+    invariant(
+      scopeIndex >= 0 && (scopeIndex < elements.length || scopeIndex > elements.length + index),
+      `Expected the scope of the completed activity '${elementId}' to be restored, or to have completed after it`,
+    );
+    return { elementId, scopeIndex };
+  });
+}
+
+const UPGRADING = 'not all brokers are upgraded yet';
+
+function lose({ findings, acceptLostCompensation }: Cancellation, id: string, reason: string): void {
+  if (acceptLostCompensation)
+    findings.differs(
+      'COMPENSATION_LOST',
+      id,
+      `'${id}' was completed before the restart, and will not be compensated.`,
+    );
+  else
+    findings.refuse(
+      'COMPENSATION_LOST',
+      id,
+      `'${id}' was completed, and its compensation cannot be restored, because ${reason}.`,
+    );
+}
+
+/** The completed steps, in the order of their completion. */
+function nodesOf({ source, process }: Cancellation, steps: readonly SourceStep[]): readonly Node[] {
+  const rootKey = source.elements[0]?.key ?? 0;
+  const root = { key: rootKey, elementId: process.id, completedAt: null, element: process, scope: undefined };
+  const nodes = new Map<number, Node>([[rootKey, root]]);
+  // A scope has a lower key than its content.
+  for (const step of steps.toSorted((one, other) => one.key - other.key)) {
+    const scope = nodes.get(step.scopeKey);
+    nodes.set(step.key, {
+      ...step,
+      scope,
+      element: elementIn(process, scope?.element ?? process, step.elementId),
+    });
+  }
+  return [...nodes.values()].filter(({ completedAt }) => completedAt !== null).sort(byCompletion);
+}
+
+/** The activities that were taken over have no position. A scope among them has a lower key than its content, and completed later. */
+function byCompletion(one: Node, other: Node): number {
+  return (one.completedAt ?? 0) - (other.completedAt ?? 0) || other.key - one.key;
+}
+
+/** A step that the last version lacks counts too, because a migration may have mapped its boundary event. */
+function uncompensated(nodes: readonly Node[]): readonly Node[] {
+  const open = new Map<string, Node[]>();
+  for (const node of nodes) {
+    const { element, elementId, scope } = node;
+    for (const { boundaryEvent } of compensationsOf(element)) append(open, boundaryEvent.id, node);
+    if (element === undefined) append(open, '', node);
+    const candidates = open.get(elementId) ?? [];
+    const index = candidates.findIndex((activity) => isVisible(activity, scope, node.completedAt ?? 0));
+    if (index >= 0) candidates.splice(index, 1);
+  }
+  return [...new Set([...open.values()].flat())];
+}
+
+/** Whether a throw event in the scope has seen the activity at the position: through the scopes that had completed by then. */
+function isVisible(activity: Node, scope: Node | undefined, position: number): boolean {
+  const isInner = (node?: Node) => node?.element?.elementType === 'AD_HOC_SUB_PROCESS_INNER_INSTANCE';
+  const seen = pathOf(activity).find((each) => (each.completedAt ?? Infinity) > position && !isInner(each));
+  const looksOutside = isInner(scope) || scope?.element?.elementType === 'EVENT_SUB_PROCESS';
+  return seen === scope || (looksOutside && seen === scope?.scope);
+}
+
+function pathOf(node: Node | undefined): readonly Node[] {
+  return node === undefined ? [] : [node, ...pathOf(node.scope)];
+}
+
+function compensationsOf(element: ProcessElement | undefined): readonly Compensation[] {
+  return element !== undefined && 'compensations' in element ? element.compensations : [];
+}

@@ -1,0 +1,49 @@
+/** Lists what the cancellation has done, and what has happened since then (spec 30 §7.6). */
+import { groupBy } from '@grevy/protocol/group-by';
+import type { Findings } from './findings.js';
+import { messageOf } from './old-values.js';
+import type { Cancellation, RestartFacts } from './step.js';
+
+export function listChangesSince({ source, since, version }: RestartFacts, findings: Findings): void {
+  for (const { elementId: id, jobType } of source.details?.cancelListeners ?? []) {
+    const message = `The cancellation ran the listener '${jobType}' of '${id}', and the restart does not undo its work.`;
+    findings.differs('LISTENER_RAN', id, message);
+  }
+  if (source.details === undefined)
+    findings.differs(
+      'LISTENER_RAN',
+      null,
+      'The restart does not undo the work of any listener that the cancellation ran.',
+    );
+  const reused = (message: string) => findings.differs('BUSINESS_ID_REUSED', null, message);
+  if (since === undefined) {
+    if (source.businessId !== '')
+      reused(
+        'Until all brokers are upgraded, it is unknown whether another instance has started with its business ID.',
+      );
+    return;
+  }
+  for (const key of since.flatMap(({ sameBusinessId }) => sameBusinessId))
+    reused(`The instance ${key} has since started with the same business ID.`);
+  const newest = Math.max(...since.map(({ newestVersion }) => newestVersion));
+  if (newest > version)
+    findings.differs(
+      'NEWER_VERSION',
+      null,
+      `Version ${newest} is deployed, but the new instance runs version ${version}.`,
+    );
+}
+
+export function listMissedMessages({ since = [], process, findings }: Cancellation): void {
+  const all = since.flatMap(({ messages }) => messages);
+  for (const same of groupBy(all, ({ elementId, isBuffered }) => `${elementId} ${isBuffered}`).values()) {
+    const [first] = same;
+    if (first === undefined) continue;
+    const { elementId: id, messageName, isBuffered } = first;
+    // A computed name may repeat a masked value, and the plan lacks the models of called processes.
+    const name = messageOf(process.elementsById.get(id))?.name.kind === 'static' ? ` '${messageName}'` : '';
+    const came = same.length === 1 ? `A message${name} came` : `${same.length} messages${name} came`;
+    const outcome = isBuffered ? 'can still be received from the buffer' : 'must be published again';
+    findings.differs('EVENTS_MISSED', id, `${came} for '${id}' after the cancellation, and ${outcome}.`);
+  }
+}

@@ -1,0 +1,65 @@
+/** Finds the instances, messages and versions that have come since the source of a restart stopped (ADR 320). */
+import type { AwaitedMessage, SinceCancellation } from '@grevy/api';
+import { receiversIn } from '../../entities/messages/projection.js';
+import type { MessageRow } from '../../entities/messages/row.js';
+import { MAX_MESSAGES_OF_ADDRESS } from '../../limits.js';
+import { KEYS_PER_PARTITION } from '../../storage/column-values.js';
+import { internalQuery } from '../erasure/internal-query.js';
+import { MESSAGES_OF_ADDRESS } from '../instance-events/missed-messages.js';
+import { keyOf, keyTextOf } from '../result-rows.js';
+
+export interface SinceCancellationQuery {
+  readonly processInstanceKey: string;
+  readonly processDefinitionId: string;
+  readonly tenantId: string;
+  readonly businessId: string;
+  readonly awaitedMessages: readonly AwaitedMessage[];
+  readonly stoppedMs: number;
+  readonly nowMs: number;
+}
+
+const PROCESS = '(SELECT id FROM processes WHERE processId = ?1 AND tenantId = ?2)';
+
+/** On the source's own partition, the positions also order what has happened within one millisecond. */
+const SAME_BUSINESS_ID = `
+  SELECT key FROM processInstances i INDEXED BY instancesByBusinessId
+  WHERE businessId = ?3 AND +process = ${PROCESS} AND +parent IS NULL AND +startedMs >= ?4 AND key <> ?5
+    AND (key / ${KEYS_PER_PARTITION} <> ?5 / ${KEYS_PER_PARTITION}
+      OR since > coalesce((SELECT commandPosition FROM instanceTerminations WHERE instance = ?5), (SELECT until FROM processInstances WHERE key = ?5)))
+  ORDER BY +startedMs LIMIT 1`;
+
+const NEWEST_VERSION = `SELECT max(version) AS version FROM definitions WHERE process = ${PROCESS} AND isDeleted = 0`;
+
+const MESSAGES = `${MESSAGES_OF_ADDRESS} AND publishedMs >= ?4 ORDER BY publishedMs LIMIT ${MAX_MESSAGES_OF_ADDRESS}`;
+
+/** Each shard gives one result. */
+export const SINCE_CANCELLATION = internalQuery<SinceCancellationQuery, SinceCancellation>(
+  (database, query) => {
+    const { processInstanceKey, processDefinitionId: id, tenantId, businessId, stoppedMs, nowMs } = query;
+    const messages = query.awaitedMessages.flatMap(({ elementId, messageName, correlationKey }) =>
+      database
+        .prepare<MessageRow & { businessId: string | null }>(MESSAGES)
+        .all(correlationKey, messageName, tenantId, stoppedMs)
+        .flatMap((row) => {
+          const receivers = receiversIn(row.receivers);
+          const isForAnother = row.businessId !== null && row.businessId !== businessId;
+          if (isForAnother || receivers.some((each) => each.processInstanceKey === processInstanceKey))
+            return [];
+          // A message reaches each process only once.
+          const isTaken = receivers.some((each) => each.processDefinitionId === id);
+          return { elementId, messageName, isBuffered: row.expiryMs > nowMs && !isTaken };
+        }),
+    );
+    const others = database
+      .prepare<{ key: number }>(SAME_BUSINESS_ID)
+      .all(id, tenantId, businessId, stoppedMs, keyOf(processInstanceKey));
+    const newest = database.prepare<{ version: number | null }>(NEWEST_VERSION).get(id, tenantId);
+    return [
+      {
+        sameBusinessId: others.map(({ key }) => keyTextOf(key)),
+        newestVersion: newest?.version ?? 0,
+        messages,
+      },
+    ];
+  },
+);

@@ -1,0 +1,109 @@
+/** Reads the work that a restart would repeat or lose, and the work that the cancellation has done (ADR 320). */
+import type { AwaitedMessage, CanceledElement, SourceDetails, SourceStep } from '@grevy/api';
+import {
+  BPMN_ELEMENT_TYPES,
+  type BpmnElementType,
+  JOB_KINDS,
+  JOB_LISTENER_EVENT_TYPES,
+  type RestoredActivity,
+} from '@grevy/protocol';
+import { JOB_STATES } from '../../entities/jobs/row.js';
+import { SUBSCRIPTION_STATES } from '../../entities/message-subscriptions/row.js';
+import type { ProcessInstanceRow } from '../../entities/process-instances/row.js';
+import type { InstanceRestartRow } from '../../entities/restarts/row.js';
+import { MAX_RESTARTED_STEPS } from '../../limits.js';
+import type { Database } from '../../storage/sqlite.js';
+import { COMPLETED, TERMINATED } from '../../storage/states.js';
+import { UNLISTED_CONTENT, WAS_ACTIVATED } from './canceled-elements.js';
+
+/** The positions at which these began; null if they did not happen, or if the history lacks them. */
+export interface SourcePositions {
+  readonly canceledAt: number | null;
+  readonly suspendedAt: number | null;
+}
+
+const typesLike = (pattern: RegExp) =>
+  BPMN_ELEMENT_TYPES.flatMap((type, index) => (pattern.test(type) ? index : [])).join();
+
+/** The keys of the instances and element instances that the cancellation of the root instance `?1` at the position `?2` has ended. */
+const CANCELED = `
+  WITH instances AS (SELECT key FROM processInstances WHERE (key = ?1 OR root = ?1) AND +state = ${TERMINATED} AND until > ?2),
+  canceled AS (SELECT key FROM instances
+    UNION ALL SELECT key FROM elementInstances WHERE instance IN instances AND +state = ${TERMINATED} AND until > ?2)`;
+
+const CANCEL_EVENTS = (['CANCEL', 'CANCELING'] as const).map((type) =>
+  JOB_LISTENER_EVENT_TYPES.indexOf(type),
+);
+const IS_DONE = `state = ${JOB_STATES.indexOf('COMPLETED')}`;
+
+const CANCEL_LISTENERS = `${CANCELED}
+  SELECT elementId, n.name AS jobType, min(createdMs) AS createdMs, max(${IS_DONE} OR ${WAS_ACTIVATED}) AS hasRun
+  FROM jobs INDEXED BY jobsByInstance CROSS JOIN elements e ON e.id = element CROSS JOIN names n ON n.id = jobs.type
+  WHERE instance IN instances AND elementInstance IN canceled AND listenerEventType IN (${CANCEL_EVENTS.join()})
+  GROUP BY 1, 2 ORDER BY min(jobs.key)`;
+
+const AWAITED_MESSAGES = `${CANCELED}
+  SELECT DISTINCT elementId, messageName, coalesce(correlationKey, '') AS correlationKey
+  FROM messageSubscriptions INDEXED BY messageSubscriptionsByInstance
+  WHERE instance IN instances AND elementInstance IN canceled AND +state = ${SUBSCRIPTION_STATES.indexOf('DELETED')}`;
+
+const FIRST_END = `${CANCELED} SELECT min(endedMs) AS ms FROM elementInstances WHERE key IN canceled`;
+
+/** A step has done its work when its job is completed, even if the step itself has not ended. */
+const FINISHED_STEPS = `
+  WITH RECURSIVE inside (owner, key, instance, called) AS (
+    SELECT key, key, instance, called FROM elementInstances WHERE key IN (SELECT value FROM json_each(?2))
+    UNION ALL SELECT owner, i.key, i.instance, i.called FROM inside s CROSS JOIN elementInstances i INDEXED BY elementInstancesByScope
+      ON i.instance = coalesce(s.called, s.instance) AND i.scope IS iif(s.called IS NULL, s.key, NULL)),
+  worked AS (
+    SELECT elementInstance FROM jobs INDEXED BY jobsByInstance
+    WHERE instance IN (SELECT key FROM processInstances WHERE key = ?1 OR root = ?1)
+      AND +${IS_DONE} AND kind = ${JOB_KINDS.indexOf('BPMN_ELEMENT')})
+  SELECT owner, elementId FROM inside s CROSS JOIN elementInstances i ON i.key = s.key CROSS JOIN elements e ON e.id = i.element
+  WHERE i.state = ${COMPLETED} AND i.type IN (${typesLike(/TASK$|THROW_EVENT$/)}) OR i.key IN worked
+  GROUP BY 1, 2 ORDER BY min(i.key)`;
+
+const STEPS = `
+  SELECT i.key, coalesce(scope, instance) AS scopeKey, elementId, iif(state = ${COMPLETED}, until, NULL) AS completedAt
+  FROM elementInstances i INDEXED BY elementInstancesByScope CROSS JOIN elements e ON e.id = i.element
+  WHERE instance = ? AND i.type IN (${typesLike(/TASK$|SUB_PROCESS|ACTIVITY$|BODY$|BOUNDARY_EVENT$/)}) LIMIT ${MAX_RESTARTED_STEPS + 1}`;
+
+const CHANGED_VARIABLES = `
+  SELECT DISTINCT n.name FROM variables v INDEXED BY variablesByInstance CROSS JOIN names n ON n.id = v.name
+  WHERE instance = ? AND since > ?`;
+
+const RUN_AS_A_WHOLE: readonly BpmnElementType[] = [...UNLISTED_CONTENT, 'CALL_ACTIVITY'];
+
+/** @param elements are empty for a restart from the beginning */
+export function detailsOf(
+  database: Database,
+  { key, endedMs, restoredActivities }: ProcessInstanceRow & Pick<InstanceRestartRow, 'restoredActivities'>,
+  elements: readonly CanceledElement[],
+  { canceledAt, suspendedAt }: SourcePositions,
+): Omit<SourceDetails, 'migratedAt' | 'unknownProgressBefore'> {
+  const read = <Row>(sql: string, ...values: readonly (number | string | null)[]) =>
+    database.prepare<Row>(sql).all(key, ...values);
+  const listeners = read<SourceDetails['cancelListeners'][number] & { createdMs: number; hasRun: number }>(
+    CANCEL_LISTENERS,
+    canceledAt,
+  );
+  const [firstEnd] = read<{ ms: number | null }>(FIRST_END, canceledAt);
+  const owners = elements.flatMap((each) => (RUN_AS_A_WHOLE.includes(each.type) ? each.key : []));
+  const inherited = JSON.parse(restoredActivities ?? '[]') as readonly RestoredActivity[];
+  const steps = elements.length === 0 ? [] : read<SourceStep>(STEPS);
+  return {
+    // A cancellation begins by ending an element or by calling a listener.
+    stoppedMs: Math.min(firstEnd?.ms ?? endedMs ?? 0, ...listeners.map(({ createdMs }) => createdMs)),
+    changedWhileSuspended:
+      suspendedAt === null
+        ? null
+        : read<{ name: string }>(CHANGED_VARIABLES, suspendedAt).map(({ name }) => name),
+    cancelListeners: listeners.flatMap(({ elementId, jobType, hasRun }) =>
+      hasRun === 1 ? { elementId, jobType } : [],
+    ),
+    finishedSteps: owners.length === 0 ? [] : read(FINISHED_STEPS, JSON.stringify(owners)),
+    awaitedMessages: read<AwaitedMessage>(AWAITED_MESSAGES, canceledAt),
+    steps: [...inherited.map((each) => ({ ...each, completedAt: 0 })), ...steps],
+    hasMoreSteps: steps.length > MAX_RESTARTED_STEPS,
+  };
+}

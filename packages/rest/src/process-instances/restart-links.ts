@@ -1,0 +1,62 @@
+/** Follows the links between restarted instances and their sources (ADR 320). */
+import type { ErasurePreview, RestartLinks } from '@grevy/api';
+import { FEATURE_LEVELS, FULL_ACCESS, keyFromText, keyToText } from '@grevy/protocol';
+import { inPages, type ReadModel } from '@grevy/read-model';
+import type { Call } from '../call.js';
+import { entity } from '../entity.js';
+
+export function haveAllBrokers(level: keyof typeof FEATURE_LEVELS, { services }: Call): boolean {
+  return (services.gateway.bus.topology()?.lowerFeatureLevel ?? Infinity) >= FEATURE_LEVELS[level];
+}
+
+export async function linksOf(key: string, call: Call): Promise<RestartLinks> {
+  const { processInstanceKey, endDate } = await entity('process-instances', key, call);
+  const readModel = await call.readModel();
+  // An older broker does not know the query, and has no restarts.
+  const found = haveAllBrokers('GREVY_1_6', call)
+    ? await readModel.ask('restart-links', { processInstanceKey, hasEnded: endDate !== null }, FULL_ACCESS)
+    : [];
+  const links = found.flatMap((each) => each.links);
+  return {
+    restartedFrom: links.find((link) => link.processInstanceKey === processInstanceKey)?.sourceKey ?? null,
+    restartedAs: links.find((link) => link.sourceKey === processInstanceKey)?.processInstanceKey ?? null,
+  };
+}
+
+/** The other instances in the chains of restarts that these instances belong to. Some may have left the history. */
+export async function linkedKeysOf(
+  keys: readonly string[],
+  readModel: ReadModel,
+  call: Call,
+): Promise<readonly string[]> {
+  const ask = async ([processInstanceKey = '', ...otherKeys]: readonly string[]) =>
+    (
+      await readModel.ask('restart-links', { processInstanceKey, otherKeys, hasEnded: true }, FULL_ACCESS)
+    ).flatMap(({ links }) => links);
+  const all = new Set(keys);
+  const given = all.size;
+  for (let next = haveAllBrokers('GREVY_1_6', call) ? keys : []; next.length > 0;) {
+    const links = haveAllBrokers('GREVY_1_7', call) ? await inPages(next, ask) : [];
+    if (!haveAllBrokers('GREVY_1_7', call)) for (const key of next) links.push(...(await ask([key])));
+    next = [...new Set(links.flatMap((link) => [link.sourceKey, link.processInstanceKey]))].filter(
+      (key) => !all.has(key),
+    );
+    for (const key of next) all.add(key);
+  }
+  return [...all].slice(given);
+}
+
+/** The linked instances that the history still has. */
+export async function linkedInstancesOf(
+  keys: readonly string[],
+  readModel: ReadModel,
+  call: Call,
+): Promise<ErasurePreview['linked']> {
+  const linked = (await linkedKeysOf(keys, readModel, call)).flatMap((key) => keyFromText(key) ?? []);
+  const instances = await inPages(linked, (page) =>
+    readModel.ask('case-instances', { keys: page }, FULL_ACCESS),
+  );
+  return instances.flatMap(({ key, root, isRunning }) =>
+    key === root ? { processInstanceKey: keyToText(key), isRunning: isRunning === 1 } : [],
+  );
+}
