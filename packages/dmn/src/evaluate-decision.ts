@@ -20,7 +20,7 @@ export type DecisionEvaluation =
   | { readonly ok: true; readonly value: FeelValue; readonly evaluated: readonly EvaluatedDecision[] }
   | {
       readonly ok: false;
-      /** What failed, as the reference words it (without `Expected to evaluate decision …`). */
+      /** The failure message in Zeebe's wording, without the prefix `Expected to evaluate decision …`. */
       readonly message: string;
       /** The decision or business knowledge model that was evaluated last, else the requested decision. */
       readonly failedDecisionId: string;
@@ -30,10 +30,10 @@ export type DecisionEvaluation =
 /**
  * Evaluates a decision.
  *
- * @param requested the decision's id, or the decision itself (it may have no id)
- * @param lookup the input variables; undefined for a name that is none. Called when an expression first reads a name.
- * @param runtime clock, zone and randomness of the expressions. Its budget bounds the whole evaluation. Its
- *   functions are not visible: DMN knows only FEEL's own and the business knowledge models of the file.
+ * @param requested the decision's id, or the decision itself, since a decision may have no id
+ * @param lookup returns an input variable, or undefined if it does not exist. It is called when an expression first reads a name.
+ * @param runtime the clock, time zone and randomness of the expressions. Its budget limits the whole evaluation. Its functions
+ * are ignored: DMN knows only FEEL's built-in functions and the business knowledge models of the file.
  */
 export function evaluateDecision(
   model: DmnModel,
@@ -58,7 +58,7 @@ export function evaluateDecision(
   return { ok: false, message: outcome.failure, failedDecisionId, evaluated };
 }
 
-/** Results are bounded like values inside of expressions, although decisions can wrap them ever deeper. */
+/** Runs `evaluate` under the budget, and turns an exceeded limit, such as a too deeply nested result, into a failure. */
 function withinLimits(budget: Budget, evaluate: () => Outcome): Outcome {
   try {
     return metered(budget, evaluate);

@@ -1,6 +1,6 @@
 /**
- * Requests and answers in the encoding of the recorded facts: JSON lines, for comparison with the reference and
- * for the command line (`grevy dmn --jsonl`).
+ * Encodes requests and results as JSON lines, in the format of the results recorded from Zeebe ("facts"). The format serves for
+ * comparisons with Zeebe and for the command line (`grevy dmn --jsonl`).
  */
 import {
   encodeFact,
@@ -22,13 +22,13 @@ export interface DmnFactRequest {
   readonly id: string;
   /** The model. */
   readonly xml: string;
-  /** The id of the decision to evaluate; undefined: the model is only read. */
+  /** The id of the decision to evaluate. If it is undefined, the model is only parsed. */
   readonly decision: string | undefined;
   /** The input variables. */
   readonly context: FeelContext | undefined;
 }
 
-/** What the reference calls the kinds of logic. */
+/** Zeebe's names for the kinds of decision logic. */
 const LOGIC_NAMES: Readonly<Record<LogicKind, string>> = {
   DECISION_TABLE: 'ParsedDecisionTable',
   LITERAL_EXPRESSION: 'ParsedLiteralExpression',
@@ -116,8 +116,8 @@ function orNull(text: string): string | null {
 }
 
 /**
- * The result of a decision as a fact. It is the reference's default output of the value, in which a time with a
- * region keeps its offset only.
+ * Encodes a decision's result for comparison with recorded results. As in Zeebe's default output, a time with a region keeps only
+ * its offset.
  */
 export function encodeDecisionResult(value: FeelValue): Json {
   return encodeFact(asResult(value));
@@ -132,7 +132,7 @@ function asResult(value: FeelValue): FeelValue {
   return new MapContext(entries, 'content');
 }
 
-/** Facts write `@<hash>` for the identity hashes that some texts of the reference hold. */
+/** Replaces the Java identity hashes in Zeebe's messages with `@<hash>`, as the recorded results do. */
 function withoutIdentityHashes(text: string): string {
   return text.replace(/@[0-9a-f]+(?=')/g, '@<hash>');
 }

@@ -1,6 +1,6 @@
 /**
- * Every limit of the DMN package, with the text of the failure when it is reached. (Size and nesting of the
- * file are limited by the XML reader, expressions and their work by FEEL.)
+ * All limits of the DMN package, and the failure message for each. The XML reader limits the size and nesting of a file, and the
+ * FEEL package limits expressions and their evaluation.
  */
 
 /** Longest chain of decisions, or of business knowledge models, that require each other. */
@@ -9,10 +9,10 @@ export const MAX_REQUIREMENT_DEPTH = 200;
 /** Decisions and invoked business knowledge models that one evaluation may record. */
 export const MAX_EVALUATED_DECISIONS = 100_000;
 
-/** What a value in the audit takes from the budget of the evaluation, besides the value itself. */
+/** The cost that each value in the audit adds to the evaluation's budget, on top of the cost of the value itself. */
 export const AUDITED_VALUE = { steps: 8, bytes: 256 } as const;
 
-/** What it takes from the budget to make a function of a business knowledge model, or to bind an entry of a context. */
+/** The steps charged for turning a business knowledge model into a function, or for binding a context entry. */
 export const BINDING_STEPS = 4;
 
 export const LIMIT_FAILURES = {

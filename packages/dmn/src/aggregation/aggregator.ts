@@ -1,11 +1,11 @@
-/** What an aggregator is (DMN clause 8.2.11): it makes one value of the collected outputs. */
+/** An aggregator (DMN clause 8.2.11) combines the collected outputs of a decision table into one value. */
 import { isNumber, quotedText, type FeelNumber, type FeelValue } from '@grevy/feel';
 import { failure, success, type Outcome } from '../evaluation/outcome.js';
 
-/** Gets at least one value. */
+/** Combines the collected outputs into one value. `values` is never empty. */
 export type Aggregator = (values: readonly FeelValue[]) => Outcome;
 
-/** An aggregator that combines numbers from left to right; the first value that is none is a failure. */
+/** Returns an aggregator that combines numbers from left to right. It fails at the first value that is not a number. */
 export function ofNumbers(combine: (left: FeelNumber, right: FeelNumber) => FeelNumber): Aggregator {
   return (values) => {
     let result: FeelNumber | null = null;

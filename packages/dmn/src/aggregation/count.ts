@@ -1,4 +1,4 @@
-/** COUNT of the matching rules, whatever their outputs. */
+/** The COUNT aggregator counts the matching rules, regardless of their outputs. */
 import { success } from '../evaluation/outcome.js';
 import type { Aggregator } from './aggregator.js';
 

@@ -1,4 +1,4 @@
-/** MAX of the collected numbers; the first of equal ones. */
+/** The MAX aggregator returns the largest collected number. If several are equal, it returns the first. */
 import { compareNumbers } from '@grevy/feel';
 import { ofNumbers } from './aggregator.js';
 

@@ -1,4 +1,4 @@
-/** MIN of the collected numbers; the first of equal ones. */
+/** The MIN aggregator returns the smallest collected number. If several are equal, it returns the first. */
 import { compareNumbers } from '@grevy/feel';
 import { ofNumbers } from './aggregator.js';
 

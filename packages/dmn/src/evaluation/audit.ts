@@ -1,8 +1,8 @@
 /**
- * The audit of an evaluation: what was evaluated, with which inputs and rules, in order of completion.
- * The fields are those of the record DECISION_EVALUATION and of what the reference's audit log holds.
+ * The audit of an evaluation lists the evaluated decisions with their inputs and rules, in order of completion. Its fields match
+ * the DECISION_EVALUATION record and Zeebe's audit log.
  *
- * Ids, names and labels that the model leaves out are ''.
+ * Ids, names and labels that the model omits are empty strings.
  */
 import { type FeelValue, retainValues, spend } from '@grevy/feel';
 import { LIMIT_FAILURES, MAX_EVALUATED_DECISIONS, AUDITED_VALUE } from '../limits.js';
@@ -43,13 +43,13 @@ export interface MatchedRule {
   readonly outputs: readonly EvaluatedOutput[];
 }
 
-/** What a logic has to tell beyond its result. */
+/** The details that evaluating a decision's logic adds to the audit, besides its result. */
 export interface LogicAudit {
-  /** Decision tables: empty when an input expression failed. */
+  /** The evaluated inputs of a decision table. The list is empty if an input expression failed. */
   readonly inputs?: readonly EvaluatedInput[];
-  /** Decision tables: empty when no outputs were evaluated. */
+  /** The matched rules of a decision table. The list is empty if no outputs were evaluated. */
   readonly matchedRules?: readonly MatchedRule[];
-  /** Contexts: the named entries, functions included; empty when one of them failed. */
+  /** The named entries of a boxed context, including functions. The map is empty if an entry failed. */
   readonly entries?: ReadonlyMap<string, FeelValue>;
 }
 
@@ -58,15 +58,15 @@ export interface EvaluatedDecision extends LogicAudit {
   readonly id: string;
   readonly name: string;
   readonly logic: LogicKind;
-  /** What the logic gave, before it was checked against the type of the decision's variable. */
+  /** The result of the logic, before it was checked against the type of the decision's variable. */
   readonly result: Outcome;
-  /** The value of the result as it leaves the evaluation; null when the logic failed. */
+  /** The result's value as it is returned to the caller, or null if the logic failed. */
   readonly output: FeelValue;
   readonly inputs: readonly EvaluatedInput[];
   readonly matchedRules: readonly MatchedRule[];
 }
 
-/** What an evaluated decision or business knowledge model is called. */
+/** The id and name of an evaluated decision or business knowledge model. */
 export interface Audited {
   readonly id: string;
   readonly name: string;
@@ -80,10 +80,11 @@ export class AuditTrail {
     return this.#entries;
   }
 
-  /** Adds a completed evaluation; a failure when the trail is full. */
+  /** Adds a completed evaluation to the trail. Returns a failure if the trail is full. */
   record(subject: Audited, logic: LogicKind, result: Outcome, audit: LogicAudit): Failure | undefined {
     if (this.#entries.length >= MAX_EVALUATED_DECISIONS) return failure(LIMIT_FAILURES.evaluatedDecisions);
-    // A failure is recorded even if it has spent the budget, because the audit names the failed decision.
+    // Only successes are charged. A failure must be recorded even if the budget is spent, so that the audit names the failed
+    // decision.
     if (result.ok) spend(valuesIn(audit) * AUDITED_VALUE.steps);
     this.#entries.push({
       inputs: [],

@@ -1,16 +1,17 @@
 /**
- * Values as they leave an evaluation: contexts without the functions among their entries. (Functions elsewhere
- * stay; written as JSON they are null.) They are also bounded in their depth here: FEEL's bound holds inside of
- * one expression, but each decision can wrap the result of another.
+ * Prepares a value for leaving an evaluation by removing functions from the entries of its contexts. Other functions stay, and
+ * become null in JSON. The depth is limited here too, because FEEL's limit applies within one expression, while each decision can
+ * wrap the result of another.
  */
 import { deeper, FeelFunction, isList, MapContext, type FeelValue, spend } from '@grevy/feel';
 
 /**
- * The value itself when there is nothing to leave out. Other contexts than of logic hold no functions.
- * @throws LimitExceeded when it is nested too deep
+ * Returns the value without the function entries of its contexts, or the value itself if it has no such entries. Only a
+ * `MapContext` can contain functions.
+ * @throws LimitExceeded if the value is nested too deeply
  */
 export function leavingValue(value: FeelValue, depth = 0): FeelValue {
-  // A small value can refer to one list so often that walking through it never ends.
+  // Each visit is charged, because a small value can refer to one list so often that the traversal would never end.
   spend(1);
   if (isList(value)) return leavingList(value, deeper(depth));
   return value instanceof MapContext ? leavingContext(value, deeper(depth)) : value;

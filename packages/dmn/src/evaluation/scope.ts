@@ -1,6 +1,6 @@
 /**
- * What names mean while a logic is evaluated: a chain of bindings that ends at the evaluation's input
- * variables. Functions (business knowledge models, function definitions) are bindings like all others.
+ * A scope resolves names while a decision's logic is evaluated. It is a chain of bindings that ends at the input variables.
+ * Functions (business knowledge models and function definitions) are ordinary bindings.
  */
 import {
   FeelFunction,
@@ -13,14 +13,14 @@ import {
 } from '@grevy/feel';
 import type { AuditTrail } from './audit.js';
 
-/** What all scopes of one evaluation share. */
+/** The state that all scopes of one evaluation share. */
 interface Evaluation {
   readonly runtime: FeelRuntime;
   readonly budget: Budget;
   readonly trail: AuditTrail;
 }
 
-/** Also the runtime of the FEEL expressions in it: their functions are what is bound to the name here. */
+/** A chain of name bindings. It also serves as the runtime of FEEL expressions, which can call any function bound in it. */
 export class Scope implements FeelRuntime {
   readonly functions: FunctionTable;
 
@@ -48,7 +48,7 @@ export class Scope implements FeelRuntime {
     return this.extend((name) => bindings.get(name));
   }
 
-  /** A scope that asks `inner` first for what a name means. */
+  /** Returns a nested scope that resolves a name with `inner` first, and then with this scope. */
   extend(inner: Lookup): Scope {
     const outer = this.lookup;
     return new Scope(this.evaluation, this.inputs, (name) => {

@@ -1,4 +1,4 @@
-/** COLLECT: the outputs of all matching rules as a list, or what an aggregator makes of them. */
+/** The COLLECT hit policy returns the outputs of all matching rules as a list, or combines them with an aggregator. */
 import { success } from '../evaluation/outcome.js';
 import type { Aggregator } from '../aggregation/aggregator.js';
 import type { HitPolicy } from './hit-policy.js';

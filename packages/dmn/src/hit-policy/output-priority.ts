@@ -1,19 +1,19 @@
 /**
- * The order of outputs by priority, which the `outputValues` of the columns define.
+ * Orders outputs by the priority that the `outputValues` of the columns define.
  *
- * The reference compares positions as texts and joins those of several columns: position 10 comes before 2.
- * Only to compare several outputs it needs all their values.
+ * Zeebe concatenates the positions of all columns and compares them as strings, so position 10 comes before 2. A missing column
+ * value is a failure only if there are several outputs to compare.
  */
 import { isNumber, quotedText, type FeelValue, spend } from '@grevy/feel';
 import { failure, type Failure } from '../evaluation/outcome.js';
 import type { OutputColumn, RuleOutput } from './rule-output.js';
 
-/** Sorts behind every digit: the rank of values that are not listed, as none is without `outputValues`. */
+/** The rank of a value that is not listed in the column's `outputValues`. It sorts after every digit. */
 const UNLISTED = '_';
 
 type Sorted = { readonly ok: true; readonly outputs: readonly RuleOutput[] } | Failure;
 
-/** The outputs sorted, equal ones in the order of the rules. */
+/** Sorts the outputs by priority. Outputs of equal priority stay in the order of the rules. */
 export function sortByPriority(outputs: readonly RuleOutput[], columns: readonly OutputColumn[]): Sorted {
   if (outputs.length < 2) return { ok: true, outputs };
   const ranked: { readonly output: RuleOutput; readonly rank: string }[] = [];

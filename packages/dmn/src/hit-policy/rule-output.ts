@@ -1,17 +1,17 @@
-/** The outputs of one matched rule by column: what the hit policies choose from. */
+/** The outputs of one matched rule, by column. The hit policies choose among these outputs. */
 import { contextOf, same, quotedText, type FeelValue } from '@grevy/feel';
 import type { EvaluatedOutput } from '../evaluation/audit.js';
 
 export interface OutputColumn {
   readonly id: string;
-  /** '' if it has none, which only a single column may. */
+  /** The column's name. It may be empty only if the table has a single output column. */
   readonly name: string;
   readonly label: string;
-  /** The texts of its `outputValues` in order of priority. */
+  /** The column's `outputValues`, in order of priority. */
   readonly priorities: readonly string[];
 }
 
-/** Entries up to which the reference prints a map with its short name. */
+/** Zeebe prints a map of up to this many entries under a shorter type name. */
 const SMALL_MAP_SIZE = 4;
 
 export class RuleOutput {
@@ -30,7 +30,7 @@ export class RuleOutput {
     this.values = values;
   }
 
-  /** What the rule contributes to a result: a single value as it is, several as a context. */
+  /** Returns the rule's contribution to the result: a single value as it is, or several values as a context. */
   result(): FeelValue {
     return this.values.size <= 1 ? this.singleValue() : contextOf(this.values);
   }
@@ -60,7 +60,7 @@ export class RuleOutput {
     return outputs;
   }
 
-  /** The text that failures quote, as the reference prints a map. */
+  /** Formats the outputs for a failure message, in the way that Zeebe prints a map. */
   toString(): string {
     const entries = [...this.values].map(
       ([name, value]) => `${name === '' ? 'null' : name} -> ${quotedText(value)}`,
@@ -70,8 +70,8 @@ export class RuleOutput {
 }
 
 /**
- * The results of several rules. The first one decides for all whether they are single values or contexts; they
- * differ only if rules have fewer outputs than the table has columns.
+ * Returns the results of several rules. The first rule decides whether all results are single values or contexts. This matters
+ * only if some rules have fewer outputs than the table has columns.
  */
 export function results(outputs: readonly RuleOutput[]): readonly FeelValue[] {
   const isSingle = (outputs[0]?.values.size ?? 0) <= 1;

@@ -19,13 +19,13 @@ export class BusinessKnowledgeModel {
   ) {}
 
   /**
-   * The function that FEEL expressions call. Its logic sees the evaluation's input variables, the models it
-   * requires and its arguments, the latter first; not the place from which it is called.
+   * Returns the model as a function for FEEL expressions. Its logic resolves a name in the arguments, then in the required
+   * models, then in the input variables. It cannot see the caller's scope.
    */
   asFunction(scope: Scope): FeelFunction {
     spend(BINDING_STEPS + this.parameters.length);
     retainValues(AUDITED_VALUE.bytes);
-    // Made on the first call: models that require each other can form exponentially many paths.
+    // The scope is created on the first call, because models that require each other can form exponentially many paths.
     let outer: Scope | undefined;
     return new FeelFunction({
       parameters: this.parameters.map(({ name }) => name),
@@ -40,8 +40,8 @@ export class BusinessKnowledgeModel {
   }
 
   /**
-   * Evaluates the logic for a boxed invocation: it sees all that the invoking logic sees, the arguments, and
-   * the models it requires, the latter first.
+   * Evaluates the logic for a boxed invocation. A name is resolved in the required models, then in the arguments, then in the
+   * scope of the invoking logic.
    */
   invoke(args: ReadonlyMap<string, FeelValue>, scope: Scope): Outcome {
     return this.#evaluate(withModels(scope.with(args), this.required));

@@ -1,6 +1,6 @@
 /**
- * A boxed context: named entries, each of which sees the ones before it. Its result is the last entry if that
- * has no name, else a context of all entries.
+ * A boxed context is a list of named entries, each of which can read the earlier entries. If the last entry has no name, its
+ * value is the result. Otherwise the result is a context of all entries.
  */
 import { FeelFunction, MapContext, type FeelContext, type FeelValue, type Lookup, spend } from '@grevy/feel';
 import { success } from '../evaluation/outcome.js';
@@ -38,13 +38,13 @@ export class Context implements DecisionLogic {
 }
 
 /**
- * The values of the entries while they are evaluated. What an entry sees never changes afterwards, although
- * functions that it defines may be invoked when later entries are there.
+ * Stores the values of a context's entries during evaluation. A function defined in an entry sees only the earlier entries, even
+ * if it is invoked after later entries were added.
  */
 class EntryValues {
   readonly latest = new Map<string, FeelValue>();
   #count = 0;
-  /** All values of a name, each with the number of entries before it. */
+  /** All values that each name has had, with the position of the entry that set each value. */
   readonly #versions = new Map<string, { readonly position: number; readonly value: FeelValue }[]>();
 
   add(name: string, value: FeelValue): void {
@@ -55,7 +55,7 @@ class EntryValues {
     else versions.push(version);
   }
 
-  /** The entries that are there now, also for whoever asks later. */
+  /** Returns a lookup of the entries added so far. Entries added later stay invisible to it. */
   soFar(): Lookup {
     const count = this.#count;
     const versions = this.#versions;
@@ -63,7 +63,7 @@ class EntryValues {
   }
 }
 
-/** Functions are entries, other than in a context literal of FEEL, and can be invoked by their names. */
+/** Builds the resulting context. Unlike in a FEEL context literal, functions are entries, and can also be invoked by name. */
 function contextFrom(values: ReadonlyMap<string, FeelValue>): FeelContext {
   const functions = new Map<string, readonly FeelFunction[]>();
   for (const [name, value] of values) {

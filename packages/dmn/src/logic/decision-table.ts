@@ -20,7 +20,7 @@ import type { DecisionLogic, LogicResult } from './logic.js';
 export interface InputColumn {
   readonly id: string;
   readonly label: string;
-  /** What the column is called in the audit. */
+  /** The column's name in the audit. */
   readonly auditName: string;
   readonly expression: FeelExpression;
 }
@@ -28,11 +28,11 @@ export interface InputColumn {
 export interface Rule {
   readonly id: string;
   /**
-   * One per input column, or fewer: inputs without a test are not tested. Undefined is a test that every
-   * value passes.
+   * The rule's test for each input column. An undefined test matches every value, and inputs beyond the end of the list are not
+   * tested.
    */
   readonly tests: readonly (FeelUnaryTests | undefined)[];
-  /** One per output column, or fewer. */
+  /** The rule's expression for each output column. The list may be shorter than the list of columns. */
   readonly outputs: readonly FeelExpression[];
 }
 
@@ -111,7 +111,9 @@ export class DecisionTable implements DecisionLogic {
     });
   }
 
-  /** The default outputs: null without any, the value of a single one, else a context by column name. */
+  /**
+   * Evaluates the default outputs. Returns null if there are none, the value if there is one, or else a context by column name.
+   */
   #defaultOutput(scope: Scope): Outcome {
     const values = new Map<string, FeelValue>();
     for (const [column, expression] of this.table.defaults) {
@@ -124,7 +126,7 @@ export class DecisionTable implements DecisionLogic {
   }
 }
 
-/** Whether a rule matches: its tests are evaluated from left to right up to the first that does not hold. */
+/** Returns whether a rule matches. Its tests are evaluated from left to right, until one does not match. */
 function ruleMatches(rule: Rule, inputs: readonly EvaluatedInput[], scope: Scope): OneOrFailure<boolean> {
   spend((1 + rule.tests.length) / 4);
   for (const [index, test] of rule.tests.entries()) {

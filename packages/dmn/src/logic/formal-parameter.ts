@@ -8,14 +8,14 @@ import { checkType } from './type-check.js';
 
 export interface FormalParameter {
   readonly name: string;
-  /** The name of its type; '' if it has none. */
+  /** The name of the parameter's type, or '' if it has no type. */
   readonly typeRef: string;
 }
 
 export type BoundArguments =
   { readonly ok: true; readonly bindings: ReadonlyMap<string, FeelValue> } | Failure;
 
-/** Arguments in the order of the parameters; one that is left out is null. */
+/** Binds positional arguments to the parameters and checks their types. A missing argument is null. */
 export function bindArguments(
   parameters: readonly FormalParameter[],
   args: readonly FeelValue[],

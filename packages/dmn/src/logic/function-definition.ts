@@ -1,6 +1,6 @@
 /**
- * A function definition inside a context, list or relation: a function value with a literal body, which sees
- * what is bound where it stands.
+ * A function definition inside a context, list or relation. It evaluates to a function with a literal body, which can read the
+ * names that are in scope at the definition.
  */
 import { FeelError, FeelFunction } from '@grevy/feel';
 import { success } from '../evaluation/outcome.js';

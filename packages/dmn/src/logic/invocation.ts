@@ -1,6 +1,6 @@
 /**
- * A boxed invocation: a business knowledge model with bindings for its parameters. A parameter without binding
- * takes the variable of the same name; a binding without parameter is a variable that the model sees.
+ * A boxed invocation calls a business knowledge model with bindings for its parameters. An unbound parameter takes the variable
+ * of the same name. A binding that matches no parameter is visible to the model as a variable.
  */
 import type { FeelValue } from '@grevy/feel';
 import { failure, type Outcome } from '../evaluation/outcome.js';

@@ -13,7 +13,7 @@ export class LiteralExpression implements DecisionLogic {
     return { outcome: this.value(scope), audit: NO_AUDIT };
   }
 
-  /** Warnings of the evaluation are lost in DMN: only hard failures count. */
+  /** Evaluates the expression. DMN ignores FEEL warnings, and reports only failures. */
   value(scope: Scope): Outcome {
     return this.expression.evaluate(scope.lookup, scope);
   }

@@ -1,4 +1,4 @@
-/** What all kinds of decision logic (boxed expressions, DMN clause 10.2 "Boxed expressions") have in common. */
+/** The interfaces that all kinds of decision logic share (DMN clause 10.2, "Boxed expressions"). */
 import type { LogicAudit, LogicKind } from '../evaluation/audit.js';
 import type { Outcome } from '../evaluation/outcome.js';
 import type { Scope } from '../evaluation/scope.js';
@@ -8,7 +8,7 @@ export interface LogicResult {
   readonly audit: LogicAudit;
 }
 
-/** Logic that can stand inside other logic; all but function definitions can also be that of a decision. */
+/** Logic that can be nested in other logic. Every kind except a function definition can also be a decision's top-level logic. */
 export interface BoxedExpression {
   evaluate(scope: Scope): LogicResult;
 }

@@ -1,4 +1,4 @@
-/** The logic of a business knowledge model that has none: null. */
+/** The placeholder for a business knowledge model without logic. It evaluates to null. */
 import { success } from '../evaluation/outcome.js';
 import { NO_AUDIT, type DecisionLogic, type LogicResult } from './logic.js';
 

@@ -11,9 +11,9 @@ export interface DecisionParts {
   readonly id: string;
   readonly name: string;
   readonly versionTag: string;
-  /** The name under which other decisions see the result: that of its variable, else its id, else its name. */
+  /** The name under which other decisions read the result: the variable's name, or else the decision's id, or else its name. */
   readonly resultName: string;
-  /** The type of its variable; '' if it has none. */
+  /** The type of the decision's variable, or '' if it has no type. */
   readonly resultTypeRef: string;
   readonly logic: DecisionLogic;
   readonly requiredModels: readonly BusinessKnowledgeModel[];
@@ -21,7 +21,7 @@ export interface DecisionParts {
 }
 
 export class Decision {
-  /** '' if the model gives it none; such a decision cannot be evaluated on its own. */
+  /** The decision's id, or '' if the model omits it. A decision without an id cannot be evaluated on its own. */
   readonly id: string;
   readonly name: string;
   /** The value of its `zeebe:versionTag`; '' if it has none. */

@@ -9,7 +9,7 @@ export class DmnModel {
     readonly id: string,
     readonly name: string,
     readonly namespace: string,
-    /** In document order. */
+    /** The decisions, in document order. */
     readonly decisions: readonly Decision[],
   ) {
     this.#byId = new Map(decisions.filter(({ id }) => id !== '').map((decision) => [decision.id, decision]));

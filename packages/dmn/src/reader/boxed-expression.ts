@@ -1,7 +1,7 @@
-/** Which elements are boxed expressions, and where they stand in another element. */
+/** Identifies the elements that are boxed expressions, and finds them among an element's children. */
 import type { XmlElement } from '@grevy/xml';
 
-/** Those of DMN 1.4 (conditional, for, every, some, filter) are not known: they count as not being there. */
+/** The supported boxed expressions. The kinds added in DMN 1.4 (conditional, for, every, some, filter) are ignored. */
 const BOXED_EXPRESSIONS: ReadonlySet<string> = new Set([
   'literalExpression',
   'invocation',

@@ -7,7 +7,7 @@ import { attribute, child, children } from './element-access.js';
 import type { Reading } from './reading.js';
 import { UnexpectedModel } from './unexpected-model.js';
 
-/** Reads a `context`. Only the last entry may have no variable: it is the result then. */
+/** Reads a `context`. Only the last entry may omit its variable, in which case that entry is the result. */
 export function readContext(element: XmlElement, reading: Reading): Context | undefined {
   const elements = children(element, 'contextEntry');
   const last = elements.at(-1);

@@ -8,7 +8,7 @@ import { attribute, child, children, trimmedText } from './element-access.js';
 import { readHitPolicy } from './hit-policy.js';
 import type { Reading } from './reading.js';
 
-/** UTF-16 units of an input expression that stand for a missing label in the audit. */
+/** An input without a label is named in the audit by its expression, cut to this many UTF-16 units. */
 const AUDIT_NAME_LENGTH = 30;
 
 /** Reads a `decisionTable`. */
@@ -39,7 +39,7 @@ function readOutput(element: XmlElement, columnCount: number, reading: Reading):
   };
 }
 
-/** The listed values: split at every comma, trimmed, without any quotes; empty ones at the end do not count. */
+/** Splits a list of output values at every comma, trims them and removes all quotes. Trailing empty values are dropped. */
 function priorities(text: string): readonly string[] {
   const values = text.split(',');
   while (values.length > 1 && values.at(-1) === '') values.pop();

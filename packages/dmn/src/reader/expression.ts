@@ -1,13 +1,12 @@
-/**
- * Reads FEEL texts: literal expressions and unary tests. Equal texts are compiled once, and what is wrong with
- * one is reported once per file.
- */
+/** Reads FEEL literal expressions and unary tests. Identical texts are compiled once, so each error is reported once per file. */
 import { compile, compileUnaryTests, type FeelExpression, type FeelUnaryTests } from '@grevy/feel';
 import type { XmlElement } from '@grevy/xml';
 import { attribute, child, trimmedText } from './element-access.js';
 import type { DmnReadMeter } from './read-meter.js';
 
-/** The names of FEEL. Zeebe 8.3 takes the model namespace of DMN 1.5 for one, so deployed files may have it. */
+/**
+ * The language identifiers that mean FEEL. Zeebe 8.3 also accepts the model namespace of DMN 1.5, so deployed files may use it.
+ */
 const FEEL_LANGUAGES: ReadonlySet<string> = new Set([
   '',
   'feel',
@@ -19,7 +18,7 @@ const FEEL_LANGUAGES: ReadonlySet<string> = new Set([
   'https://www.omg.org/spec/dmn/20230324/model/',
 ]);
 
-/** A test that every value passes. */
+/** The unary test that matches every value. */
 const ANY_VALUE = '-';
 
 export class ExpressionReader {

@@ -1,4 +1,4 @@
-/** Reads function definitions that stand inside other logic; their body must be a literal expression. */
+/** Reads function definitions that are nested in other logic. Their body must be a literal expression. */
 import type { XmlElement } from '@grevy/xml';
 import { FunctionDefinition } from '../logic/function-definition.js';
 import { boxedExpression, isLiteralExpression } from './boxed-expression.js';

@@ -1,4 +1,4 @@
-/** Which hit policy, with which aggregator, the attributes of a decision table mean. */
+/** Maps the attributes of a decision table to its hit policy and aggregator. */
 import type { XmlElement } from '@grevy/xml';
 import type { Aggregator } from '../aggregation/aggregator.js';
 import { COUNT } from '../aggregation/count.js';
@@ -34,7 +34,7 @@ const AGGREGATORS: ReadonlyMap<string, Aggregator> = new Map([
   ['SUM', SUM],
 ]);
 
-/** Reads the hit policy of a decision table; an aggregation means something with COLLECT only. */
+/** Reads the hit policy of a decision table. The aggregation applies only to COLLECT. */
 export function readHitPolicy(
   table: XmlElement,
   columnCount: number,

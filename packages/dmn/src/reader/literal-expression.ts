@@ -1,4 +1,4 @@
-/** Reads literal expressions, also under the other names that elements of this type have. */
+/** Reads literal expressions, including elements of the same type that have another name. */
 import type { XmlElement } from '@grevy/xml';
 import { LiteralExpression } from '../logic/literal-expression.js';
 import type { Reading } from './reading.js';

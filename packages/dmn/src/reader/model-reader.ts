@@ -20,10 +20,10 @@ import { readVersionTag } from './version-tag.js';
 
 type DecisionWithoutRequirements = Pick<DecisionParts, 'requiredModels' | 'logic'>;
 
-/** One reason why a file is no valid model, with its place as far as that is known. */
+/** One reason why a file is not a valid model, with its location if that is known. */
 export interface DmnProblem {
   readonly message: string;
-  /** The decision that has the problem, or that requires what has it. */
+  /** The id of the decision that has the problem, or that requires the faulty element. */
   readonly elementId?: string | undefined;
   readonly line?: number;
 }
@@ -33,7 +33,7 @@ export class ModelReader implements Reading {
   readonly #expressions: ExpressionReader;
   /** The decision that is being read. */
   #decision: XmlElement | undefined;
-  /** By name: of several models with one name, the one that is required first is all of them. */
+  /** The business knowledge models by name. If several have the same name, the first one required is used for all of them. */
   readonly #models = new Map<string, BusinessKnowledgeModel | undefined>();
 
   constructor(

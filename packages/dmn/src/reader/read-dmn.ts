@@ -1,4 +1,4 @@
-/** From the bytes of a file to a model, or the reasons why it is none. */
+/** Parses the bytes of a DMN file into a model, or returns the reasons why the file is invalid. */
 import { parseXml, validate, type XmlElement } from '@grevy/xml';
 import { DmnModel } from '../model/dmn-model.js';
 import { dmnSchema } from '../schema/dmn-schema.js';
@@ -13,20 +13,20 @@ export type DmnReadResult = { readonly ok: true; readonly model: DmnModel } | Dm
 export interface DmnReadFailure {
   readonly ok: false;
   /**
-   * `UNEXPECTED` where the reference's reader ends with an exception of its own language. Deployments report
-   * those like any other unexpected failure: with the name of the resource.
+   * The kind is `UNEXPECTED` where Zeebe's reader throws a Java exception. A deployment reports such a failure with the name of
+   * the resource, like any other unexpected failure.
    */
   readonly kind: 'INVALID' | 'UNEXPECTED';
-  /** All failures of the file, one per line, as the reference words them. */
+  /** All failures of the file, one per line, in Zeebe's wording. */
   readonly failure: string;
-  /** Where and why, if the reference's text does not say so. */
+  /** The location and cause of the failure, if Zeebe's message omits them. */
   readonly detail?: string;
 }
 
 export interface ReadDmnOptions {
   /** Is called with each reason of a failure and its place. */
   readonly onProblem?: (problem: DmnProblem) => void;
-  /** Is told the work as it is done. */
+  /** Receives counts of the work while the file is read. */
   readonly meter?: DmnReadMeter | undefined;
 }
 

@@ -1,11 +1,11 @@
 /** Counts the work of reading a file, for a caller who has a budget. */
 
-/** Each method may throw, which ends the reading with that error. */
+/** Receives counts of the work of reading a file. Any method may throw, which aborts the reading with that error. */
 export interface DmnReadMeter {
-  /** Elements and attributes that are parsed. */
+  /** Reports parsed elements and attributes. */
   xmlNodes(count: number): void;
-  /** Children, attributes and pieces of text that are looked at, each time. */
+  /** Reports accesses to children, attributes and text nodes. Repeated accesses count again. */
   lookups(count: number): void;
-  /** An expression or unary tests, before they are compiled. */
+  /** Reports the text of an expression or of unary tests, before it is compiled. */
   feelText(text: string): void;
 }

@@ -6,7 +6,7 @@ import { boxedExpressions } from './boxed-expression.js';
 import { attribute, children } from './element-access.js';
 import type { Reading } from './reading.js';
 
-/** Reads a `relation`: every row must have one expression per column. That is reported first, of all rows. */
+/** Reads a `relation`. Every row must have one expression per column; rows that do not are reported before other failures. */
 export function readRelation(element: XmlElement, reading: Reading): Relation | undefined {
   const columns = children(element, 'column').map((column) => attribute(column, 'name'));
   const rows = children(element, 'row').map(boxedExpressions);

@@ -1,6 +1,5 @@
 /**
- * The requirements between the decisions and business knowledge models of a file: who needs what, without
- * cycles.
+ * The acyclic graph of requirements between the decisions and business knowledge models of a file.
  *
  * Invariant: after `Requirements.of`, every walk along requirements ends within MAX_REQUIREMENT_DEPTH steps.
  */
@@ -21,7 +20,7 @@ export class Requirements {
     private readonly models: Targets,
   ) {}
 
-  /** Resolves the requirements of a `definitions` element; throws when one leads to no fitting element. */
+  /** Resolves the requirements of a `definitions` element. Throws if a requirement refers to no suitable element. */
   static of(definitions: XmlElement): RequirementsResult {
     const byId = elementsById(definitions);
     const decisions = children(definitions, 'decision');
@@ -98,7 +97,7 @@ function targets(
   );
 }
 
-/** The element that an `href` leads to: what follows its last `#` is the id. */
+/** Returns the element that an `href` refers to. The element's id is the text after the last `#`. */
 function resolve(
   reference: XmlElement,
   targetName: string,
@@ -122,7 +121,7 @@ interface Step {
   readonly element: XmlElement;
   readonly targets: readonly XmlElement[];
   next: number;
-  /** The longest path below, as far as it is known. */
+  /** The length of the longest path found so far below this element. */
   depth: number;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Models on which the reference's reader ends with an exception instead of a failure of its own. A deployment
- * reports them with the resource's name, other failures without.
+ * Errors for models on which Zeebe's reader throws an exception instead of reporting a failure. A deployment reports these errors
+ * with the resource's name, and other failures without it.
  */
 import type { XmlElement } from '@grevy/xml';
 

@@ -4,7 +4,7 @@ import { child } from './element-access.js';
 
 const ZEEBE_NAMESPACE = 'http://camunda.org/schema/zeebe/1.0';
 
-/** '' if it has none. */
+/** Returns the decision's version tag, or '' if it has no tag. */
 export function readVersionTag(decision: XmlElement): string {
   const tag = child(decision, 'extensionElements')?.children.find(
     ({ namespace, localName }) => namespace === ZEEBE_NAMESPACE && localName === 'versionTag',

@@ -6,7 +6,7 @@
 import type { NamespaceTable } from '@grevy/xml';
 import type { DiagramNamespaces, DmnVersion } from './namespaces.js';
 
-/** The tables of a version by the prefixes that they use. */
+/** Returns the diagram schema tables of a DMN version, keyed by namespace prefix. */
 export function diagramTables(
   version: DmnVersion,
   namespaces: DiagramNamespaces,

@@ -1,7 +1,6 @@
 /**
- * The model elements of DMN 1.1 to 1.5 (DMN standards, clauses 6 to 10, and the XML schema published with each
- * version). One table serves all versions; where a version differs, the difference stands at its element.
- * Notation: @grevy/xml, schema/schema.ts.
+ * The model elements of DMN 1.1 to 1.5 (DMN standards, clauses 6 to 10, and the XML schema published with each version). One
+ * table serves all versions, and differences are noted at the element concerned. Notation: @grevy/xml, schema/schema.ts.
  */
 import type { NamespaceTable } from '@grevy/xml';
 import type { DmnVersion } from './namespaces.js';

@@ -1,8 +1,7 @@
 /**
- * The DMN versions that are read, known by the namespace of their model elements.
+ * The supported DMN versions, identified by the namespace of their model elements.
  *
- * A file belongs to exactly one version: model elements of another namespace, even of another
- * DMN version, are foreign to it.
+ * A file belongs to exactly one version. Elements of any other namespace, even of another DMN version, count as foreign.
  */
 
 export type DmnVersion = '1.1' | '1.2' | '1.3' | '1.4' | '1.5';
@@ -18,7 +17,7 @@ export interface DiagramNamespaces {
 export interface DmnNamespaces {
   readonly version: DmnVersion;
   readonly model: string;
-  /** DMN 1.1 has no diagrams. */
+  /** The namespaces of diagram interchange. They are absent for DMN 1.1, which has no diagrams. */
   readonly diagram?: DiagramNamespaces;
 }
 
@@ -53,7 +52,7 @@ const NAMESPACES: readonly DmnNamespaces[] = [
 
 const BY_MODEL_NAMESPACE = new Map(NAMESPACES.map((namespaces) => [namespaces.model, namespaces]));
 
-/** The version whose model elements live in a namespace; undefined when it is none of DMN 1.1 to 1.5. */
+/** Returns the namespaces of the DMN version with this model namespace, or undefined if it is not DMN 1.1 to 1.5. */
 export function namespacesOf(modelNamespace: string): DmnNamespaces | undefined {
   return BY_MODEL_NAMESPACE.get(modelNamespace);
 }
