@@ -118,15 +118,15 @@ export interface InNode {
   readonly tests: readonly Node[];
 }
 
-/** An expression in the place of a unary test: compared with the input unless it is a test itself. */
+/** An expression used as a unary test. Its value is compared with the input, unless the expression is a test itself. */
 export interface TestNode {
   readonly kind: 'test';
   readonly expression: Node;
-  /** `true` or `false` at the end of the text is always compared with the input. */
+  /** Whether the test is a final `true` or `false`, which is always compared with the input. */
   readonly isBooleanLiteral: boolean;
 }
 
-/** A range: a value as an argument of a function, everywhere else a test of the input. */
+/** A range. As an argument of a function it is a value, and everywhere else it tests the input. */
 export interface RangeNode {
   readonly kind: 'range';
   readonly start: { readonly value: Node; readonly closed: boolean };
@@ -140,7 +140,7 @@ export interface IfNode {
   readonly alternative: Node;
 }
 
-/** A list, or the bounds of a range of numbers to count through. */
+/** An iterator of a loop: a variable that runs over a list or over a range of numbers. */
 export interface IteratorNode {
   readonly name: string;
   readonly source:
@@ -184,7 +184,7 @@ export interface MethodCallNode {
   readonly arguments: Arguments;
 }
 
-/** Unary tests as a whole. */
+/** A complete list of unary tests, such as one input entry of a decision table. */
 export type UnaryTests =
   | { readonly kind: 'any' }
   | { readonly kind: 'tests'; readonly negated: boolean; readonly tests: readonly Node[] };

@@ -18,9 +18,9 @@ export interface ClusterVariableSource {
 export interface CamundaSources {
   readonly global: ClusterVariableSource;
   readonly tenant: ClusterVariableSource;
-  /** Absent outside of a process instance. */
+  /** The process instance's properties. They are absent if the expression is evaluated outside a process instance. */
   readonly processInstance?: FeelContext | undefined;
-  /** Only in an input mapping: the text that stands for each secret that it names (spec 36 §7). */
+  /** The placeholder text for each secret that the expression names. It is set only in input mappings (spec 36 §7). */
   readonly secrets?: FeelContext | undefined;
 }
 
@@ -38,7 +38,10 @@ export function camundaContext({ global, tenant, processInstance, secrets }: Cam
   ]);
 }
 
-/** @param key as decimal text, since it may have more digits than a JavaScript number */
+/**
+ * Builds the context that describes a process instance.
+ * @param key the instance key as a decimal string, since it may exceed the precision of a JavaScript number
+ */
 export function processInstanceContext(key: string, businessId: string | null): FeelContext {
   return contextOf([
     ['key', fromJson(key)],
@@ -46,7 +49,7 @@ export function processInstanceContext(key: string, businessId: string | null): 
   ]);
 }
 
-/** Reads a variable only when it is asked for. The first source that has a name wins, and values are not merged. */
+/** A context that reads cluster variables lazily. The first source that has a name wins, and values are not merged. */
 class ClusterVariables extends FeelContext {
   readonly #lookup = cachedLookup((name) => this.#read(name));
 

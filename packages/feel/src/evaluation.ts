@@ -20,7 +20,7 @@ export class EvaluationState {
   readonly warnings = new WarningCollector();
   readonly budget: Budget;
   #assertion: string | undefined;
-  /** Invocations that were open when this evaluation began. */
+  /** The call depth at the start of this evaluation. */
   readonly #outerCallDepth: number;
 
   constructor(readonly runtime: EvaluationEnvironment) {
@@ -34,18 +34,18 @@ export class EvaluationState {
     this.warnings.add(type, message);
   }
 
-  /** Takes the steps that the handling of a text of this length costs. */
+  /** Charges the steps for processing a text of this length. */
   spendOnText(length: number): void {
     spend(length * STEPS.copiedCharacter);
   }
 
-  /** Takes the surcharge of the budget, if it has one, for an operation on so many characters. */
+  /** Charges the budget's surcharge, if it has one, plus one step per character. */
   spendSurcharge(characters = 0): void {
     const { surcharge } = this.budget;
     if (surcharge !== undefined) this.spend(surcharge + characters);
   }
 
-  /** Fails the expression as a whole, whatever becomes of the value. The first assertion counts. */
+  /** Makes the whole expression fail, regardless of its value. Only the first failed assertion is reported. */
   failAssertion(message: string): void {
     this.#assertion ??= message;
   }
@@ -72,7 +72,7 @@ export class EvaluationState {
     this.budget.callDepth = (this.budget.callDepth ?? 0) - 1;
   }
 
-  /** Closes all invocations of this evaluation, which ends with a failure. */
+  /** Restores the call depth after this evaluation has been aborted by a failure. */
   leaveAllCalls(): void {
     this.budget.callDepth = this.#outerCallDepth;
   }

@@ -1,4 +1,4 @@
-/** Compiled expressions: what `compile` returns, and the edge at which failures inside become results. */
+/** The compiled expressions that `compile` returns. Their `evaluate` methods turn internal exceptions into failure results. */
 import { STEPS } from './costs.js';
 import { EvaluationState } from './evaluation.js';
 import { FatalFailure, LimitExceeded, UnexpectedFailure } from './failures.js';
@@ -15,7 +15,7 @@ export type Evaluation =
   | { readonly ok: true; readonly value: FeelValue; readonly warnings: readonly Warning[] }
   | { readonly ok: false; readonly failure: string; readonly warnings: readonly Warning[] };
 
-/** An expression, compiled. Has no state and may be kept and shared for as long as one likes. */
+/** A compiled expression. It is stateless, so it can be cached and shared. */
 export class FeelExpression {
   constructor(
     readonly text: string,
@@ -41,7 +41,7 @@ export class FeelUnaryTests {
     private readonly evaluator: Evaluator,
   ) {}
 
-  /** True, false, or null when neither can be said. */
+  /** Tests the input. The result's value is true, false, or null if the tests cannot be decided. */
   evaluate(lookup: Lookup, runtime: FeelRuntime, input: FeelValue): Evaluation {
     const state = new EvaluationState(runtime);
     const scope = new VariableScope(new RootScope(state, lookup, runtime.functions), INPUT_VARIABLE, input);
@@ -69,7 +69,7 @@ function outcomeOf(text: string, evaluator: Evaluator, scope: Scope, state: Eval
     if (!(value instanceof FeelError)) return { ok: true, value, warnings };
     return { ok: false, failure: failed(text, value.message), warnings };
   } catch (thrown) {
-    // Deep calls of deeply nested expressions can overflow the stack, although each keeps to its limit.
+    // Deep recursion in a deeply nested expression can overflow the stack, although both depths are within their limits.
     const error = thrown instanceof RangeError ? exhaust(thrown.message) : thrown;
     state.budget.steps -= STEPS.exception;
     state.leaveAllCalls();
@@ -79,7 +79,7 @@ function outcomeOf(text: string, evaluator: Evaluator, scope: Scope, state: Eval
     if (error instanceof LimitExceeded) {
       return { ok: false, failure: unexpected(text, error.message), warnings: state.warnings.all };
     }
-    // An exception of the reference takes the warnings with it.
+    // Where Zeebe throws an exception, it loses the warnings, so they are dropped here too.
     if (error instanceof UnexpectedFailure || error instanceof TemporalRangeError) {
       return { ok: false, failure: unexpected(text, error.message), warnings: [] };
     }

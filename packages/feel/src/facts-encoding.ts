@@ -5,11 +5,11 @@ import { deeper } from './values/depth.js';
 import { FeelError } from './values/error.js';
 import { textOf } from './values/text.js';
 
-/** Anything that JSON.stringify writes as it is. */
+/** A value that JSON.stringify writes unchanged. */
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
 
 /**
- * Null, booleans, strings and lists as such; all else as an object with the type as its key.
+ * Encodes null, booleans, strings and lists as plain JSON, and any other value as an object whose key is the value's type.
  * @throws LimitExceeded for values that are nested too deep
  */
 export function encodeFact(value: FeelValue): Json {

@@ -1,11 +1,11 @@
 /**
- * What ends an evaluation as a whole. These are thrown inside the package and become `{ ok: false }` at its
- * edge (expression.ts); callers never see an exception.
+ * The errors that abort a whole evaluation. They are thrown inside the package, and expression.ts turns them into `{ ok: false
+ * }`, so callers never see an exception.
  */
 
 /**
- * A problem that the reference reports as an exception of its host language.
- * `exception` is the type that its text names, as in `java.lang.NumberFormatException`.
+ * A problem that Zeebe reports as a Java exception. `exception` is the class that the message names, such as
+ * `java.lang.NumberFormatException`.
  */
 export class UnexpectedFailure extends Error {
   override readonly name = 'UnexpectedFailure';

@@ -7,7 +7,7 @@ import { readExpression, readUnaryTests } from './parser/grammar.js';
 
 export type TextKind = 'expression' | 'unary tests';
 
-/** A text that cannot be parsed has none. Calls of a function that the text defines are left out. */
+/** Returns the function calls in a text, except calls of functions that it defines. Returns an empty list on a syntax error. */
 export function callsInText(text: string, kind: TextKind): readonly CallNode[] {
   if (!text.includes('(')) return [];
   if (kind === 'expression') {
@@ -29,7 +29,7 @@ export function actorCalls(text: string, kind: TextKind): readonly CallNode[] {
   return instanceCalls(text, kind).filter(({ name }) => name !== CAUGHT_ERROR);
 }
 
-/** At any depth, an outer call before those in its arguments. Calls of a function that the expression defines are left out. */
+/** Returns the calls of a function at any depth, outer calls first. Calls are omitted if the expression defines that function. */
 export function callsOf(tree: Node, functionName: string): readonly CallNode[] {
   return freeCallsOf([tree]).filter(({ name }) => name === functionName);
 }

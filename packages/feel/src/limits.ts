@@ -3,7 +3,7 @@
 /** Longest accepted expression, in UTF-16 units. */
 export const MAX_EXPRESSION_LENGTH = 1_000_000;
 
-/** The syntax error of a longer text has its position, but no advice. */
+/** The longest expression whose syntax error includes a hint. For a longer expression, only the position is reported. */
 export const MAX_HINTED_LENGTH = 20_000;
 
 /** Deepest accepted nesting of parentheses, lists, contexts, calls, `if`, … in an expression. */
@@ -24,7 +24,7 @@ export const STEPS_PER_MS = 5_000;
 /** Steps of one evaluation when the caller names no budget: five seconds, as on a server by default. */
 export const DEFAULT_MAX_STEPS = 5_000 * STEPS_PER_MS;
 
-/** Estimated memory of the values that one evaluation holds at a time. It leaves room for the rest in a heap of 512 MB. */
+/** The maximum estimated memory of the values that one evaluation holds at a time. It is chosen to fit in a heap of 512 MB. */
 export const MAX_EVALUATION_BYTES = 192 * 1024 * 1024;
 
 /** Largest list that one operation may build, in items. */
@@ -39,10 +39,10 @@ export const MAX_NUMBER_DIGITS = 10_000;
 /** Most digits of a number in a text: of a literal, of a variable, of `number("…")`. */
 export const MAX_LITERAL_DIGITS = 1_000;
 
-/** Warnings that are kept per evaluation; further ones are dropped. */
+/** The maximum number of warnings that one evaluation keeps. Further warnings are dropped. */
 export const MAX_WARNINGS = 10_000;
 
-/** UTF-16 units of all kept warnings together; further ones are dropped. */
+/** The maximum total length of the kept warnings, in UTF-16 units. Further warnings are dropped. */
 export const MAX_WARNINGS_LENGTH = 10_000_000;
 
 /** Significant digits to which calculations are rounded (IEEE 754-2008 decimal128). */
@@ -53,11 +53,13 @@ export const STEPS_PER_PROGRESS_REPORT = 10 * STEPS_PER_MS;
 
 /** The cache of large variables (json/json-cache.ts). Beyond these limits, a variable is scanned at every read. */
 export const JSON_CACHE_LIMITS = {
-  /** In UTF-16 units. Scanning a shorter text takes a few microseconds. */
+  /** The shortest variable that is cached, in UTF-16 units. Scanning a shorter text takes only a few microseconds. */
   minVariableLength: 2_048,
   minPartLength: 512,
-  /** A variable that is read only a few times takes no memory from the loops. */
+  /**
+   * The number of reads before a variable is cached, so that rarely read variables leave the memory to variables read in loops.
+   */
   uncachedReads: 4,
-  /** Estimated as for an evaluation. It suffices for about 250,000 objects in lists. */
+  /** The cache's memory limit, estimated in the same way as for an evaluation. It fits about 250,000 objects in lists. */
   maxBytes: 64 * 1024 * 1024,
 } as const;

@@ -17,12 +17,14 @@ export interface Budget {
   /** Function invocations that are open. A host function that evaluates again with this budget adds to them. */
   callDepth?: number;
   /**
-   * Further steps for each operation that may take a hundred times as long as a loop iteration: a call of a built-in function,
-   * whose strings then cost a step per character, or arithmetic on anything but small integers. For a caller who needs a
-   * tight bound on time. Default: none.
+   * Extra steps charged for each operation that may take a hundred times as long as a loop iteration: a call of a built-in
+   * function, whose strings then also cost a step per character, or arithmetic on anything but small integers. Callers set it if
+   * they need a tight time limit. By default there is no surcharge.
    */
   readonly surcharge?: number;
-  /** Added to the failure when the steps are spent, such as the setting that raises them. */
+  /**
+   * A hint that is appended to the failure message when the steps run out, such as the name of the setting that raises the limit.
+   */
   readonly hint?: string | undefined;
   /** Called after each evaluation with the steps that it has taken, except those whose work a cache has saved. */
   readonly onSpent?: ((steps: number) => void) | undefined;
@@ -31,17 +33,20 @@ export interface Budget {
 }
 
 class Meter {
-  /** Of the values that were built and may still be reachable. */
+  /** The estimated memory of the values that were built and may still be reachable. */
   heldBytes = 0;
   /** The part of `heldBytes` that `release` leaves alone. */
   retainedBytes = 0;
-  /** Of parsed variables, which stay cached until the evaluation ends. */
+  /** The estimated memory of the parsed variables, which stay cached until the evaluation ends. */
   cachedBytes = 0;
   /** Steps that were charged for results from a cache, and have taken no time. */
   savedSteps = 0;
   cleanups: (() => void)[] | undefined;
   failure: string | undefined;
-  /** Progress is reported when fewer steps are left. It is never negative, so one comparison also notices a spent budget. */
+  /**
+   * Progress is reported when fewer than this many steps are left. The threshold is never negative, so the same comparison also
+   * detects a spent budget.
+   */
   reportBelowSteps: number;
 
   constructor(readonly budget: Budget) {
@@ -49,7 +54,10 @@ class Meter {
   }
 }
 
-/** The marks are fixed, so that many short evaluations with one budget reach them too. */
+/**
+ * Returns the next threshold for a progress report. Thresholds are fixed multiples, so that many short evaluations that share a
+ * budget also reach them.
+ */
 function nextReportOf({ steps }: Budget): number {
   return Math.max(Math.ceil(steps / STEPS_PER_PROGRESS_REPORT) - 1, 0) * STEPS_PER_PROGRESS_REPORT;
 }
@@ -97,7 +105,7 @@ function failureOf({ failure, budget: { hint } }: Meter): LimitExceeded {
   return new LimitExceeded(failure ?? `The evaluation takes more steps than its budget allows${suffix}`);
 }
 
-/** Uses up the budget for another reason than its steps. */
+/** Marks the budget as spent because a limit other than the step limit was exceeded, and returns the error to throw. */
 export function exhaust(failure: string): LimitExceeded {
   if (current !== undefined) {
     current.failure = failure;
@@ -126,7 +134,7 @@ export interface ParsingCost {
   readonly bytes: number;
 }
 
-/** Only the difference between two readings has a meaning. */
+/** Returns the meter's current counters. Only the difference between two readings is meaningful. */
 export function meterReading(): ParsingCost {
   return { steps: -(current?.budget.steps ?? 0), bytes: current?.cachedBytes ?? 0 };
 }
@@ -150,12 +158,15 @@ export function heldBytes(): number {
   return current === undefined ? 0 : current.heldBytes;
 }
 
-/** The values that were built since `heldBytes` returned `mark` have become garbage. */
+/** Releases the memory of the values that were built since `heldBytes` returned `mark`, because they have become garbage. */
 export function release(mark: number): void {
   if (current !== undefined) current.heldBytes = Math.max(mark, current.retainedBytes);
 }
 
-/** For a host function that keeps references to values, in `bytes` of its own: nothing built so far becomes garbage. */
+/**
+ * Keeps all values built so far from being released, and charges `bytes` more. A host function calls this when it keeps
+ * references to values.
+ */
 export function retainValues(bytes: number): void {
   hold(bytes);
   if (current !== undefined) current.retainedBytes = current.heldBytes;

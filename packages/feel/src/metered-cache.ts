@@ -1,13 +1,13 @@
 /**
- * Stands in front of a cache that all evaluations share. A budget pays for its own first use of an entry, whether or not the
- * shared cache has it, so the steps of an evaluation are the same on a warm server and on a cold one.
+ * Meters the use of a cache that all evaluations share. Each budget pays for its own first use of an entry, whether or not the
+ * shared cache has it, so an evaluation takes the same steps on a warm server and on a cold one.
  */
 import { currentBudget, spend, type Budget } from './meter.js';
 
 export class MeteredCache<Value> {
   readonly #byBudget = new WeakMap<Budget, { misses: number; readonly entries: Map<string, Value> }>();
 
-  /** @param freeMisses of each budget: the few entries that an ordinary model uses are nearly always in the shared cache */
+  /** @param freeMisses how many misses each budget gets free, since an ordinary model's few entries are nearly always cached */
   constructor(
     private readonly maxEntries: number,
     private readonly freeMisses = 0,

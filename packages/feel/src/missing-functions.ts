@@ -5,8 +5,8 @@ import { acceptsArguments } from './compiler/invocation.js';
 import { callsInText, type TextKind } from './function-calls.js';
 
 /**
- * Names each missing function once, as in `the FEEL function 'shuffle'`. A text that cannot be parsed has none.
- * @param text without a leading `=`
+ * Describes each missing function once, as in `the FEEL function 'shuffle'`. Returns an empty list on a syntax error.
+ * @param text the expression without a leading `=`
  * @param isDefined whether the context of the expression may define a function of this name
  */
 export function missingFunctions(

@@ -2,7 +2,7 @@
 import type { EvaluationEnvironment } from './evaluation.js';
 import type { FeelFunctionDefinition } from './values/value.js';
 
-/** Functions by name; a Map is one. */
+/** A table of functions by name. A `Map` satisfies this type. */
 export type FunctionTable = Pick<ReadonlyMap<string, readonly FeelFunctionDefinition[]>, 'get'>;
 
 export interface FeelRuntime extends EvaluationEnvironment {

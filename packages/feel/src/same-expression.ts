@@ -4,7 +4,7 @@ import { readExpression } from './parser/grammar.js';
 import { resultType } from './values/result-type.js';
 import { quotedText } from './values/text.js';
 
-/** A text that cannot be parsed is the same only as itself. */
+/** Returns whether two texts are the same expression. A text that cannot be parsed equals only an identical text. */
 export function isSameExpression(a: string, b: string): boolean {
   if (a === b) return true;
   const tree = canonicalTree(a);

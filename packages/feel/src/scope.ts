@@ -1,6 +1,6 @@
 /**
- * What a name means at a place in an expression: a chain of scopes, innermost first, that ends at the caller's
- * lookup. Names are resolved on use, so variables are never copied and never change how a text is parsed.
+ * Resolves names in an expression through a chain of scopes, innermost first, that ends at the caller's lookup. Names are
+ * resolved on use, so variables are never copied and never change how a text is parsed.
  */
 import { STEPS } from './costs.js';
 import type { EvaluationState } from './evaluation.js';
@@ -16,7 +16,7 @@ import {
 /** A variable of the caller by its name; undefined if there is none. */
 export type Lookup = (name: string) => FeelValue | undefined;
 
-/** Asks for each name once, because the caller may parse a variable each time that it is asked. */
+/** Memoizes a lookup, because the caller may parse a variable again on every call. */
 export function cachedLookup(lookup: Lookup): Lookup {
   const known = new Map<string, FeelValue | undefined>();
   return (name) => {
@@ -30,7 +30,8 @@ export function cachedLookup(lookup: Lookup): Lookup {
 export const INPUT_VARIABLE = 'cellInput';
 
 export abstract class Scope {
-  // Only declared: V8 defines the fields of a class with many subclasses several times more slowly than it assigns them.
+  // These fields use `declare`, because in a class with many subclasses V8 defines fields several times more slowly than it
+  // assigns them.
   declare readonly state: EvaluationState;
   declare protected readonly parent: Scope | undefined;
 
@@ -57,7 +58,7 @@ export abstract class Scope {
     return value;
   }
 
-  /** Whether a variable is the caller's and nothing in the expression hides it. */
+  /** Returns whether the name refers to a variable of the caller that the expression does not shadow. */
   isCallers(name: string): boolean {
     return this.parent === undefined || (this.own(name) === undefined && this.parent.isCallers(name));
   }
@@ -68,7 +69,7 @@ export abstract class Scope {
     return this.parent?.enclosingTest;
   }
 
-  /** The innermost function of this name that fits. */
+  /** Returns the innermost function with this name for which `fits` is true. */
   findFunction(
     name: string,
     fits: (candidate: FeelFunctionDefinition) => boolean,
@@ -102,7 +103,8 @@ export class RootScope extends Scope {
   protected override own(name: string): FeelValue | undefined {
     if (this.#known?.has(name) === true) return this.#known.get(name);
     const value = this.lookup(name);
-    // The caller may parse a variable each time. Most expressions read a few scalars once, which is not worth a map.
+    // The value is cached because the caller may parse it on every read. The first few scalar reads are not worth allocating a
+    // map.
     if (typeof value === 'object' || ++this.#reads > UNCACHED_READS)
       (this.#known ??= new Map()).set(name, value);
     return value;
@@ -113,7 +115,7 @@ export class RootScope extends Scope {
   }
 }
 
-/** One variable: of a loop, or the input of unary tests. */
+/** A scope that binds one variable: a loop variable, or the input of unary tests. */
 export class VariableScope extends Scope {
   constructor(
     parent: Scope,
@@ -128,7 +130,9 @@ export class VariableScope extends Scope {
   }
 }
 
-/** An expression in the place of a unary test. Its result means something else if it has read the input with `?`. */
+/**
+ * The scope of an expression that is used as a unary test. It records whether `?` was read, which changes how the result is used.
+ */
 export class TestScope extends Scope {
   hasReadInput = false;
 
@@ -153,7 +157,7 @@ export class TestScope extends Scope {
   }
 }
 
-/** Several variables: the parameters of a function or of a loop. The first of a name counts. */
+/** A scope that binds the parameters of a function or the variables of a loop. If a name is repeated, the first binding wins. */
 export class VariablesScope extends Scope {
   constructor(
     parent: Scope,
@@ -170,17 +174,19 @@ export class VariablesScope extends Scope {
   }
 }
 
-/** The entries of a context literal that are already there; functions are callable but no variables. */
+/**
+ * The scope of the entries that a context literal has evaluated so far. Its functions can be called, but not read as variables.
+ */
 export class EntryScope extends Scope {
   readonly values = new Map<string, FeelValue>();
-  /** Made when the first function is defined. */
+  /** The functions defined in this context. The map is created when the first function is defined. */
   functions: Map<string, FeelFunction[]> | undefined;
 
   constructor(parent: Scope) {
     super(parent.state, parent);
   }
 
-  /** Adds a function; one with as many parameters replaces the one before. */
+  /** Adds a function. It replaces an earlier function with the same name and number of parameters. */
   define(name: string, definition: FeelFunction): void {
     const functions = (this.functions ??= new Map<string, FeelFunction[]>());
     const others = functions.get(name) ?? [];
@@ -198,7 +204,7 @@ export class EntryScope extends Scope {
   }
 }
 
-/** The item of a filter: its entries if it is a context, and `item`, which an entry of that name hides. */
+/** The scope of one item in a filter. It binds `item` and, if the item is a context, its entries. An entry named `item` wins. */
 export class ItemScope extends Scope {
   constructor(
     parent: Scope,
@@ -220,7 +226,7 @@ export class ItemScope extends Scope {
   }
 }
 
-/** `partial` inside `for`: the results so far, as they are when the name is used. */
+/** The scope that binds `partial` inside `for` to the results computed so far. */
 export class PartialScope extends Scope {
   constructor(
     parent: Scope,

@@ -5,22 +5,23 @@ import { freeNamesOf } from './compiler/free-names.js';
 import { readExpression } from './parser/grammar.js';
 
 /**
- * - `passed`: it reaches the result unchanged, as a whole, joined by `+`, in a context or in a branch of `if`.
- * - `list` and `branch context`: it stands in a list, or in a context in a branch of `if`.
- * - `computed`: a function or an operator gets it.
- * - `literal`: it is text in a string literal, and no reference.
+ * How an expression uses a secret reference:
+ * - `passed`: the secret reaches the result unchanged: whole, joined by `+`, in a context or in a branch of `if`.
+ * - `list` and `branch context`: the secret is in a list, or in a context in a branch of `if`.
+ * - `computed`: the secret is passed to a function or an operator.
+ * - `literal`: the name appears inside a string literal, so it is not a reference.
  */
 export type SecretUseKind = 'passed' | 'list' | 'branch context' | 'computed' | 'literal';
 
 export interface SecretUse {
-  /** Empty if `camunda.secrets` is not followed by a name. */
+  /** The secret's name. It is empty if `camunda.secrets` is not followed by a name. */
   readonly name: string;
   readonly kind: SecretUseKind;
 }
 
 /**
- * In the order of the text. A text that cannot be parsed has none.
- * @param expression without a leading `=`
+ * Returns the uses of secrets in the order of the text, or an empty list if the text cannot be parsed.
+ * @param expression the text without a leading `=`
  */
 export function secretUsesOf(expression: string): readonly SecretUse[] {
   if (!expression.includes(CAMUNDA_VARIABLE) || !expression.includes('secrets')) return [];
@@ -37,7 +38,9 @@ export function secretNamesOf(expression: string): readonly string[] {
   return [...new Set(references.map(({ name }) => name))];
 }
 
-/** The outermost place that does not pass a reference on decides its kind. */
+/**
+ * Yields the uses of secrets in a node. The outermost construct that does not pass the secret through decides the kind of use.
+ */
 function* usesIn(node: Node, kind: SecretUseKind, isInBranch: boolean): Generator<SecretUse> {
   const within = (inner: SecretUseKind): SecretUseKind => (kind === 'passed' ? inner : kind);
   if (node.kind === 'literal') {
@@ -66,10 +69,10 @@ function kindInside(node: Node, isInBranch: boolean): SecretUseKind {
   return isConcatenation ? 'passed' : 'computed';
 }
 
-/** The parts of the tree that have a `kind`, and are no nodes. */
+/** The `kind` values of the parts of the syntax tree that are not nodes. */
 const WRAPPERS: ReadonlySet<unknown> = new Set(['path', 'filter', 'values', 'count', 'positional', 'named']);
 
-/** The nearest nodes in parts of a node. */
+/** Yields the outermost nodes that the given parts of a node contain. */
 function* nodesIn(parts: readonly unknown[]): Generator<Node> {
   for (const part of parts) {
     if (typeof part !== 'object' || part === null) continue;

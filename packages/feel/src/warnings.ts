@@ -1,4 +1,4 @@
-/** Warnings: problems that give null instead of failing the evaluation. Types and texts are the reference's. */
+/** Warnings are problems that yield null instead of failing the evaluation. Their types and messages are the same as in Zeebe. */
 import { MAX_WARNINGS, MAX_WARNINGS_LENGTH } from './limits.js';
 
 export type WarningType =

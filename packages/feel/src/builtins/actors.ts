@@ -1,6 +1,6 @@
 /**
- * `started by` and `completed by` name the people who have acted in a process instance (spec 31 §11). Only an engine knows them,
- * so it supplies its own definitions as functions of the host. Everywhere else a call gives null and says why.
+ * `started by` and `completed by` name the people who have acted in a process instance (spec 31 §11). Only the engine knows these
+ * people, so it supplies its own definitions as host functions. Everywhere else a call returns null with a warning.
  */
 import { FeelError } from '../values/error.js';
 import { builtin, type Builtin } from './builtin.js';

@@ -5,7 +5,7 @@ import { spend } from '../meter.js';
 import { FeelError } from '../values/error.js';
 import { builtin, type Builtin } from './builtin.js';
 
-// Node.js and browsers both have these, but the types of ECMAScript alone do not.
+// Node.js and browsers both have `TextEncoder` and `TextDecoder`, but the ECMAScript type library does not declare them.
 declare const TextEncoder: new () => { encode(text: string): Uint8Array };
 declare const TextDecoder: new (
   encoding: 'utf-8',
@@ -35,7 +35,7 @@ function encode(text: string): string {
   return btoa(binary);
 }
 
-/** The padding is optional. Bytes that are no UTF-8 become U+FFFD. */
+/** Decodes Base64, with or without padding. Bytes that are not valid UTF-8 become U+FFFD. */
 function decode(text: string): string | FeelError {
   const padding = text.endsWith('==') ? 2 : Number(text.endsWith('='));
   const digits = text.slice(0, text.length - padding);

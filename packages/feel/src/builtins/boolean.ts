@@ -26,7 +26,7 @@ function asserted(value: FeelValue, state: EvaluationState): FeelValue {
   return value instanceof FeelError ? failAssertion(value.message, state) : value;
 }
 
-/** Nothing can undo a failed assertion: the state keeps it, whatever becomes of the value. */
+/** Records a failed assertion in the evaluation state, so that the expression fails even if the returned error is discarded. */
 function failAssertion(message: string, state: EvaluationState): FeelValue {
   state.warn('ASSERT_FAILURE', message);
   state.failAssertion(message);

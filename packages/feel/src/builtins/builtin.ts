@@ -13,8 +13,8 @@ export interface Builtin extends FeelFunctionDefinition {
 type Arguments = readonly FeelValue[];
 
 /**
- * A built-in. `invoke` gets one argument per parameter and returns undefined when they are of the wrong types,
- * which becomes the usual failure.
+ * Defines a built-in function. `invoke` gets one argument per parameter. It returns undefined if their types are wrong, which
+ * produces the usual "Illegal arguments" error.
  */
 export function builtin(
   name: string,
@@ -49,7 +49,10 @@ export function variadic(
   return { ...builtin(name, parameters, invoke), varArgs: true };
 }
 
-/** A failure among the arguments is passed on, else all arguments are named. */
+/**
+ * Returns the error for wrong arguments. If an argument is itself an error, its message is used; otherwise all arguments are
+ * listed.
+ */
 export function illegalArguments(args: Arguments): FeelError {
   const failure = args.find((argument) => argument instanceof FeelError);
   if (failure !== undefined) return new FeelError(failure.message);

@@ -1,6 +1,6 @@
 /**
- * `caught error` gives the BPMN error that an error event has caught (spec 11 §11.11.4). Only an engine knows that error, so the
- * engine supplies its own definition as a function of the host. Everywhere else a call gives null and says why.
+ * `caught error` returns the BPMN error that an error event has caught (spec 11 §11.11.4). Only the engine knows that error, so
+ * it supplies its own definition as a host function. Everywhere else a call returns null with a warning.
  */
 import { FeelError } from '../values/error.js';
 import { builtin, type Builtin } from './builtin.js';

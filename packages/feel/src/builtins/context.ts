@@ -76,7 +76,7 @@ function withEntry(context: FeelContext, key: string, value: FeelValue): FeelCon
   return mergedContext([context, contextOf([[key, value]])]);
 }
 
-/** Creates the contexts on the way. */
+/** Returns a copy of the context with the value set at a path of keys. Missing intermediate contexts are created. */
 function putPath(
   context: FeelContext,
   key: string,

@@ -1,4 +1,4 @@
-/** Conversions to strings and numbers. Those to temporals are in temporal.ts. */
+/** Conversions to strings and numbers. Conversions to dates, times and durations are in temporal.ts. */
 import { parseNumber, type FeelNumber } from '../numbers/number.js';
 import { FeelError } from '../values/error.js';
 import { feelString } from '../values/text.js';
@@ -18,7 +18,8 @@ export const CONVERSION_FUNCTIONS: readonly Builtin[] = [
     const isUsable =
       (grouping === null || isGrouping(grouping)) && (point === null || isPoint(point)) && grouping !== point;
     if (isUsable) return separated(text, grouping, point);
-    // With one of them null the other is checked as a type, with both given as a pair.
+    // If one separator is null, an invalid other one counts as a type error. If both are given, the error describes the valid
+    // pairs.
     if (grouping === null || point === null) return undefined;
     return new FeelError(
       "illegal arguments for grouping or decimal. Must be one of ' ' (grouping only), ',' or '.'",
@@ -43,10 +44,10 @@ function separated(text: string, grouping: string | null, point: string | null):
   return numberOf(point === null ? ungrouped : ungrouped.replaceAll(point, '.'));
 }
 
-/** The digits of all scripts count, but for those that take two UTF-16 units. */
+/** Matches a non-ASCII decimal digit. Digits of all scripts are accepted, except digits that take two UTF-16 units. */
 const FOREIGN_DIGIT = /(?![0-9\u{10000}-\u{10ffff}])\p{Nd}/gu;
 
-/** Digits stand in tens, from zero to nine. */
+/** Converts a digit of any script to ASCII. Unicode encodes each script's digits consecutively, from zero to nine. */
 function digitText(digit: string): string {
   let value = 0;
   while (/\p{Nd}/u.test(String.fromCharCode(digit.charCodeAt(0) - value - 1))) value++;

@@ -41,7 +41,7 @@ function write(value: FeelValue, state: EvaluationState, depth: number): string 
   return `{${entries}}`;
 }
 
-/** The reference writes the digits of `\u001F` in upper case. */
+/** Returns the JSON text of a string. As in Zeebe, the hex digits of escapes such as `\u001F` are in upper case. */
 function quoted(text: string, state: EvaluationState): string {
   const json = JSON.stringify(text);
   state.spend(STEPS.convertedValue + json.length - text.length + text.length * STEPS.scannedCharacter);
@@ -54,7 +54,7 @@ function quoted(text: string, state: EvaluationState): string {
 function read(text: string, state: EvaluationState): FeelValue {
   const json = firstValueOf(text);
   try {
-    // The reader of variables trusts its text.
+    // `readJson` assumes well-formed JSON, so `JSON.parse` validates the text first.
     const mark = heldBytes();
     hold(json.length * BYTES.string);
     JSON.parse(json);
@@ -84,7 +84,7 @@ function firstValueOf(text: string): string {
   return text;
 }
 
-/** Reads the objects at once, so that a number that is out of range is found here and not where it is used. */
+/** Parses all nested objects eagerly, so that an out-of-range number is detected here and not where it is used. */
 function readWhole(value: FeelValue, state: EvaluationState): FeelValue {
   state.spend(1);
   if (isList(value)) return value.map((item) => readWhole(item, state));

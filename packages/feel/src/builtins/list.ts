@@ -98,7 +98,7 @@ function checkSize(size: number): void {
   if (size > MAX_LIST_SIZE) throw new LimitExceeded(`A list would have more than ${MAX_LIST_SIZE} items`);
 }
 
-/** The items of the lists in a row; anything that is no list is an item. */
+/** Concatenates the lists. An argument that is not a list is added as one item. */
 function joined(lists: FeelList, state: EvaluationState): FeelList {
   const result: FeelValue[] = [];
   for (const part of lists) {
@@ -110,7 +110,7 @@ function joined(lists: FeelList, state: EvaluationState): FeelList {
   return result;
 }
 
-/** `min` (direction -1) and `max` (1). Items without an order are named in the failure. */
+/** Defines `min` (direction -1) or `max` (direction 1). If the items cannot be compared, the error lists them. */
 function extreme(name: string, direction: -1 | 1): Builtin {
   return variadic(name, ['list'], ([list], state) => {
     if (!isList(list)) return undefined;
@@ -134,7 +134,9 @@ function failOnLists(first: FeelValue, others: FeelList): never {
   throw new UnexpectedFailure('java.lang.IllegalArgumentException', detail);
 }
 
-/** `all` (decisive false) and `any` (decisive true), three-valued. */
+/**
+ * Defines `all` or `any` in three-valued logic. `decisive` is the value that decides the result: false for `all`, true for `any`.
+ */
 function logical(name: string, decisive: boolean): Builtin {
   return variadic(name, ['list'], ([list], state) => {
     if (!isList(list)) return undefined;
@@ -161,7 +163,7 @@ function partition(list: FeelList, size: FeelNumber, state: EvaluationState): Fe
   return parts;
 }
 
-/** What is outside of the list is left out. */
+/** Returns `length` items from the position `start`. Positions outside the list are ignored. */
 function sublist(list: FeelList, start: FeelNumber, length = Infinity): FeelValue {
   if (isZero(start)) return zeroPosition('start position');
   const position = toPosition(start);
@@ -170,14 +172,14 @@ function sublist(list: FeelList, start: FeelNumber, length = Infinity): FeelValu
   return list.slice(Math.max(from, 0), Math.max(from + length, 0));
 }
 
-/** The index before which a position is; beyond the ends of the list it is that end. */
+/** Converts a FEEL position to an array index, clamped to the bounds of the list. */
 function indexOfPosition(list: FeelList, position: FeelNumber): number {
   const number = toPosition(position);
   const index = number > 0 ? number - 1 : list.length + number;
   return Math.min(Math.max(index, 0), list.length);
 }
 
-/** The parts before and behind a position; position 0 is before the list and behind it at once. */
+/** Returns the parts of the list before and after a position. For position 0, both parts are the whole list. */
 function withoutPosition(list: FeelList, position: number): FeelList {
   if (position === 0) return [list, list];
   const index = position > 0 ? position - 1 : list.length + position;
@@ -238,8 +240,8 @@ function flatten(list: FeelList, state: EvaluationState): FeelList {
 }
 
 /**
- * A stable merge sort that asks whether one item precedes another, and if not, whether it is the other way
- * round: what `precedes` is asked shows where it is audited.
+ * Sorts stably. For each pair it calls `precedes(a, b)` and, if that is false, `precedes(b, a)`. The order of these calls matters
+ * because they can appear in a DMN audit.
  */
 function sort(list: FeelList, precedes: FeelFunction, state: EvaluationState): FeelValue {
   spend(list.length);
@@ -260,7 +262,7 @@ function sort(list: FeelList, precedes: FeelFunction, state: EvaluationState): F
   return failure ?? sorted;
 }
 
-/** Null items are skipped; a null delimiter is no delimiter. */
+/** Joins the strings of a list. Null items are skipped, and a null delimiter counts as an empty string. */
 function join(
   list: FeelValue | undefined,
   delimiter: FeelValue | undefined,

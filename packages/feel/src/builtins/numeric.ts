@@ -64,7 +64,7 @@ function roundToScale(name: string, scaleParameter: string, mode: RoundingMode):
   );
 }
 
-/** Beyond this many digits more or less the reference gives up on the integer behind a number. */
+/** Rounding fails, as it does in Zeebe, if it would change a number's scale by more than this many digits. */
 const MAX_SCALE_CHANGE = 500_000_000;
 
 function round(value: FeelNumber, scale: FeelNumber, mode: RoundingMode): FeelValue {
@@ -87,7 +87,7 @@ function absolute(value: FeelValue): FeelValue | undefined {
   return isDuration ? value.abs() : undefined;
 }
 
-/** Has the sign of the divisor. */
+/** Returns the remainder of a division, with the sign of the divisor. */
 function modulo(dividend: FeelNumber, divisor: FeelNumber): FeelNumber {
   if (isZero(divisor)) throw new UnexpectedFailure('java.lang.ArithmeticException', 'Division by zero');
   return remainder(add(remainder(dividend, divisor), divisor), divisor);

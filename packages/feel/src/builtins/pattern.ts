@@ -42,7 +42,7 @@ export const PATTERN_FUNCTIONS: readonly Builtin[] = [
 
 type Texts = readonly [first: string, pattern: string, third: string, fourth: string];
 
-/** All arguments must be strings. */
+/** Defines a built-in function that uses a regular expression. All of its arguments must be strings. */
 function patternFunction(
   name: string,
   parameters: readonly string[],

@@ -1,9 +1,9 @@
-/** The steps of each built-in, besides those of its result and of the comparisons, decimals and lists that it works with. */
+/** The fixed cost of each built-in function, in steps. Its result, comparisons, decimals and lists are charged separately. */
 import { STEPS } from '../costs.js';
 
 export interface Price {
   readonly call: number;
-  /** For each character of the arguments that are strings. */
+  /** The steps charged for each character of the string arguments. */
   readonly character: number;
   /** Whether the result is an argument or a part of one, and so takes no new memory. */
   readonly returnsArgument?: boolean;

@@ -1,4 +1,4 @@
-/** How points and ranges lie to each other (DMN 1.3, table 78). Points are numbers and temporals of one kind. */
+/** The functions that compare points and ranges (DMN 1.3, table 78). Points are numbers, or temporal values of the same kind. */
 import { UnexpectedFailure } from '../failures.js';
 import { temporalsEqual } from '../temporal/temporal-comparison.js';
 import { isTemporal } from '../temporal/temporal.js';
@@ -9,13 +9,13 @@ import { builtin, type Builtin } from './builtin.js';
 
 type Point = FeelValue;
 
-/** The shapes of arguments that a function knows; the others fail the expression. */
+/** The implementations of a range function for each combination of arguments. An unsupported combination fails the expression. */
 interface Relation {
   readonly points?: (left: Point, right: Point) => boolean;
   readonly pointAndRange?: (point: Point, range: FeelRange) => boolean;
   readonly rangeAndPoint?: (range: FeelRange, point: Point) => boolean;
   readonly ranges?: (left: FeelRange, right: FeelRange) => boolean;
-  /** The result for a point and a range when there is no function for them. */
+  /** The constant result for a point and a range, used if the relation has no function for that combination. */
   readonly mixed?: boolean;
 }
 
@@ -121,7 +121,7 @@ export const RANGE_FUNCTIONS: readonly Builtin[] = [
   ...relation('overlaps before', OVERLAPS_BEFORE),
   ...relation('overlaps after', inverse(OVERLAPS_BEFORE)),
   ...relation('finishes', FINISHES),
-  // The reference declares these two parameters the wrong way round.
+  // Zeebe declares these two parameters in the wrong order.
   ...relation('finished by', inverse(FINISHES), ['point', 'range']),
   ...relation('includes', inverse(DURING)),
   ...relation('during', DURING),

@@ -26,7 +26,7 @@ export const STATISTIC_FUNCTIONS: readonly Builtin[] = [
   statistic('mode', [], mode),
 ];
 
-/** The first item that is no number is named in the failure. */
+/** Defines a function of a list of numbers. Its error names the first item that is not a number. */
 function statistic(
   name: string,
   ofNothing: FeelValue,
@@ -65,7 +65,7 @@ function median(numbers: readonly FeelNumber[]): FeelValue {
   return divide(add(lower, upper), 2);
 }
 
-/** Of a sample: divided by the number of values less one. */
+/** Returns the sample standard deviation, which divides by n - 1. */
 function stddev(numbers: readonly FeelNumber[]): FeelNumber {
   if (numbers.length === 1)
     throw new UnexpectedFailure('java.lang.ArithmeticException', 'Division undefined');

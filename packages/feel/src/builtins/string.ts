@@ -1,4 +1,4 @@
-/** String functions. Positions count UTF-16 units from 1; what needs regular expressions is in pattern.ts. */
+/** String functions. Positions count UTF-16 units from 1. The functions that use regular expressions are in pattern.ts. */
 import { STEPS } from '../costs.js';
 import { LimitExceeded, UnexpectedFailure } from '../failures.js';
 import { MAX_STRING_LENGTH } from '../limits.js';
@@ -8,7 +8,7 @@ import { isNumber } from '../values/value.js';
 import { builtin, type Builtin } from './builtin.js';
 import { uuidVersion7 } from './uuid.js';
 
-/** Anything but Java's white space, to which the no-break spaces do not belong. */
+/** Matches any character that Java does not count as white space. No-break spaces are not white space in Java. */
 const NOT_BLANK = /[^\t-\r\u001c-\u0020\u1680\u2000-\u2006\u2008-\u200a\u2028\u2029\u205f\u3000]/;
 
 const SPACE = 0x20;
@@ -82,7 +82,7 @@ function bounded(result: string | number): string | number {
   throw new LimitExceeded(`A text would be longer than ${MAX_STRING_LENGTH} characters`);
 }
 
-/** From a position that counts from the end if it is negative; a start outside of the text fails the expression. */
+/** Returns a substring. A negative `start` counts from the end, and a start outside the text fails the expression. */
 function substring(text: string, start: FeelNumber, length?: FeelNumber): string {
   const position = toPosition(start);
   const from = position > 0 ? position - 1 : text.length + position;

@@ -109,7 +109,7 @@ function timeOfNumbers(
   offset?: DaysTimeDuration | null,
 ): FeelValue {
   const fraction = subtract(second, withScale(second, 0, 'DOWN'));
-  // With a null offset fractions of a second are cut.
+  // If the offset is null, fractions of a second are dropped.
   const nanos = offset === null ? 0 : Number(toDecimal(fraction).withScale(NANOS_DIGITS, 'DOWN').unscaled);
   const time = timeOf(wholePart(hour), wholePart(minute), wholePart(second), nanos, offset ?? undefined);
   if (time !== undefined) return time;

@@ -1,4 +1,4 @@
-/** A value with paths and filters behind it. */
+/** Compiles a chain: a value followed by paths (`.name`) and filters (`[…]`). */
 import type { ChainNode, ChainStep, Node } from '../ast.js';
 import { STEPS } from '../costs.js';
 import type { EvaluationState } from '../evaluation.js';
@@ -36,7 +36,10 @@ function applySteps(base: FeelValue, steps: readonly Step[], scope: Scope, from:
   return value;
 }
 
-/** A name with paths directly behind it: if there is no such variable, only this is reported. */
+/**
+ * Compiles a chain that begins with a variable, such as `a.b.c`. If the variable is missing, the paths that directly follow it
+ * add no further warnings.
+ */
 function compileQualifiedName(name: string, nodes: readonly ChainStep[], steps: readonly Step[]): Evaluator {
   const firstFilter = nodes.findIndex((step) => step.kind === 'filter');
   const pathLength = firstFilter < 0 ? nodes.length : firstFilter;
@@ -50,7 +53,8 @@ function compileQualifiedName(name: string, nodes: readonly ChainStep[], steps: 
   return (scope) => {
     const mark = heldBytes();
     const variable = readVariable(name, scope);
-    // Reading `partial` copies a list. The result of a filter or a path does not refer to that copy.
+    // Reading `partial` copies a list. That memory can be released, because the result of a filter or path does not refer to the
+    // copy.
     release(mark);
     return variable === undefined
       ? applySteps(null, steps, scope, pathLength)
@@ -65,7 +69,7 @@ export function compileFilter(filter: Node, compile: Compile): Step {
   };
 }
 
-/** The result of a construct that needs a list and has found something else. */
+/** Reports that a list was expected but another value was found, and returns null. */
 export function expectedList(found: FeelValue, state: EvaluationState): null {
   state.warn('INVALID_TYPE', `Expected list but found '${textOf(found)}'`);
   return null;
@@ -82,7 +86,7 @@ function compileSelection(filter: Node, compile: Compile): Selection {
   const evaluate = compile(filter);
   const perItem: Selection = (list, scope) => filterItems(list, scope, evaluate);
   if (readsItemsOnly(filter)) return perItem;
-  // May also be an index: evaluated once outside of the items, where its warnings count.
+  // The filter may be an index, so it is first evaluated once without an item. The warnings of that evaluation are kept.
   return (list, scope) => {
     scope.state.spend(1);
     const index = evaluate(scope);
@@ -95,13 +99,13 @@ function readsItemsOnly(filter: Node): boolean {
   return filter.kind === 'call' || filter.kind === 'method call';
 }
 
-/** 1-based, from the end if negative; fractions are rounded down. */
+/** Returns the item at a 1-based index. A negative index counts from the end, and fractions are rounded down. */
 function itemAt(list: FeelList, index: FeelNumber): FeelValue {
   const position = Math.floor(toDouble(index));
   return list.at(position > 0 ? position - 1 : position === 0 ? list.length : position) ?? null;
 }
 
-/** The first item decides whether the filter is a condition or an index. */
+/** Filters a list. If the filter yields a number for the first item, that number is used as an index instead. */
 function filterItems(list: FeelList, scope: Scope, evaluate: Evaluator): FeelValue {
   scope.state.spend(list.length);
   const kept: FeelValue[] = [];

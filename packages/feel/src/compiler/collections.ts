@@ -1,4 +1,4 @@
-/** Lists and contexts. A failure in an item or entry fails the whole. */
+/** Compiles list and context literals. If an item or entry fails, the whole literal fails. */
 import type { ContextNode, ListNode } from '../ast.js';
 import { chargeList } from '../meter.js';
 import { EntryScope } from '../scope.js';
@@ -21,7 +21,10 @@ export function compileList(node: ListNode, compile: Compile): Evaluator {
   };
 }
 
-/** Each entry sees the ones before it. A function becomes callable but is no entry. */
+/**
+ * Compiles a context literal. Each entry can read the earlier entries. A function becomes callable, but is not stored as an
+ * entry.
+ */
 export function compileContext(node: ContextNode, compile: Compile): Evaluator {
   const entries = node.entries.map(({ key, value }) => ({ key, evaluate: compile(value) }));
   return (outer) => {

@@ -21,7 +21,10 @@ export function compileNode(node: Node): Evaluator {
   return chargedNode(compileKind(node, compileNode));
 }
 
-/** FEEL has no side effects, so all that a node has built is garbage if its value cannot refer to other values. */
+/**
+ * Wraps an evaluator so that it charges its steps. If the result cannot refer to other values, the memory that the node allocated
+ * is released: FEEL has no side effects, so that memory is garbage.
+ */
 export function chargedNode(evaluate: Evaluator): Evaluator {
   return (scope) => {
     spend(STEPS.node);

@@ -5,5 +5,5 @@ import type { FeelValue } from '../values/value.js';
 
 export type Evaluator = (scope: Scope) => FeelValue;
 
-/** Compiles any node; handed to the files of this folder so that they need not import each other. */
+/** Compiles any node. The files of this folder receive it as an argument, so that they need not import each other. */
 export type Compile = (node: Node) => Evaluator;

@@ -2,7 +2,7 @@
 import type { Arguments, CallNode, ChainNode, ContextNode, Node } from '../ast.js';
 
 interface Options {
-  /** Whether an iterator of a loop sees the variables of those before it, as it does in forms. */
+  /** Whether a loop's iterator can read the variables of the earlier iterators, as it can in forms. */
   readonly nestsIterators?: boolean;
   /** Called for each node. */
   readonly onNode?: (node: Node) => void;
@@ -11,7 +11,7 @@ interface Options {
 interface Free extends Options {
   readonly names: Set<string>;
   readonly calls: CallNode[];
-  /** Only collected on request, because compiling does not need them. */
+  /** The variable paths found so far. They are collected only on request, because compiling does not need them. */
   readonly paths: FreePath[] | undefined;
   openFilters: number;
 }
@@ -19,11 +19,14 @@ interface Free extends Options {
 export interface FreePath {
   /** A variable, and the fields that follow it up to the first filter: `a`, `b` for `a.b[1].c`. */
   readonly path: readonly string[];
-  /** In a filter, the first name may be a field of the item instead of a variable. */
+  /** Whether the path occurs in a filter, where its first name may be a field of the item instead of a variable. */
   readonly isInFilter: boolean;
 }
 
-/** In order of first appearance. Names that only a filter's item may define are included. */
+/**
+ * Returns the variable names that the nodes read, in order of first appearance. Names in a filter are included, although they may
+ * be fields of the item.
+ */
 export function freeNamesOf(nodes: readonly Node[], options: Options = {}): readonly string[] {
   return [...freeOf(nodes, options).names];
 }

@@ -1,4 +1,4 @@
-/** `function(a, b) …`: a closure over the scope in which it stands. */
+/** Compiles `function(a, b) …` to a closure over the scope in which it is defined. */
 import type { FunctionNode } from '../ast.js';
 import { BYTES, STEPS } from '../costs.js';
 import { hold, spend } from '../meter.js';
@@ -7,7 +7,7 @@ import { AssertionError, FeelError } from '../values/error.js';
 import { FeelFunction } from '../values/value.js';
 import type { Compile, Evaluator } from './evaluator.js';
 
-/** Why an expression with an external function is refused. */
+/** The error that rejects an expression that defines an external function. */
 export class ExternalFunctionDisabled extends Error {
   override readonly name = 'ExternalFunctionDisabled';
 
@@ -30,7 +30,7 @@ export function compileFunction(node: FunctionNode, compile: Compile): Evaluator
       parameters,
       invoke: (args) => {
         const result = body(new VariablesScope(scope, parameters, args));
-        // To the caller it is a failure of this function.
+        // The caller sees a failed assertion in the body as an ordinary failure of this function.
         return result instanceof AssertionError ? new FeelError(result.message) : result;
       },
     });

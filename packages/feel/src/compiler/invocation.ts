@@ -1,6 +1,6 @@
 /**
- * Invocations. The innermost function with this name and fitting parameters is chosen first, then the arguments
- * are evaluated: those of an unknown function are not.
+ * Compiles function calls. The innermost function with a matching name and parameters is resolved first, and only then are the
+ * arguments evaluated. The arguments of an unknown function are therefore never evaluated.
  */
 import type { Arguments, CallNode, MethodCallNode } from '../ast.js';
 import { findBuiltin } from '../builtins/registry.js';
@@ -25,7 +25,7 @@ import { compileRangeValue } from './range-value.js';
 
 interface CompiledArguments {
   readonly evaluate: (target: FeelFunctionDefinition, scope: Scope) => FeelValue[];
-  /** How a message about a missing function describes the arguments. */
+  /** The description of the arguments in the message about a missing function. */
   readonly description: string;
 }
 
@@ -131,7 +131,7 @@ function positional(evaluators: readonly Evaluator[]): CompiledArguments {
   };
 }
 
-/** A list as the only argument is taken as it is; all else becomes a list. */
+/** Collects the variadic arguments into one list. If the only argument is already a list, it is used as it is. */
 function collectVarArgs(values: FeelValue[], parameterCount: number): FeelValue[] {
   if (values.length === 1 && parameterCount === 1 && isList(values[0])) return values;
   return [...values.slice(0, parameterCount - 1), values.slice(parameterCount - 1)];

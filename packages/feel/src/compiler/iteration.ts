@@ -1,4 +1,7 @@
-/** `for`, `some` and `every`. All iterators are evaluated before the first round, outside of each other. */
+/**
+ * Compiles `for`, `some` and `every`. All iterators are evaluated before the first iteration, and cannot read each other's
+ * variables.
+ */
 import type { ForNode, IteratorNode, QuantifiedNode } from '../ast.js';
 import { BYTES, STEPS } from '../costs.js';
 import type { EvaluationState } from '../evaluation.js';
@@ -14,7 +17,7 @@ import { freeNamesOf } from './free-names.js';
 import type { Compile, Evaluator } from './evaluator.js';
 import { warnNoBoolean } from './logic.js';
 
-/** Undefined for a range whose bounds are no numbers, which has been reported. */
+/** Evaluates the values of an iterator. For a range with non-numeric bounds, it reports a warning and returns undefined. */
 type Source = (scope: Scope) => FeelValue | Count | undefined;
 
 interface Loop {
@@ -22,7 +25,7 @@ interface Loop {
   readonly source: Source;
 }
 
-/** Visits each combination of items until `visit` returns false. The result is false if an iterator has no list. */
+/** Visits each combination of items until `visit` returns false. Returns false if an iterator's value is not a list. */
 export type RunLoops = (loops: readonly Loop[], scope: Scope, visit: (round: Scope) => boolean) => boolean;
 
 export const runLoops: RunLoops = (loops, scope, visit) => {
@@ -127,7 +130,7 @@ class Count implements Iterable<FeelNumber> {
   }
 }
 
-/** Evaluates all iterators, then checks each. One that is no list makes the loop null, and all such are reported. */
+/** Evaluates all iterators. If any of them is not a list, this reports each such iterator and returns null. */
 function openSources(loops: readonly Loop[], scope: Scope): readonly Iterable<FeelValue>[] | null {
   spend(loops.length * STEPS.context);
   const sources: Iterable<FeelValue>[] = [];

@@ -1,6 +1,6 @@
 /**
- * Three-valued `and` and `or`. A decisive value on the left ends the chain; anything that is no boolean counts
- * as null, and only the first of a pair is reported.
+ * Compiles three-valued `and` and `or`, which short-circuit from the left. A non-boolean operand counts as null. If both operands
+ * of an operator are non-boolean, only the first is reported.
  */
 import type { LogicNode } from '../ast.js';
 import type { EvaluationState } from '../evaluation.js';
@@ -34,7 +34,7 @@ function booleanOrNull(value: FeelValue, state: EvaluationState): boolean | null
   return null;
 }
 
-/** Reports a value in the place of a condition. */
+/** Warns that a condition is not a boolean. */
 export function warnNoBoolean(found: FeelValue, state: EvaluationState): void {
   state.warn('INVALID_TYPE', `Expected boolean but found '${textOf(found)}'`);
 }

@@ -1,4 +1,4 @@
-/** A node as the reference shows its own syntax tree: in messages about invalid ranges. */
+/** Formats a node in the way that Zeebe prints its own syntax tree in messages about invalid ranges. */
 import type {
   Arguments,
   ArithmeticOperator,
@@ -11,7 +11,7 @@ import { isTemporal, type Temporal } from '../temporal/temporal.js';
 import { textOf } from '../values/text.js';
 import { isNumber, type FeelValue } from '../values/value.js';
 
-/** `ConstRange(ClosedConstRangeBoundary(ConstNumber(1)),…)` */
+/** Formats a range, as in `ConstRange(ClosedConstRangeBoundary(ConstNumber(1)),…)`. */
 export function rangeTreeText({ start, end }: RangeNode): string {
   return `ConstRange(${boundText(start)},${boundText(end)})`;
 }
@@ -80,7 +80,7 @@ function listText(items: readonly string[]): string {
   return items.length === 0 ? 'List()' : `List(${items.join(', ')})`;
 }
 
-/** A name with paths behind it is one reference. */
+/** Formats a chain. A variable followed by paths, such as `a.b.c`, is printed as a single `Ref`. */
 function chainText({ base, steps }: ChainNode): string {
   let names = base.kind === 'variable' ? [base.name] : undefined;
   let text = treeText(base);

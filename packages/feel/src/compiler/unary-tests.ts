@@ -11,7 +11,7 @@ import type { Compile, Evaluator } from './evaluator.js';
 import { warnNoBoolean } from './logic.js';
 import { readInput } from './variable.js';
 
-/** The tests as a whole; null where neither true nor false can be said. */
+/** Compiles a list of unary tests. The evaluator returns null if the outcome is neither true nor false. */
 export function compileUnaryTests(tests: UnaryTests, compile: Compile): Evaluator {
   if (tests.kind === 'any') return () => true;
   const anyOf = compileAnyOf(tests.tests, compile);
@@ -33,7 +33,10 @@ export function compileIn(node: InNode, compile: Compile): Evaluator {
   };
 }
 
-/** True if one test is; a test that is neither is reported once, and false ones cannot outweigh it. */
+/**
+ * Compiles alternative tests. The result is true if any test is true. Otherwise it is null if any test is not a boolean, which is
+ * reported once, or else false.
+ */
 function compileAnyOf(tests: readonly Node[], compile: Compile): Evaluator {
   const evaluators = tests.map(compile);
   const [only] = evaluators;
@@ -52,8 +55,9 @@ function compileAnyOf(tests: readonly Node[], compile: Compile): Evaluator {
 }
 
 /**
- * An expression as a test. If it reads `?`, it is the answer itself, and anything but a boolean is null. Otherwise true passes,
- * a list passes if it contains or equals the input, and else equality decides, where false never gives null.
+ * Compiles an expression that is used as a unary test. If it reads `?`, its value is the result, or null if that is not a
+ * boolean. Otherwise a computed true matches, a list matches if it contains or equals the input, and any other value is compared
+ * with the input. For a computed false or a list, a failed comparison gives false instead of null.
  */
 export function compileTest(node: TestNode, compile: Compile): Evaluator {
   const expression = compile(node.expression);
@@ -86,7 +90,7 @@ export function compileRangeTest(node: RangeNode, compile: Compile): Evaluator {
       { value: start(scope), closed: node.start.closed },
       { value: end(scope), closed: node.end.closed },
     );
-    // The input is read for each bound, and reported for each when there is none.
+    // The input is read once per bound, so that a missing input is reported twice.
     readInput(scope);
     return compareRange(readInput(scope), range, scope.state);
   };

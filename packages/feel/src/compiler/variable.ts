@@ -12,7 +12,7 @@ export function compileVariable({ name }: VariableNode): Evaluator {
   return (scope) => readVariable(name, scope) ?? null;
 }
 
-/** The value of a variable; undefined, and reported, if there is none. */
+/** Returns the value of a variable. If the variable does not exist, this reports a warning and returns undefined. */
 export function readVariable(name: string, scope: Scope): FeelValue | undefined {
   const value = scope.variable(name);
   if (value !== undefined && (isReadable(value) || isCallersFunction(name, value, scope))) return value;
@@ -38,12 +38,12 @@ export function readInput(scope: Scope): FeelValue {
   return null;
 }
 
-/** Functions that the caller gives as variables are values. */
+/** Returns whether the value is a function that the caller passed as a variable. Such a function can be read as a value. */
 function isCallersFunction(name: string, value: FeelValue, scope: Scope): boolean {
   return value instanceof FeelFunction && scope.isCallers(name);
 }
 
-/** Functions and failures are never variables, even as items of a loop or as parameters. */
+/** Returns false for functions and errors. They cannot be read as variables, even as loop items or parameters. */
 function isReadable(value: FeelValue): boolean {
   return !(value instanceof FeelError || value instanceof FeelFunction);
 }

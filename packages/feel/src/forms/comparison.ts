@@ -34,7 +34,7 @@ export function compileFormComparison(
   }
 }
 
-/** Null if one of the comparisons is null. */
+/** Compares the operand with each bound. The result is true if all comparisons are true, and null if any of them is null. */
 function allOf(operand: Evaluator, ...bounds: readonly Bound[]): Evaluator {
   return (scope) => {
     scope.state.spend(bounds.length);
@@ -65,7 +65,7 @@ function compare(operator: ComparisonOperator, left: FeelValue, right: FeelValue
   return result !== undefined && satisfies(operator, result);
 }
 
-/** Null for values of different kinds. */
+/** Compares two values for equality as forms do. Returns null for values of different kinds. */
 export function formEqual(left: FeelValue, right: FeelValue): boolean | null {
   const unwraps = left !== null && right !== null && isList(left) !== isList(right);
   const [first, second] = unwraps ? [asItem(left), asItem(right)] : [left, right];
@@ -77,7 +77,7 @@ export function formOrder(left: FeelValue, right: FeelValue): number | undefined
   return order(comparable(left, right), comparable(right, left));
 }
 
-/** Converts a value so that the order of processes compares it with the other one as forms do. */
+/** Converts `value` so that the standard FEEL ordering compares it with `other` in the way that forms do. */
 export function comparable(value: FeelValue, other: FeelValue): FeelValue {
   if (typeof value === 'string' && isNumber(other)) return parseNumber(numberText(value)) ?? value;
   const wide = widened(value, other);

@@ -15,14 +15,20 @@ import { findFormFunction } from './functions.js';
 import { readFormExpression, readFormUnaryTests } from './grammar.js';
 import { compileFormIn, compileFormTests } from './unary-tests.js';
 
-/** @param text the expression without a leading `=` */
+/**
+ * Compiles an expression in the FEEL dialect of forms.
+ * @param text the expression without a leading `=`
+ */
 export function compileFormExpression(text: string): CompileResult {
   return build(text, readFormExpression(text), (node: Node) => {
     return new FeelExpression(text, freeNamesOf([node], { nestsIterators: true }), compile(node));
   });
 }
 
-/** For "hide if" and "read-only", which form-js evaluates with the input null. The result is true or false. */
+/**
+ * Compiles a "hide if" or "read-only" condition, which form-js evaluates as unary tests of the input null. The result is true or
+ * false.
+ */
 export function compileFormUnaryTests(text: string): CompileResult<FeelUnaryTests> {
   return build(text, readFormUnaryTests(text), (tests: UnaryTests) => {
     const names = tests.kind === 'any' ? [] : freeNamesOf(tests.tests, { nestsIterators: true });

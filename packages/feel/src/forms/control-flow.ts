@@ -39,7 +39,7 @@ function countingThroughRange(iterator: IteratorNode): IteratorNode {
     : iterator;
 }
 
-/** An iterator sees those before it: `for order in orders, line in order.lines`. */
+/** Runs loops in which each iterator can read the earlier ones, as in `for order in orders, line in order.lines`. */
 const runNestedLoops: RunLoops = (loops, outer, visit) => {
   let hasLists = true;
   let goesOn = true;

@@ -22,15 +22,15 @@ export function asItem(value: FeelValue): FeelValue {
   return isList(value) && value.length === 1 ? (value[0] ?? null) : value;
 }
 
-/** The digits in a text field or a select. A blank field counts as 0. */
+/** Prepares the value of a text field or a select for parsing as a number. A blank field counts as 0. */
 export function numberText(text: string): string {
   spend(STEPS.decimal + text.length);
   return text.trim() || '0';
 }
 
 /**
- * Converts a temporal value to the kind of another one, if that kind says more. A local value takes the other's zone and
- * not the browser's, so that the page and the server get the same result.
+ * Converts a temporal value to the kind of `other`, if that kind carries more information. A local value takes the zone of
+ * `other` and not the browser's zone, so that the page and the server get the same result.
  */
 export function widened(value: FeelValue, other: FeelValue): FeelValue {
   if (!isTemporal(value) || !isTemporal(other)) return value;

@@ -44,7 +44,7 @@ function acceptingTime(invoke: Invoke): Invoke {
   };
 }
 
-/** A row with an empty field does not fail the sorting. */
+/** Wraps `sort` so that a row with an empty field does not make the sorting fail. */
 function toleratingNull(sort: Invoke): Invoke {
   return ([list = null, precedes = null], state) => {
     if (!(precedes instanceof FeelFunction)) return sort([list, precedes], state);
@@ -53,7 +53,7 @@ function toleratingNull(sort: Invoke): Invoke {
   };
 }
 
-/** Two points are compared as `<` and `>` compare them, so the texts of two date pickers have an order. */
+/** Wraps a range function so that it compares two points as `<` and `>` do in forms. This orders the values of date pickers. */
 function comparingPoints(direction: -1 | 1): (invoke: Invoke) => Invoke {
   return (invoke) => (args, state) => {
     const result = formOrder(args[0] ?? null, args[1] ?? null);
@@ -61,7 +61,10 @@ function comparingPoints(direction: -1 | 1): (invoke: Invoke) => Invoke {
   };
 }
 
-/** `includes([date(first)..date(last)], now())` */
+/**
+ * Wraps a range function so that its bounds and points are converted to a common kind, as needed for
+ * `includes([date(first)..date(last)], now())`.
+ */
 function aligningBounds(invoke: Invoke): Invoke {
   const aligned = (value: FeelValue, other: FeelValue): FeelValue => {
     const point = other instanceof FeelRange ? other.start.value : other;
@@ -80,7 +83,7 @@ function readingFields(number: Invoke): Invoke {
     number([typeof from === 'string' ? numberText(from) : from, ...separators], state);
 }
 
-/** In a replacement, a backslash is text, and so is a `$` that names no group: `replace(price, "USD", "$")`. */
+/** Wraps `replace` so that a backslash, or a `$` that names no group, is literal text, as in `replace(price, "USD", "$")`. */
 function replacingAsJavaScript(replace: Invoke): Invoke {
   return (args, state) => {
     const replacement = args[2];

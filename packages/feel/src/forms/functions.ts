@@ -10,7 +10,7 @@ import { asItem, asList } from './conversions.js';
 import { ADAPTERS, type Invoke } from './function-adapters.js';
 import { OWN_FUNCTIONS } from './own-functions.js';
 
-/** Processes have the misspelt parameter `scala` of their reference. */
+/** In processes, these functions keep Zeebe's misspelt parameter name `scala`. Forms spell it `scale`. */
 const RESPELT_FUNCTIONS = BUILTINS.filter(({ parameters }) => parameters.includes('scala')).map(
   (definition): Builtin => ({ ...definition, parameters: ['n', 'scale'] }),
 );
@@ -27,7 +27,10 @@ export function findFormFunction(
   return FUNCTIONS.find((candidate) => candidate.name === name && fits(candidate));
 }
 
-/** `count("a")` is 1, and `upper case(["a"])` is `"A"`. */
+/**
+ * Wraps a function so that it converts between single values and one-item lists: `count("a")` is 1, and `upper case(["a"])` is
+ * `"A"`.
+ */
 function convertingLists(parameters: readonly string[], invoke: Invoke): Invoke {
   const takesList = parameters.map((name) => name === 'list' || name === 'entries');
   return (given, state) => {
@@ -39,7 +42,9 @@ function convertingLists(parameters: readonly string[], invoke: Invoke): Invoke 
   };
 }
 
-/** `modulo(1, 0)` is null, whereas in a process it fails the whole expression. */
+/**
+ * Wraps a function so that its failure does not abort the expression: `modulo(1, 0)` is null in a form, but fails in a process.
+ */
 function failingAlone(invoke: Invoke): Invoke {
   return (args, state) => {
     try {

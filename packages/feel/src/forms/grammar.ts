@@ -23,7 +23,9 @@ const FORM_RULES: Rules = {
   powerOperators: ['**', '^'],
 };
 
-/** Likely keys of fields, which cannot be mistaken where a value has to stand. */
+/**
+ * Keywords that forms accept as variable names. They are likely keys of fields, and are unambiguous where a value is expected.
+ */
 const KEYWORDS_AS_NAMES = ['return', 'in', 'function'];
 
 /** Reads names with spaces, such as `row.unit price`, without back-ticks. */
@@ -47,18 +49,20 @@ class FormParser extends Parser {
   }
 }
 
-/** A blank text is null, because the Modeler leaves `=` in a property that was switched to FEEL and not filled in. */
+/**
+ * Parses a form expression. A blank text means null, because the Modeler leaves `=` in a FEEL property that was not filled in.
+ */
 export function readFormExpression(text: string): ParseResult<Node> {
   if (text.trim() === '') return { ok: true, node: { kind: 'literal', value: null } };
   return read(new FormParser(text, FORM_RULES), (parser) => parser.expression());
 }
 
-/** A blank text has no tests, and so is never met. */
+/** Parses the unary tests of a form. A blank text has no tests, and so never matches. */
 export function readFormUnaryTests(text: string): ParseResult<UnaryTests> {
   if (text.trim() === '') return { ok: true, node: { kind: 'tests', negated: false, tests: [] } };
   const tests = read(new FormParser(text, FORM_RULES), parseUnaryTests);
   if (tests.ok) return tests;
-  // `not(a) or b` only begins like negated tests.
+  // A text such as `not(a) or b` begins like negated tests, but is an ordinary expression.
   const expression = readFormExpression(text);
   if (!expression.ok) return tests;
   return { ok: true, node: { kind: 'tests', negated: false, tests: [testOf(expression.node)] } };
@@ -68,33 +72,33 @@ function testOf(expression: Node): TestNode {
   return { kind: 'test', expression, isBooleanLiteral: false };
 }
 
-/** The text behind the blanks that a sticky pattern matches; it stays unread. */
+/** Skips white space and returns the text that a sticky pattern matches there, without consuming it. */
 function lookAhead(parser: Parser, pattern: RegExp): string | undefined {
   parser.skipBlanks();
   pattern.lastIndex = parser.position;
   return pattern.exec(parser.text)?.[0];
 }
 
-/** `a > b = true` */
+/** Parses chained comparisons, such as `a > b = true`. */
 function parseFurtherComparisons(parser: Parser, left: Node | undefined): Node | undefined {
   const longer = left && parseComparisonOf(parser, left);
   return longer === left ? left : parser.nested(() => parseFurtherComparisons(parser, longer));
 }
 
-/** `"Parcel: " + if heavy then "freight" else "post"` */
+/** Parses `if`, `for`, `some` or `every` as an operand, as in `"Parcel: " + if heavy then "freight" else "post"`. */
 function parseControlFlowOperand(parser: Parser): Node | undefined {
   if (lookAhead(parser, /(?:if|for|some|every)[\s(]/y) === undefined) return undefined;
   return parser.nested(() => parseControlFlow(parser));
 }
 
-/** `1.5e3` */
+/** Parses a number with an exponent, such as `1.5e3`. */
 function parseExponentNumber(parser: Parser): Node | undefined {
   const text = lookAhead(parser, /(?:\d+(?:\.\d+)?|\.\d+)[eE][+-]?\d{1,3}/y);
   const value = text !== undefined && parser.acceptHere(text) ? parseNumber(text) : undefined;
   return value === undefined ? undefined : { kind: 'literal', value };
 }
 
-/** A string has the escapes of JSON, such as `\u20ac`. Others stay as they are, since patterns need `\d` and `\b`. */
+/** Parses a string with JSON escapes, such as `\u20ac`. Other escapes stay unchanged, since patterns need `\d` and `\b`. */
 function parseUnicodeString(parser: Parser): Node | undefined {
   const value = parser
     .quoted()
@@ -102,7 +106,7 @@ function parseUnicodeString(parser: Parser): Node | undefined {
   return value === undefined ? undefined : { kind: 'literal', value };
 }
 
-/** `duration("P2W")` and `@"P2W"` are calls and no literals, because the functions of forms read more formats. */
+/** Parses `duration("P2W")` and `@"P2W"` as calls instead of literals, because the functions of forms accept more formats. */
 function parseTemporalCall(parser: Parser): Node | undefined {
   if (lookAhead(parser, /date|time|duration/y) !== undefined) return parseInvocation(parser);
   return parser.attempt((): Node | undefined => {
@@ -112,7 +116,7 @@ function parseTemporalCall(parser: Parser): Node | undefined {
   });
 }
 
-/** `= 5` and `!= 5` */
+/** Parses the unary tests `= 5` and `!= 5`. */
 function parseEqualityTest(parser: Parser): Node | undefined {
   return parser.attempt(() => {
     const operator = (['=', '!='] as const).find((candidate) => parser.accept(candidate));
@@ -126,7 +130,7 @@ function parseEqualityTest(parser: Parser): Node | undefined {
   });
 }
 
-/** `function(price: number)`. form-js does not check the type either. */
+/** Parses a parameter with an optional type, as in `function(price: number)`. The type is ignored, as it is in form-js. */
 function parseTypedParameter(parser: Parser): string | undefined {
   const name = parser.nameWithSpaces();
   if (name !== undefined) parser.attempt(() => (parser.accept(':') ? parseTypeName(parser) : undefined));

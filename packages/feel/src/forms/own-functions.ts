@@ -16,7 +16,7 @@ import {
 } from '../values/value.js';
 import { formString } from './texts.js';
 
-/** These take the place of a built-in with the same parameters. */
+/** The functions that are specific to forms. Each replaces any standard built-in with the same name and parameters. */
 export const OWN_FUNCTIONS: readonly Builtin[] = [
   builtin('string', ['from'], ([value = null]) => formString(value)),
   builtin('string length', ['string'], ([text]) =>
@@ -40,7 +40,7 @@ export function codePointsOf(text: string): readonly string[] {
   return Array.from(text);
 }
 
-/** The part that lies outside of the text is left out. */
+/** Returns a substring, counted in code points. Positions outside the text are ignored. */
 function substring([text, start, length = Number.MAX_SAFE_INTEGER]: FeelList): FeelValue | undefined {
   if (typeof text !== 'string' || !isNumber(start) || !isNumber(length)) return undefined;
   const position = toPosition(start);
@@ -63,7 +63,7 @@ function listReplace(
   return list.with(position > 0 ? position - 1 : position, newItem);
 }
 
-/** Options that are made from a context appear in the order in which they were written. */
+/** Returns a context's entries in the order in which they were written, so that options built from them keep that order. */
 function entriesInOrder(context: FeelContext): FeelList {
   return [...context.entries()].map(([key, value]) => contextOf(Object.entries({ key, value })));
 }

@@ -1,4 +1,4 @@
-/** The differences from form-js that the text of an expression shows. */
+/** Detects, from an expression's text alone, where form-js would compute a different result. */
 import type { CallNode, ChainStep, Node } from '../ast.js';
 import { freeCallsOf } from '../compiler/free-names.js';
 import { acceptsArguments } from '../compiler/invocation.js';
@@ -14,7 +14,7 @@ const MISSING_IN_FORM_JS: ReadonlySet<string> = new Set([
   ...['finished by', 'during', 'starts', 'started by', 'coincides'],
 ]);
 
-/** The number of arguments of each signature that form-js lacks, although it has the function. */
+/** The overloads that form-js lacks, as a map from the function's name to the number of arguments. */
 const MISSING_SIGNATURES: ReadonlyMap<string, number> = new Map([
   ['decimal', 3],
   ['string join', 4],
@@ -35,9 +35,9 @@ const DURATION_PROPERTIES = ['years', 'months', 'days', 'hours', 'minutes', 'sec
 const POINT_PROPERTIES = ['year', 'month', 'day', 'weekday', 'hour', 'minute', 'second'];
 
 /**
- * Sentences about the parts of an expression, or of unary tests, for which form-js has another result. A text that cannot be
- * parsed has none.
- * @param text without a leading `=`
+ * Returns one message for each part of an expression, or of unary tests, for which form-js computes a different result. Returns
+ * an empty list if the text cannot be parsed.
+ * @param text the expression without a leading `=`
  */
 export function formDialectDifferences(text: string): readonly string[] {
   const parsed = readFormUnaryTests(text);

@@ -1,4 +1,7 @@
-/** The formats of ISO 8601 that forms read besides those of processes. Undefined means that a text has none of them. */
+/**
+ * Parses the ISO 8601 formats that forms accept in addition to the formats of processes. The parsers return undefined for any
+ * other text.
+ */
 import { add, type FeelNumber, multiply, parseNumber, wholePart } from '../numbers/number.js';
 import { NANOS_PER_DAY, NANOS_PER_HOUR, NANOS_PER_MINUTE, NANOS_PER_SECOND } from '../temporal/clock.js';
 import {
@@ -12,7 +15,7 @@ import {
 
 const TIME = /^(\d\d)(?::?(\d\d)(?::?(\d\d)(?:[.,](\d+))?)?)?(?:([+-]\d\d)(?::?(\d\d))?|([Zz])|(@.+))?$/;
 
-/** Adds the seconds that a time picker leaves out (`09:00+02:00`), and the colon that other systems do (`+0200`). */
+/** Adds the seconds that a time picker omits (`09:00+02:00`), and the colon that other systems omit from an offset (`+0200`). */
 function completeTime(text: string): string {
   const [, hour, minute = '00', second = '00', fraction = '0', offset, offsetMinute = '00', utc, zone = ''] =
     TIME.exec(text) ?? [];
@@ -26,7 +29,7 @@ export function readTime(text: string): AnyTime | undefined {
   return time instanceof UnparsableText ? undefined : time;
 }
 
-/** The day and the month may be left out, and so may the hyphens. */
+/** Parses a date and time in which the day, the month and the hyphens are optional. */
 export function readDateTime(text: string): AnyDateTime | undefined {
   const [, year, month = '01', day = '01', time = '00'] =
     /^(\d{4})(?:-?(\d\d)(?:-?(\d\d))?)?(?:T(.+))?$/.exec(text) ?? [];
@@ -41,7 +44,7 @@ const DURATION = new RegExp(
 );
 const NANOS_PER_UNIT = [7 * NANOS_PER_DAY, NANOS_PER_DAY, NANOS_PER_HOUR, NANOS_PER_MINUTE, NANOS_PER_SECOND];
 
-/** Weeks and fractions: `P2W`, `PT1.5H`. */
+/** Parses a duration that may have weeks or fractions, such as `P2W` or `PT1.5H`. */
 export function readDuration(text: string): DaysTimeDuration | undefined {
   const amounts = DURATION.exec(text)?.slice(1);
   if (amounts === undefined) return undefined;

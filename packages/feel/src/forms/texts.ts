@@ -9,7 +9,9 @@ import { joinTexts } from '../values/join-texts.js';
 import { quotedText } from '../values/text.js';
 import { FeelContext, type FeelValue, isList, isNumber } from '../values/value.js';
 
-/** As `toJson`, but a time has its seconds and an offset instead of a zone, as in RFC 3339, and a duration counts days. */
+/**
+ * Works like `toJson`, but writes times as in RFC 3339 (with seconds, and an offset instead of a zone), and durations with days.
+ */
 export function formValueToJson(value: FeelValue, options: WriteOptions = {}): JsonResult {
   return toJson(value, { temporalText, ...options });
 }

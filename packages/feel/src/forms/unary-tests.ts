@@ -1,4 +1,4 @@
-/** Unary tests and `in`, as forms have them: a test that is not met is false, even if it cannot be decided. */
+/** Unary tests and `in` in the dialect of forms, where a test that cannot be decided is false instead of null. */
 import type { InNode, Node, TestNode, UnaryTests } from '../ast.js';
 import type { Compile, Evaluator } from '../compiler/evaluator.js';
 import { readInput } from '../compiler/variable.js';
@@ -8,7 +8,10 @@ import { INPUT_VARIABLE, TestScope, VariableScope } from '../scope.js';
 import { type FeelValue, isList } from '../values/value.js';
 import { formEqual } from './comparison.js';
 
-/** A condition that is null equals the input null and so is met: `amount <= 100` hides a field until an amount is entered. */
+/**
+ * Compiles the unary tests of a form. A condition that evaluates to null equals the null input, and therefore matches. For
+ * example, "hide if" `amount <= 100` hides a field until an amount is entered.
+ */
 export function compileFormTests(tests: UnaryTests, compile: Compile): Evaluator {
   if (tests.kind === 'any') return () => true;
   const evaluators = tests.tests.map((test) =>
@@ -46,14 +49,16 @@ export function testsInput({ kind }: Node): boolean {
   return kind === 'range' || kind === 'input comparison';
 }
 
-/** `a in [[1..3], > 7, 5]` has three tests. */
+/** Splits a list that contains ranges or comparisons into separate tests: `a in [[1..3], > 7, 5]` has three tests. */
 function rangesAsTests(test: Node): readonly Node[] {
   if (test.kind !== 'test' || test.expression.kind !== 'list' || !test.expression.items.some(testsInput))
     return [test];
   return test.expression.items.map((item) => (testsInput(item) ? item : { ...test, expression: item }));
 }
 
-/** A condition that reads `?` is the result itself, and any other value is left to `decide`. */
+/**
+ * Compiles one test. If it reads `?` and yields a boolean, that boolean is the result. Otherwise `decide` computes the result.
+ */
 function compileTest(
   node: TestNode,
   compile: Compile,

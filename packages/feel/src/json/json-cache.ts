@@ -25,7 +25,7 @@ export interface JsonVariable {
 }
 
 export class JsonCache {
-  /** A variable has the number of its reads until it gets a reader. */
+  /** Maps each variable to its read count, and later to its caching reader once it has been read often enough. */
   #variables = new WeakMap<JsonVariable, CachingReader | number>();
   #bytes = 0;
 
@@ -113,7 +113,7 @@ class CachingReader extends JsonReader {
     return offsets;
   }
 
-  /** Outside of an evaluation, the cost of a part cannot be measured. */
+  /** Returns whether to cache a part of the text. Nothing is cached outside an evaluation, where its cost cannot be measured. */
   #keeps(start: number, end: number): boolean {
     return this.#isInUse && end - start >= JSON_CACHE_LIMITS.minPartLength;
   }

@@ -1,7 +1,7 @@
 /**
- * A variable's JSON text as a value. Numbers keep all their digits. Objects are split into their entries when one
- * is first asked for, and an entry is read when it is first used. Finding the entries scans the object; json-cache.ts saves
- * that work for a large variable that is read often.
+ * Parses a variable's JSON text into a value. Numbers keep all their digits. An object is split into its entries on first access,
+ * and each entry is parsed on first use. Finding the entries scans the object; json-cache.ts saves that work for a large variable
+ * that is read often.
  *
  * Only canonical JSON as the engine stores it is expected; malformed text throws a SyntaxError.
  */
@@ -14,7 +14,7 @@ import { type ContextIdentity, FeelContext, type FeelValue, type JsonSource } fr
 import { deeper } from '../values/depth.js';
 
 export interface ReadOptions {
-  /** How list functions compare the objects; the reference broker compares them by identity. */
+  /** How list functions compare the parsed objects. Zeebe compares them by identity. */
   readonly contextIdentity?: ContextIdentity;
 }
 
@@ -23,7 +23,10 @@ export function fromJson(text: string, options: ReadOptions = {}): FeelValue {
   return readJson(text, options.contextIdentity ?? 'itself', holdCached);
 }
 
-/** @param holdBytes counts the memory of each part when it is read */
+/**
+ * Parses a JSON text into a value.
+ * @param holdBytes charges the memory of each part when that part is parsed
+ */
 export function readJson(
   text: string,
   identity: ContextIdentity,
@@ -37,7 +40,7 @@ const NUMBER = /-?\d+(\.\d+)?([eE][+-]?\d+)?/y;
 export class JsonReader {
   /** The offset behind the value that was read last. */
   end = 0;
-  /** How deep the object or array is that was skipped last. */
+  /** The nesting depth of the object or array that was skipped last. */
   #nesting = 0;
 
   constructor(
@@ -250,7 +253,7 @@ export class JsonContext extends FeelContext {
     return [...this.#entryOffsets.keys()];
   }
 
-  /** Drops the entries that were read, so that the next evaluation reads and pays for its own. */
+  /** Drops the parsed entries, so that the next evaluation parses them again and is charged for them. */
   reset(): void {
     this.#offsets = undefined;
     this.#values = undefined;

@@ -1,6 +1,6 @@
 /**
- * A value as the JSON text of a variable: whole numbers and long decimals with all their digits, other numbers as doubles in
- * Java's text, temporals as strings, functions, ranges and failures as null.
+ * Writes a value as the JSON text of a variable. Whole numbers and long decimals keep all their digits, other numbers are written
+ * as Java writes doubles, and temporal values become strings. Functions, ranges and failures become null.
  */
 import { STEPS } from '../costs.js';
 import { LimitExceeded } from '../failures.js';
@@ -21,11 +21,11 @@ export interface WriteOptions {
   readonly writeString?: (text: string) => string;
   /** The JSON text of a number with a fraction, unless it is a long decimal. */
   readonly writeDouble?: (value: number) => string;
-  /** The string that stands for a date, a time or a duration. */
+  /** Formats a date, a time or a duration as a string. */
   readonly temporalText?: (value: Temporal) => string;
-  /** Contexts of variables that came through unchanged keep their text, and with it the kind of their numbers. */
+  /** Whether a context that comes unchanged from a variable keeps its original JSON text, including the format of its numbers. */
   readonly keepsVariables?: boolean;
-  /** By default that of the running evaluation, or else a new one. */
+  /** The budget to charge. It defaults to the budget of the running evaluation, or else to a new budget. */
   readonly budget?: Budget | undefined;
 }
 

@@ -50,13 +50,16 @@ const ORDINARY_BOUND = powerOfTen(2 * DECIMAL_PRECISION);
 
 export class Decimal {
   #cachedDouble: number | undefined;
-  /** Zero for a number of ordinary length, whose digits are not worth counting. */
+  /** The number of digits that operations are charged for. It is zero for a number of ordinary length. */
   readonly #chargedDigits: number;
 
   private constructor(
     readonly unscaled: bigint,
     readonly scale: number,
-    /** Digits to which calculations with this number on their left are rounded, and which results inherit. */
+    /**
+     * The significant digits to which a calculation is rounded if this number is its left operand. The result inherits this
+     * precision.
+     */
     readonly workingPrecision: number,
     /** Whether the number was read from a text, and not calculated. A variable keeps all digits of such a number. */
     readonly isVerbatim = false,
@@ -65,7 +68,7 @@ export class Decimal {
     spend(1);
   }
 
-  /** An estimate of its memory. */
+  /** The estimated memory of this number. */
   get bytes(): number {
     return BYTES.decimal + this.#chargedDigits / 2;
   }
@@ -77,7 +80,7 @@ export class Decimal {
     return new Decimal(unscaled, scale, workingPrecision);
   }
 
-  /** A number that keeps all its digits in calculations, if they are more than usual: a literal. */
+  /** Creates the number of a literal. If it has more digits than the default precision, calculations keep all of them. */
   static exact(unscaled: bigint, scale: number): Decimal {
     const size = magnitude(unscaled);
     return new Decimal(unscaled, scale, size < PRECISION_BOUND ? DECIMAL_PRECISION : digitCount(size), true);
@@ -92,14 +95,17 @@ export class Decimal {
     return this.unscaled === 0n ? 0 : this.unscaled < 0n ? -1 : 1;
   }
 
-  /** The nearest double; monotonic, so different doubles order two decimals. */
+  /**
+   * Returns the nearest double. The conversion is monotonic, so two decimals with different doubles are ordered like those
+   * doubles.
+   */
   toDouble(): number {
-    // The double is nearly always cached, or else paid for by the calculation that made this number.
+    // The charge is low, because the double is nearly always cached, or was paid for by the calculation that made this number.
     spend(STEPS.comparison);
     return (this.#cachedDouble ??= Number(`${this.unscaled}e${-this.scale}`));
   }
 
-  /** Half-even to at most `digits` significant digits. */
+  /** Rounds half-even to at most `digits` significant digits. */
   #round(digits: number): Decimal {
     let { unscaled, scale } = this;
     if (magnitude(unscaled) < powerOfTen(digits)) return this;
@@ -111,7 +117,7 @@ export class Decimal {
     }
   }
 
-  /** A result of a calculation with this number on its left. */
+  /** Creates a calculation's result, which inherits this number's working precision. */
   #with(unscaled: bigint, scale: number): Decimal {
     return Decimal.of(unscaled, scale, this.workingPrecision);
   }
@@ -145,7 +151,7 @@ export class Decimal {
     return this.sign < 0 ? this.#opposite : this;
   }
 
-  /** Rounded like any other calculation. */
+  /** Negates the number, and rounds the result like that of any other calculation. */
   negate(): Decimal {
     return this.#opposite.#round(this.workingPrecision);
   }
@@ -202,14 +208,14 @@ export class Decimal {
       const rounded = exact.#round(precision);
       return rounded.compare(exact) === 0 ? rounded.#stripZeros(preferredScale) : rounded;
     }
-    // A digit that is not zero behind the integer quotient keeps half-even rounding right.
+    // Appending a non-zero (sticky) digit to the inexact quotient keeps half-even rounding correct.
     const sticky = dividend < 0n === divisorUnscaled < 0n ? 1n : -1n;
     return this.#with(quotient * 10n + sticky, scale + 1).#round(precision);
   }
 
   /**
-   * What a division to a whole quotient leaves. The divisor must not be zero.
-   * @throws UnexpectedFailure if the quotient has more digits than this number is calculated with
+   * Returns the remainder of an integer division. The divisor must not be zero.
+   * @throws UnexpectedFailure if the quotient has more digits than this number's working precision
    */
   remainder(divisor: Decimal): Decimal {
     if (this.#size.compare(divisor.#size) < 0) return this;
@@ -228,7 +234,7 @@ export class Decimal {
     return this.#with(rest, scale).withScale(restScale, 'UNNECESSARY');
   }
 
-  /** Power with a whole exponent, by the algorithm of ANSI X3.274-1996 with the digits of this number. */
+  /** Raises the number to an integer power with the algorithm of ANSI X3.274-1996, at this number's working precision. */
   power(exponent: number): Decimal {
     const one = this.#with(1n, 0);
     if (Math.abs(exponent) > 999_999_999) {
@@ -257,7 +263,7 @@ export class Decimal {
     if (left < right) return -1;
     if (left > right) return 1;
     if (this.sign !== other.sign || this.unscaled === 0n) return this.sign - other.sign;
-    // Far apart scales with equal doubles: only infinities and zeros of the double form; order by exponent.
+    // Equal doubles can have very different scales if both overflow or underflow, so the exponents are compared before aligning.
     const byExponent = this.precision - this.scale - (other.precision - other.scale);
     if (byExponent !== 0) return byExponent > 0 === this.sign > 0 ? 1 : -1;
     const scale = Math.max(this.scale, other.scale);
@@ -293,7 +299,10 @@ export class Decimal {
   }
 }
 
-/** Replaces a term that is too small to change more than the rounding, so that alignment stays short. */
+/**
+ * Prepares two terms for addition. A term so small that it affects only the rounding is replaced by a one-digit number, so that
+ * aligning the scales stays cheap.
+ */
 function align(left: Decimal, right: Decimal, precision: number): [Decimal, Decimal] {
   const [big, small] = left.scale < right.scale ? [left, right] : [right, left];
   const resultScale = big.scale + precision - big.precision;
@@ -305,7 +314,7 @@ function align(left: Decimal, right: Decimal, precision: number): [Decimal, Deci
 
 const NUMBER_TEXT = /^([+-]?)(\d*)(?:\.(\d*))?(?:[eE]([+-]?\d+))?$/;
 
-/** Reads Java's BigDecimal notation (sign and exponent allowed, no blanks); undefined if it is none. */
+/** Parses Java's BigDecimal notation, with an optional sign and exponent but no blanks. Returns undefined for any other text. */
 export function parseDecimal(text: string): Decimal | undefined {
   const match = NUMBER_TEXT.exec(text);
   if (match === null) return undefined;

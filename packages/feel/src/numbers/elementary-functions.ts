@@ -5,7 +5,7 @@
 import { STEPS } from '../costs.js';
 import { spend } from '../meter.js';
 
-/** Bits behind the point. */
+/** The number of fractional bits in the fixed-point numbers. */
 const PRECISION = 160n;
 const ONE = 1n << PRECISION;
 const LN_2 = 2n * inverseHyperbolicTangent(ONE / 3n);

@@ -1,7 +1,10 @@
-/** Tells a decimal whose digits a double would lose from the text of a double (spec 01 §9.2). */
+/** Distinguishes a decimal whose digits a double would lose from the text of a double (spec 01 §9.2). */
 import { MAX_LITERAL_DIGITS } from '../limits.js';
 
-/** The protocol's `long-decimal.ts` applies the same rule to the variables that clients send. */
+/**
+ * Returns whether a double would lose digits of this number. The protocol's `long-decimal.ts` applies the same rule to the
+ * variables that clients send.
+ */
 export function isLongDecimal(text: string): boolean {
   if (text.length <= 16) return false;
   const size = Math.abs(Number(text));

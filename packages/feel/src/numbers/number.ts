@@ -25,7 +25,7 @@ export function normalize(value: Decimal): FeelNumber {
 }
 
 /**
- * The number of a text in Java's BigDecimal notation; undefined if it is none.
+ * Parses Java's BigDecimal notation. Returns undefined for any other text.
  * @throws LimitExceeded for more digits than a literal may have
  */
 export function parseNumber(text: string): FeelNumber | undefined {
@@ -78,15 +78,17 @@ export function divide(left: FeelNumber, right: FeelNumber): FeelNumber {
 }
 
 /**
- * With the sign of the dividend. The divisor must not be zero.
- * @throws UnexpectedFailure if the whole quotient has more digits than the dividend is calculated with
+ * Returns the remainder, with the sign of the dividend. The divisor must not be zero.
+ * @throws UnexpectedFailure if the integer quotient has more digits than the dividend's working precision
  */
 export function remainder(dividend: FeelNumber, divisor: FeelNumber): FeelNumber {
   if (typeof dividend === 'number' && typeof divisor === 'number') return (dividend % divisor) + 0;
   return normalize(toDecimal(dividend).remainder(toDecimal(divisor)));
 }
 
-/** Whole exponents are exact to 34 digits, others go through double precision. */
+/**
+ * Raises `left` to the power `right`. An integer exponent is exact to 34 digits; any other exponent is calculated with doubles.
+ */
 export function power(left: FeelNumber, right: FeelNumber): FeelNumber {
   if (isWhole(right)) return normalize(toDecimal(left).power(toPosition(right)));
   return fromDouble(doublePower(toDouble(left), toDouble(right)));
@@ -99,7 +101,7 @@ export function negate(value: FeelNumber): FeelNumber {
 
 export function compareNumbers(left: FeelNumber, right: FeelNumber): number {
   if (typeof left === 'number' && typeof right === 'number') return left - right;
-  // Different doubles decide the order, and spare a whole number its conversion.
+  // If the doubles differ, they decide the order, which avoids converting an integer to a Decimal.
   const difference = toDouble(left) - toDouble(right);
   if (difference < 0 || difference > 0) return Math.sign(difference);
   return toDecimal(left).compare(toDecimal(right));
@@ -143,7 +145,7 @@ export function integerText(value: FeelNumber): string | undefined {
     : String(value.withScale(0, 'DOWN').unscaled);
 }
 
-/** Beyond the range of every position, date and duration. */
+/** The magnitude at which `wholePart` saturates. It is beyond the range of every position, date and duration. */
 const SATURATION = 1e30;
 
 /** The whole part. Unlike `toInt64`, it saturates: a number that is too large never becomes a valid small one. */

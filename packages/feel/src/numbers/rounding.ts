@@ -13,7 +13,10 @@ export const ROUNDING_MODES = [
 
 export type RoundingMode = (typeof ROUNDING_MODES)[number];
 
-/** dividend / divisor (> 0), rounded to an integer. UNNECESSARY cuts: callers use it where nothing is lost. */
+/**
+ * Divides by a positive divisor and rounds to an integer. The mode UNNECESSARY truncates, so callers use it only for exact
+ * quotients.
+ */
 export function roundQuotient(dividend: bigint, divisor: bigint, mode: RoundingMode): bigint {
   const quotient = dividend / divisor;
   const rest = dividend - quotient * divisor;
@@ -24,7 +27,10 @@ export function roundQuotient(dividend: bigint, divisor: bigint, mode: RoundingM
     : quotient;
 }
 
-/** `overHalf` is positive when the dropped part is more than a half, 0n when it is exactly one. */
+/**
+ * Returns whether to round away from zero. `overHalf` is positive if the dropped fraction exceeds one half, and 0n if it equals
+ * one half.
+ */
 function roundsAway(mode: RoundingMode, negative: boolean, overHalf: bigint, quotient: bigint): boolean {
   switch (mode) {
     case 'UP':

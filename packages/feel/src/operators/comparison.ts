@@ -66,7 +66,10 @@ export function compareRange(value: FeelValue, range: FeelRange, state: Evaluati
   return (start.closed ? toStart >= 0 : toStart > 0) && (end.closed ? toEnd <= 0 : toEnd < 0);
 }
 
-/** The reference calls lists of comparable items comparable, and then has no order for them. */
+/**
+ * Fails the expression if both values are lists of comparable items. Zeebe accepts such lists as comparable, but then throws
+ * because it cannot order them.
+ */
 function failOnLists(left: FeelValue, right: FeelValue): void {
   if (!isComparableList(left) || !isComparableList(right)) return;
   throw new UnexpectedFailure(

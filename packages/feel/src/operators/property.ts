@@ -20,7 +20,7 @@ export function valueAtPath(value: FeelValue, name: string, state: EvaluationSta
     chargeList(value.length);
     return value.map((item) => valueAtPath(item, name, state, deeper(depth)));
   }
-  // A failure as the base is passed on; as an item of a list it is a value without properties.
+  // An error as the base of the path is propagated. An error inside a list is treated as a value without properties.
   if (value instanceof FeelError && depth === 0) return value;
   if (value === null) return warnMissingEntry(name, 'The context is null', state);
   return property(value, name, state);

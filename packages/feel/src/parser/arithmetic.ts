@@ -1,6 +1,6 @@
 /**
- * Sums, products, powers and the unary minus. `**` is left-associative and binds tighter than nothing else but
- * the minus: `-2 ** 2` is 4.
+ * Parses sums, products, powers and the unary minus. `**` is left-associative, and only the unary minus binds tighter, so `-2 **
+ * 2` is 4.
  */
 import type { ArithmeticNode, ArithmeticOperator, Node } from '../ast.js';
 import type { Parser } from './parser.js';

@@ -1,4 +1,4 @@
-/** The levels of an expression: `if`, `for`, `some`/`every`, or else a disjunction of conjunctions of comparisons. */
+/** Parses the top levels of an expression: `if`, `for`, `some`/`every`, or else a disjunction of conjunctions of comparisons. */
 import type { ComparisonOperator, IteratorNode, LogicNode, Node } from '../ast.js';
 import type { Parser } from './parser.js';
 
@@ -8,13 +8,13 @@ export function parseExpression(parser: Parser): Node | undefined {
 
 export function parseControlFlow(parser: Parser): Node | undefined {
   switch (parser.peek()) {
-    case 0x69: // i
+    case 0x69: // the letter `i`
       return parser.attempt(() => parseIf(parser));
-    case 0x66: // f
+    case 0x66: // the letter `f`
       return parser.attempt(() => parseFor(parser));
-    case 0x73: // s
+    case 0x73: // the letter `s`
       return parser.attempt(() => parseQuantified(parser, 'some'));
-    case 0x65: // e
+    case 0x65: // the letter `e`
       return parser.attempt(() => parseQuantified(parser, 'every'));
     default:
       return undefined;
@@ -102,9 +102,9 @@ export function parseComparisonOf(parser: Parser, left: Node): Node {
     case 0x3d: // =
     case 0x21: // !
       return parser.attempt(() => parseBinaryComparison(parser, left)) ?? left;
-    case 0x62: // b
+    case 0x62: // the letter `b`
       return parser.attempt(() => parseBetween(parser, left)) ?? left;
-    case 0x69: // i
+    case 0x69: // the letter `i`
       return (
         parser.attempt(() => parseInstanceOf(parser, left)) ??
         parser.attempt(() => parseIn(parser, left)) ??

@@ -1,4 +1,4 @@
-/** The whole grammar: ties the rules together and reads a text to its end, or says where it stopped. */
+/** Assembles the grammar's rules. The functions here parse a whole text, or report where parsing stopped. */
 import type { Node, UnaryTests } from '../ast.js';
 import { LimitExceeded } from '../failures.js';
 import { MAX_EXPRESSION_LENGTH } from '../limits.js';

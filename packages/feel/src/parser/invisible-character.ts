@@ -1,6 +1,6 @@
 /**
- * Characters that nobody sees and that are no blanks of FEEL: pasted from a web page or a document, an expression with one
- * of them looks right.
+ * Finds invisible characters that FEEL does not accept as white space. They are often pasted from a web page or a document, and
+ * make an invalid expression look correct.
  */
 
 const INVISIBLE = /(?![ \t\r\n])[\p{Z}\p{C}\p{Default_Ignorable_Code_Point}]/u;

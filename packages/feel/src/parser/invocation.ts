@@ -2,7 +2,7 @@
 import type { Arguments, Node } from '../ast.js';
 import type { Parser } from './parser.js';
 
-/** Names of functions with a reserved word in them, which no other name may have. */
+/** The only function names that may contain a reserved word. */
 const NAMES_WITH_RESERVED_WORDS = [
   'date and time',
   'years and months duration',
@@ -34,7 +34,7 @@ function parseFunctionName(parser: Parser): string | undefined {
   if (special !== undefined && parser.peek() === 0x28) return special;
   parser.position = start;
   const name = parser.nameWithSpaces();
-  // A single word that starts like an operator is taken for it: `order(1)` is no invocation, `order of(1)` is one.
+  // A one-word name that starts like an operator is read as that operator: `order(1)` is not a call, but `order of(1)` is.
   return name !== undefined && STARTS_LIKE_OPERATOR.test(name) ? undefined : name;
 }
 
@@ -79,7 +79,7 @@ function parseNamedArgument(parser: Parser): { name: string; value: Node } | und
   return value && { name, value };
 }
 
-/** A range is a value here, and only here; what starts with one cannot go on behind it. */
+/** Parses an argument. Only here is a range a value, and such a range must be the whole argument. */
 function parseArgument(parser: Parser): Node | undefined {
   return parser.attempt(() => parser.range()) ?? parser.expression();
 }

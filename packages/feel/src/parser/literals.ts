@@ -31,7 +31,10 @@ export function parseNumber(parser: Parser): Node | undefined {
 
 const ESCAPES: Readonly<Record<string, string>> = { b: '\b', t: '\t', n: '\n', f: '\f', r: '\r' };
 
-/** As in the reference, a backslash that follows another one begins no escape, and unknown escapes such as `\d` stay. */
+/**
+ * Matches an escape. As in Zeebe, a backslash after another backslash begins no escape, and unknown escapes such as `\d` are
+ * kept.
+ */
 const ESCAPE = /(?<!\\)\\([btnfr"'])|\\\\/g;
 
 export function parseString(parser: Parser): Node | undefined {
@@ -59,7 +62,7 @@ export function parseTemporal(parser: Parser): Node | undefined {
     const text = parser.quoted();
     return text === undefined ? undefined : { kind: 'literal', value: parseTemporalLiteral(text) ?? null };
   }
-  // Most words start with neither letter.
+  // This is a fast path: the names of all temporal constructors start with `d` or `t`.
   const first = parser.peek();
   if (first !== LETTER_D && first !== LETTER_T) return undefined;
   for (const [name, parse] of CONSTRUCTORS) {

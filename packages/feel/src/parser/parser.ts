@@ -1,22 +1,21 @@
 /**
- * The parts that all grammar rules share: the scanner, the way to the rules that call each other, and the bounds.
+ * The parser state that all grammar rules share: the scanner, the table of mutually recursive rules, and the limits.
  *
- * The grammar is one of ordered choices: a rule that does not match gives undefined and the next is tried from
- * the same place. `remember` keeps results by position, so that trying again costs nothing and the time stays
- * linear in the length of the text.
+ * The grammar uses ordered choice: a rule that does not match returns undefined, and the next rule is tried from the same
+ * position. `remember` memoizes results by position, so parsing time stays linear in the length of the text.
  */
 import type { Node } from '../ast.js';
 import { LimitExceeded } from '../failures.js';
 import { MAX_NESTING_DEPTH } from '../limits.js';
 import { Scanner } from './scanner.js';
 
-/** The rules that other rules lead back to, and those that forms replace; grammar.ts ties them together. */
+/** The grammar rules that are called recursively, or that the dialect of forms replaces. grammar.ts supplies them. */
 export interface Rules {
   /** Any expression. */
   readonly expression: (parser: Parser) => Node | undefined;
-  /** Sums and all that binds tighter. */
+  /** Parses sums and the operators that bind tighter than sums. */
   readonly arithmetic: (parser: Parser) => Node | undefined;
-  /** A value with paths and filters behind it. */
+  /** Parses a value followed by paths and filters. */
   readonly chain: (parser: Parser) => Node | undefined;
   /** One unary test. */
   readonly test: (parser: Parser) => Node | undefined;
@@ -24,9 +23,9 @@ export interface Rules {
   readonly range: (parser: Parser) => Node | undefined;
   /** An operand of `and`. */
   readonly comparison: (parser: Parser) => Node | undefined;
-  /** The start of a chain. */
+  /** Parses the value at the start of a chain. */
   readonly value: (parser: Parser) => Node | undefined;
-  /** The list behind the `in` of a loop. */
+  /** Parses the list after the `in` of a loop. */
   readonly iteratedList: (parser: Parser) => Node | undefined;
   /** A parameter in the definition of a function. */
   readonly parameter: (parser: Parser) => string | undefined;
@@ -97,7 +96,7 @@ export class Parser extends Scanner {
     return node;
   }
 
-  /** One or more `item`s with commas between them; a comma without an item behind it is left unread. */
+  /** Parses one or more comma-separated items. A trailing comma is not consumed. */
   separated<T>(item: () => T | undefined): T[] | undefined {
     const first = item();
     if (first === undefined) return undefined;

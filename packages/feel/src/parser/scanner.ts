@@ -46,7 +46,7 @@ function startsIdentifier(code: number): boolean {
 function continuesIdentifier(code: number): boolean {
   if (Number.isNaN(code)) return false;
   if (isAsciiLetter(code) || isDigit(code)) return true;
-  // The usual ends of a name: a blank or an operator.
+  // This is a fast path for the ASCII blanks and operators that usually end a name. Only `_` and `$` continue it.
   if (code >= SPACE && code < 0x7f) return code === 0x5f || code === 0x24;
   return !isBlank(code) && IDENTIFIER_PART.test(String.fromCharCode(code));
 }
@@ -133,7 +133,7 @@ export class Scanner {
     return false;
   }
 
-  /** Whether a digit stands at `offset` from here. */
+  /** Returns whether the character at `offset` from the current position is a digit. */
   digitAt(offset: number): boolean {
     return isDigit(this.text.charCodeAt(this.position + offset));
   }
@@ -142,7 +142,7 @@ export class Scanner {
     while (isDigit(this.text.charCodeAt(this.position))) this.position++;
   }
 
-  /** An identifier that is no reserved word, without blanks before it. */
+  /** Reads an identifier that is not a reserved word, without skipping blanks first. */
   #identifierHere(): string | undefined {
     const { text } = this;
     const start = this.position;
@@ -164,7 +164,7 @@ export class Scanner {
     return name;
   }
 
-  /** Blanks and a name: an identifier that is no reserved word, or any text in back-ticks. */
+  /** Skips blanks and reads a name: an identifier that is not a reserved word, or any text in backticks. */
   name(): string | undefined {
     const start = this.position;
     this.skipBlanks();
@@ -173,12 +173,16 @@ export class Scanner {
     return name;
   }
 
-  /** A name of a variable or an entry: the property is the only one with a blank that needs no back-ticks. */
+  /**
+   * Reads the name of a variable or an entry. The property `time offset` is the only name with a space that needs no backticks.
+   */
   referenceName(): string | undefined {
     return this.acceptWord('time offset') ? 'time offset' : this.name();
   }
 
-  /** Blanks and a name that may have spaces between its words (all of them count), or is in back-ticks. */
+  /**
+   * Skips blanks and reads a name that is in backticks or consists of several words. Each space between the words is significant.
+   */
   nameWithSpaces(endsBefore: readonly string[] = []): string | undefined {
     const start = this.position;
     this.skipBlanks();
@@ -199,7 +203,7 @@ export class Scanner {
     return this.text.slice(nameStart, end);
   }
 
-  /** Blanks and the content of a string in quotes, escapes as written. */
+  /** Skips blanks and reads a quoted string. Returns its content, with escapes still undecoded. */
   quoted(): string | undefined {
     const start = this.position;
     if (!this.accept(QUOTE)) return undefined;
@@ -217,7 +221,7 @@ export class Scanner {
     return undefined;
   }
 
-  /** Reads a `.` that is not the begin of `..`. */
+  /** Reads a `.` that does not begin `..`. */
   acceptPathDot(): boolean {
     const start = this.position;
     this.skipBlanks();

@@ -8,7 +8,9 @@ export interface SyntaxHint {
 
 type Habit = readonly [pattern: RegExp, advice: string];
 
-/** Strings, names in back-ticks and comments may contain anything. The group is empty in a string without an end. */
+/**
+ * Matches strings, names in backticks and comments, which may contain any text. The group is empty for an unterminated string.
+ */
 const QUOTED = /"(?:[^"\\]|\\[^])*("?)|`[^`]*`|\/\/.*|\/\*[^]*?(?:\*\/|$)/g;
 
 const HABITS: readonly Habit[] = [
@@ -32,7 +34,7 @@ const HABITS: readonly Habit[] = [
   [/;/g, 'FEEL has no semicolons. Separate arguments and items with commas.'],
 ];
 
-/** These patterns count only at the place at which the parser has stopped. */
+/** The common mistakes that are recognized only at the position where the parser stopped. */
 const AT_FAILURE: readonly Habit[] = [
   [/^\s*=/y, "Remove this '=', which is not part of the expression."],
   [/\^/y, "Write '**' for a power."],

@@ -22,7 +22,7 @@ export function parseTest(parser: Parser): Node | undefined {
   return expression && { kind: 'test', expression, isBooleanLiteral };
 }
 
-/** Whether `true` or `false` is all that is left of the text; reads nothing. */
+/** Returns whether only `true` or `false` remains of the text. It consumes nothing. */
 function parseFinalBoolean(parser: Parser): boolean {
   const start = parser.position;
   const found = parser.acceptWord('true') || parser.acceptWord('false');

@@ -101,7 +101,10 @@ function parseContext(parser: Parser): Node | undefined {
 /** Matches the parts of a loose key between its blanks and comments. */
 const PART_OF_LOOSE_KEY = /(?:(?!\/[/*])[^"{}:,[\]` \t\r\n])+/y;
 
-/** Any text without marks of the language; blanks and comments belong to it unless they stand at an end. */
+/**
+ * Reads an unquoted context key: any text without quotes, brackets, colons or commas. Blanks and comments inside it are part of
+ * the key.
+ */
 function looseKey(parser: Parser): string | undefined {
   parser.skipBlanks();
   const start = parser.position;

@@ -1,4 +1,4 @@
-/** The assertions of patterns: they look at a position of the text and take nothing. */
+/** The zero-width assertions of patterns, which test a position in the text without consuming characters. */
 import { isGraphemeBoundary } from './grapheme-clusters.js';
 import { MAX_COMBINING_MARKS } from './limits.js';
 import { propertySet, shorthandSet } from './named-char-sets.js';
@@ -62,7 +62,7 @@ function isLineEndCharacter(unit: number): boolean {
   );
 }
 
-/** Not at the end of the text, even behind a line end; not between CR and LF. */
+/** Returns whether a line starts here. No line starts at the end of the text, or between CR and LF. */
 function isLineStart(text: string, position: number): boolean {
   if (position === text.length) return false;
   if (position === 0) return true;
@@ -87,7 +87,7 @@ function isWordBoundary(text: string, position: number, isWord: (codePoint: numb
   return isWordAt(text, startBefore(text, position), isWord) !== isWordAt(text, position, isWord);
 }
 
-/** A mark that does not take space belongs to a word if it follows a letter or digit. */
+/** Returns whether a word character is at this position. A non-spacing mark counts if it follows a letter or digit. */
 function isWordAt(text: string, position: number, isWord: (codePoint: number) => boolean): boolean {
   const codePoint = text.codePointAt(position);
   if (position < 0 || codePoint === undefined) return false;

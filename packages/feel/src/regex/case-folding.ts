@@ -23,12 +23,14 @@ export function unicodeUpper(codePoint: number): number {
 }
 
 export function unicodeLower(codePoint: number): number {
-  // The one character whose simple lower case is not its full one.
+  // U+0130 is the only character whose simple lower-case mapping differs from its full mapping.
   if (codePoint === 0x130) return 0x69;
   return singleCodePoint(String.fromCodePoint(codePoint).toLowerCase()) ?? codePoint;
 }
 
-/** Undefined where the case mapping has several characters; simple case mapping then changes nothing. */
+/**
+ * Returns the only code point of a text, or undefined if it has several. Simple case mapping then leaves the character unchanged.
+ */
 function singleCodePoint(text: string): number | undefined {
   const codePoint = text.codePointAt(0);
   return codePoint !== undefined && text.length === (codePoint > 0xffff ? 2 : 1) ? codePoint : undefined;

@@ -1,6 +1,6 @@
 /**
- * Character classes: `[a-z]`, `[^…]`, unions `[a[bc]]`, intersections `[a-z&&[^b]]`. The bracket that opens the class
- * is already taken. As in the reference, a negation concerns the whole class, its intersections included.
+ * Parses character classes: `[a-z]`, `[^…]`, unions `[a[bc]]` and intersections `[a-z&&[^b]]`. The caller has already consumed
+ * the opening bracket. As in Zeebe, a negation applies to the whole class, including its intersections.
  */
 import { caseVariants, charRange, CharSet } from './char-set.js';
 import { parseCharEscape } from './escape-parser.js';
@@ -18,7 +18,7 @@ export function parseCharClass(reader: PatternReader, flags: PatternFlags, nesti
   return negated ? set.complement() : set;
 }
 
-/** Members up to the closing bracket, which is left; it is a member itself where no other precedes it. */
+/** Parses the members of a class, and stops before the closing bracket. A `]` in the first position is an ordinary member. */
 function parseMembers(reader: PatternReader, flags: PatternFlags, nesting: number): CharSet {
   if (nesting > MAX_PATTERN_NESTING) return reader.fail('Too many character classes within each other');
   let chars: number[] = [];
@@ -62,7 +62,7 @@ function parseIntersected(reader: PatternReader, flags: PatternFlags, nesting: n
   }
 }
 
-/** A single character that matches itself alone is returned as such. */
+/** Parses one character or a range. A character without case variants is returned as a code point instead of a set. */
 function parseCharOrRange(reader: PatternReader, flags: PatternFlags): CharSet | number {
   const first = parseClassChar(reader, flags);
   if (first instanceof CharSet) return first;

@@ -15,12 +15,12 @@ const STRANGER = 2;
 const REMEMBERED = 256;
 
 export class CharSet {
-  /** Answers for Latin-1, filled on demand. */
+  /** Caches whether each Latin-1 character is in the set. It is filled on demand. */
   #known: Uint8Array | undefined;
 
   /**
-   * @param contains whether a code point is a member.
-   * @param weight how many comparisons that takes, as a price of the search.
+   * @param contains tests whether a code point is a member
+   * @param weight the number of comparisons in that test, which is charged to the search
    */
   constructor(
     private readonly contains: (codePoint: number) => boolean,
@@ -70,7 +70,7 @@ export class CharSet {
   }
 }
 
-/** The characters that a literal character matches under the flags; undefined if only itself. */
+/** Returns the characters that a literal character matches under the flags, or undefined if it matches only itself. */
 export function caseVariants(codePoint: number, flags: PatternFlags): CharSet | undefined {
   if (!flags.caseInsensitive) return undefined;
   if (flags.unicodeCase) {

@@ -1,4 +1,4 @@
-/** What follows a backslash in a pattern: a character, a set of characters, or (outside of classes) a node. */
+/** Parses what follows a backslash in a pattern: a character, a set of characters, or (outside of classes) a node. */
 import type { CharSet } from './char-set.js';
 import { propertySet, shorthandSet } from './named-char-sets.js';
 import type { PatternFlags } from './pattern-flags.js';
@@ -17,7 +17,7 @@ const CONTROL_CHARACTERS: ReadonlyMap<string, number> = new Map([
   ['t', 0x09],
 ]);
 
-/** Reads the escape behind a backslash that is already taken. */
+/** Parses an escape. The caller has already consumed the backslash. */
 export function parseCharEscape(reader: PatternReader, flags: PatternFlags): CharEscape {
   const start = reader.position;
   const codePoint = reader.takeAsIs();

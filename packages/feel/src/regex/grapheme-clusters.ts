@@ -3,7 +3,7 @@ import { MAX_GRAPHEME_LENGTH } from './limits.js';
 
 let segmenter: Intl.Segmenter | undefined;
 
-/** Few expressions ask for them, and the segmenter's tables take megabytes. */
+/** Segments a text into grapheme clusters. The segmenter is created lazily, because it is rarely needed and takes megabytes. */
 function clustersOf(text: string): Intl.Segments {
   segmenter ??= new Intl.Segmenter('en', { granularity: 'grapheme' });
   return segmenter.segment(text);

@@ -1,4 +1,4 @@
-/** The memory of the matcher for what it may have to take back. */
+/** The stack in which the matcher stores its backtracking state. */
 const NONE = new Int32Array(0);
 
 /** A stack of 32-bit integers that grows as needed and never shrinks: cheaper than an array for backtracking. */

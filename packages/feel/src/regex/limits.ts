@@ -1,34 +1,37 @@
-/** Bounds of the regular expressions; going beyond the first three is a `PatternSyntaxError`, beyond the others a `RegexBudgetError`. */
+/**
+ * The limits of regular expressions. Exceeding one of the first three throws a `PatternSyntaxError`, and exceeding another one
+ * throws a `RegexBudgetError`.
+ */
 
-/** Characters of a pattern. */
+/** The maximum length of a pattern, in characters. */
 export const MAX_PATTERN_LENGTH = 10_000;
 
-/** Groups and character classes within each other. */
+/** The maximum nesting depth of groups and character classes. */
 export const MAX_PATTERN_NESTING = 200;
 
-/** How often a counted repetition may repeat (`{n}`), as in the reference. */
+/** The largest count in a repetition such as `{n}`. Zeebe has the same limit. */
 export const MAX_REPETITIONS = 2 ** 31 - 1;
 
-/** Elementary steps of one search, so that no pattern can hang its caller; about a tenth of a second. */
+/** The maximum steps of one search, about a tenth of a second, so that no pattern can hang its caller. */
 export const MAX_STEPS = 5_000_000;
 
-/** A search in a long text may take so many steps for each character instead. */
+/** In a long text, a search may exceed `MAX_STEPS` and take up to this many steps per character. */
 export const MAX_STEPS_PER_CHARACTER = 32;
 
-/** Alternatives that one search may keep open at a time. */
+/** The maximum number of backtracking points that one search may keep at a time. */
 export const MAX_OPEN_CHOICES = 1_000_000;
 
-/** Characters of the result of a replacement. */
+/** The maximum length of the result of a replacement, in characters. */
 export const MAX_RESULT_LENGTH = 10_000_000;
 
-/** UTF-16 units of a grapheme cluster; a longer one is taken apart. */
+/** The maximum length of a grapheme cluster, in UTF-16 units. A longer cluster is split. */
 export const MAX_GRAPHEME_LENGTH = 256;
 
-/** What looking for a grapheme cluster costs, in steps. */
+/** The cost of finding one grapheme cluster, in steps. */
 export const GRAPHEME_STEPS = 32;
 
-/** Combining marks after which a word boundary no longer looks for the letter that they belong to. */
+/** The maximum number of combining marks that a word boundary skips to find their base letter. */
 export const MAX_COMBINING_MARKS = 64;
 
-/** Compiled patterns that are kept. */
+/** The maximum number of compiled patterns in the cache. */
 export const MAX_CACHED_PATTERNS = 256;

@@ -1,9 +1,9 @@
 /**
- * Runs a compiled pattern over a text: backtracking with an explicit stack, so that neither long texts nor deep
- * patterns exhaust the host's stack, and with a budget of steps, so that no pattern runs on for ever.
+ * Runs a compiled pattern over a text. It backtracks with an explicit stack, so that neither long texts nor deep patterns
+ * overflow the call stack, and it has a budget of steps, so that no pattern runs forever.
  *
- * Invariant: what a choice is to undo lies behind its `undoLength` in the undo log, so going back to a choice
- * restores position and registers exactly.
+ * Invariant: all register changes since a choice was opened follow its `undoLength` in the undo log, so backtracking to the
+ * choice restores position and registers exactly.
  */
 import { STEPS } from '../costs.js';
 import { currentBudget } from '../meter.js';
@@ -30,13 +30,16 @@ type RepeatSet = Extract<Instruction, { op: 'repeat set' }>;
 type LoopTest = Extract<Instruction, { op: 'loop test' }>;
 
 const FAIL = -1;
-/** A choice is a plain one; otherwise its last number belongs to a `repeat set`. */
+/** The last number of an ordinary choice on the stack. Any other value is the retry state of a `repeat set` instruction. */
 const PLAIN = -1;
 const CHOICE_SIZE = 4;
 
 export class Matcher {
   readonly #registers: Int32Array;
-  /** Per choice: instruction, position, undo length, and what a repetition needs (else `PLAIN`). */
+  /**
+   * The backtracking stack. Each choice has four numbers: instruction, position, undo log length, and repetition state or
+   * `PLAIN`.
+   */
   readonly #choices = new IntStack();
   /** Registers and their former values. */
   readonly #undoLog = new IntStack();
@@ -122,7 +125,7 @@ export class Matcher {
     }
   }
 
-  /** The next instruction, or `FAIL`. */
+  /** Executes one instruction. Returns the index of the next instruction, or `FAIL`. */
   #run(instruction: Instruction, index: number): number {
     switch (instruction.op) {
       case 'char':
@@ -219,7 +222,7 @@ export class Matcher {
     return index + 1;
   }
 
-  /** One character less (greedy) or more (lazy) than last time. */
+  /** Retries a repetition with one character fewer (greedy) or one more (lazy) than in the previous attempt. */
   #retryRepetition(index: number, detail: number): number {
     const repetition = this.program.instructions[index];
     if (repetition?.op !== 'repeat set') return FAIL;
@@ -242,7 +245,7 @@ export class Matcher {
     return lazy ? exit : enter;
   }
 
-  /** Opens a choice for each start of a look-behind, so that the nearest is taken first. */
+  /** Pushes a choice for each possible start of a look-behind, so that the nearest start is tried first. */
   #openPositionsBefore(next: number, end: number, min: number, max: number): void {
     this.#spend(Math.min(max, end) - min);
     for (let position = Math.max(end - max, 0); position <= end - min; position++) {
@@ -265,7 +268,10 @@ export class Matcher {
     return true;
   }
 
-  /** `\r\n` is one line break, and may be taken apart only if the rest does not match otherwise. */
+  /**
+   * Consumes a line break. `\r
+   * ` counts as one, and is split only if the rest of the pattern does not match otherwise.
+   */
   #takeLineBreak(next: number): boolean {
     const unit = this.text.charCodeAt(this.#position);
     const isLineBreak = (unit >= 0x0a && unit <= 0x0d) || unit === 0x85 || unit === 0x2028 || unit === 0x2029;
@@ -290,7 +296,7 @@ export class Matcher {
   }
 
   #set(register: number, value: number): void {
-    // With no choice open there is nothing to go back to.
+    // The old value is needed only for backtracking, which requires an open choice.
     if (this.#choices.length > 0) {
       this.#undoLog.push(register);
       this.#undoLog.push(this.#register(register));
@@ -308,7 +314,7 @@ export class Matcher {
     this.#choices.push(detail);
   }
 
-  /** Takes up the last open choice: the instruction to go on with, or `FAIL` if none is left. */
+  /** Backtracks to the last open choice. Returns the instruction to continue with, or `FAIL` if no choice is left. */
   #goBack(): number {
     const choices = this.#choices;
     while (choices.length > 0) {

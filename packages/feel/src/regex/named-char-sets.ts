@@ -3,7 +3,9 @@ import { CharSet } from './char-set.js';
 import type { PatternFlags } from './pattern-flags.js';
 import { unicodeBlock } from './unicode-blocks.js';
 
-/** A set of the runtime's Unicode tables; `property` comes from the tables below, never from a pattern as it is. */
+/**
+ * Creates a set from the runtime's Unicode tables. `property` comes from the tables below, never unchecked from a user's pattern.
+ */
 function unicode(property: string): CharSet {
   const expression = new RegExp(`^[${property}]$`, 'u');
   return new CharSet((codePoint) => expression.test(String.fromCodePoint(codePoint)));
@@ -82,7 +84,7 @@ const PROPERTIES = table({
   JOINCONTROL: '\\p{Join_Control}',
 });
 
-/** What POSIX names mean under the flag `U`. */
+/** The Unicode property that each POSIX class name means under the flag `U`. */
 const PROPERTY_OF_POSIX: ReadonlyMap<string, string> = new Map(
   Object.entries({
     ALPHA: 'ALPHABETIC',

@@ -6,13 +6,13 @@ export interface PatternFlags {
   readonly multiline: boolean;
   /** `s`: the dot matches line ends. */
   readonly dotAll: boolean;
-  /** `u`: `i` holds for all letters. */
+  /** The flag `u`: case-insensitive matching applies to all Unicode letters. */
   readonly unicodeCase: boolean;
   /** `d`: only `\n` ends a line. */
   readonly unixLines: boolean;
   /** `x`: white space and `#` comments are left out. */
   readonly comments: boolean;
-  /** `U`: `\w \d \s \b` and POSIX classes by Unicode; includes `u`. */
+  /** The flag `U`: `\w \d \s \b` and the POSIX classes follow Unicode. It implies the flag `u`. */
   readonly unicodeClasses: boolean;
 }
 

@@ -67,7 +67,7 @@ class PatternParser {
     return items.length === 1 && single !== undefined ? single : { type: 'sequence', items };
   }
 
-  /** Undefined for inline flags, which are no atom. */
+  /** Parses one atom. Returns undefined for inline flags such as `(?i)`, which are not an atom. */
   #parseAtom(next: number): RegexNode | undefined {
     const reader = this.#reader;
     const flags = this.#flags;
@@ -95,7 +95,7 @@ class PatternParser {
       case '?':
         return reader.fail(`Dangling meta character '${String.fromCodePoint(next)}'`);
       case '{':
-        // A brace repeats nothing where no atom precedes it, as after another repetition.
+        // A `{` without a preceding atom, for example after another repetition, repeats the empty pattern.
         return EMPTY;
       default:
         reader.take();
@@ -159,7 +159,7 @@ class PatternParser {
     return body;
   }
 
-  /** Behind `(?`. */
+  /** Parses the rest of a group after `(?`. */
   #parseSpecialGroup(): RegexNode | undefined {
     const reader = this.#reader;
     switch (reader.takeMatch(/[:=!>]|<[=!]?/y)) {
@@ -211,7 +211,7 @@ class PatternParser {
     return name;
   }
 
-  /** `(?i-m)` holds to the end of the surrounding group, `(?i-m:…)` is a group of its own. */
+  /** Parses inline flags. `(?i-m)` applies until the end of the enclosing group, whereas `(?i-m:…)` is a group of its own. */
   #parseInlineFlags(): RegexNode | undefined {
     const reader = this.#reader;
     const letters = reader.takeMatch(/[a-zA-Z]*(?:-[a-zA-Z]*)?/y) ?? '';
@@ -277,7 +277,7 @@ class PatternParser {
     return this.#backReference(group);
   }
 
-  /** Further digits belong to the number as long as there is such a group. */
+  /** Parses a back-reference such as `\12`. Each further digit belongs to the number only if a group with that number exists. */
   #parseNumberedReference(): RegexNode {
     const reader = this.#reader;
     let group = Number(reader.takeMatch(/[1-9]/y));

@@ -1,6 +1,6 @@
 /**
- * Reads a pattern character by character (by code point). Quotes `\Q…\E` are replaced by escapes beforehand, white
- * space and comments are passed over while `comments` is set.
+ * Reads a pattern by code point. Quoted sections (`\Q…\E`) are first replaced by escapes. White space and comments are skipped
+ * while `comments` is set.
  */
 import { PatternSyntaxError } from './regex-error.js';
 
@@ -9,7 +9,7 @@ export const END = -1;
 export class PatternReader {
   /** Position in UTF-16 units. */
   position = 0;
-  /** The flag `x`. */
+  /** Whether the flag `x` is on, so that white space and comments are skipped. */
   comments = false;
   readonly #text: string;
 
@@ -17,7 +17,9 @@ export class PatternReader {
     this.#text = replaceQuotes(pattern);
   }
 
-  /** The character at the position, after what comments mode leaves out; `END` at the end. */
+  /**
+   * Returns the current character without consuming it, or `END`. In comments mode, white space and comments are skipped first.
+   */
   peek(): number {
     if (this.comments) this.#skipBlanksAndComments();
     return this.peekAsIs();
@@ -39,7 +41,7 @@ export class PatternReader {
     return codePoint;
   }
 
-  /** Whether the text goes on with `expected`, which is then taken. */
+  /** Consumes `expected` if the text continues with it, and returns whether it did. */
   takes(expected: string): boolean {
     this.peek();
     if (!this.#text.startsWith(expected, this.position)) return false;
@@ -47,12 +49,12 @@ export class PatternReader {
     return true;
   }
 
-  /** The UTF-16 unit so many units after the current character, as a string; empty behind the end. */
+  /** Returns the UTF-16 unit at `offset` units after the current character, or '' past the end. */
   charAfter(offset: number): string {
     return this.#text.charAt(this.position + offset);
   }
 
-  /** Takes what the sticky expression matches here; undefined if it does not. */
+  /** Consumes and returns the text that the sticky expression matches here. Returns undefined if it does not match. */
   takeMatch(sticky: RegExp): string | undefined {
     sticky.lastIndex = this.position;
     const matched = sticky.exec(this.#text)?.[0];
@@ -73,7 +75,10 @@ export class PatternReader {
   }
 }
 
-/** Writes the text within `\Q…\E` (or to the end) with escapes: letters as they are, digits as `\x3n`. */
+/**
+ * Replaces each quoted section `\Q…\E` with escaped characters. Letters stay unchanged, and digits become `\x3n`. A section
+ * without `\E` runs to the end of the pattern.
+ */
 function replaceQuotes(pattern: string): string {
   if (!pattern.includes('\\Q')) return pattern;
   return pattern.replace(/\\Q([^]*?)(?:\\E|$)|\\[^]/g, (whole, quoted: string | undefined) =>

@@ -1,4 +1,4 @@
-/** A compiled regular expression and the cache of those. */
+/** Compiles regular expressions, and caches the compiled patterns. */
 import { STEPS } from '../costs.js';
 import { MeteredCache } from '../metered-cache.js';
 import { MAX_CACHED_PATTERNS, MAX_PATTERN_LENGTH } from './limits.js';
@@ -41,9 +41,9 @@ export class Pattern {
   }
 
   /**
-   * All matches from left to right. An empty match is followed by a search one UTF-16 unit further on.
+   * Yields all matches from left to right. After an empty match, the search resumes one UTF-16 unit later.
    *
-   * @param spend told after each search, also a failed one, how many steps it took, for a budget of the caller's own.
+   * @param spend is called with the steps of each search, including a failed search, so that the caller can charge its own budget
    * @throws RegexBudgetError when all searches together exceed the budget.
    */
   *matchesIn(text: string, spend?: SpendSteps): Generator<Groups, void> {

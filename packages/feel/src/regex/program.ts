@@ -1,8 +1,8 @@
 /**
- * The instructions of a compiled pattern and the translation of the syntax tree into them.
+ * The instructions of a compiled pattern, and the translation of the syntax tree into them.
  *
- * A matcher has a position in the text, registers (the first 2·(groups+1) hold the groups' starts and ends), and a
- * stack of open choices to go back to. Instructions run one after the other unless they say where to go on.
+ * A matcher has a position in the text, registers (the first 2·(groups+1) hold the groups' starts and ends), and a stack of open
+ * choices for backtracking. Instructions run in sequence unless they jump.
  */
 import { CharSet } from './char-set.js';
 import type { ParsedPattern } from './pattern-parser.js';
@@ -20,11 +20,11 @@ export type Instruction =
       readonly mode: RepeatMode;
     }
   | { readonly op: 'jump'; target: number }
-  /** Goes on here, and at `otherwise` if that fails. */
+  /** Continues with the next instruction, and backtracks to `otherwise` if that path fails. */
   | { readonly op: 'try'; otherwise: number }
   | { readonly op: 'group start'; readonly register: number }
   | { readonly op: 'group end'; readonly register: number; readonly group: number }
-  /** Counter in `register`, start of the current iteration in `register + 1`. */
+  /** Starts a loop. `register` holds its counter, and `register + 1` the start of the current iteration. */
   | { readonly op: 'loop init'; readonly register: number }
   | {
       readonly op: 'loop test';
@@ -35,17 +35,17 @@ export type Instruction =
       exit: number;
     }
   | { readonly op: 'loop enter'; readonly register: number }
-  /** An iteration that matched nothing is the last one. */
+  /** Ends an iteration. The loop exits if the iteration matched nothing. */
   | { readonly op: 'loop end'; readonly register: number; readonly test: number; readonly exit: number }
   /** Remembers the open choices in `register` and the position in `register + 1`. */
   | { readonly op: 'mark'; readonly register: number }
-  /** Gives up the choices since the mark. */
+  /** Discards the choices that were opened since the `mark` instruction. */
   | { readonly op: 'cut'; readonly register: number }
-  /** As `cut`, and back to the position of the mark. */
+  /** Works like `cut`, and also returns to the position of the mark. */
   | { readonly op: 'cut and return'; readonly register: number }
-  /** As `cut`, then fails. */
+  /** Works like `cut`, and then fails. */
   | { readonly op: 'cut and fail'; readonly register: number }
-  /** Goes on at every position that lies `min`…`max` units before the mark, the nearest first. */
+  /** Tries each position from `min` to `max` units before the mark, the nearest first. */
   | { readonly op: 'step back'; readonly register: number; readonly min: number; readonly max: number }
   /** Fails unless at the position of the mark. */
   | { readonly op: 'at mark'; readonly register: number }
@@ -157,7 +157,7 @@ class ProgramCompiler {
       const set = body.type === 'set' ? body.set : singleton(body.codePoint);
       this.instructions.push({ op: 'repeat set', set, min, max, mode });
     } else if (body.type === 'line break') {
-      // A repeated line break never takes CR and LF apart.
+      // The body is made atomic, so that a repeated line break never splits CR and LF.
       this.#emitRepeat({ ...node, body: { type: 'atomic', body } });
     } else if (mode === 'possessive') {
       this.#emitAtomic(() => {

@@ -1,6 +1,6 @@
 /** What can go wrong with a regular expression: its text, its replacement text, or the time it takes. */
 
-/** The pattern is no regular expression of the dialect, or uses a part of it that is not supported. */
+/** The pattern has a syntax error, or uses an unsupported feature. */
 export class PatternSyntaxError extends Error {
   override readonly name = 'PatternSyntaxError';
 

@@ -1,8 +1,8 @@
 /**
- * What the built-ins `matches`, `replace`, `split` and `extract` do (spec 14 §11).
+ * Implements the built-ins `matches`, `replace`, `split` and `extract` (spec 14 §11).
  *
- * All throw `PatternSyntaxError` for a pattern that is none, `RegexBudgetError` for one that takes too long, and
- * tell `spend` the steps of each search.
+ * All functions throw `PatternSyntaxError` for an invalid pattern and `RegexBudgetError` for a search that takes too long. They
+ * report the steps of each search to `spend`.
  */
 import { BYTES } from '../costs.js';
 import { hold } from '../meter.js';
@@ -44,7 +44,7 @@ export function regexReplace(
   return result + input.slice(rest);
 }
 
-/** The texts between the matches; trailing empty ones are kept, an empty match at the start does not count. */
+/** Splits the input at the matches. Trailing empty strings are kept, and an empty match at the start is ignored. */
 export function regexSplit(input: string, delimiter: string, spend?: SpendSteps): string[] {
   const parts: string[] = [];
   let rest = 0;

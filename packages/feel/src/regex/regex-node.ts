@@ -1,10 +1,10 @@
-/** The syntax tree of a regular expression. Flags are resolved: what they change is already in the nodes. */
+/** The syntax tree of a regular expression. The effect of the flags is already built into the nodes. */
 import type { CharSet } from './char-set.js';
 import { MAX_REPETITIONS } from './limits.js';
 
 export type RepeatMode = 'greedy' | 'lazy' | 'possessive';
 
-/** How a back-reference compares. */
+/** The case folding that a back-reference uses when it compares text. */
 export type Folding = 'none' | 'ascii' | 'unicode';
 
 export type Assertion =
@@ -52,7 +52,7 @@ export type RegexNode =
 
 export const EMPTY: RegexNode = { type: 'sequence', items: [] };
 
-/** Shortest and longest text of a node in UTF-16 units; infinite: there is no obvious maximum. */
+/** The shortest and longest match of a node, in UTF-16 units. `max` is infinite if there is no obvious maximum. */
 export interface Length {
   readonly min: number;
   readonly max: number;
@@ -90,8 +90,8 @@ export function lengthOf(node: RegexNode): Length {
 }
 
 /**
- * As in the reference, an unbounded repetition counts as a very long one; it has no obvious maximum only if its body
- * is longer than one character, or if the body has several ways to match.
+ * Returns the match length of a repetition. As in Zeebe, an unbounded repetition counts as merely very long. It has no obvious
+ * maximum only if its body is longer than one character, or can match in several ways.
  */
 function lengthOfRepeat({ body, min, max }: Extract<RegexNode, { type: 'repeat' }>): Length {
   const one = lengthOf(body);

@@ -1,6 +1,6 @@
 /**
- * The replacement text of `replace`: `$1` and `${name}` stand for groups, a backslash takes the next character as it
- * is. A reference takes further digits as long as there is such a group (`$12` may be group 1 and the digit 2).
+ * Parses the replacement text of `replace`: `$1` and `${name}` refer to groups, and a backslash escapes the next character. A
+ * reference includes further digits only while such a group exists, so `$12` may be group 1 and the digit 2.
  */
 import type { Groups } from './matcher.js';
 import type { Pattern } from './pattern.js';
@@ -44,7 +44,7 @@ export function expandReplacement(replacement: Replacement, groups: Groups, text
 
 interface Reference {
   readonly group: number;
-  /** Position behind the reference. */
+  /** The position just after the group reference. */
   readonly end: number;
 }
 

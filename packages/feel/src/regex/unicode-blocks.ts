@@ -317,7 +317,7 @@ const BLOCK_BY_NAME: ReadonlyMap<string, readonly [string, number, number]> = ne
   BLOCKS.map((block) => [block[0], block]),
 );
 
-/** First and last code point; the name in any case, with blanks, hyphens and underscores or without. */
+/** Returns the first and last code point of a block. The name's case, blanks, hyphens and underscores are ignored. */
 export function unicodeBlock(name: string): readonly [first: number, last: number] | undefined {
   const block = BLOCK_BY_NAME.get(name.toUpperCase().replace(/[ _-]/g, ''));
   return block === undefined ? undefined : [block[1], block[2]];

@@ -32,7 +32,7 @@ export function lengthOfMonth(year: number, month: number): number {
   return month === 4 || month === 6 || month === 9 || month === 11 ? 30 : 31;
 }
 
-/** Counts from 1 March, so that the leap day is the last of its year. */
+/** Returns the days since 1970-01-01. The calculation starts each year on 1 March, so that the leap day is its last day. */
 export function epochDayOf(year: number, month: number, day: number): number {
   const marchYear = month > 2 ? year : year - 1;
   const cycle = Math.floor(marchYear / 400);

@@ -51,13 +51,13 @@ export class DaysTimeDuration {
     return DaysTimeDuration.ofNanoseconds(this.nanoseconds * factor);
   }
 
-  /** Divided by the number `unscaled / 10^scale` (not zero), cut to milliseconds. */
+  /** Divides by the non-zero number `unscaled / 10^scale`, and truncates the result to milliseconds. */
   dividedByNumber(unscaled: bigint, scale: number): DaysTimeDuration {
     const millis = divideByDecimal(this.wholeMilliseconds(), unscaled, scale);
     return DaysTimeDuration.ofNanoseconds(millis * NANOS_PER_MILLI);
   }
 
-  /** How many times the other duration (not zero) fits in, by whole milliseconds. */
+  /** Divides by another duration, which must not be zero. Both are truncated to milliseconds, and the result to an integer. */
   dividedBy(other: DaysTimeDuration): bigint {
     const divisor = other.wholeMilliseconds();
     const dividend = this.wholeMilliseconds();
@@ -86,7 +86,7 @@ export class DaysTimeDuration {
     return this.wholeSeconds / 86_400n;
   }
 
-  /** The hours that are left over the days; so on for minutes and seconds, each with the duration's sign. */
+  /** The hours that remain after whole days are removed. Like `minutes` and `seconds`, it has the duration's sign. */
   get hours(): bigint {
     return (this.wholeSeconds / 3600n) % 24n;
   }
@@ -99,7 +99,7 @@ export class DaysTimeDuration {
     return this.wholeSeconds % 60n;
   }
 
-  /** FEEL text: days apart, fractions of a second rounded down (`P1DT12H`, `-PT1S`, `P0D`). */
+  /** Returns the FEEL text, which shows days separately and rounds down to whole seconds (`P1DT12H`, `-PT1S`, `P0D`). */
   feelText(): string {
     const { wholeSeconds } = this;
     if (wholeSeconds === 0n) return 'P0D';
@@ -119,7 +119,7 @@ export class DaysTimeDuration {
     return `PT${clockParts(totalMinutes / 60n, totalMinutes % 60n, secondsWithFraction(rest))}`;
   }
 
-  /** Milliseconds, fractions cut. */
+  /** Returns the duration truncated to whole milliseconds. */
   wholeMilliseconds(): bigint {
     const millis = this.nanoseconds / NANOS_PER_MILLI;
     if (millis !== BigInt.asIntN(64, millis)) throw TemporalRangeError.longOverflow();

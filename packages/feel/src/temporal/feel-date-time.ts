@@ -24,8 +24,8 @@ export class FeelDateTime {
   }
 
   /**
-   * Attaches a zone to a local value. In a gap the local time moves forward; in an overlap `preferredOffset` counts
-   * if it is possible, else the earlier offset.
+   * Attaches a zone to a local value. In a daylight saving gap, the local time moves forward. In an overlap, `preferredOffset` is
+   * used if it is valid, and otherwise the earlier offset.
    */
   static ofLocal(local: FeelLocalDateTime, zone: ZoneOrOffset, preferredOffset?: number): FeelDateTime {
     if (typeof zone === 'number') return FeelDateTime.ofOffset(local, zone);
@@ -34,7 +34,7 @@ export class FeelDateTime {
     return new FeelDateTime(resolved, offsetSeconds, zone);
   }
 
-  /** The instant that `local` is at `offsetSeconds`, seen in a zone. */
+  /** Interprets `local` at the offset `offsetSeconds`, and converts that instant to `zone`. */
   static #ofInstant(local: FeelLocalDateTime, offsetSeconds: number, zone: ZoneOrOffset): FeelDateTime {
     const { epochDay, secondOfDay } = local.dayAndSecond;
     const newOffset =
@@ -73,13 +73,13 @@ export class FeelDateTime {
     return FeelDateTime.#ofInstant(this.local, this.offsetSeconds, zone);
   }
 
-  /** Counts elapsed time, across changes of the offset. */
+  /** Adds a duration as elapsed time, so the local time may shift when the zone's offset changes. */
   plus(duration: DaysTimeDuration): FeelDateTime {
     const zone = this.zone ?? this.offsetSeconds;
     return FeelDateTime.#ofInstant(this.local.plus(duration), this.offsetSeconds, zone);
   }
 
-  /** Counts on the calendar; the local time stays if it exists on that day. */
+  /** Adds calendar months. The local time is kept if it exists on the resulting day. */
   plusMonths(months: number): FeelDateTime {
     const zone = this.zone ?? this.offsetSeconds;
     return FeelDateTime.ofLocal(this.local.plusMonths(months), zone, this.offsetSeconds);
@@ -90,7 +90,7 @@ export class FeelDateTime {
     return this.local.until(end.local).minus(offsets);
   }
 
-  /** By instant, then by local value, then by zone id, so that exactly one of `<`, `=`, `>` holds. */
+  /** Compares by instant, then by local value, then by zone id, so that exactly one of `<`, `=` and `>` is true. */
   compareTo(other: FeelDateTime): number {
     return (
       this.#compareInstant(other) ||
@@ -99,7 +99,7 @@ export class FeelDateTime {
     );
   }
 
-  /** Same local value, offset and zone. */
+  /** Returns whether the local value, the offset and the zone are all equal. */
   equals(other: FeelDateTime): boolean {
     return (
       this.local.equals(other.local) &&
@@ -108,13 +108,13 @@ export class FeelDateTime {
     );
   }
 
-  /** `2024-01-01T10:00+01:00[Europe/Berlin]` */
+  /** Returns the ISO text, such as `2024-01-01T10:00+01:00[Europe/Berlin]`. */
   isoText(): string {
     const zone = this.zone === undefined ? '' : `[${this.zone.id}]`;
     return `${this.local.isoText()}${offsetText(this.offsetSeconds)}${zone}`;
   }
 
-  /** `2024-01-01T10:00:00@Europe/Berlin`, or with the offset. */
+  /** Returns the FEEL text, such as `2024-01-01T10:00:00@Europe/Berlin`. A value without a zone ends with its offset. */
   feelText(): string {
     return (
       this.local.feelText() + (this.zone === undefined ? offsetText(this.offsetSeconds) : `@${this.zone.id}`)

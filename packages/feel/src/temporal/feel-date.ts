@@ -66,7 +66,7 @@ export class FeelDate {
     return weekdayOf(this.epochDay);
   }
 
-  /** 1…366 */
+  /** The day of the year, from 1 to 366. */
   get dayOfYear(): number {
     return this.epochDay - epochDayOf(this.year, 1, 1) + 1;
   }

@@ -37,7 +37,7 @@ export class FeelLocalTime {
     return secondOf(this.nanoOfDay);
   }
 
-  /** Goes around midnight. */
+  /** Adds a duration, wrapping around at midnight. */
   plus(duration: DaysTimeDuration): FeelLocalTime {
     return new FeelLocalTime(wrapToDay(this.nanoOfDay, duration.nanoseconds));
   }

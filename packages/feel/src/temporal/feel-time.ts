@@ -18,7 +18,7 @@ export class FeelTime {
     return new FeelTime(local.nanoOfDay, offsetSeconds, zone);
   }
 
-  /** A zone without a date counts with its standard offset. */
+  /** Attaches a zone to a local time. Since there is no date, the zone's standard offset is used. */
   static inZone(local: FeelLocalTime, zone: ZoneOrOffset): FeelTime {
     if (typeof zone === 'number') return FeelTime.of(local, zone);
     return FeelTime.of(local, zone.rules.standardOffset(), zone);
@@ -44,7 +44,7 @@ export class FeelTime {
     return DaysTimeDuration.ofSeconds(this.offsetSeconds);
   }
 
-  /** Goes around midnight; offset and zone stay. */
+  /** Adds a duration, wrapping around at midnight. The offset and the zone are kept. */
   plus(duration: DaysTimeDuration): FeelTime {
     return new FeelTime(wrapToDay(this.nanoOfDay, duration.nanoseconds), this.offsetSeconds, this.zone);
   }
@@ -53,7 +53,7 @@ export class FeelTime {
     return DaysTimeDuration.ofNanoseconds(BigInt(end.#utcNanoOfDay - this.#utcNanoOfDay));
   }
 
-  /** By the time in UTC, which may be below 0 or above 24 h: times do not go around midnight here. */
+  /** Compares the times in UTC. They do not wrap around at midnight, so a UTC time may be below 0 or above 24 hours. */
   compareTo(other: FeelTime): number {
     return Math.sign(this.#utcNanoOfDay - other.#utcNanoOfDay);
   }
@@ -77,7 +77,7 @@ export class FeelTime {
     return feelClockText(this.nanoOfDay) + suffix;
   }
 
-  /** The form in which the reference's messages show a time as bound of a range. */
+  /** Formats the time as Zeebe's messages show it when it is a bound of a range. */
   operandText(): string {
     const zone = this.zone === undefined ? 'None' : `Some(${this.zone.id})`;
     return `ZonedTime(${isoClockText(this.nanoOfDay)},${offsetText(this.offsetSeconds)},${zone})`;

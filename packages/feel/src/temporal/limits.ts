@@ -1,11 +1,14 @@
-/** Bounds of the temporal part; each keeps a cache from growing with the input. */
+/** The limits of the temporal code. Each of them keeps a cache from growing with the input. */
 
-/** Time zones whose rules are kept; the tz database has about 600. */
+/** The maximum number of time zones whose rules are cached. The tz database has about 600 zones. */
 export const MAX_CACHED_ZONES = 640;
 
-/** Years per zone whose offset changes are kept; the oldest half leaves when they are exceeded. */
+/** The maximum number of years per zone whose offset changes are cached. Beyond it, the oldest half is evicted. */
 export const MAX_CACHED_YEARS_PER_ZONE = 128;
 
-/** Years of any zones that one budget remembers having paid for, and those that it gets for nothing. */
+/**
+ * A budget pays once for each year of a zone that it uses. It remembers up to this many paid years, and gets
+ * `FREE_YEARS_PER_BUDGET` years free.
+ */
 export const MAX_YEARS_PER_BUDGET = 10_000;
 export const FREE_YEARS_PER_BUDGET = 4;

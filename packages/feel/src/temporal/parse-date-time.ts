@@ -52,7 +52,7 @@ function withoutBracketsFrom(text: string): FeelDateTime | FeelLocalDateTime | u
   return zone === undefined ? undefined : FeelDateTime.ofLocal(local, zone);
 }
 
-/** The form decides how a message names what the text was meant to be. */
+/** Returns the kind of value that an invalid text resembles, which the error message names. */
 function kindOfText(text: string): TextKind {
   const separator = text.indexOf('T');
   const match = TIME_AND_ZONE.exec(text.slice(separator + 1));

@@ -7,10 +7,15 @@ import { TemporalRangeError } from './temporal-range-error.js';
 import { UnparsableText } from './unparsable-text.js';
 import { YearsMonthsDuration } from './years-months-duration.js';
 
-/** What is taken for years and months at all; a sign may then still stand alone. */
+/**
+ * Recognizes a text as a years and months duration before it is parsed. Unlike the parser, it accepts a sign without a number.
+ */
 const YEARS_MONTHS_FORM = /^-?P-?(?:\d+Y)?-?(?:\d+M)?$/;
 const YEARS_MONTHS = /^(-?)P(?:(-?\d+)Y)?(?:(-?\d+)M)?$/;
-/** What is taken for days and time at all: stricter in the signs and letters, laxer in the seconds than the text itself. */
+/**
+ * Recognizes a text as a days and time duration before it is parsed. It is stricter than the parser about signs and letter case,
+ * and laxer about the seconds.
+ */
 const DAYS_TIME_FORM = /^-?P-?(?:\d+D)?(?:T-?(?:\d+H)?-?(?:\d+M)?-?(?:\d+(?:.\d*)?S)?)?$/;
 const DAYS_TIME =
   /^([+-]?)P(?:([+-]?\d+)D)?(T(?:([+-]?\d+)H)?(?:([+-]?\d+)M)?(?:([+-]?\d+)(?:[.,](\d{0,9}))?S)?)?$/i;
@@ -21,9 +26,9 @@ const MAX_INT64_LENGTH = 20;
 export type FeelDuration = DaysTimeDuration | YearsMonthsDuration;
 
 /**
- * The duration of a text that is computed, or of `@"…"`.
+ * Parses a duration from a computed string or from `@"…"`.
  *
- * @throws TemporalRangeError when years and months are more than 32-bit years.
+ * @throws TemporalRangeError if the number of years does not fit in 32 bits.
  */
 export function parseDuration(text: string): FeelDuration | UnparsableText {
   if (YEARS_MONTHS_FORM.test(text)) {
@@ -36,9 +41,9 @@ export function parseDuration(text: string): FeelDuration | UnparsableText {
 }
 
 /**
- * The duration of the constant `duration("…")`, which also takes plus signs and, for days and time, small letters.
+ * Parses the constant `duration("…")`. It also accepts plus signs and, for days and time, lower-case letters.
  *
- * @throws TemporalRangeError when years and months are more than 32-bit years.
+ * @throws TemporalRangeError if the number of years does not fit in 32 bits.
  */
 export function parseDurationConstant(text: string): FeelDuration | UnparsableText {
   const strict = parseDuration(text);
@@ -55,7 +60,7 @@ function yearsMonthsFrom(text: string): YearsMonthsDuration | undefined {
   return YearsMonthsDuration.ofParts(years, months);
 }
 
-/** Both the number as written and its negation are to fit 32 bits. */
+/** Parses a number and applies the sign. Returns undefined unless it fits in 32 bits both before and after that. */
 function int32From(digits: string, sign: number): number | undefined {
   const written = Number(digits);
   const isInt32 = (value: number): boolean => value >= -(2 ** 31) && value < 2 ** 31;

@@ -7,9 +7,9 @@ import type { Temporal } from './temporal.js';
 import { UnparsableText } from './unparsable-text.js';
 
 /**
- * Undefined if the text has no temporal form; the literal is then null.
+ * Parses the text of `@"…"`. Returns undefined if it is not a temporal value, which makes the literal null.
  *
- * @throws TemporalRangeError when years and months are more than 32-bit years.
+ * @throws TemporalRangeError if the number of years does not fit in 32 bits.
  */
 export function parseTemporalLiteral(text: string): Temporal | undefined {
   if (text.startsWith('P') || text.startsWith('-P')) return valueOf(parseDuration(text));

@@ -26,7 +26,7 @@ function localTimeFrom(text: string): FeelLocalTime | undefined {
   return nanoOfDay === undefined ? undefined : FeelLocalTime.ofNanoOfDay(nanoOfDay % NANOS_PER_DAY);
 }
 
-/** Nanoseconds since midnight; those of a whole day for `24:00:00`. */
+/** Parses a time of day into nanoseconds since midnight. `24:00:00` gives a whole day. */
 export function nanoOfDayFrom(text: string): number | undefined {
   const match = LOCAL_TIME.exec(text);
   if (match === null) return undefined;

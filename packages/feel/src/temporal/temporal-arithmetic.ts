@@ -1,6 +1,6 @@
 /**
- * `+`, `-` on temporal values (spec 14 §10.4). Undefined: the kinds do not go together, which the caller
- * reports. Results beyond the range of a kind throw `TemporalRangeError`.
+ * Implements `+` and `-` on temporal values (spec 14 §10.4). The functions return undefined for incompatible kinds, which the
+ * caller reports. Results that are out of range throw `TemporalRangeError`.
  */
 import { DaysTimeDuration } from './days-time-duration.js';
 import { FeelDateTime } from './feel-date-time.js';
@@ -63,7 +63,9 @@ function durationPlusPoint(
     : plusYearsMonths(point, duration);
 }
 
-/** Time from `start` to `end`, which are of the same kind. Times with offset count by UTC, without going around. */
+/**
+ * Returns the duration between two values of the same kind. Times with offsets are compared in UTC, without wrapping at midnight.
+ */
 function durationBetween(end: Temporal, start: Temporal): DaysTimeDuration | undefined {
   if (end instanceof FeelDate && start instanceof FeelDate) {
     return DaysTimeDuration.ofSeconds((end.epochDay - start.epochDay) * 86_400);

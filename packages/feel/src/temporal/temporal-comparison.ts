@@ -1,6 +1,6 @@
 /**
- * Equality and order of temporal values (spec 14 §10.4). Values of different kinds, also a local and a
- * zoned one, do not compare: undefined.
+ * Equality and order of temporal values (spec 14 §10.4). The functions return undefined for values of different kinds, including
+ * a local and a zoned value.
  */
 import { DaysTimeDuration } from './days-time-duration.js';
 import { FeelDateTime } from './feel-date-time.js';
@@ -11,7 +11,9 @@ import { FeelTime } from './feel-time.js';
 import type { Temporal } from './temporal.js';
 import { YearsMonthsDuration } from './years-months-duration.js';
 
-/** Zoned values are equal if local value, offset and zone are: stricter than `compareTemporals(…) === 0`. */
+/**
+ * Tests equality. Zoned values need the same local value, offset and zone, which is stricter than `compareTemporals(…) === 0`.
+ */
 export function temporalsEqual(left: Temporal, right: Temporal): boolean | undefined {
   if (left instanceof FeelDate && right instanceof FeelDate) return left.equals(right);
   if (left instanceof FeelDateTime && right instanceof FeelDateTime) return left.equals(right);
@@ -24,8 +26,8 @@ export function temporalsEqual(left: Temporal, right: Temporal): boolean | undef
 }
 
 /**
- * Negative, 0 or positive. For times with offset 0 means the same moment, whatever their zones: they are then
- * neither `<` nor `=`, while `<=` and `>=` hold.
+ * Returns a negative number, 0 or a positive number. Two times with offsets give 0 if they are the same instant. If their zones
+ * differ, `<=` and `>=` are then true, although `=` is false.
  */
 export function compareTemporals(left: Temporal, right: Temporal): number | undefined {
   if (left instanceof FeelDate && right instanceof FeelDate) return left.compareTo(right);

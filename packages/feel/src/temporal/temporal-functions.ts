@@ -1,7 +1,7 @@
 /**
- * What the built-in functions `date`, `time`, `date and time`, `years and months duration`, `now`, `today` and the
- * calendar functions do with typed arguments (spec 14 §11). Undefined: the arguments name no value.
- * Numbers are cut to whole ones by the caller.
+ * Implements the built-in functions `date`, `time`, `date and time`, `years and months duration`, `now`, `today` and the calendar
+ * functions for typed arguments (spec 14 §11). They return undefined if the arguments denote no valid value. The caller truncates
+ * numbers to integers.
  */
 import type { DaysTimeDuration } from './days-time-duration.js';
 import { FeelDateTime } from './feel-date-time.js';
@@ -57,7 +57,7 @@ export function timeOf(
   return Math.abs(offsetSeconds) > MAX_OFFSET_SECONDS ? undefined : FeelTime.of(local, offsetSeconds);
 }
 
-/** `time(from)`; of a date it is midnight in UTC. */
+/** Implements `time(from)`. The time of a date is midnight in UTC. */
 export function timeFromTemporal(from: FeelDate | AnyDateTime): AnyTime {
   switch (from.kind) {
     case 'date':
@@ -69,7 +69,7 @@ export function timeFromTemporal(from: FeelDate | AnyDateTime): AnyTime {
   }
 }
 
-/** `date and time(date, time)`; of a date and time as first argument only the date counts. */
+/** Implements `date and time(date, time)`. If the first argument has a time, only its date is used. */
 export function dateAndTimeOf(date: FeelDate | AnyDateTime, time: AnyTime): AnyDateTime {
   const day = dateFromTemporal(date);
   if (time.kind === 'local time') return FeelLocalDateTime.of(day, time);
@@ -95,12 +95,12 @@ export function yearsMonthsBetween(
   return dateFromTemporal(from).monthsUntil(dateFromTemporal(to));
 }
 
-/** `now()` */
+/** Implements the FEEL function `now()`. */
 export function nowAt(epochMs: number, zone: ZoneOrOffset): FeelDateTime {
   return FeelDateTime.ofEpochMs(epochMs, zone);
 }
 
-/** `today()` */
+/** Implements the FEEL function `today()`. */
 export function todayAt(epochMs: number, zone: ZoneOrOffset): FeelDate {
   return FeelDateTime.ofEpochMs(epochMs, zone).date;
 }
@@ -125,7 +125,7 @@ export function monthOfYear(value: FeelDate | AnyDateTime): string {
   return MONTHS[dateFromTemporal(value).month - 1] ?? '';
 }
 
-/** `last day of month` */
+/** Implements the FEEL function `last day of month`. */
 export function lastDayOfMonth(value: FeelDate | AnyDateTime): FeelDate {
   return dateFromTemporal(value).lastDayOfMonth();
 }

@@ -1,6 +1,6 @@
 /**
- * A temporal result beyond what a value can hold: a hard failure of the expression (spec 14 §10.6).
- * The message names the exception of the reference, because users read it in incidents.
+ * The error for a temporal result that is out of range, which fails the whole expression (spec 14 §10.6). The message names the
+ * Java exception that Zeebe throws, because users read it in incidents.
  */
 import { MAX_EPOCH_DAY, MIN_EPOCH_DAY } from './calendar.js';
 

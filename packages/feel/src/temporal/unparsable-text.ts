@@ -1,4 +1,4 @@
-/** A text that is no value of the temporal kind asked for; `message` is what a function call warns with. */
+/** Describes a text that cannot be parsed as the requested temporal kind. Its `message` becomes the function call's warning. */
 export type TextKind =
   | 'date'
   | 'date(-time)'

@@ -14,7 +14,10 @@ export class YearsMonthsDuration {
     private readonly written?: { readonly years: number; readonly months: number },
   ) {}
 
-  /** As a text gives it, such as 0 years and 14 months. @throws TemporalRangeError beyond 32-bit years. */
+  /**
+   * Creates a duration that remembers its parts as written, such as 0 years and 14 months.
+   * @throws TemporalRangeError if the number of years does not fit in 32 bits.
+   */
   static ofParts(years: number, months: number): YearsMonthsDuration {
     const { totalMonths } = YearsMonthsDuration.ofMonths(years * 12 + months);
     return new YearsMonthsDuration(totalMonths, { years, months });
@@ -30,7 +33,7 @@ export class YearsMonthsDuration {
     return Math.trunc(this.totalMonths / 12) + 0;
   }
 
-  /** The months that are left over the years, with the duration's sign. */
+  /** The months that remain after whole years are removed, with the duration's sign. */
   get months(): number {
     return (this.totalMonths % 12) + 0;
   }
@@ -55,7 +58,7 @@ export class YearsMonthsDuration {
     return this.totalMonths === 0;
   }
 
-  /** Times a whole number; years and months may each overflow. */
+  /** Multiplies by an integer. The years and the months are each checked for 32-bit overflow. */
   times(factor: bigint): YearsMonthsDuration {
     const times = Number(factor);
     return YearsMonthsDuration.ofMonths(
@@ -63,13 +66,13 @@ export class YearsMonthsDuration {
     );
   }
 
-  /** Divided by the number `unscaled / 10^scale` (not zero), cut to months. */
+  /** Divides by the non-zero number `unscaled / 10^scale`, and truncates the result to months. */
   dividedByNumber(unscaled: bigint, scale: number): YearsMonthsDuration {
     const months = divideByDecimal(BigInt(this.totalMonths), unscaled, scale);
     return YearsMonthsDuration.ofMonths(Number(months));
   }
 
-  /** How many times the other duration (not zero) fits in. */
+  /** Divides by another duration, which must not be zero, and truncates the result to an integer. */
   dividedBy(other: YearsMonthsDuration): bigint {
     return BigInt(this.totalMonths) / BigInt(other.totalMonths);
   }
@@ -85,7 +88,7 @@ export class YearsMonthsDuration {
   /** FEEL text: one sign in front (`-P1Y2M`), `P0Y` for zero. */
   feelText(): string {
     if (this.isZero()) return 'P0Y';
-    // As in the reference, the size of the smallest 32-bit year is that year again.
+    // As in Zeebe, the absolute value of the smallest 32-bit integer overflows to that same negative number.
     const years = Math.abs(this.years) | 0;
     return `${this.totalMonths < 0 ? '-' : ''}P${partText(years, 'Y')}${partText(Math.abs(this.months), 'M')}`;
   }

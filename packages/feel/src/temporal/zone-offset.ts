@@ -14,7 +14,9 @@ export function offsetText(offsetSeconds: number): string {
   );
 }
 
-/** Which texts an offset may have: in date and time texts, after `@`, or as argument of `date and time(x, zone)`. */
+/**
+ * The accepted formats of an offset. They differ between date and time texts, the part after `@`, and `date and time(x, zone)`.
+ */
 export type OffsetForm = 'hh:mm' | 'hh:mm[:ss]' | 'any';
 
 const OFFSET_PATTERNS: Readonly<Record<OffsetForm, RegExp>> = {

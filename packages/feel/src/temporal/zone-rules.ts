@@ -12,7 +12,7 @@ import { DAYS_PER_CYCLE, epochDayOf, yearMonthDayOf } from './calendar.js';
 import { SECONDS_PER_DAY } from './clock.js';
 import { MAX_CACHED_YEARS_PER_ZONE, FREE_YEARS_PER_BUDGET, MAX_YEARS_PER_BUDGET } from './limits.js';
 
-/** A moment of a calendar: of UTC or of local time, as the context says. */
+/** A day and a second within that day, in UTC or in local time depending on the use. */
 export interface DayAndSecond {
   readonly epochDay: number;
   /** May lie outside 0…86399; it is then carried into the day. */
@@ -57,7 +57,7 @@ interface YearOfOffsets {
 
 const FIRST_DAY = epochDayOf(1800, 1, 1);
 const FIRST_REPEATED_DAY = epochDayOf(2800, 1, 1);
-/** No zone changes its offset and back within this time. */
+/** The interval at which the offset is sampled. No zone changes its offset and changes it back within this time. */
 const PROBE_STEP_SECONDS = 7 * SECONDS_PER_DAY;
 /** The year from which the standard offset is taken; it changes only when a country leaves its zone. */
 const STANDARD_OFFSET_YEAR = 2025;

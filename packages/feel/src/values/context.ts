@@ -33,7 +33,7 @@ export class MapContext extends FeelContext {
   }
 }
 
-/** A context some entries of which are (parts of) variables as they were given. */
+/** A context in which some entries come unchanged from variables, or from parts of variables. */
 class PartlyVariableContext extends MapContext {
   constructor(
     values: ReadonlyMap<string, FeelValue>,
@@ -48,12 +48,15 @@ class PartlyVariableContext extends MapContext {
   }
 }
 
-/** A context as built-in functions make it. */
+/** Creates a context that is compared by content, like all contexts that built-in functions return. */
 export function contextOf(entries: Iterable<readonly [string, FeelValue]>): FeelContext {
   return new MapContext(new Map(entries), 'content');
 }
 
-/** The entries of several contexts, later ones win. Where each came from is kept, since messages show it. */
+/**
+ * Merges contexts; later entries win. The result remembers which entries came from variables, since messages format them
+ * differently.
+ */
 export function mergedContext(contexts: readonly FeelContext[]): FeelContext {
   const values = new Map<string, FeelValue>();
   const variableKeys = new Set<string>();

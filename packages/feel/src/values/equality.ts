@@ -9,19 +9,19 @@ import { FeelContext, type FeelList, type FeelValue, isList, isNumber } from './
 import { deeper } from './depth.js';
 import { FeelError } from './error.js';
 
-/** What bounds the work of comparing outside of an evaluation. */
+/** A step counter that limits comparisons made outside of an evaluation. */
 export interface Work {
   spend(steps: number): void;
 }
 
-/** The context of `=`: what is told about two operands of different kinds. */
+/** Receives a report when `=` compares two operands of different kinds. */
 export interface EqualityContext {
   report(left: FeelValue, right: FeelValue): void;
 }
 
 const UNBOUNDED: Work = { spend: () => undefined };
 
-/** The result of `=`. Null (and an error) equals null only; values of different kinds do not compare: null. */
+/** Implements `=`. Null and errors equal only null. Returns null for values of different kinds. */
 export function equal(
   left: FeelValue,
   right: FeelValue,
@@ -44,7 +44,7 @@ export function equal(
   return null;
 }
 
-/** From the last item to the first, until two are not equal; items of different kinds are just not equal. */
+/** Compares two lists from the last item to the first. Items of different kinds count as unequal. */
 function equalLists(left: FeelList, right: FeelList, context: EqualityContext, depth: number): boolean {
   if (left.length !== right.length) return false;
   for (let index = left.length - 1; index >= 0; index--) {
@@ -68,7 +68,7 @@ function equalContexts(
   return true;
 }
 
-/** Equality of `list contains` and of a list as a unary test: never without a result. */
+/** The equality that `list contains` and a list used as a unary test apply. Unlike `=`, it never returns null. */
 export function same(left: FeelValue, right: FeelValue, work: Work = UNBOUNDED, depth = 0): boolean {
   chargeComparison(left, right);
   if (left === right) return true;
@@ -98,8 +98,8 @@ function sameContexts(left: FeelContext, right: FeelContext, work: Work, depth: 
 }
 
 /**
- * A text that values have in common if their content is equal, as `distinct values`, `index of` and `union` compare them.
- * Undefined if there is a function, a range or a failure in the value.
+ * Returns a key that is the same for values with equal content, as `distinct values`, `index of` and `union` compare them.
+ * Returns undefined if the value contains a function, a range or an error.
  */
 export function contentKey(value: FeelValue, depth = 0): string | undefined {
   spend(isTemporal(value) ? 2 * STEPS.temporal : STEPS.convertedValue);

@@ -22,7 +22,7 @@ export function joinTexts<Item>(
     chargeString(text.length + separator.length);
     texts.push(text);
   }
-  // Whoever keeps the result is charged for it.
+  // The memory is released here, because the caller that keeps the result is charged for it.
   release(mark);
   return texts.join(separator);
 }

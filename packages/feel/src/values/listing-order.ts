@@ -1,7 +1,6 @@
 /**
- * The order in which texts and messages list the entries of a context. Up to four entries stay in their order;
- * more are listed as the reference's hash map has them: by a trie over five bits of the key's hash per level,
- * where single keys come before the branches.
+ * The order in which texts and messages list the entries of a context. Up to four entries keep their order. More entries follow
+ * Zeebe's hash map, a trie over five bits of the key's hash per level, in which single keys come before branches.
  */
 import { STEPS } from '../costs.js';
 import { spend } from '../meter.js';

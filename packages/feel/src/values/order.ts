@@ -7,7 +7,7 @@ import { compareTemporals } from '../temporal/temporal-comparison.js';
 import { deeper } from './depth.js';
 import { isList, isNumber, type FeelValue } from './value.js';
 
-/** For one pair of values, without their items. Decimals charge for themselves. */
+/** Charges the comparison of two values, excluding their items. Decimals charge their own cost separately. */
 export function chargeComparison(left: FeelValue, right: FeelValue): void {
   if (typeof left === 'string' && typeof right === 'string')
     spend(2 * STEPS.comparison + Math.min(left.length, right.length) * STEPS.copiedCharacter);
@@ -22,12 +22,12 @@ export function order(left: FeelValue, right: FeelValue): number | undefined {
   return isTemporal(left) && isTemporal(right) ? compareTemporals(left, right) : undefined;
 }
 
-/** By UTF-16 code unit. */
+/** Compares two strings by UTF-16 code unit. */
 function compareText(left: string, right: string): number {
   return left === right ? 0 : left < right ? -1 : 1;
 }
 
-/** Whether a list has items, all of them ordered among each other or all of them such lists. */
+/** Returns whether the value is a non-empty list whose items are mutually comparable, or are all such lists themselves. */
 export function isComparableList(value: FeelValue, depth = 0): boolean {
   if (!isList(value)) return false;
   const [first] = value;

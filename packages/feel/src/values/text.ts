@@ -18,12 +18,14 @@ export function feelString(value: FeelValue): string | null {
   return write(value, 'quoted', 0);
 }
 
-/** As an item of a list in `string([value])`: a string in quotes, nothing escaped. */
+/** Formats a value as `string()` formats an item of a list: a string is quoted, but not escaped. */
 export function quotedText(value: FeelValue): string {
   return write(value, 'quoted', 0);
 }
 
-/** The text of a value in a message: strings in quotes, nothing escaped; but no quotes in contexts of variables. */
+/**
+ * Formats a value for a message. Strings are quoted but not escaped, and are unquoted inside a context that came from a variable.
+ */
 export function textOf(value: FeelValue): string {
   return write(value, 'as in messages', 0);
 }
@@ -48,7 +50,7 @@ function write(value: FeelValue, quoting: Quoting, depth: number): string {
   return rangeText(value, quoting, depth);
 }
 
-/** Messages show what is inside of a variable's context before it becomes FEEL values. */
+/** Formats a value inside a variable's context. Messages show such values in their raw form, so strings are not quoted. */
 function writeUnquoted(value: FeelValue, quoting: Quoting, depth: number): string {
   if (typeof value === 'string') return value;
   if (isList(value)) return `[${joinTexts(value, (item) => writeUnquoted(item, quoting, deeper(depth)))}]`;

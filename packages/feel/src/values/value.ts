@@ -1,6 +1,6 @@
 /**
- * The values of FEEL. Null, booleans and strings are JavaScript's; lists are arrays that nobody changes. Contexts,
- * functions and ranges are made of values again, so they stand here together.
+ * The values of FEEL. Null, booleans and strings are JavaScript values, and lists are immutable arrays. Contexts, functions and
+ * ranges contain other values, so their types are defined together here.
  */
 import type { EvaluationState } from '../evaluation.js';
 import { Decimal } from '../numbers/decimal.js';
@@ -30,7 +30,7 @@ export type FeelValue =
  */
 export type ContextIdentity = 'itself' | 'content';
 
-/** The JSON text of a context, and how many objects and arrays stand inside each other in it. */
+/** The JSON text of a context, and the nesting depth of its objects and arrays. */
 export interface JsonSource {
   readonly text: string;
   readonly nesting: number;
@@ -51,12 +51,12 @@ export abstract class FeelContext {
     return false;
   }
 
-  /** Where a variable's context was read from, if it came from there as it is. */
+  /** The JSON text that this context was read from, if it is an unchanged part of a variable. */
   get source(): JsonSource | undefined {
     return undefined;
   }
 
-  /** Functions that are callable by this name but are no entries. */
+  /** Returns the functions that can be called by this name although they are not entries. */
   functions(_name: string): readonly FeelFunction[] {
     return [];
   }
@@ -77,8 +77,8 @@ export interface FeelFunctionDefinition {
   /** The last parameter takes all further arguments of a positional call as one list. */
   readonly varArgs?: boolean;
   /**
-   * Gets exactly one argument per parameter. A FeelError as result becomes null and a warning; the function may
-   * also throw one of failures.ts to fail the expression.
+   * Calls the function with exactly one argument per parameter. A returned FeelError becomes null with a warning. The function
+   * may also throw an error from failures.ts to fail the whole expression.
    */
   readonly invoke: (args: readonly FeelValue[], state: EvaluationState) => FeelValue;
 }
