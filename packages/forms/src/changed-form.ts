@@ -1,4 +1,4 @@
-/** A form after its opening, whose fields have other values than their variables give them. */
+/** The state of a form after it was opened, when its fields may have values that differ from their variables. */
 import type { FeelValue } from '@grevy/feel';
 import { type FormFeel, memoized } from './form-feel.js';
 import type { FieldInstance, FormState, Scope } from './form-state.js';
@@ -9,7 +9,7 @@ export class ChangedForm implements FormState {
   #computing: { readonly old: FieldInstance; readonly instance: FieldInstance } | undefined;
 
   readonly isFilteredOut: FormState['isFilteredOut'] = memoized((instance) => {
-    // The result is kept, so it must not depend on which expression has asked first.
+    // The result is cached, so it must not depend on which expression field happens to be computing.
     const computing = this.#computing;
     this.#computing = undefined;
     const isHidden = instance.isHidden(instance.scope.unfilteredLookup);
@@ -27,7 +27,10 @@ export class ChangedForm implements FormState {
     return value === undefined ? instance.shown : value;
   }
 
-  /** An expression that reads its own field gets the old value. Otherwise a counter would never stop, and a forged value could confirm itself. */
+  /**
+   * Runs `compute` so that an expression that reads its own field gets the old value. Otherwise a counter would never settle, and
+   * a forged value could confirm itself.
+   */
   computing<Result>(old: FieldInstance, instance: FieldInstance, compute: () => Result): Result {
     this.#computing = { old, instance };
     const result = compute();

@@ -1,4 +1,7 @@
-/** Holds the variables of a start or a completion to its form: only what a person can submit in the page passes (ADR 139). */
+/**
+ * Checks the variables of a process start or a task completion against its form. It accepts only variables that a person could
+ * submit in the page (ADR 139).
+ */
 import { type FeelRuntime, type FeelValue, LimitExceeded } from '@grevy/feel';
 import { FormBudget } from './form-budget.js';
 import { FormFeel, memoized } from './form-feel.js';
@@ -15,21 +18,26 @@ export type { Violation };
 export interface Submission {
   /** The JSON text of the form. */
   readonly form: string;
-  /** The variables that the form is opened with: those that the task sees, and none for a start form. */
+  /**
+   * Returns the JSON text of a variable that the form was opened with. A task form has the task's variables, and a start form has
+   * no variables.
+   */
   readonly shown: (name: string) => string | undefined;
-  /** A JSON object without white space. */
+  /** The submitted variables, as a JSON object without white space. */
   readonly submitted: string;
-  /** A JSON object. For the JSON Pointer to each placeholder in `submitted`, it has the pointer to a masked value in `shown`. */
+  /** A JSON object that maps the JSON Pointer of each placeholder in `submitted` to the pointer of a masked value in `shown`. */
   readonly keptValues?: string;
   readonly runtime: FeelRuntime;
-  /** Whether the pages get a placeholder for a variable or property of this name. Without masks, it is undefined. */
+  /** Returns whether a variable or property of this name is masked in the pages. It is undefined if no masks are configured. */
   readonly isMasked?: ((name: string) => boolean) | undefined;
 }
 
-/** The browser's time zone is not known. One of these has the same date. */
+/**
+ * The zones in which a submission is checked. The browser's zone is unknown, but one of these has the same date as the browser.
+ */
 const ZONES = ['UTC', '-12:00', '+14:00'];
 
-/** @returns no violation if the submission is accepted */
+/** Returns the violations of a submission. The list is empty if the submission is accepted. */
 export function checkSubmission(submission: Submission): readonly Violation[] {
   try {
     return violationsOf(submission).map(({ field, message }) => ({
@@ -100,7 +108,7 @@ export function withKeptValues({
   );
 }
 
-/** @returns the value that the placeholder at a JSON Pointer stands for, or null */
+/** Returns a function that resolves the placeholder at a JSON Pointer to the value that it replaces, or to null. */
 function keptValuesIn(
   variables: (name: string) => Value,
   keptValues: string,
@@ -115,7 +123,9 @@ function keptValuesIn(
   };
 }
 
-/** The reason of the INVALID_ARGUMENT rejection. The task list recognizes this text, and reads the fields from it. */
+/**
+ * Formats the reason of the INVALID_ARGUMENT rejection. The task list recognizes this text, and reads the field names from it.
+ */
 export function formatViolations(violations: readonly Violation[]): string {
   const parts = violations.map(({ field, message }) => (field === '' ? message : `'${field}' ${message}`));
   return `Expected the variables to match the form, but ${parts.join('; ')}`;

@@ -1,4 +1,4 @@
-/** Whether a value is the one that an expression field computes. */
+/** Checks whether a submitted value is the result of its expression field. */
 import { type FeelValue, resultType } from '@grevy/feel';
 import { isExpression } from './form-feel.js';
 import type { FieldInstance } from './form-state.js';

@@ -1,4 +1,4 @@
-/** The values of a date and time field, which the page writes in `monitor/src/forms/date-entry.ts`. */
+/** Parses and checks the values of a date and time field. The page writes these values in `monitor/src/forms/date-entry.ts`. */
 import { FeelDateTime, feelString, type FeelValue, parseDateTime } from '@grevy/feel';
 import type { FormField } from './form-fields.js';
 import type { FormFeel } from './form-feel.js';
@@ -39,7 +39,7 @@ export function shownDateTime(
   return `${subtype === 'time' ? '' : `${date}T`}${time}${offset ?? ''}`;
 }
 
-/** Undefined for an unknown zone. */
+/** Returns the UTC offset of a zoned date and time, such as `+01:00`, or undefined if the zone is unknown. */
 function offsetOf(zoned: string): string | undefined {
   const parsed = parseDateTime(zoned);
   if (!(parsed instanceof FeelDateTime)) return undefined;
@@ -64,7 +64,7 @@ export function dateTimeProblem(
   const parts = typeof value === 'string' ? new RegExp(`^${format}$`).exec(value)?.groups : undefined;
   if (parts === undefined) return "is not a date or time in the field's format";
   const { date, hour, minute } = parts;
-  // A time in UTC was entered in an unknown zone: perhaps on the next day, and any number of quarter hours away.
+  // A UTC time was entered in an unknown zone. The local date may be a day later, and the offset is any multiple of 15 minutes.
   const isUtc = hour !== undefined && zone === 'Z';
   if (date !== undefined) {
     if (!exists(date, feel)) return 'is a date that does not exist';

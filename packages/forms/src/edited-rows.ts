@@ -1,6 +1,6 @@
 /**
- * Decides whether the rows of an edited list are still in their places (spec 13 §9.7). A row that has moved would get the masked
- * values of another one, and only its visible fields can tell.
+ * Decides whether the rows of an edited list are still at their original positions (spec 13 §9.7). A moved row would receive the
+ * masked values of another row, and only its visible fields can reveal the move.
  */
 import { FeelContext, type FeelValue, isList } from '@grevy/feel';
 import { pointerTo, writeValue } from './form-json.js';
@@ -9,10 +9,10 @@ import { MAX_COMPARED_ROWS } from './limits.js';
 
 export type RowProblem = 'MOVED_ROWS' | 'UNRECOGNIZED_ROW';
 
-/** The scalars of a row, each after its JSON Pointer. */
+/** The scalar fields of a row. Each string is a field's JSON Pointer followed by its value. */
 type Fields = ReadonlySet<string>;
 
-/** The fields of one position in the list, without those that a placeholder keeps. */
+/** The stored and the edited fields at one index of the list, excluding the fields that have a placeholder. */
 interface Row {
   readonly index: number;
   readonly stored: Fields;
@@ -41,14 +41,17 @@ export function problemOfRows(
     rows.filter((row) => textOf(row.stored) !== textOf(row.edited) && !isIdentified(row)),
   );
   if (![...unknown].some(isMasked)) return undefined;
-  // One row is known because all others are, unless one of them looks as it did. Rows that look the same may be swapped freely.
+  // The unidentified rows are safe if they all look alike after the edit, since such rows are interchangeable, and if none of
+  // them looked like an identified row before the edit.
   const others = new Set(rows.flatMap((row) => (unknown.has(row) ? [] : textOf(row.stored))));
   const looks = new Set([...unknown].map(({ edited }) => textOf(edited)));
   const isCertain = looks.size === 1 && [...unknown].every(({ stored }) => !others.has(textOf(stored)));
   return isCertain ? undefined : 'UNRECOGNIZED_ROW';
 }
 
-/** Whether no other stored row has all the fields that a row has kept. */
+/**
+ * Returns a test of whether a row's unchanged fields identify it, which means that no other stored row has all of these fields.
+ */
 function identifierOf(before: readonly FeelValue[]): (row: Row) => boolean {
   const all = before.map((value): Fields => new Set(fieldsOf(value, () => false)));
   const owners = new Map<string, number[]>();

@@ -1,4 +1,4 @@
-/** For each type of field: how it shows a variable, and which values a person can enter. */
+/** Defines, for each type of field, how it displays a variable and which values a person can enter. */
 import {
   FeelContext,
   type FeelNumber,
@@ -20,7 +20,7 @@ export interface FieldContext {
   readonly feel: FormFeel;
   /** The value of a property, which may be an expression. */
   evaluate(property: unknown): FeelValue;
-  /** Undefined if they need a masked value. */
+  /** Returns the field's options, or undefined if they depend on a masked value. */
   options(): Options | undefined;
 }
 
@@ -29,9 +29,9 @@ export interface FieldType {
   readonly empty: FeelValue;
   /** The value that the field has when the form opens with this variable. */
   show(variable: FeelValue, context: FieldContext): FeelValue;
-  /** Of a field with options: the part of a value that is among them. */
+  /** Returns the part of a value that is among the field's options. Only field types with options define this method. */
   offeredPart?(value: FeelValue, context: FieldContext): FeelValue;
-  /** Why nobody can enter the value; undefined if a person can. */
+  /** Returns the reason why a person could not have entered the value, or undefined if the value is possible. */
   problemOf(value: FeelValue, context: FieldContext): string | undefined;
 }
 
@@ -56,7 +56,7 @@ const number: FieldType = {
     const shown = numberOf(variable);
     if (shown === undefined) return null;
     if (field.properties['serializeToString'] === true) return textOf(variable);
-    // A double would lose digits of a longer string.
+    // Only short strings are converted to a double, because a longer string would lose digits.
     return typeof variable === 'string' && variable.length < 17
       ? fromJson(JSON.stringify(toDouble(shown)))
       : shown;
@@ -121,7 +121,7 @@ const filePicker: FieldType = {
   },
 };
 
-/** See `computed-values.ts`. */
+/** The type of an expression field. Nobody can enter its value, which `computed-values.ts` checks instead. */
 const expression: FieldType = { empty: null, show: (variable) => variable, problemOf: () => 'is computed' };
 
 export const FIELD_TYPES: ReadonlyMap<string, FieldType> = new Map(
@@ -144,7 +144,7 @@ export function hasComputedOptions({ properties }: FormField): boolean {
   return Boolean(properties['valuesExpression']);
 }
 
-/** Forms have numbers in strings too: as limits, as steps, and with `serializeToString`. */
+/** Returns a number, or parses it from a string. Forms use strings for limits, for steps, and with `serializeToString`. */
 export function numberOf(value: FeelValue): FeelNumber | undefined {
   if (typeof value !== 'string') return isNumber(value) ? value : undefined;
   return /^[+-]?[\d.]+(?:e[+-]?\d{1,3})?$/i.test(value.trim()) ? parseNumber(value.trim()) : undefined;
@@ -155,7 +155,10 @@ export function textOf(value: FeelValue): string {
   return isNumber(value) ? String(value) : '';
 }
 
-/** Computed options change while the form is filled in, so `OpenedForm.untouchedValue` decides about such a choice. */
+/**
+ * Returns the initial value of a choice field. With computed options, which change while the form is filled in, the variable is
+ * returned unchanged and `OpenedForm.untouchedValue` filters it later.
+ */
 function shownChoice(variable: FeelValue, type: FieldType, context: FieldContext): FeelValue {
   if (hasComputedOptions(context.field)) return variable;
   return context.options() === undefined ? UNKNOWN : (type.offeredPart?.(variable, context) ?? null);
@@ -177,7 +180,10 @@ const METADATA = [
   'customProperties',
 ];
 
-/** A reference as an upload returns it. Any other property could carry an address or another reference. */
+/**
+ * Returns whether a document reference has only the properties that an upload returns. Any other property could carry an address
+ * or another reference.
+ */
 function isStoredDocument(reference: FeelValue): boolean {
   const metadata = childOf(reference, 'metadata');
   const isString = (name: string): boolean => typeof childOf(reference, name) === 'string';

@@ -1,4 +1,6 @@
-/** Whether a visible field keeps its form from being submitted. The page and the server's check both ask here. */
+/**
+ * Decides whether a visible field prevents its form from being submitted. Both the page and the server's check use this module.
+ */
 import type { FeelValue } from '@grevy/feel';
 import { hasComputedOptions } from './field-types.js';
 import type { Binding } from './form-layout.js';
@@ -14,7 +16,7 @@ export function verdictOn(
   const { binding, field, variable } = instance;
   if (instance.isDisabled) return undefined;
   if (variable instanceof Masked && isUntouched) {
-    // The value stays as it is, whatever the conditions of its field say.
+    // An untouched masked value stays unchanged, so a field without rules or expressions is valid regardless of its conditions.
     if (!validatesOrComputes(binding)) return undefined;
     if (binding.row !== undefined || (field.type === 'expression' && variable instanceof MaskedPart))
       return { rule: 'masked' };
@@ -26,7 +28,10 @@ export function verdictOn(
   return instance.needsMaskedValue() ? { rule: 'masked' } : broken;
 }
 
-/** The value that a field would have without its mask. Undefined in the page, which leaves such a field to the server. */
+/**
+ * Returns the value that a field would have without its mask. In the page, a masked value gives undefined, and the server
+ * validates that field.
+ */
 export function revealed(value: FeelValue, instance: FieldInstance): Value {
   if (!(value instanceof Masked)) return value;
   const secret = value.secret instanceof Masked ? value.secret.secret : value.secret;

@@ -1,4 +1,6 @@
-/** Fills in a form as a person would, for tests: only visible, editable fields take an entry, and only one that they offer. */
+/**
+ * Fills in a form as a person would, for tests. Only visible, editable fields accept an entry, and only a value that they allow.
+ */
 import { FeelContext, type FeelValue } from '@grevy/feel';
 import type { FilledField, FilledRow } from './filled-field.js';
 import type { FilledForm } from './filled-form.js';
@@ -15,14 +17,15 @@ interface Entry {
 }
 
 /**
- * @param json an object in the shape of the variables. The items of a list go into its rows in turn: null removes a row,
- *   further items add rows, and the rows beyond the last item are removed.
- * @returns why a person could not submit the form with these entries
+ * Enters values into a form.
+ * @param json an object in the shape of the variables. The items of a list fill its rows in order: null removes a row, extra
+ * items add rows, and the rows beyond the last item are removed.
+ * @returns the reasons why a person could not submit the form with these entries
  */
 export function fillIn(form: FilledForm, json: string): readonly Violation[] {
   let waiting = entriesOf(form.layout.tree, form.root, readValue(json, form.feel.budget), []);
   const entered: Entry[] = [];
-  // An entry may show or unlock the field of another one.
+  // Entries are made in rounds, because one entry may show or unlock the field of another entry.
   for (;;) {
     const ready = new Set(waiting.filter((entry) => obstacleTo(entry) === undefined));
     if (ready.size === 0) break;
@@ -69,7 +72,7 @@ function obstacleTo(entry: Entry): string | undefined {
   return resizes && !field.canResize ? 'cannot have rows added or removed' : undefined;
 }
 
-/** Why the form would not send the entry, which a later entry can cause too. */
+/** Returns the reason why the form would not send the entry, if there is one. A later entry can also be the cause. */
 function whyLost({ field, value }: Entry): string | undefined {
   if (field === undefined) return 'is not a field of the form';
   return field.isHidden ? 'is hidden' : field.instance.binding.type?.problemOf(value, field.instance);
@@ -79,7 +82,7 @@ function isDiscarded({ field }: Entry): boolean {
   return field?.isList === false && field.entry === undefined;
 }
 
-/** @returns the entries for the rows of a list */
+/** Makes one entry. For a list, it creates the rows and returns the entries that remain to be made in them. */
 function enter({ field, value, path }: Entry): readonly Entry[] {
   if (field?.isList !== true) {
     field?.enter(value);

@@ -1,4 +1,7 @@
-/** The fields and rows of an open form. They last while the form is filled in, whereas scopes and instances last for one round. */
+/**
+ * The fields and rows of an open form. They exist for as long as the form is open, whereas scopes and field instances are
+ * recreated in each evaluation round.
+ */
 import type { FeelValue } from '@grevy/feel';
 import type { ChangedForm } from './changed-form.js';
 import { verdictOn } from './field-verdict.js';
@@ -33,12 +36,15 @@ export class FilledRow {
     );
   }
 
-  /** Begins a round. @returns the fields of this row and of the rows in it, in document order */
+  /**
+   * Binds the row to the scope of a new evaluation round.
+   * @returns the fields of this row and of its nested rows, in document order
+   */
   moveTo(scope: Scope): readonly FilledField[] {
     this.scope = scope;
     return [...this.fields.values()].flatMap((field) => {
       const instance = (field.instance = scope.instanceOf(field.opened.binding));
-      // The rows of a hidden list are those of its variable, because changes to them are not sent.
+      // A hidden list keeps the rows of its variable, because changes to a hidden list are not sent.
       if (field.isHidden) return [field];
       const inner = field.rows.flatMap((row, index) =>
         row.moveTo(instance.rowOf(row.opened.variables, index)),
@@ -76,7 +82,7 @@ export class FilledField {
     return this.opened.field.type === 'expression';
   }
 
-  /** With the indexes of the rows that the field is in. */
+  /** The path of the field's value, including the indexes of the enclosing rows. */
   get path(): readonly string[] {
     return pathOf(this.instance);
   }
@@ -96,7 +102,7 @@ export class FilledField {
     return value instanceof Masked ? (instance.binding.type?.empty ?? null) : instance.offeredPart(value);
   }
 
-  /** Whether the variable stays although the field does not show it, such as a value that is not among the options. */
+  /** Whether the variable keeps a value that the field does not show, such as a value that is not among the options. */
   get keepsInvisibleValue(): boolean {
     const { variable } = this.opened;
     if (this.change !== undefined || this.isComputed || isEmpty(variable)) return false;
@@ -106,7 +112,7 @@ export class FilledField {
     return (itemsOf(visible)?.length ?? 1) < (itemsOf(variable)?.length ?? 1);
   }
 
-  /** Whether any entries can make the field editable. */
+  /** Whether some combination of entries can make the field editable. */
   get isReachable(): boolean {
     return this.context.openedForm.isReachable(this.opened);
   }
@@ -133,7 +139,7 @@ export class FilledField {
       : verdictOn(instance, value, areEqual(value, opened.shown, opened.feel.budget));
   }
 
-  /** A masked field looks empty from the start, so emptying it again takes the entry back. */
+  /** Records the person's entry. A masked field looks empty from the start, so an empty entry in it means "unchanged". */
   enter(value: FeelValue): void {
     this.entry = this.opened.variable instanceof Masked && isEmpty(value) ? undefined : value;
   }
@@ -144,13 +150,13 @@ export class FilledField {
       this.rows = this.opened.rows.map((row, index) => new FilledRow(this.context, row, index));
   }
 
-  /** @param row by default a new one */
+  /** Appends a row to the list. By default, this is a new, empty row. */
   addRow(row = new FilledRow(this.context, this.opened.rowOf(undefined, this.rows.length))): FilledRow {
     this.rows.push(row);
     return row;
   }
 
-  /** Evaluates the field with the values that the other fields have by now. */
+  /** Evaluates the field with the current values of the other fields. */
   evaluate(form: ChangedForm): Value {
     const { instance, opened, entry } = this;
     const { openedForm, random } = this.context;
@@ -160,7 +166,8 @@ export class FilledField {
       const value = openedForm.untouchedValue(opened, instance);
       return areEqual(value, opened.shown, form.feel.budget) ? undefined : value;
     }
-    // A field that becomes read-only goes on computing, or it would be sent with an outdated result.
+    // A field that only became read-only after the form opened keeps computing. Otherwise it would be sent with an outdated
+    // result.
     if (!this.isReachable || (instance.isReadOnly() && openedForm.isReadOnly(opened))) return undefined;
     let count = 0;
     const runtime = { random: () => (this.#draws[count++] ??= random()) };

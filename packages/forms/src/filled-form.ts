@@ -1,4 +1,4 @@
-/** An open form: it takes a person's entries, and says what the form shows, computes and requires (ADR 139). */
+/** An open form. It accepts a person's entries, and determines what the form shows, computes and requires (ADR 139). */
 import type { FeelRuntime } from '@grevy/feel';
 import { ChangedForm } from './changed-form.js';
 import { type FilledField, FilledRow } from './filled-field.js';
@@ -19,11 +19,11 @@ export class FilledForm {
   readonly feel: FormFeel;
   readonly layout: FormLayout;
   readonly root: FilledRow;
-  /** In document order, without the rows of hidden lists. */
+  /** All fields in document order, excluding the fields in the rows of hidden lists. */
   fields: readonly FilledField[] = [];
 
   /**
-   * @param hasMasks without masks, the placeholder is ordinary text
+   * @param hasMasks whether the server masks values; if it does not, the placeholder is ordinary text
    * @throws Error for a form that is invalid or takes too long
    */
   constructor(
@@ -58,17 +58,17 @@ export class FilledForm {
     for (let round = 0; ; round++) {
       const changed = this.#evaluateRound();
       if (changed.length === 0) return;
-      // An entry that hides its own field would come and go for ever.
+      // An entry that hides its own field would toggle the field forever, so that entry is discarded.
       if (round > settlingRounds) for (const field of changed) if (field.isHidden) field.discardEntries();
-      // Each row of a list may read the next one.
+      // The limit grows with the number of fields in all rows, because each row of a list may read the next row.
       if (round > 2 * settlingRounds + this.fields.length)
         throw new Error(`The field '${changed[0]?.path.join('.')}' depends on its own value`);
     }
   }
 
   /**
-   * The row that a component is in, or the form as a whole.
-   * @param indexes of the rows around the component, from 1
+   * Returns the row that contains a component, or the root row of the form.
+   * @param indexes the 1-based indexes of the rows that enclose the component
    */
   rowOf(component: FormField, indexes: readonly number[]): FilledRow | undefined {
     let list = component.parent;

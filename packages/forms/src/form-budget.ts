@@ -1,4 +1,4 @@
-/** The one budget from which a form pays for values, fields, expressions and patterns. */
+/** The single budget to which a form charges its work on values, fields, expressions and patterns. */
 import { type Budget, LimitExceeded } from '@grevy/feel';
 import { FORM_CHECK_STEPS } from './limits.js';
 

@@ -1,11 +1,14 @@
 /** Finds the FEEL in the properties of a form field. */
 
-/** A value of these is FEEL if it begins with `=`. Otherwise it may have FEEL between `{{` and `}}`. */
+/**
+ * The properties that are templates. Such a value is FEEL if it begins with `=`, and may otherwise have FEEL between `{{` and
+ * `}}`.
+ */
 const TEMPLATES = [
   ...['label', 'description', 'text', 'content', 'title', 'alt', 'source', 'url', 'dateLabel', 'timeLabel'],
   ...['appearance.prefixAdorner', 'appearance.suffixAdorner'],
 ];
-/** form-js reads these as unary tests. */
+/** The properties that form-js evaluates as unary tests. */
 export const CONDITIONS = ['conditional.hide', 'readonly'];
 const EXPRESSIONS = [
   ...['expression', 'valuesExpression', 'dataSource', 'columnsExpression', 'multiple', 'accept'],
@@ -13,13 +16,13 @@ const EXPRESSIONS = [
 ];
 export const FEEL_PROPERTIES = [...TEMPLATES, ...CONDITIONS, ...EXPRESSIONS];
 
-/** A tag with braces inside is skipped: only the parser of templates knows where it ends. */
+/** Matches a template tag. A tag that contains braces is skipped, because only the template parser knows where it ends. */
 const TEMPLATE_TAG = /\{\{(#if\b|#loop\b|\/loop\b|=)?([^{}]*)\}\}/g;
 
 export interface FormExpression {
-  /** How a tag of a template begins, such as `#loop`. */
+  /** The keyword that begins the template tag, such as `#loop`. */
   readonly tag?: string | undefined;
-  /** Empty in the tag `/loop`. */
+  /** The FEEL text. It is empty for the tag `/loop`. */
   readonly expression: string;
 }
 

@@ -40,7 +40,10 @@ export class FormFeel {
     private readonly zone: string,
   ) {}
 
-  /** The value as a variable would have it; null if the expression fails, and `UNKNOWN` if it needs a masked value. */
+  /**
+   * Evaluates a property to a value that a variable could store. Returns null if the expression fails, and `UNKNOWN` if it needs
+   * a masked value.
+   */
   evaluate(property: unknown, lookup: Lookup, runtime?: Partial<FeelRuntime>): FeelValue {
     if (!isExpression(property)) return this.constant(property);
     const compiled = this.#expression(property);
@@ -51,7 +54,8 @@ export class FormFeel {
   }
 
   /**
-   * "Hide if" and "read-only" are unary tests of null, so a condition that is null is met.
+   * Evaluates a "hide if" or "read-only" condition. These are unary tests of the input null, so a condition that yields null is
+   * met.
    * @returns undefined if the condition needs a masked value
    */
   isMet(condition: unknown, lookup: Lookup): boolean | undefined {
@@ -78,7 +82,7 @@ export class FormFeel {
     return this.calculate(formula, a, b) === true;
   }
 
-  /** False also if the pattern takes too long; undefined if it is no regular expression. */
+  /** Tests a text against a pattern. Returns false if matching takes too long, and undefined if the pattern is invalid. */
   matches(text: string, pattern: string): boolean | undefined {
     const translated = this.#pattern(pattern);
     return translated === null
@@ -97,7 +101,7 @@ export class FormFeel {
     return text.slice(1);
   }
 
-  /** A form lacks the engine's own functions, such as `started by`. */
+  /** Creates the runtime for one expression. It lacks the engine's own functions, such as `started by`. */
   #runtime(text: string): FeelRuntime {
     const { nowMs, zone, budget } = this;
     budget.spend('character', text.length);
@@ -107,7 +111,7 @@ export class FormFeel {
   #resultOf(evaluate: () => Evaluation): FeelValue {
     try {
       const evaluation = evaluate();
-      // This throws if the evaluation has spent the budget, which must not pass for a result of null.
+      // This throws if the evaluation has spent the budget, so that a spent budget is not mistaken for a null result.
       this.budget.spend('field');
       return evaluation.ok ? this.#stored(evaluation.value, 0) : null;
     } catch (error) {
@@ -116,7 +120,10 @@ export class FormFeel {
     }
   }
 
-  /** An object that the expression has only passed on keeps its masked properties. */
+  /**
+   * Converts a result to the value that a variable would store. An object that was only passed through keeps its masked
+   * properties.
+   */
   #stored(value: FeelValue, depth: number): FeelValue {
     const { budget } = this;
     budget.spend('copiedValue');

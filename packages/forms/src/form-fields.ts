@@ -1,16 +1,16 @@
 /** Reads the fields of a form, which is JSON in the schema of form-js. */
 
-/** A form comes from its author, so every property may be missing or of any type. */
+/** The raw properties of a form or field. They are user input, so any property may be missing or of any type. */
 export type FormProperties = Readonly<Record<string, unknown>>;
 
 export interface FormField {
-  /** Empty if the field has none. */
+  /** The field's type, or '' if it has no type. */
   readonly type: string;
   readonly id: string | undefined;
   readonly properties: FormProperties;
   /** The group or dynamic list that the field is in. */
   readonly parent: FormField | undefined;
-  /** The names of its `key` or, for a container, of its `path`. Empty if the field binds no variable. */
+  /** The segments of the field's `key` or, for a container, of its `path`. The list is empty if the field binds no variable. */
   readonly binding: readonly string[];
 }
 
@@ -22,7 +22,7 @@ export const FORM_FIELD_TYPES: ReadonlyMap<string, 'key' | 'path' | undefined> =
   ...typesWith(undefined, 'text image table html documentPreview spacer separator iframe button default'),
 ]);
 
-/** Undefined unless the text is a JSON object. */
+/** Parses a form. Returns undefined unless the text is a JSON object. */
 export function parseForm(text: string): FormProperties | undefined {
   try {
     // Some editors begin a file with a byte order mark.
@@ -32,7 +32,7 @@ export function parseForm(text: string): FormProperties | undefined {
   }
 }
 
-/** At any depth, in document order. */
+/** Yields all fields of a form, including nested fields, in document order. */
 export function* fieldsOfForm(form: FormProperties): Generator<FormField> {
   const waiting = childrenOf(form, undefined).reverse();
   for (let field = waiting.pop(); field !== undefined; field = waiting.pop()) {
@@ -41,17 +41,20 @@ export function* fieldsOfForm(form: FormProperties): Generator<FormField> {
   }
 }
 
-/** Whether the field is a dynamic list. One that does not repeat is a group. */
+/** Returns whether the field is a repeating dynamic list. A dynamic list that does not repeat counts as a group. */
 export function hasRows({ type, binding, properties }: FormField): boolean {
   return type === 'dynamiclist' && binding.length > 0 && properties['isRepeating'] !== false;
 }
 
-/** Other components have no value, even where an older editor has left a key on them. */
+/**
+ * Returns whether the field is a list, or an input with a key. Other components have no value, even if an older editor has left a
+ * key on them.
+ */
 export function hasValue(field: FormField): boolean {
   return hasRows(field) || (FORM_FIELD_TYPES.get(field.type) === 'key' && field.binding.length > 0);
 }
 
-/** @param name may lead into an object, as in `validate.min` */
+/** Returns a property of the field. `name` may be a path, such as `validate.min`. */
 export function propertyOf({ properties }: FormField, name: string): unknown {
   return name.split('.').reduce<unknown>((value, part) => propertiesOf(value)?.[part], properties);
 }

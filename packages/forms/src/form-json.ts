@@ -1,4 +1,4 @@
-/** Reads the variables of a form from JSON, and writes them. Masked values become `Masked`, and placeholders again. */
+/** Reads and writes the variables of a form as JSON. Masked values are read as `Masked` objects, and written as placeholders. */
 import { deeper, FeelContext, FeelError, type FeelValue, fromJson, isList, MapContext } from '@grevy/feel';
 import { formValueToJson } from '@grevy/feel/forms';
 import type { FormBudget } from './form-budget.js';
@@ -11,15 +11,15 @@ export const PLACEHOLDER = '(hidden)';
 class NumberText extends FeelError {}
 
 export interface ReadOptions {
-  /** The JSON Pointer to the text in the variables; empty by default. */
+  /** The JSON Pointer of the parsed text within the variables. It is empty by default. */
   readonly pointer?: string;
-  /** Is told a name that occurs twice in one object. */
+  /** Is called with each name that occurs twice in one object. */
   readonly onDuplicate?: (name: string) => void;
   /** Whether a property of this name is masked. */
   readonly isMasked?: (name: string) => boolean;
   /** The value that the placeholder at a JSON Pointer stands for. */
   readonly onPlaceholder?: (pointer: string) => FeelValue;
-  /** The value for a string that has the placeholder among other text; by default that string. */
+  /** Returns the value for a string that contains the placeholder among other text. By default, the string is kept. */
   readonly onHiddenPart?: (pointer: string, text: string) => FeelValue;
   /** Keeps the text of each number, for a value that is only copied and written again. */
   readonly keepsNumberTexts?: boolean;
@@ -52,7 +52,7 @@ export function readValue(json: string, budget: FormBudget, options: ReadOptions
       if (keepsNumberTexts && /\d/.test(text)) return new NumberText(text);
       if (!text.includes('.')) return fromJson(text);
       budget.spend('field');
-      // A form does not tell 5.0 from 5. A double holds every digit of so short a text.
+      // A form does not distinguish 5.0 from 5. Normalizing through a double is safe, because a text this short loses no digits.
       return fromJson(text.length <= 16 ? String(Number(text)) : text);
     }
     const items: FeelValue[] = [];
@@ -74,7 +74,7 @@ export function readValue(json: string, budget: FormBudget, options: ReadOptions
   return read(0, options.pointer ?? '');
 }
 
-/** Reads a variable, in which masked names become `Masked`, and so do placeholders if the server has masks. */
+/** Reads a variable. Values with a masked name become `Masked`, and so do placeholders if the server has masks. */
 export function readVariable(
   name: string,
   json: string | undefined,
@@ -88,7 +88,10 @@ export function readVariable(
   return options.isMasked?.(name) === true ? new Masked(pointer, value) : value;
 }
 
-/** @param onMasked is told the JSON Pointer to each placeholder that is written */
+/**
+ * Writes a value as JSON.
+ * @param onMasked is called with the JSON Pointer of each placeholder that is written
+ */
 export function writeValue(
   value: FeelValue,
   onMasked?: (masked: Masked, pointer: string) => void,
@@ -109,7 +112,7 @@ export function writeValue(
   return written.ok ? written.json : 'null';
 }
 
-/** As RFC 6901 defines it. */
+/** Appends a name to a JSON Pointer, escaped as in RFC 6901. */
 export function pointerTo(name: string, parent = ''): string {
   return `${parent}/${name.replaceAll('~', '~0').replaceAll('/', '~1')}`;
 }

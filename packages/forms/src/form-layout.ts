@@ -1,4 +1,4 @@
-/** Where the fields of a form have their values. */
+/** Maps the fields of a form to the variable paths at which their values are stored. */
 import { fieldsOfForm, type FormField, hasRows, parseForm } from './form-fields.js';
 import { MAX_FORM_DEPTH } from './limits.js';
 import { FIELD_TYPES, type FieldType } from './field-types.js';
@@ -7,11 +7,11 @@ import type { FormBudget } from './form-budget.js';
 /** A field with a value, or a dynamic list. */
 export interface Binding {
   readonly field: FormField;
-  /** From the form, or from the row that the field is in. */
+  /** The path of the value, relative to the form or to the row that contains the field. */
   readonly path: readonly string[];
   /** The field and the groups around it, up to its row. Each of them can hide the field or make it read-only. */
   readonly chain: readonly FormField[];
-  /** Undefined for a list. */
+  /** The field's type, or undefined if the binding is a dynamic list. */
   readonly type: FieldType | undefined;
   /** The layout of a list's rows. */
   readonly row: Layout | undefined;
@@ -20,7 +20,7 @@ export interface Binding {
 /** The bindings as a tree, by the names of their paths. */
 export type Branch = Map<string, Branch | Binding>;
 
-/** Of a form, or of one row of a dynamic list. */
+/** The bindings of a form, or of one row of a dynamic list. */
 export interface Layout {
   readonly bindings: Binding[];
   readonly tree: Branch;
@@ -36,7 +36,7 @@ interface Place extends Pick<Binding, 'path' | 'chain'> {
   readonly depth: number;
 }
 
-/** Undefined if the form is no JSON, is nested too deeply, or binds a value twice. */
+/** Builds a form's layout. Returns undefined if the form is not JSON, is nested too deeply, or binds a value twice. */
 export function layoutOf(json: string, budget: FormBudget): FormLayout | undefined {
   budget.spend('character', json.length);
   const form = parseForm(json);

@@ -1,4 +1,6 @@
-/** Finds what keeps a task list from showing a form. The engine stores a form without reading its fields. */
+/**
+ * Finds the problems that prevent a task list from showing a form. The engine itself stores a form without reading its fields.
+ */
 import { readFormExpression, readFormUnaryTests } from '@grevy/feel/forms';
 import { instanceCalls } from '@grevy/feel/syntax';
 import { MAX_CHECKED_FORM_CHARACTERS } from './limits.js';
@@ -6,7 +8,7 @@ import { CONDITIONS, FEEL_PROPERTIES, feelIn } from './form-expressions.js';
 import { fieldsOfForm, FORM_FIELD_TYPES, parseForm, propertyOf, type FormField } from './form-fields.js';
 
 export interface FormProblem {
-  /** Undefined for a problem of the whole form. */
+  /** The faulty field, or undefined if the problem concerns the whole form. */
   readonly field: FormField | undefined;
   readonly text: string;
 }
@@ -62,7 +64,7 @@ class FieldChecker {
     }
   }
 
-  /** @returns false if another field has the same variable, or a part of it */
+  /** Records the field's variable path. Returns false if another field binds the same variable, or a part of it. */
   #bind(field: FormField): boolean {
     const isValue = FORM_FIELD_TYPES.get(field.type) === 'key';
     let path = this.#paths.get(field.parent) ?? '';
@@ -80,7 +82,10 @@ class FieldChecker {
   }
 }
 
-/** @param name of the property that has the expression */
+/**
+ * Describes the syntax error of an expression, if it has one.
+ * @param name the name of the property that contains the expression
+ */
 export function syntaxErrorOf(name: string, expression: string): string | undefined {
   // The Modeler leaves `=` in a property that was switched to FEEL and not filled in.
   if (expression.trim() === '') return undefined;

@@ -1,4 +1,7 @@
-/** A form that is filled with variables: the values of its fields, and what its expressions see, as in form-js. */
+/**
+ * The state of a form that is filled with variables: the values of its fields, and the data that its expressions can read, as in
+ * form-js.
+ */
 import { FeelContext, type FeelRuntime, type FeelValue, type Lookup } from '@grevy/feel';
 import type { FieldContext } from './field-types.js';
 import { type FormFeel, isExpression, memoized } from './form-feel.js';
@@ -18,24 +21,27 @@ import { type Options, readOptions } from './options.js';
 
 export interface FormState {
   readonly feel: FormFeel;
-  /** The form as it was opened; undefined if this is the state of that form. */
+  /** The root scope of the form as it was opened. It is undefined if this state is itself the opened form. */
   readonly opened: Scope | undefined;
   /** The value that an expression gets for a field. It is called for a list too, where the result is not used. */
   read(instance: FieldInstance): FeelValue;
-  /** Whether the field is hidden by `unfilteredLookup`, so that expressions do not see it. */
+  /**
+   * Returns whether expressions cannot see the field, because it is hidden when its conditions are evaluated with
+   * `unfilteredLookup`.
+   */
   isFilteredOut(instance: FieldInstance): boolean;
 }
 
 /** The form as a whole, or one row of a dynamic list. */
 export class Scope {
   readonly root: Scope;
-  /** The options of fields. The root has those that are the same in every row. */
+  /** Caches the options of fields. Options that are the same in every row are cached in the root scope. */
   readonly options = new Map<FormField, Options | undefined>();
   readonly instanceOf: (binding: Binding) => FieldInstance = memoized(
     (binding) => new FieldInstance(binding, this),
   );
 
-  /** @param indexes of this row and the rows around it, from 1 */
+  /** @param indexes the 1-based indexes of the enclosing rows and of this row */
   constructor(
     readonly state: FormState,
     readonly layout: Layout,
@@ -47,13 +53,15 @@ export class Scope {
     this.root = list?.scope.root ?? this;
   }
 
-  /** What an expression sees. Hidden fields are left out, except through `this` and `parent` of a row. */
+  /** Resolves the names in an expression. Hidden fields are omitted, unless they are read through `this` or `parent` of a row. */
   readonly lookup: Lookup = (name) => this.#lookUp(name, this.root.#this(), true);
 
-  /** What form-js evaluates conditions with when it decides which fields to leave out of `lookup`. */
+  /** Resolves names without omitting hidden fields. form-js uses this data to decide which fields to omit from `lookup`. */
   readonly unfilteredLookup: Lookup = (name) => this.#lookUp(name, this.root.data(false), false);
 
-  /** The variables, with the value of each field in its place. Undefined if the filter leaves nothing of a row. */
+  /**
+   * Returns the variables, overlaid with the values of the fields. Returns undefined for a row whose fields are all filtered out.
+   */
   readonly data: (isFiltered: boolean) => Value = memoized((isFiltered) =>
     this.#view(this.layout.tree, this.variables, isFiltered),
   );
@@ -61,7 +69,7 @@ export class Scope {
   #this(): Value {
     const { opened = this } = this.state;
     if (this.list !== undefined) return this.data(false);
-    // A variable that the filter removes altogether has the value that the form was opened with.
+    // A variable that is removed entirely because its fields are hidden falls back to the value that the form was opened with.
     const get = (name: string): Value => {
       const value = childOf(this.data(true), name);
       return value === undefined ? childOf(opened.data(false), name) : value;
@@ -115,7 +123,10 @@ export class Scope {
     return Array.from({ length }, (_, index) => get(String(index)) ?? null);
   }
 
-  /** Whether the filter leaves anything. It reads no value, or a condition would seem to depend on the siblings of its operand. */
+  /**
+   * Returns whether any part of the node remains after hidden fields are removed. It reads no values, because a condition would
+   * then seem to depend on the siblings of its operand.
+   */
   #remains(node: Branch | Binding | undefined, variable: Value): boolean {
     if (node === undefined || (node instanceof Map && variable instanceof Masked)) return true;
     if (node instanceof Map)
@@ -135,7 +146,7 @@ export class Scope {
   }
 }
 
-/** Whether keys lead into a list here, as `lines.0` does. */
+/** Returns whether the keys of this branch are indexes into a list, as in `lines.0`. */
 export function isListBranch([first]: Branch, variable: Value): boolean {
   return first !== undefined && isIndex(first[0]) && !(variable instanceof FeelContext);
 }
@@ -147,7 +158,10 @@ export class FieldInstance implements FieldContext {
   readonly lookup: Lookup;
   /** The variable, or the part of it, that the field is bound to. */
   readonly variable: Value;
-  /** Whether the field's path meets a value of another kind, such as a string. Only an entry may replace that value. */
+  /**
+   * Whether the field's path runs into a value of the wrong kind, such as a string instead of an object. Only a person's entry
+   * may replace that value.
+   */
   readonly isObstructed: boolean;
   readonly isDisabled: boolean;
   #readsMaskedValue = false;
@@ -186,7 +200,7 @@ export class FieldInstance implements FieldContext {
       binding: { type },
     } = this;
     const { defaultValue } = this.field.properties;
-    // The options of a field may come from its own variable, which must not lead back here for ever.
+    // This provisional value prevents endless recursion if the field's options come from its own variable.
     this.#shown = type?.empty ?? null;
     if (variable instanceof Masked) this.#shown = variable;
     else if (variable !== undefined) this.#shown = type?.show(variable, this) ?? null;
@@ -204,7 +218,7 @@ export class FieldInstance implements FieldContext {
     return (this.#rows = rows);
   }
 
-  /** For a list whose rows a person has removed or added. */
+  /** Replaces the rows of a list after a person has removed or added rows. */
   set rows(rows: readonly Scope[]) {
     this.#rows = rows;
   }
@@ -224,7 +238,7 @@ export class FieldInstance implements FieldContext {
     return this.binding.chain.some((field) => this.isHiddenBy(field, lookup) === true);
   }
 
-  /** Undefined if the condition needs a masked value. */
+  /** Evaluates the "hide if" condition of `field`. Returns undefined if the condition needs a masked value. */
   isHiddenBy(field: FormField, lookup: Lookup = this.lookup): boolean | undefined {
     return (
       field.properties['conditional'] !== undefined &&
@@ -251,7 +265,7 @@ export class FieldInstance implements FieldContext {
     return value;
   }
 
-  /** Whether the field's options need a masked value, or one of its conditions and expressions that have been evaluated. */
+  /** Returns whether the field's options, or any of its conditions and expressions evaluated so far, depend on a masked value. */
   needsMaskedValue(): boolean {
     if (this.binding.type?.offeredPart !== undefined && this.options() === undefined) return true;
     this.scope.state.isFilteredOut(this);

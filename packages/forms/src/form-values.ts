@@ -2,7 +2,7 @@
 import { FeelContext, FeelError, type FeelValue, isList, isNumber } from '@grevy/feel';
 import type { FormBudget } from './form-budget.js';
 
-/** Undefined where a variable or a property does not exist. */
+/** A value of a form. It is undefined if the variable or property does not exist. */
 export type Value = FeelValue | undefined;
 
 /** A masked value. It equals only itself and no expression can read it, so the check cannot confirm a guess. */
@@ -25,7 +25,7 @@ export class MaskedPart extends Masked {}
 /** The result of an expression that needs a masked value. */
 export const UNKNOWN = new Masked('');
 
-/** A text that equal values share, whatever the order of their properties. */
+/** Returns a key that is the same for equal values, regardless of the order of their properties. */
 export function contentKey(value: Value, budget: FormBudget): string {
   const keyOf = (part: Value): string => contentKey(part, budget);
   let key: string;
@@ -42,7 +42,7 @@ export function areEqual(one: Value, other: Value, budget: FormBudget): boolean 
   return one === other || contentKey(one, budget) === contentKey(other, budget);
 }
 
-/** A key may lead into a list, as `lines.0.text` does. */
+/** Returns a property of an object or an item of a list, since a field's key may contain an index, as in `lines.0.text`. */
 export function childOf(value: Value, name: string): Value {
   if (value instanceof Masked) {
     const secret = value.secret === undefined ? undefined : (childOf(value.secret, name) ?? null);

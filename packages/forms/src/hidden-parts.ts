@@ -1,4 +1,6 @@
-/** Tells whether a string with placeholders is the stored one as it was shown, or an edit of it that cannot be applied. */
+/**
+ * Decides whether a string with placeholders is the stored string as it was displayed, or an edit of it that cannot be applied.
+ */
 import type { FormBudget } from './form-budget.js';
 import { PLACEHOLDER } from './form-json.js';
 import { MIN_HIDDEN_BEGINNING_LENGTH, MIN_HIDDEN_PART_LENGTH } from './limits.js';
@@ -6,8 +8,8 @@ import { MIN_HIDDEN_BEGINNING_LENGTH, MIN_HIDDEN_PART_LENGTH } from './limits.js
 const SEPARATOR = /[\s,;|]/;
 
 /**
- * Whether hiding masked values in a stored string gives the shown one.
- * @param maskedValues the longest first; undefined if they are unknown, so that a placeholder may stand for any text
+ * Returns whether replacing the masked values in `stored` with placeholders can produce `shown`.
+ * @param maskedValues the masked values, longest first. If they are undefined, a placeholder may replace any text.
  */
 export function isShownAs(
   stored: string,
@@ -15,7 +17,7 @@ export function isShownAs(
   maskedValues: readonly string[] | undefined,
   budget: FormBudget,
 ): boolean {
-  // A changed copy of a masked object has lost its short values too.
+  // A modified copy of a masked object has even its short values replaced by placeholders.
   if (shown === PLACEHOLDER && stored.length < MIN_HIDDEN_PART_LENGTH) return true;
   const [first = '', ...others] = shown.split(PLACEHOLDER);
   if (!stored.startsWith(first)) return false;
@@ -37,8 +39,9 @@ export function isShownAs(
 }
 
 /**
- * A part that equals no masked value may be the beginning of one, or a former value that only the history has. A former
- * value is accepted if it is a single word, because then it cannot include a neighbour that the person has deleted.
+ * Returns whether a part that equals no masked value may still have been hidden. It may be the prefix of a masked value, or a
+ * former value that only the history has. A former value must be a single word, so that it cannot include neighbouring text that
+ * the person has deleted.
  */
 function mayBeHidden(part: string, next: string, maskedValues: readonly string[]): boolean {
   const isCut = next.startsWith('…') || part.length >= MIN_HIDDEN_BEGINNING_LENGTH;

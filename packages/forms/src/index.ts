@@ -16,7 +16,7 @@ export {
 } from './form-fields.js';
 export { formProblems, syntaxErrorOf } from './form-problems.js';
 
-// Filling it in
+// Filling in a form
 export { fillIn } from './fill-in.js';
 export type { FilledField, FilledRow } from './filled-field.js';
 export { FilledForm } from './filled-form.js';

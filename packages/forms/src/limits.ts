@@ -1,8 +1,8 @@
 /** The limits of forms. */
 
 /**
- * The budget for checking one submission against its form, in steps of FEEL, and the steps of the work besides FEEL (ADR 139).
- * A submission that costs more is rejected.
+ * The budget for checking one submission against its form (`total`), and the cost of each kind of work outside FEEL, all in FEEL
+ * steps (ADR 139). A submission that exceeds the budget is rejected.
  */
 export const FORM_CHECK_STEPS = {
   total: 3_000_000,
@@ -13,24 +13,32 @@ export const FORM_CHECK_STEPS = {
   character: 1 / 16,
 };
 
-/** Names in the path of a form's field, and groups around it. With more, every submission is rejected. */
+/** The maximum depth of a field, counting its path segments and enclosing groups. A deeper form rejects every submission. */
 export const MAX_FORM_DEPTH = 100;
 
-/** Violations of a form that a rejection names, and the characters of each one's path. The rest is left out. */
+/** The maximum number of violations that a rejection lists, and the maximum length of each violation's path. */
 export const MAX_FORM_VIOLATIONS = 20;
 export const MAX_VIOLATION_PATH_CHARACTERS = 200;
 
-/** Characters of expressions and keys that the warnings read of one form; the rest of it is not checked. */
+/**
+ * The maximum characters of expressions and keys that are checked for warnings in one form. The rest of the form is not checked.
+ */
 export const MAX_CHECKED_FORM_CHARACTERS = 200_000;
 
-/** The budget for updating an open form after an entry. An update evaluates every rule several times, and the check only once. */
+/**
+ * The budget for updating an open form after an entry. It is larger because an update evaluates every rule several times, whereas
+ * the submission check evaluates it once.
+ */
 export const FORM_UPDATE_STEPS = 20 * FORM_CHECK_STEPS.total;
 
-/** A changed row with masked values is recognized by the fields that it has kept, if at most so many rows share the rarest one. */
+/**
+ * An edited row with masked values is identified by its unchanged fields, but only if at most this many rows share the rarest of
+ * these fields.
+ */
 export const MAX_COMPARED_ROWS = 1_000;
 
-/** The read model does not look for a shorter masked value inside a string. */
+/** The minimum length at which the read model hides a masked value inside a longer string. */
 export const MIN_HIDDEN_PART_LENGTH = 3;
 
-/** The read model also hides the beginning of a longer masked value, if it has this length. */
+/** The minimum length at which the read model also hides a prefix of a masked value. */
 export const MIN_HIDDEN_BEGINNING_LENGTH = 16;

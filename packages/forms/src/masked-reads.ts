@@ -13,7 +13,7 @@ export class GuardedContext extends LazyContext {
   }
 }
 
-/** @returns a lookup that throws `MaskedRead`, as do the objects that it finds */
+/** Wraps a lookup so that reading a masked value throws `MaskedRead`, also inside the objects that the lookup returns. */
 export function guardedLookup(lookup: Lookup): Lookup {
   return (name): Value => {
     const value = lookup(name);
@@ -21,7 +21,7 @@ export function guardedLookup(lookup: Lookup): Lookup {
   };
 }
 
-/** Each row of a list may read the same long list, which must not be copied each time. */
+/** Caches the guarded copies, because every row of a list may read the same long list. */
 const GUARDED = new WeakMap<object, FeelValue>();
 
 function guarded(value: FeelValue): FeelValue {

@@ -26,7 +26,7 @@ export class OpenedForm implements FormState {
 
   constructor(readonly feel: FormFeel) {}
 
-  /** Outside of a trace, the caller wants the initial data, in which nothing is computed yet. */
+  /** Returns a field's value. Expression fields are computed only during a trace; otherwise the caller gets the initial data. */
   read(instance: FieldInstance): FeelValue {
     this.#inputs?.add(instance);
     return this.#inputs !== undefined && instance.field.type === 'expression'
@@ -38,7 +38,7 @@ export class OpenedForm implements FormState {
     return this.#filter(instance).result;
   }
 
-  /** False if the field opens hidden or read-only, for a reason that depends on nothing that a person can change. */
+  /** Returns false if the field opens hidden or read-only, and nothing that a person can change affects that condition. */
   isReachable(instance: FieldInstance): boolean {
     if (this.#reachable.has(instance)) return true;
     const isLifted = (applies: () => boolean): boolean => {
@@ -67,8 +67,8 @@ export class OpenedForm implements FormState {
   }
 
   /**
-   * The value of a visible field that the person has not touched. A choice is removed when other entries take it out of the
-   * computed options. A variable that was not among them to begin with stays.
+   * Returns the value of a visible field that the person has not touched. A choice is dropped when other entries remove it from
+   * the computed options. A value that was never among the options is kept.
    */
   untouchedValue(old: FieldInstance, instance: FieldInstance, shown = old.shown): FeelValue {
     if (!hasComputedOptions(old.field) || isEmpty(shown) || shown instanceof Masked || instance.isReadOnly())
@@ -92,7 +92,7 @@ export class OpenedForm implements FormState {
   }
 
   #canChange(instance: FieldInstance): boolean {
-    // For expressions, a part of a variable also changes by being hidden or shown.
+    // For expressions, a property of a variable also changes when its field is hidden or shown.
     const isPart = instance.scope.list === undefined && instance.binding.path.length > 1;
     if (isPart && this.#canAnyChange(this.#filter(instance).inputs)) return true;
     if (instance.field.type === 'expression') return this.#canAnyChange(this.#compute(instance).inputs);

@@ -6,15 +6,15 @@ import { contentKey, isEmpty, itemsOf, Masked } from './form-values.js';
 
 export interface Option {
   readonly value: FeelValue;
-  /** Undefined if the value itself is shown. */
+  /** The option's label, or undefined if the value itself is shown. */
   readonly label: string | undefined;
 }
 
-/** By the `contentKey` of their values. */
+/** A field's options, keyed by the `contentKey` of their values. */
 export type Options = ReadonlyMap<string, Option>;
 
 /**
- * An option is a scalar, or has a `value`; an object needs a label too.
+ * Reads a list of options. Each is a scalar or an object with a `value`; if that value is an object, a label is required.
  * @returns undefined if the options need a masked value
  */
 export function readOptions(source: FeelValue, budget: FormBudget): Options | undefined {

@@ -4,11 +4,14 @@
  */
 import type { FormBudget } from './form-budget.js';
 
-/** The first group is syntax, and anything else matches one UTF-16 unit. */
+/** Splits a pattern into tokens. The first group captures syntax; every other token matches one UTF-16 unit. */
 const TOKEN =
   /(\(\?<[\w$]+>|\\k<[\w$]+>|\(\?<?[:=!]|\{\d+(?:,\d*)?\}|\\[1-9bB]|[\w()|*+?^$])|\[(?:\\.|[^\\\]])*\]|\\(?:u[\dA-Fa-f]{4}|x[\dA-Fa-f]{2}|c[A-Za-z]|0[0-7]{0,2}|.)|./gs;
 
-/** In Java, `$` also matches before a final line break, and a word has letters of any script. */
+/**
+ * The assertions that need translation, because in Java `$` also matches before a final line break, and words may have letters of
+ * any script.
+ */
 const ASSERTIONS: ReadonlyMap<string, string> = new Map([
   ['$', String.raw`\z`],
   [String.raw`\b`, String.raw`(?:(?<=\w)(?!\w)|(?<!\w)(?=\w))`],
@@ -19,7 +22,7 @@ const UNITS = 0x10000;
 const FIRST_SURROGATE = 0xd800;
 let everyUnit: string | undefined;
 
-/** Null if the pattern is no regular expression. */
+/** Translates a JavaScript pattern to Java's dialect. Returns null if the pattern is invalid. */
 export function javaPatternOf(pattern: string, budget: FormBudget): string | null {
   budget.spend('field', pattern.length);
   try {
@@ -41,7 +44,9 @@ export function textForPattern(text: string, budget: FormBudget): string {
   });
 }
 
-/** JavaScript itself is asked which units the token matches, so its escapes and classes need no translation. */
+/**
+ * Translates a token to a character class by running it over every UTF-16 unit, so that escapes and classes need not be parsed.
+ */
 function characterClassOf(token: string, budget: FormBudget): string {
   budget.spend('characterClass');
   everyUnit ??= Array.from({ length: UNITS }, (_, unit) => String.fromCharCode(unit)).join('');
@@ -52,7 +57,10 @@ function characterClassOf(token: string, budget: FormBudget): string {
   return ranges.length === 0 ? String.raw`[^\s\S]` : `[${ranges.join('')}]`;
 }
 
-/** JavaScript matches the halves of a surrogate pair one by one, so each becomes a code point of its own, in the same order. */
+/**
+ * Maps a UTF-16 unit to a code point, keeping the order. JavaScript matches the halves of a surrogate pair separately, so each
+ * half becomes a code point of its own.
+ */
 function codePointOf(unit: number): number {
   return unit < FIRST_SURROGATE ? unit : unit + UNITS;
 }

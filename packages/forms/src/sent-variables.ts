@@ -12,13 +12,13 @@ import { childOf, isEmpty, itemsOf, Masked, namesOf, type Value } from './form-v
 import { hasRules } from './validation-rules.js';
 
 export interface SentVariables {
-  /** A JSON object, with a placeholder for each masked value. */
+  /** The variables to send, as a JSON object with a placeholder for each masked value. */
   readonly variables: string;
-  /** As in `Submission`. It also names the masked values that only the server can validate. */
+  /** The value for `Submission.keptValues`. It also lists the masked values that only the server can validate. */
   readonly keptValues: Readonly<Record<string, string>>;
 }
 
-/** Sending the form would undo a change that somebody else has made, and that the form does not offer. */
+/** Thrown if sending the form would undo another person's change that the form does not show. */
 export class OutdatedForm extends Error {}
 
 /** Sending the form would store the placeholder in place of the hidden part of a string. */
@@ -26,8 +26,8 @@ export class HiddenPartSent extends Error {}
 
 interface Patch {
   /**
-   * False for fields that are untouched and empty or unchanged. These are added to an existing variable only if it changes
-   * anyway, and never replace a value of another kind.
+   * Whether the patch is a real change. It is false for untouched fields that are empty or unchanged. Such fields are added to an
+   * existing variable only if it changes anyway, and never replace a value of another kind.
    */
   readonly isChange: boolean;
   applyTo(value: Value): FeelValue;
@@ -70,7 +70,7 @@ function hasHiddenPart(json: string | undefined, { feel, hasMasks }: FilledForm)
   return isFound;
 }
 
-/** @returns undefined if the form sends nothing here */
+/** Returns the changes that the form makes at one node of its layout, or undefined if it sends nothing there. */
 function patchOf(node: Branch | Binding, row: FilledRow, original: Value, latest: Value): Patch | undefined {
   const field = node instanceof Map ? undefined : row.fields.get(node.field);
   if (field?.isHidden === true || field?.opened.isDisabled === true) return undefined;
@@ -91,7 +91,8 @@ function patchOfField(field: FilledField, original: Value, latest: Value): Patch
   if (value instanceof Masked || latest instanceof Masked || (!isEditable && latest !== undefined))
     return undefined;
   if (opened.isObstructed) return write(false);
-  // An empty checkbox answers "no". Null is no answer, and is what the output element of parallel reviews begins with.
+  // An unticked checkbox means "no", and so replaces null. Null means "not answered", and is the initial output element of
+  // parallel reviews.
   const isNo = opened.field.type === 'checkbox' && value === false;
   if (latest === undefined || (latest === null && isNo)) return write(isNo ? isEditable : !isEmpty(value));
   return isSame(original, latest) ? write(false, latest) : write(true);
@@ -135,7 +136,7 @@ function patchOfList(list: FilledField, original: Value, latest: Value): Patch |
     });
   const isUnchanged = isSame(original, latest);
   if (!isUnchanged) {
-    // Rows have no identity. After other changes to them, an entry or a masked value could land in the wrong row.
+    // Rows have no identity, so after a concurrent change of the list, an entry or a masked value could land in the wrong row.
     const masked: Masked[] = [];
     const sent = writeValue(rowsFrom(original), (value) => masked.push(value));
     const isResized = itemsOf(latest)?.length !== list.opened.rows.length;

@@ -11,15 +11,18 @@ import { isShownAs } from './hidden-parts.js';
 
 export interface Masks {
   readonly names: RegExp;
-  /** The strings and numbers under those names, the longest first. */
+  /** The strings and numbers stored under the masked names, longest first. */
   readonly values: readonly string[];
-  /** Whether a placeholder inside a string that replaces no stored string is the sender's own text, as in a program's data. */
+  /**
+   * Whether a new string may contain the placeholder as literal text, as a program's data may. A string is new if it replaces no
+   * stored string.
+   */
   readonly allowsOwnText: boolean;
 }
 
 /**
- * The edited value of a variable with the stored values in place of its placeholders, or the reason why that is not safe.
- * @param masks with the name of the variable; without them, a placeholder may stand for any part of a stored string
+ * Replaces the placeholders in an edited variable with the stored values, or returns the reason why that is not safe.
+ * @param masks the masks and the variable's name. If they are omitted, a placeholder may replace any part of a stored string.
  */
 export function withStoredValues(
   edited: string,

@@ -13,7 +13,7 @@ import { RULE_MESSAGES } from './validation-rules.js';
 export interface Violation {
   /** The path of the value, such as `items.0.amount`; empty for the submission as a whole. */
   readonly field: string;
-  /** Continues a sentence that begins with the field. It never quotes a variable. */
+  /** The rest of a sentence whose subject is the field, such as "is required". It never quotes a variable's value. */
   readonly message: string;
 }
 
@@ -37,7 +37,8 @@ export class SubmittedForm extends ChangedForm {
     const lists = pairs.filter(([{ binding }]) => binding.row !== undefined);
     for (const [old, field] of fields) this.values.set(field, this.#valueOf(old, field));
     for (const [old, field] of fields) {
-      // The page would have sent the default. The process will not have it, so the rules must not count on it.
+      // The page would have sent an omitted field's default. The process will not receive that default, so the rules must not see
+      // it.
       const isOmitted = field.variable === undefined && field.field.properties['defaultValue'] !== undefined;
       if (isOmitted && !field.isHidden() && this.openedForm.isReachable(old))
         this.values.set(field, field.binding.type?.empty ?? null);
@@ -58,7 +59,10 @@ export class SubmittedForm extends ChangedForm {
     return variable === undefined ? instance.shown : variable;
   }
 
-  /** The page sends an untouched field with its variable, or with the value that it has shown instead. */
+  /**
+   * Returns whether the person left the field untouched. The page then sends the original variable, or the value that it
+   * displayed.
+   */
   #isUntouched(old: FieldInstance, { variable }: FieldInstance): boolean {
     return this.#areEqual(old.variable, variable) || this.#areEqual(old.shown, variable);
   }
@@ -106,8 +110,8 @@ export class SubmittedForm extends ChangedForm {
   }
 
   /**
-   * A person can remove rows and append new ones, but cannot reorder them. So each row continues the first remaining old row
-   * that fits it. If none fits, this row and all later ones are new.
+   * Checks the rows of a list. A person can remove and append rows, but not reorder them, so each row is matched with the first
+   * remaining old row that fits. If no old row fits, this row and all later rows are new.
    */
   #ofList(old: FieldInstance, list: FieldInstance, field: string): readonly Violation[] {
     if (itemsOf(list.variable) === undefined && !this.#areEqual(old.variable, list.variable))
@@ -131,7 +135,10 @@ export class SubmittedForm extends ChangedForm {
     return [];
   }
 
-  /** Whatever no field is bound to stays as it is. A variable without any field is not even sent. */
+  /**
+   * Checks that the values to which no field is bound are unchanged. A top-level variable without a field must not be sent at
+   * all.
+   */
   #ofUnbound(branch: Branch, before: Value, after: Value, prefix: string): readonly Violation[] {
     if (prefix !== '' && this.#areEqual(before, after)) return [];
     const isList = isListBranch(branch, before);

@@ -4,7 +4,7 @@ import { type FieldContext, hasComputedOptions, numberOf, textOf } from './field
 import { type FormField, propertiesOf } from './form-fields.js';
 import { isEmpty } from './form-values.js';
 
-/** The server's message for each rule. It names no limit, because an expression may take that from a variable. */
+/** The server's message for each rule. The messages omit the limit, because an expression may take the limit from a variable. */
 export const RULE_MESSAGES = {
   required: 'is required',
   decimalDigits: 'has too many decimal digits',
@@ -22,13 +22,13 @@ export const RULE_MESSAGES = {
 
 export interface BrokenRule {
   readonly rule: keyof typeof RULE_MESSAGES;
-  /** The limit or the pattern. For a step, the two nearest valid values. */
+  /** The limit or the pattern that was violated. For `increment`, these are the two nearest valid values. */
   readonly limits?: readonly string[];
 }
 
 const PHONE_NUMBER = /(?:\+|00)[1-9]\d{5,29}$/;
 
-/** Whether some value of the field would be invalid. */
+/** Returns whether the field has any rule that a value could break. */
 export function hasRules(field: FormField): boolean {
   const { validate, decimalDigits, increment } = field.properties;
   const rules = [...Object.values(propertiesOf(validate) ?? {}), decimalDigits, increment];
@@ -36,8 +36,9 @@ export function hasRules(field: FormField): boolean {
 }
 
 /**
- * @param isUntouched a variable may be padded with spaces, which count towards the maximum length only in an entry
- * @returns the first rule that the value breaks
+ * Returns the first rule that the value breaks.
+ * @param isUntouched whether the person left the value unchanged. Surrounding spaces then do not count towards the maximum
+ * length.
  */
 export function brokenRule(
   value: FeelValue,
@@ -86,7 +87,7 @@ export function brokenRule(
     : { rule: matches === false ? 'pattern' : 'invalidRule', limits: [pattern] };
 }
 
-/** As HTML defines it for `<input type="email">`. */
+/** Returns whether the text is an e-mail address as HTML defines it for `<input type="email">`. */
 function isEmailAddress(text: string): boolean {
   const [, domain] = /^[\w!#-'*+./=?^`{-~-]+@(.+)$/.exec(text) ?? [];
   return domain?.split('.').every((label) => /^(?!-)[a-z\d-]{1,63}(?<!-)$/i.test(label)) === true;
