@@ -1,7 +1,7 @@
 /**
- * HTTP/2 as a client, over a socket that is connected.
+ * The client side of an HTTP/2 connection, over an already connected socket.
  *
- * Invariant: requests beyond those that the other side takes at once wait for the end of others, in their order.
+ * Invariant: requests beyond the server's limit of concurrent streams are queued, and start in order as other streams end.
  */
 import type { Socket } from 'node:net';
 import { ClientStream, type ResponseReceiver } from './client-stream.js';
@@ -23,13 +23,13 @@ interface WaitingRequest {
 }
 
 export class ClientConnection extends Connection<ClientStream> {
-  /** Small: a stream that is not read must soon stop its sender, which then turns to others. */
+  /** The window is small, so that an unread stream soon blocks its sender, which then serves other streams. */
   readonly receiveWindow = DEFAULT_WINDOW_BYTES;
   protected readonly mayPeerTakePushes = false;
   #waiting: WaitingRequest[] = [];
   #lastStreamId = -1;
   #maxStreams = Infinity;
-  /** Frames that may need a reply and came while the server did not read. */
+  /** The number of frames that may need a reply and that arrived while the server was not reading. */
   #unsentReplies = 0;
 
   private constructor(
@@ -47,7 +47,7 @@ export class ClientConnection extends Connection<ClientStream> {
     socket.on('close', () => this.#refuseWaiting());
   }
 
-  /** @returns the connection, when the other side has shown that it speaks HTTP/2 */
+  /** Opens a connection. The promise resolves when the server's first SETTINGS frame has arrived. */
   static open(socket: Socket): Promise<ClientConnection> {
     return new Promise((resolve, reject) => {
       const closed = (): void =>
@@ -65,7 +65,10 @@ export class ClientConnection extends Connection<ClientStream> {
     });
   }
 
-  /** Sends a whole request. @throws Error if the connection takes no more */
+  /**
+   * Sends a whole request.
+   * @throws Error if the connection accepts no more requests
+   */
   request(headers: HeaderFields, body: Buffer, receiver: ResponseReceiver): ClientStream {
     if (!this.isOpen) throw new Error('The connection takes no more requests');
     const stream = new ClientStream(body, receiver, this);
@@ -130,7 +133,7 @@ export class ClientConnection extends Connection<ClientStream> {
     this.#beginWaiting();
   }
 
-  /** Undefined for a stream that is over. */
+  /** Returns the stream that a frame belongs to, or undefined if that stream has closed. */
   protected streamFor(type: number, streamId: number): ClientStream | undefined {
     const stream = this.streams.get(streamId);
     if (stream === undefined && (streamId % 2 === 0 || streamId > this.#lastStreamId)) {
@@ -150,13 +153,13 @@ export class ClientConnection extends Connection<ClientStream> {
 
   protected remoteEnded(stream: ClientStream): void {
     stream.isRemoteEnded = true;
-    // It has answered without reading all.
+    // The server has responded without reading the whole request.
     if (!stream.isLocalEnded) this.writer.reset(stream.id, ErrorCode.NO_ERROR);
     this.forget(stream);
     stream.end({ errorCode: ErrorCode.NO_ERROR, isConnectionLost: false });
   }
 
-  /** Streams after the last one that it names were not processed. */
+  /** Handles GOAWAY. The server has not processed the streams after `lastId`, so they end as refused. */
   protected left(lastId: number): void {
     for (const stream of this.streams.values()) {
       if (stream.id <= lastId) continue;

@@ -2,13 +2,16 @@
 import type { HeaderFields, HeaderList } from './hpack/header-list.js';
 import { Stream, type StreamConnection, type StreamEnd } from './stream.js';
 
-/** Is told of a response: `headers`, `data`, `trailers` and `ended` in this order, and `ended` once, always and last. */
+/**
+ * Receives a response. `headers`, `data`, `trailers` and `ended` are called in this order, and `ended` is always called exactly
+ * once.
+ */
 export interface ResponseReceiver {
-  /** The bytes of the response that may be on their way now, if that is more than the default of HTTP/2. */
+  /** The receive window that the response currently needs, in bytes. It is ignored if it is below HTTP/2's default. */
   readonly windowBytes?: number;
   /**
-   * @param status of HTTP
-   * @param isWhole whether these are the trailers, too, and nothing follows
+   * @param status the HTTP status code
+   * @param isWhole whether these headers end the stream, and so are also its trailers
    */
   headers(status: number, headers: HeaderFields, isWhole: boolean): void;
   data(chunk: Buffer): void;
@@ -20,7 +23,7 @@ const FIRST_STATUS = 100;
 const FIRST_FINAL_STATUS = 200;
 
 export class ClientStream extends Stream {
-  /** Until the end. */
+  /** The receiver of the response. It is cleared when the stream ends. */
   #receiver: ResponseReceiver | undefined;
   #hasHeaders = false;
 
@@ -31,12 +34,12 @@ export class ClientStream extends Stream {
     this.ending = 'end';
   }
 
-  /** Whether data may come now. */
+  /** Whether DATA frames are allowed, which requires that the response headers have arrived. */
   get takesData(): boolean {
     return this.#hasHeaders;
   }
 
-  /** @returns false for fields that may not come now */
+  /** Handles the response's headers or trailers. Returns false if header fields are not allowed at this point. */
   arrivedFields(list: HeaderList, isEnd: boolean): boolean {
     const fields = list.byName;
     if (this.#hasHeaders) {
@@ -45,7 +48,7 @@ export class ClientStream extends Stream {
     }
     const status = Number(fields[':status']);
     if (!(status >= FIRST_STATUS)) return false;
-    // An answer before the answer, as in `100 Continue`.
+    // An interim response, such as `100 Continue`, is skipped.
     if (status < FIRST_FINAL_STATUS) return !isEnd;
     this.#hasHeaders = true;
     this.tell(() => this.#receiver?.headers(status, fields, isEnd));

@@ -1,10 +1,10 @@
 /**
- * What both ends of a connection have in common (RFC 9113): as much of it as calls of gRPC need. There are no pushed
- * streams and no upgrades, and priorities mean nothing.
+ * The part of an HTTP/2 connection (RFC 9113) that client and server share, as far as gRPC needs it. There is no server push and
+ * no upgrade, and priorities are ignored.
  *
  * Invariants:
- *  1. What is sent in one turn of the event loop leaves in one write.
- *  2. Whoever breaks the protocol is told why, and left (GOAWAY) or refused that stream (RST_STREAM).
+ *   1. All frames that are sent in one turn of the event loop go out in one write.
+ *   2. A peer that violates the protocol gets an error code, with GOAWAY for the connection or RST_STREAM for one stream.
  */
 import type { Socket } from 'node:net';
 import {
@@ -49,7 +49,7 @@ export abstract class Connection<S extends Stream> implements StreamConnection {
   readonly #decoder = new HeaderDecoder();
   readonly #pings = new OwnPings();
   #receiveWindow = CONNECTION_WINDOW_BYTES;
-  /** Header fields that have begun and not ended. */
+  /** The header block that is waiting for further CONTINUATION frames. */
   #block: HeaderBlock | undefined;
   #blockTimer: NodeJS.Timeout | undefined;
   readonly #leftStreams = new Set<number>();
@@ -57,7 +57,7 @@ export abstract class Connection<S extends Stream> implements StreamConnection {
   #uselessSinceMs = 0;
   #isReady = false;
   #isGoodbyeSaid = false;
-  /** What still comes is not processed. */
+  /** Whether this side has aborted the connection. Later incoming frames are ignored. */
   #hasLeft = false;
 
   protected constructor(protected readonly socket: Socket) {
@@ -69,12 +69,17 @@ export abstract class Connection<S extends Stream> implements StreamConnection {
     socket.on('close', () => this.#endStreams());
   }
 
-  /** Whether it takes new streams. False for good once it has ended, was closed, or the other side wants no more. */
+  /**
+   * Whether the connection accepts new streams. It is permanently false after the connection ends, is closed, or receives GOAWAY.
+   */
   get isOpen(): boolean {
     return !this.isClosing && !this.socket.destroyed;
   }
 
-  /** @param onLost is called when the connection ends before the answer */
+  /**
+   * Sends a PING.
+   * @param onLost is called if the connection ends before the acknowledgement arrives
+   */
   ping(onAnswer: () => void, onLost?: () => void): void {
     if (this.socket.destroyed) {
       onLost?.();
@@ -84,19 +89,19 @@ export abstract class Connection<S extends Stream> implements StreamConnection {
     this.out.flushLater();
   }
 
-  /** Whether the connection keeps the process alive. */
+  /** Sets whether the connection keeps the Node.js process alive. */
   hold(isHeld: boolean): void {
     if (isHeld) this.socket.ref();
     else this.socket.unref();
   }
 
-  /** Takes no new streams, and ends when those that are open have ended. */
+  /** Closes gracefully: the connection accepts no new streams, and ends when the open streams have ended. */
   close(): void {
     this.isClosing = true;
     this.endIfIdle();
   }
 
-  /** Ends at once, with all streams, and tells why. */
+  /** Sends GOAWAY with the reason, and ends the connection and all its streams immediately. */
   leave(code: number, reason: string): void {
     if (this.#hasLeft) return;
     this.#hasLeft = true;
@@ -104,12 +109,12 @@ export abstract class Connection<S extends Stream> implements StreamConnection {
     this.sayGoodbye(code, reason);
     this.#endStreams();
     this.socket.end();
-    // What still comes is read and thrown away: a socket that is closed before that makes the other side lose the reason.
+    // Incoming data is read and discarded for a while, because closing the socket earlier could make the peer lose the GOAWAY.
     const timer = setTimeout(() => this.socket.destroy(), FAREWELL_MS);
     this.socket.once('close', () => clearTimeout(timer));
   }
 
-  /** Ends at once, with all streams. */
+  /** Destroys the connection and all its streams immediately. */
   destroy(): void {
     this.isClosing = true;
     this.socket.destroy();
@@ -126,12 +131,12 @@ export abstract class Connection<S extends Stream> implements StreamConnection {
       this.out.flushLater();
       this.#remember(stream.id);
     }
-    // Whoever resets says first why.
+    // The stream ends asynchronously, so that the caller of `reset` can report its own reason first.
     queueMicrotask(() => stream.end({ errorCode: code, isConnectionLost: false }));
     this.forget(stream);
   }
 
-  /** Whether this side has reset the stream lately: what was on its way then is ignored (section 5.1). */
+  /** Returns whether this side has recently reset the stream. Frames that were still in flight are then ignored (section 5.1). */
   protected wasLeft(streamId: number): boolean {
     return this.#leftStreams.has(streamId);
   }
@@ -152,27 +157,30 @@ export abstract class Connection<S extends Stream> implements StreamConnection {
   protected abstract fieldsArrived(streamId: number, list: HeaderList, isEnd: boolean): void;
   /** @throws ConnectionError or StreamError for a stream that does not take frames of this type now */
   protected abstract streamFor(type: number, streamId: number): S | undefined;
-  /** The other side has sent all of a stream. */
+  /** Is called when the peer has sent END_STREAM on a stream. */
   protected abstract remoteEnded(stream: S): void;
-  /** The other side takes no new streams. @param lastId of those that it has processed */
+  /**
+   * Is called when the peer has sent GOAWAY.
+   * @param lastId the id of the last stream that the peer has processed
+   */
   protected abstract left(lastId: number): void;
-  /** Whether the other side may say that it takes pushed streams, as only clients do. */
+  /** Whether the peer may enable server push in its settings. Only a client may do so. */
   protected abstract readonly mayPeerTakePushes: boolean;
   protected abstract settingsArrived(maxStreams: number | undefined): void;
-  /** The last stream of the other side that this side has processed. */
+  /** The id of the last stream that the peer has opened and this side has processed. */
   protected abstract get lastPeerStreamId(): number;
   protected settingsAcknowledged(): void {
-    // Only servers want to know.
+    // Only the server connection overrides this hook.
   }
   protected pinged(): void {
-    // Only servers want to know.
+    // Only the server connection overrides this hook.
   }
-  /** The other side has reset a stream that was open, or has made this side reset it. */
+  /** Is called when the peer has reset an open stream, or has caused this side to reset it. */
   protected wasReset(): void {
-    // Only servers want to know.
+    // Only the server connection overrides this hook.
   }
 
-  /** The stream is over in both directions, or reset. */
+  /** Removes a stream that has ended in both directions, or was reset. */
   protected forget(stream: Stream): void {
     this.streams.delete(stream.id);
     this.out.forget(stream);
@@ -198,7 +206,7 @@ export abstract class Connection<S extends Stream> implements StreamConnection {
   protected fail(error: unknown): void {
     this.failure ??= error instanceof Error ? error : new Error(String(error));
     if (error instanceof ConnectionError) this.leave(error.code, error.message);
-    // A mistake of ours, which must not end more than this connection.
+    // Any other error is a bug in this code, and must end only this connection.
     else this.leave(ErrorCode.INTERNAL_ERROR, '');
   }
 
@@ -273,7 +281,7 @@ export abstract class Connection<S extends Stream> implements StreamConnection {
     else if ((flags & Flag.END_STREAM) === 0) this.useless();
     this.#receiveWindow -= payload.length;
     if (this.#receiveWindow < 0) throw overrun();
-    // Streams that are not read must not stop the others.
+    // The connection's window is refilled on arrival, so that unread streams do not block the other streams.
     if (this.#receiveWindow < CONNECTION_WINDOW_BYTES / 2) {
       this.writer.windowUpdate(0, CONNECTION_WINDOW_BYTES - this.#receiveWindow);
       this.#receiveWindow = CONNECTION_WINDOW_BYTES;
@@ -315,7 +323,10 @@ export abstract class Connection<S extends Stream> implements StreamConnection {
     this.#fields(block, block.bytes);
   }
 
-  /** Read first, whatever becomes of the stream: the compression remembers what was said. */
+  /**
+   * Handles a complete header block. It is decoded even if the stream is then rejected, because HPACK's dynamic table depends on
+   * every block.
+   */
   #fields({ streamId, isEnd, dependency }: HeaderBlock, bytes: Buffer): void {
     const list = this.#decoder.decode(bytes);
     checkDependency(dependency, streamId);
@@ -403,7 +414,7 @@ export abstract class Connection<S extends Stream> implements StreamConnection {
     checkDependency(dependencyOf(payload), streamId);
   }
 
-  /** Once with the same code: later ones say nothing new. */
+  /** Sends GOAWAY. After the first GOAWAY, another is sent only if it reports an error. */
   protected sayGoodbye(code: number, reason = ''): void {
     if (this.#isGoodbyeSaid && code === ErrorCode.NO_ERROR) return;
     this.#isGoodbyeSaid = true;
@@ -411,7 +422,7 @@ export abstract class Connection<S extends Stream> implements StreamConnection {
     this.out.flush();
   }
 
-  /** Everything of a stream has gone out. */
+  /** Is called when all frames of a stream have been sent. */
   protected localEnded(stream: Stream): void {
     if (!stream.isRemoteEnded) return;
     this.forget(stream);

@@ -1,9 +1,9 @@
-/** Finds the frames in what a connection brings, however it is cut (RFC 9113, section 4.1). */
+/** Splits the incoming bytes of a connection into frames, regardless of chunk boundaries (RFC 9113, section 4.1). */
 import { type FrameFormat, FrameSplitter } from '@grevy/runtime/memory';
 import { ConnectionError, ErrorCode, FRAME_HEADER_BYTES } from './frames.js';
 import { MAX_FRAME_BYTES } from './limits.js';
 
-/** @param payload is a slice of a larger buffer: whoever keeps it copies it */
+/** Handles one frame. `payload` is a slice of a larger buffer, so a handler that keeps it must copy it. */
 export type OnFrame = (type: number, flags: number, streamId: number, payload: Buffer) => void;
 
 const NOTHING = Buffer.alloc(0);
@@ -17,7 +17,7 @@ const FORMAT: FrameFormat = {
   },
 };
 
-/** `add` throws a ConnectionError for a frame that is too large, and what `onFrame` throws. */
+/** Splits bytes into frames. `add` throws a ConnectionError for an oversized frame, and rethrows the errors of `onFrame`. */
 export class FrameReader extends FrameSplitter {
   constructor(onFrame: OnFrame) {
     super(FORMAT, (data, start, end) => {

@@ -3,13 +3,13 @@ import { Flag, FRAME_HEADER_BYTES, FrameType, PING_BYTES, SETTING_BYTES } from '
 import { MAX_FRAME_BYTES, MAX_SPARE_BUFFERS } from './limits.js';
 
 const BUFFER_BYTES = 65_536;
-/** What is smaller is not worth keeping. */
+/** The smallest remainder of a buffer that is kept for reuse. */
 const MIN_SPARE_BYTES = 1_024;
 const NOTHING = Buffer.alloc(0);
-/** So few bytes are copied sooner one by one than by a call of the platform. */
+/** Up to this many bytes are copied faster by a loop than by `Buffer.copy`. */
 const MAX_LOOPED_BYTES = 48;
 
-/** Buffers, or the rests of some, that no connection writes to now: one that is idle holds none. */
+/** A pool of unused buffers and buffer remainders. All connections share it, so that an idle connection holds no buffer. */
 const spare: Buffer[] = [];
 
 export class FrameWriter {
@@ -20,10 +20,10 @@ export class FrameWriter {
     return this.#length;
   }
 
-  /** What has been written since the last time. */
+  /** Returns the bytes written since the last call, and resets the writer. */
   take(): Buffer {
     const bytes = this.#buffer.subarray(0, this.#length);
-    // Only the rest takes what comes next: these bytes are still on their way.
+    // Only the unused remainder may be reused, because the returned bytes have yet to be sent.
     const rest = this.#buffer.subarray(this.#length);
     if (rest.length >= MIN_SPARE_BYTES && spare.length < MAX_SPARE_BUFFERS) spare.push(rest);
     this.#buffer = NOTHING;
@@ -48,7 +48,7 @@ export class FrameWriter {
     this.#frame(FrameType.SETTINGS, Flag.ACK, 0, 0);
   }
 
-  /** Header fields, in more than one frame if they do not fit into one. */
+  /** Writes a header block as a HEADERS frame, followed by CONTINUATION frames if it does not fit. */
   headers(streamId: number, block: Buffer, endStream: boolean): void {
     const end = Math.min(block.length, MAX_FRAME_BYTES);
     const flags = (endStream ? Flag.END_STREAM : 0) | (end === block.length ? Flag.END_HEADERS : 0);
@@ -66,7 +66,7 @@ export class FrameWriter {
     }
   }
 
-  /** A part of a body, of at most MAX_FRAME_BYTES. */
+  /** Writes a DATA frame with a part of a body, which must not exceed MAX_FRAME_BYTES. */
   data(streamId: number, body: Buffer, start: number, end: number, endStream: boolean): void {
     this.#frame(FrameType.DATA, endStream ? Flag.END_STREAM : 0, streamId, end - start);
     this.#bytes(body, start, end);
@@ -87,7 +87,10 @@ export class FrameWriter {
     this.#bytes(payload, 0, PING_BYTES);
   }
 
-  /** @param lastStreamId the last one of the other side that was processed */
+  /**
+   * Writes a GOAWAY frame.
+   * @param lastStreamId the id of the peer's last stream that this side has processed
+   */
   goaway(lastStreamId: number, code: number, reason = ''): void {
     const text = Buffer.from(reason);
     this.#frame(FrameType.GOAWAY, 0, 0, 8 + text.length);

@@ -14,9 +14,9 @@ export const FrameType = {
 } as const;
 
 export const Flag = {
-  /** Of SETTINGS and PING. */
+  /** This flag applies to SETTINGS and PING frames. */
   ACK: 0x1,
-  /** Of DATA and HEADERS. */
+  /** This flag applies to DATA and HEADERS frames. */
   END_STREAM: 0x1,
   END_HEADERS: 0x4,
   PADDED: 0x8,
@@ -49,7 +49,7 @@ export const ErrorCode = {
   HTTP_1_1_REQUIRED: 13,
 } as const;
 
-/** What a client sends first (section 3.4). */
+/** The connection preface that a client sends first (section 3.4). */
 export const CLIENT_PREFACE = 'PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n';
 
 export const FRAME_HEADER_BYTES = 9;
@@ -71,7 +71,7 @@ export class ConnectionError extends Error {
   }
 }
 
-/** The other side has broken the rules of one stream; the others go on (section 5.4.2). */
+/** The peer has violated the protocol on one stream, and the other streams can continue (section 5.4.2). */
 export class StreamError extends Error {
   override readonly name = 'StreamError';
 

@@ -11,13 +11,16 @@ export class HeaderBlock {
 
   constructor(
     readonly streamId: number,
-    /** Whether the stream ends with it. */
+    /** Whether this block ends its stream. */
     readonly isEnd: boolean,
-    /** The stream that this one depends on; 0: none. */
+    /** The id of the stream that this stream depends on, or 0 if there is no dependency. */
     readonly dependency: number,
   ) {}
 
-  /** @throws ConnectionError for more than anybody needs */
+  /**
+   * Appends a frame's part of the block.
+   * @throws ConnectionError if the block has too many bytes or frames
+   */
   add(part: Buffer): void {
     this.#bytes.add(part, MAX_HEADER_BLOCK_BYTES);
     this.#frames += 1;
@@ -31,7 +34,9 @@ export class HeaderBlock {
   }
 }
 
-/** Priorities mean nothing any more, but their form still counts (section 5.3.1 of RFC 7540). */
+/**
+ * Reads the stream dependency of a priority. Priorities are ignored, but must still be well-formed (section 5.3.1 of RFC 7540).
+ */
 export function dependencyOf(payload: Buffer): number {
   if (payload.length < PRIORITY_BYTES) {
     throw new ConnectionError(ErrorCode.FRAME_SIZE_ERROR, 'A priority is too short');

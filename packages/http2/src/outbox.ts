@@ -1,11 +1,11 @@
 /**
- * What a connection sends.
+ * Sends the outgoing frames of a connection, with flow control.
  *
  * Invariants:
- *  1. What is written in one turn of the event loop leaves in one write, unless it is much.
- *  2. Streams wait while a window is full, or the socket has enough: what gathers here is bounded.
- *  3. Whatever the other side says makes this side look at streams that can go on, and at no others: windows that grow by a
- *     byte at a time cost no more than that byte.
+ *   1. The frames of one turn of the event loop go out in one write, unless they exceed `MAX_GATHERED_BYTES`.
+ *   2. Streams wait while a window is exhausted or the socket is blocked, so the buffered data is bounded.
+ *   3. A frame from the peer wakes only the streams that can then continue. A window update of one byte therefore
+ *      costs no more than sending that byte.
  */
 import type { Socket } from 'node:net';
 import { compacted } from '@grevy/runtime/memory';
@@ -22,29 +22,32 @@ export class Outbox {
   readonly encoder = new HeaderEncoder();
   /** Streams that wait until the socket has capacity. */
   readonly #forSocket = new Set<Stream>();
-  /** Streams that wait for the window of the connection. Those whose own window is full wait for that alone. */
+  /** The streams that wait for the connection's window. A stream whose own window is exhausted is not in this set. */
   readonly #forWindow = new Set<Stream>();
   #window = DEFAULT_WINDOW_BYTES;
   #isFlushing = false;
   #isBlocked = false;
 
-  /** @param onSent is told when everything of a stream has gone out */
+  /** @param onSent is called when the last frame of a stream has been written */
   constructor(
     private readonly socket: Socket,
     private readonly onSent: (stream: Stream) => void,
   ) {}
 
-  /** Whether the socket has more than the other side reads. */
+  /** Whether the socket's write buffer is full, because the peer is not reading fast enough. */
   get isBlocked(): boolean {
     return this.#isBlocked;
   }
 
-  /** As much of what the stream has as may go out now. */
+  /** Sends as much of the stream's pending data as flow control and the socket allow. */
   send(stream: Stream): void {
     while (this.#sendNext(stream));
   }
 
-  /** The window of the connection grows. @returns false if it is larger than HTTP/2 allows */
+  /**
+   * Enlarges the connection's send window.
+   * @returns false if the window then exceeds HTTP/2's maximum
+   */
   grow(bytes: number): boolean {
     this.#window += bytes;
     if (this.#window > MAX_31_BITS) return false;
@@ -82,7 +85,7 @@ export class Outbox {
     });
   }
 
-  /** One frame of each in turn, so that a large answer does not hold up the others. */
+  /** Sends one frame of each waiting stream in turn, so that a large response does not delay the others. */
   #sendWaiting(waiting: Set<Stream>): void {
     for (const stream of waiting) {
       if (this.#isBlocked || (waiting === this.#forWindow && this.#window <= 0)) return;
@@ -110,7 +113,7 @@ export class Outbox {
       return false;
     }
     const { length } = chunk.bytes;
-    // Settings can make a window smaller than what is on its way.
+    // A SETTINGS frame can shrink a window below the bytes in flight, which makes it negative.
     const capacity = Math.max(0, Math.min(MAX_FRAME_BYTES, stream.sendWindow, this.#window));
     const bytes = Math.min(length - stream.sentOfFirst, capacity);
     if (bytes === 0 && length > 0) {

@@ -1,4 +1,4 @@
-/** HTTP/2 as a server, over a socket that somebody has connected. */
+/** The server side of an HTTP/2 connection, over an already connected socket. */
 import type { Socket } from 'node:net';
 import { broken, Connection } from './connection.js';
 import { CLIENT_PREFACE, ConnectionError, ErrorCode, FrameType, Setting, StreamError } from './frames.js';
@@ -18,9 +18,9 @@ export interface ServerConnectionOptions {
   readonly maxStreams: number;
   /** Largest header fields of a request, in bytes as HTTP/2 counts them. */
   readonly maxHeaderListBytes?: number;
-  /** A request begins. Whoever serves it sets the stream's receiver at once. */
+  /** Is called when a request begins. The handler must set the stream's receiver synchronously. */
   readonly onStream: (stream: ServerStream) => void;
-  /** The client has agreed to the settings. */
+  /** Is called when the client has acknowledged the server's settings. */
   readonly onAgreed?: () => void;
   readonly onPing?: () => void;
   readonly onSettings?: () => void;
@@ -34,7 +34,7 @@ export class ServerConnection extends Connection<ServerStream> {
   readonly receiveWindow = REQUEST_WINDOW_BYTES;
   protected readonly mayPeerTakePushes = true;
   #lastStreamId = 0;
-  /** What has come of the client's preface; undefined when it is complete. */
+  /** The part of the client's preface received so far, or undefined once the preface is complete. */
   #preface: Buffer | undefined = Buffer.alloc(0);
 
   constructor(
@@ -56,7 +56,7 @@ export class ServerConnection extends Connection<ServerStream> {
     return this.streamWindow;
   }
 
-  /** Clients hear at once that they have to go elsewhere. */
+  /** Closes gracefully, but sends GOAWAY immediately, so that the client sends new requests elsewhere. */
   override close(): void {
     this.sayGoodbye(ErrorCode.NO_ERROR);
     super.close();
@@ -134,13 +134,13 @@ export class ServerConnection extends Connection<ServerStream> {
   }
 
   protected override localEnded(stream: Stream): void {
-    // What is still to come of the request is not read any more (RFC 9113, section 8.1).
+    // The response is complete, so an unfinished request is reset instead of being read to its end (RFC 9113, section 8.1).
     if (stream.isRemoteEnded) super.localEnded(stream);
     else this.reset(stream, ErrorCode.NO_ERROR);
   }
 
   protected left(): void {
-    // The streams that are open get their answers.
+    // A client's GOAWAY needs no action, because the open streams still get their responses.
   }
 
   protected get lastPeerStreamId(): number {

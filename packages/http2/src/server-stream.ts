@@ -1,13 +1,13 @@
-/** One request that a server has got, and its answer. */
+/** The server's stream for one request and its response. */
 import type { HeaderFields } from './hpack/header-list.js';
 import { Stream, type StreamConnection, type StreamEnd } from './stream.js';
 
-/** Is told of a request: `data` and `requestEnded` in this order, and `closed` once, always and last. */
+/** Receives a request. `data` and `requestEnded` are called in this order, and `closed` is always called exactly once, last. */
 export interface RequestReceiver {
   data(chunk: Buffer): void;
-  /** The request is whole. */
+  /** Is called when the whole request has arrived. */
   requestEnded(): void;
-  /** Nothing more can be sent, and nothing comes. */
+  /** Is called when the stream has closed, so that nothing more can be sent or received. */
   closed(end: StreamEnd): void;
 }
 
@@ -19,9 +19,8 @@ export class ServerStream extends Stream {
   #bodyBytes = 0;
 
   constructor(
-    /** Of the request. */
     readonly requestHeaders: HeaderFields,
-    /** Their size as HTTP/2 counts it (RFC 9113, section 6.5.2). */
+    /** The size of the request headers as HTTP/2 counts it (RFC 9113, section 6.5.2). */
     readonly requestHeaderBytes: number,
     connection: StreamConnection,
   ) {
@@ -32,14 +31,17 @@ export class ServerStream extends Stream {
     return this.#hasResponded;
   }
 
-  /** Begins the answer. What is written in the same turn of the event loop leaves with it. */
+  /** Sends the response headers. Data written in the same turn of the event loop goes out in the same write. */
   respond(headers: HeaderFields): void {
     this.#hasResponded = true;
     this.headers = headers;
     if (!this.isOver) this.connection.send(this);
   }
 
-  /** @param left is told when the bytes have gone out, as far as this side knows, or that they never will */
+  /**
+   * Writes a part of the response body.
+   * @param left is called with true once the bytes are sent, as far as this side knows, or with false if they never will be
+   */
   write(bytes: Buffer, left?: (isSent: boolean) => void): void {
     if (this.isOver) {
       left?.(false);
@@ -49,14 +51,16 @@ export class ServerStream extends Stream {
     this.connection.send(this);
   }
 
-  /** Ends the answer, with fields after it if there are some. */
+  /** Ends the response, optionally with trailers. */
   finish(trailers?: HeaderFields): void {
     if (this.isOver) return;
     this.ending = trailers ?? 'end';
     this.connection.send(this);
   }
 
-  /** @returns false if the body is not as long as the request says (RFC 9113, section 8.1.1) */
+  /**
+   * Handles the end of the request. Returns false if the body's length differs from `content-length` (RFC 9113, section 8.1.1).
+   */
   arrivedEnd(): boolean {
     const length = this.requestHeaders['content-length'];
     if (length !== undefined && Number(length) !== this.#bodyBytes) return false;
@@ -81,5 +85,5 @@ export class ServerStream extends Stream {
 }
 
 function ignore(): void {
-  // Nobody is interested yet.
+  // Events are ignored while the stream has no receiver.
 }

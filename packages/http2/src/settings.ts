@@ -1,8 +1,8 @@
-/** What the other side says of itself (RFC 9113, section 6.5). */
+/** Parses the peer's SETTINGS frames (RFC 9113, section 6.5). */
 import { ConnectionError, ErrorCode, MAX_31_BITS, Setting, SETTING_BYTES } from './frames.js';
 import { MAX_FRAME_BYTES } from './limits.js';
 
-/** Undefined: as before. */
+/** The settings in one SETTINGS frame. An undefined setting keeps its previous value. */
 export interface PeerSettings {
   headerTableBytes?: number;
   maxStreams?: number;
@@ -31,7 +31,7 @@ export function readSettings(payload: Buffer, mayTakePushes: boolean): PeerSetti
         settings.streamWindow = value;
         break;
       case Setting.MAX_FRAME_SIZE:
-        // Frames of ours are never larger than the smallest that this may say.
+        // The value is only validated, because this side never sends frames above the smallest allowed maximum.
         if (value < MAX_FRAME_BYTES || value > LARGEST_FRAME_BYTES) {
           throw notAllowed(ErrorCode.PROTOCOL_ERROR, 'largest frame', value);
         }

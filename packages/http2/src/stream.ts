@@ -1,8 +1,8 @@
 /**
- * What both ends of a stream have in common: windows, what is left to send, and what waits because nobody reads.
+ * The part of a stream that client and server share: the flow-control windows, the unsent data, and the unread data.
  *
- * Invariant: what arrives while the stream is paused waits here, in order, and is not acknowledged: the sender stops at the
- * window.
+ * Invariant: data that arrives while the stream is paused is queued in order and not acknowledged, so the sender stops when its
+ * window is used up.
  */
 import { ByteAccumulator } from '@grevy/runtime/memory';
 import { ErrorCode } from './frames.js';
@@ -10,25 +10,25 @@ import type { HeaderFields } from './hpack/header-list.js';
 import { MIN_WAITING_DATA_BYTES } from './limits.js';
 
 export interface StreamEnd {
-  /** 0 if the stream ended without a reset. */
+  /** The error code of the reset, or 0 if the stream ended without a reset. */
   readonly errorCode: number;
   readonly error?: Error;
   /** Whether the stream ended because its connection did. */
   readonly isConnectionLost: boolean;
 }
 
-/** What a stream asks of its connection. */
+/** The operations that a stream needs from its connection. */
 export interface StreamConnection {
   /** Bytes that the other side may send on a stream before this side has read some. */
   readonly receiveWindow: number;
-  /** There is something to send. */
+  /** Notifies the connection that the stream has something to send. */
   send(stream: Stream): void;
-  /** Bytes were read: the sender may send as many again. */
+  /** Sends a WINDOW_UPDATE, which allows the peer to send `bytes` more on the stream. */
   acknowledge(stream: Stream, bytes: number): void;
   reset(stream: Stream, code: number): void;
 }
 
-/** A part of a body; `left` is told when it has gone out, or that it never will. */
+/** A part of a body. `left` is called with true when the part has been sent, or with false if it never will be. */
 interface Chunk {
   readonly bytes: Buffer;
   readonly left: ((isSent: boolean) => void) | undefined;
@@ -36,35 +36,35 @@ interface Chunk {
 
 /** The data of one or more frames that arrived while the stream was paused. */
 class WaitingData extends ByteAccumulator {
-  /** With padding, as the window counts them. */
+  /** The size of the frames including their padding, which is the size that flow control counts. */
   frameBytes = 0;
 }
 
 type Waiting = WaitingData | (() => void);
 
-/** Most streams are never paused. */
+/** A shared empty queue, which saves an allocation because most streams are never paused. */
 const NONE: Waiting[] = [];
 
 export abstract class Stream {
-  /** 0 until the stream is open. */
+  /** The stream id. It is 0 until the stream is open. */
   id = 0;
-  /** Bytes that may be sent now, as far as this stream is asked. */
+  /** The bytes that this stream's own window allows to send. The connection's window applies in addition. */
   sendWindow = 0;
   /** Fields that are still to be sent before everything else. */
   headers: HeaderFields | undefined;
   readonly unsent: Chunk[] = [];
   /** Bytes of the first chunk that have gone out. */
   sentOfFirst = 0;
-  /** What follows the last chunk: nothing yet, the end, or fields with which the stream ends. */
+  /** How the stream ends after its last chunk: not yet (`open`), without trailers (`end`), or with these trailers. */
   ending: 'open' | 'end' | HeaderFields = 'open';
   isLocalEnded = false;
   isRemoteEnded = false;
   #receiveWindow: number;
-  /** The window, and the bytes that have arrived but have not been read. */
+  /** The remaining receive window plus the bytes that have arrived but have not been read. */
   #credit: number;
   #isOver = false;
   #isPaused = false;
-  /** What has arrived since the stream is paused. */
+  /** The data and events that were queued while the stream was paused. */
   #waiting = NONE;
   #onGrowth: ((bytes: number) => void) | undefined;
 
@@ -76,7 +76,7 @@ export abstract class Stream {
     return this.#isOver;
   }
 
-  /** Tells the other side that nobody waits for the rest. */
+  /** Resets the stream with CANCEL, which tells the peer that the rest is not needed. */
   cancel(): void {
     this.reset(ErrorCode.CANCEL);
   }
@@ -85,7 +85,10 @@ export abstract class Stream {
     if (!this.#isOver) this.connection.reset(this, code);
   }
 
-  /** @param onGrowth is told by how many bytes the memory for waiting data grows, until the stream is resumed */
+  /**
+   * Pauses reading.
+   * @param onGrowth is called with each increase of the queued data's memory, in bytes, until the stream is resumed
+   */
   pause(onGrowth?: (bytes: number) => void): void {
     this.#isPaused = true;
     this.#onGrowth = onGrowth;
@@ -103,8 +106,9 @@ export abstract class Stream {
   }
 
   /**
-   * @param frameBytes with the padding, which counts as well
-   * @returns false if the sender has not kept to the window
+   * Handles a DATA frame.
+   * @param frameBytes the payload size including padding, which flow control also counts
+   * @returns false if the sender has exceeded the window
    */
   arrivedData(data: Buffer, frameBytes: number): boolean {
     this.#receiveWindow -= frameBytes;
@@ -114,7 +118,9 @@ export abstract class Stream {
     return true;
   }
 
-  /** After what has arrived; at once if nobody waits for that any more. */
+  /**
+   * Ends the stream. A normal end is delivered after the queued data. An error discards that data, and is delivered immediately.
+   */
   end(end: StreamEnd): void {
     if (this.#isOver) return;
     this.#isOver = true;
@@ -125,7 +131,7 @@ export abstract class Stream {
     } else this.tell(() => this.ended(end));
   }
 
-  /** Lets the sender go on if less than half of the wanted window is left. */
+  /** Sends a window update if less than half of the wanted window is left. */
   refillWindow(): void {
     const wanted = this.wantedWindow();
     if (this.#credit >= wanted / 2 || this.isRemoteEnded) return;
@@ -140,8 +146,8 @@ export abstract class Stream {
 
   protected abstract dataRead(data: Buffer): void;
   /**
-   * Releases the receiver. Old tables of a `Map` keep streams alive until V8's next full collection, and with them all that
-   * they refer to.
+   * Notifies and releases the receiver. The release matters because a `Map`'s old hash tables keep a stream, and everything it
+   * refers to, alive until V8's next full garbage collection.
    */
   protected abstract ended(end: StreamEnd): void;
 

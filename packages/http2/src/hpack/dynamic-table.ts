@@ -1,11 +1,12 @@
 /**
- * The header fields that both ends of a connection remember, the newest first (RFC 7541, section 2.3.2).
+ * HPACK's dynamic table: the header fields that both ends of a connection remember, indexed newest first (RFC 7541, section
+ * 2.3.2).
  *
- * Invariant: `bytes` is the sum over the fields and never above `maxBytes`; the oldest are evicted first.
+ * Invariant: `bytes` is the total size of the fields and never exceeds `maxBytes`; the oldest fields are evicted first.
  */
 import type { HeaderField } from './static-table.js';
 
-/** What each field costs beside its texts (section 4.1). */
+/** The bytes that each field counts in addition to its name and value (section 4.1). */
 const FIELD_OVERHEAD = 32;
 
 export function fieldBytes(name: string, value: string): number {
@@ -13,7 +14,7 @@ export function fieldBytes(name: string, value: string): number {
 }
 
 export class DynamicTable {
-  /** Oldest first; those before `#first` are gone. */
+  /** The fields, oldest first. The entries before the index `#first` have been evicted. */
   #fields: HeaderField[] = [];
   #first = 0;
   #bytes = 0;
@@ -25,7 +26,7 @@ export class DynamicTable {
     return this.#fields.length - this.#first;
   }
 
-  /** How many fields have ever come in: the number of the next one. */
+  /** The number of fields ever added, which is also the sequence number of the next field. */
   get added(): number {
     return this.#added;
   }

@@ -1,8 +1,8 @@
 /**
- * Reads compressed header fields (RFC 7541).
+ * Decodes HPACK header blocks (RFC 7541).
  *
- * Peers say the same again and again, as in `grpc-status: 0`: blocks that are short and change nothing are remembered with
- * what they mean, until the table changes.
+ * Peers repeat the same headers, such as `grpc-status: 0`. Short blocks that do not change the dynamic table are therefore cached
+ * with their decoded fields, until the table changes.
  */
 import { ConnectionError, ErrorCode } from '../frames.js';
 import {
@@ -21,7 +21,10 @@ export class HeaderDecoder {
   readonly #table = new DynamicTable(HEADER_TABLE_BYTES);
   readonly #known = new Map<string, HeaderList>();
 
-  /** @throws ConnectionError: the state of the compression is lost, and with it the connection */
+  /**
+   * Decodes a block.
+   * @throws ConnectionError for an invalid block, since the connection's compression state is then lost
+   */
   decode(block: Buffer): HeaderList {
     if (block.length > MAX_KNOWN_BLOCK_BYTES) return this.#read(block).list;
     const text = block.toString('latin1');
@@ -83,7 +86,7 @@ export class HeaderDecoder {
   }
 }
 
-/** Integers and texts of a block (section 5). */
+/** Reads the integers and string literals of a header block (section 5). */
 class BlockReader {
   #position = 0;
 

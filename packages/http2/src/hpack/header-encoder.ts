@@ -1,8 +1,8 @@
 /**
- * Compresses header fields (RFC 7541): what was said before is named by its number. Texts go as they are, since each goes
- * once; only fields whose values change all the time are written again and again.
+ * Encodes header fields with HPACK (RFC 7541). A repeated field is sent as its table index. Strings are not Huffman-coded, since
+ * most are sent only once; only fields whose values keep changing are sent in full each time.
  *
- * Callers often give the very same object again. Its block is remembered until the table changes.
+ * Callers often pass the same object again, so its block is cached until the table changes.
  */
 import { HEADER_TABLE_BYTES, MAX_COUNTED_NAMES, MAX_INDEXED_VALUES } from '../limits.js';
 import { DynamicTable, fieldBytes } from './dynamic-table.js';
@@ -16,19 +16,19 @@ const STATIC_FIELDS = new Map<string, number>(
 
 export class HeaderEncoder {
   readonly #table = new DynamicTable(HEADER_TABLE_BYTES);
-  /** Numbers of the fields in the table, and of some that have left it. */
+  /** Maps each field in the dynamic table to its sequence number. Some evicted fields may still be listed. */
   readonly #numbers = new Map<string, number>();
   readonly #valuesOfName = new Map<string, number>();
   #known = new WeakMap<HeaderFields, Buffer>();
   #maxBytes = HEADER_TABLE_BYTES;
   #toldBytes = HEADER_TABLE_BYTES;
 
-  /** The other side's SETTINGS_HEADER_TABLE_SIZE; more than ours is of no use. */
+  /** Applies the peer's SETTINGS_HEADER_TABLE_SIZE, capped at this side's own table size. */
   resize(bytes: number): void {
     this.#maxBytes = Math.min(bytes, HEADER_TABLE_BYTES);
   }
 
-  /** @param fields must not change afterwards */
+  /** Encodes a header block. The result is cached by object identity, so `fields` must not change afterwards. */
   encode(fields: HeaderFields): Buffer {
     if (this.#maxBytes !== this.#toldBytes) return this.#resized(fields);
     const known = this.#known.get(fields);
@@ -37,7 +37,7 @@ export class HeaderEncoder {
     const block = new BlockWriter();
     this.#writeAll(block, fields);
     const bytes = block.bytes();
-    // A copy has no more than it needs.
+    // The cache keeps a copy, so that it does not retain the writer's larger buffer.
     if (this.#table.added === added) this.#known.set(fields, Buffer.from(bytes));
     else this.#known = new WeakMap();
     return bytes;
@@ -55,7 +55,7 @@ export class HeaderEncoder {
 
   #writeAll(block: BlockWriter, fields: HeaderFields): void {
     const entries = Object.entries(fields);
-    // Fields of HTTP/2 itself come first (RFC 9113, section 8.3).
+    // Pseudo-header fields must come first (RFC 9113, section 8.3).
     for (const [name, value] of entries) if (isPseudo(name)) this.#write(block, name, value);
     for (const [name, value] of entries) if (!isPseudo(name)) this.#write(block, name, value);
   }
@@ -106,7 +106,7 @@ function isPseudo(name: string): boolean {
   return name.startsWith(':');
 }
 
-/** Integers and texts of a block (section 5). */
+/** Writes the integers and string literals of a header block (section 5). */
 class BlockWriter {
   #buffer = Buffer.allocUnsafe(256);
   #length = 0;

@@ -1,14 +1,14 @@
 /** Header fields in the order in which they came. */
 import type { HeaderField } from './static-table.js';
 
-/** Values by names in lower case; several of one name are joined by commas (RFC 9110, section 5.3). */
+/** Header values by lower-case name. Several values of one name are joined with commas (RFC 9110, section 5.3). */
 export type HeaderFields = Readonly<Record<string, string>>;
 
 export class HeaderList {
   #byName: HeaderFields | undefined;
   #isRequest: boolean | undefined;
 
-  /** @param bytes as HTTP/2 counts them (section 6.5.2) */
+  /** @param bytes the size of the header list as HTTP/2 counts it (section 6.5.2) */
   constructor(
     readonly fields: readonly HeaderField[],
     readonly bytes: number,
@@ -18,12 +18,12 @@ export class HeaderList {
     return (this.#byName ??= byName(this.fields));
   }
 
-  /** Whether these may begin a request (RFC 9113, sections 8.2 and 8.3.1). */
+  /** Whether the fields are valid request headers (RFC 9113, sections 8.2 and 8.3.1). */
   get isRequest(): boolean {
     return (this.#isRequest ??= isRequest(this.fields, this.byName));
   }
 
-  /** Whether these may end a request (section 8.1). */
+  /** Whether the fields are valid trailers (section 8.1). */
   get isTrailers(): boolean {
     return this.fields.every((field) => isRegular(field));
   }
@@ -46,7 +46,7 @@ const CONNECTION_FIELDS: ReadonlySet<string> = new Set([
   'transfer-encoding',
   'upgrade',
 ]);
-/** In lower case, without controls and spaces (section 8.2.1). */
+/** Matches a valid header name: lower case, without control characters or spaces (section 8.2.1). */
 const NAME = /^[!-9;-@[-~]+$/;
 const FORBIDDEN_IN_VALUES = /[\0\r\n]/;
 

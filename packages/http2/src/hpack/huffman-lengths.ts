@@ -1,4 +1,4 @@
-/** Bits of the code of each octet, and of the end of a text, which comes last (RFC 7541, appendix B). */
+/** The length in bits of each octet's Huffman code. The last entry is the end-of-string symbol (RFC 7541, appendix B). */
 // prettier-ignore
 export const CODE_LENGTHS: readonly number[] = [
   13, 23, 28, 28, 28, 28, 28, 28, 28, 24, 30, 28, 28, 30, 28, 28,

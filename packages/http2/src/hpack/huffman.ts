@@ -1,8 +1,8 @@
 /**
- * Texts in the Huffman code of header compression (RFC 7541, appendix B).
+ * Decodes strings in HPACK's Huffman code (RFC 7541, appendix B).
  *
- * The code is canonical: the codes of one length follow each other in the order of their symbols, and the first of them
- * follows from the number of shorter ones. So the lengths say all.
+ * The code is canonical: the codes of one length are consecutive in symbol order, and the first of them follows from the number
+ * of shorter codes. The code lengths therefore define the whole code.
  */
 import { ConnectionError, ErrorCode } from '../frames.js';
 import { CODE_LENGTHS } from './huffman-lengths.js';
@@ -10,7 +10,7 @@ import { CODE_LENGTHS } from './huffman-lengths.js';
 const SHORTEST_CODE = 5;
 const LONGEST_CODE = 30;
 const END_OF_STRING = 256;
-/** The codes of letters, digits and most signs are not longer; those are found at once. */
+/** Codes of up to this many bits are decoded with one table lookup. They cover letters, digits and most punctuation. */
 const SHORT_CODE = 8;
 
 interface CodesOfLength {
@@ -19,7 +19,7 @@ interface CodesOfLength {
 }
 
 const CODES = codesByLength();
-/** By the next eight bits: the symbol whose code they begin with, and above it the length of that code; 0 for none. */
+/** A lookup table indexed by the next eight bits. An entry is `(codeLength << 8) | symbol`, or 0 if the code is longer. */
 const SHORT = shortCodes();
 
 function codesByLength(): readonly CodesOfLength[] {
@@ -44,7 +44,10 @@ function shortCodes(): Uint16Array {
   return table;
 }
 
-/** @throws ConnectionError for what is no such text */
+/**
+ * Decodes a Huffman-coded string.
+ * @throws ConnectionError if the bytes are not a valid code
+ */
 export function huffmanText(bytes: Uint8Array): string {
   const end = bytes.length * 8;
   const text = Buffer.allocUnsafe(Math.ceil(end / SHORTEST_CODE));
@@ -53,7 +56,7 @@ export function huffmanText(bytes: Uint8Array): string {
     const next = eightBits(bytes, at);
     let found = SHORT[next] ?? 0;
     if (found === 0 || found >> 8 > end - at) {
-      // The last symbol is followed by ones that fill its byte.
+      // The last byte is padded with 1 bits after the last symbol.
       if (end - at < 8 && next === 0xff) break;
       found = longCode(bytes, at, next);
     }
@@ -63,13 +66,16 @@ export function huffmanText(bytes: Uint8Array): string {
   return text.toString('latin1', 0, length);
 }
 
-/** Ones follow the last byte. */
+/** Returns the eight bits at a bit offset. Bits past the end of the input are read as 1. */
 function eightBits(bytes: Uint8Array, at: number): number {
   const index = at >> 3;
   return ((((bytes[index] ?? 0xff) << 8) | (bytes[index + 1] ?? 0xff)) >> (8 - (at & 7))) & 0xff;
 }
 
-/** @returns the symbol whose code begins with these eight bits and is longer, and above it its length */
+/**
+ * Decodes a code of more than eight bits, whose first eight bits are `begin`.
+ * @returns `(codeLength << 8) | symbol`
+ */
 function longCode(bytes: Uint8Array, at: number, begin: number): number {
   let code = begin;
   for (let length = SHORT_CODE + 1; length <= LONGEST_CODE; length += 1) {

@@ -1,4 +1,4 @@
-/** The header fields that the compression knows from the beginning (RFC 7541, appendix A). */
+/** HPACK's static table of predefined header fields (RFC 7541, appendix A). */
 
 export interface HeaderField {
   readonly name: string;
@@ -60,7 +60,7 @@ const FIELDS: readonly (readonly [name: string, ...values: readonly string[]])[]
   ['www-authenticate'],
 ];
 
-/** Indexes begin with 1. */
+/** The entries of the static table. HPACK's index 1 is the first element of this array. */
 export const STATIC_TABLE: readonly HeaderField[] = FIELDS.flatMap(([name, ...values]) =>
   (values.length === 0 ? [''] : values).map((value) => ({ name, value })),
 );
