@@ -22,10 +22,10 @@ export function isDefaultContainer(containerType: ContainerType, id: string): bo
   return containerType === 'ROLE' && DEFAULT_ROLE_IDS.some((roleId) => roleId === id);
 }
 
-/** No partition gives out a key below this. */
+/** The lowest key that any partition generates. */
 const FIRST_STORED_KEY = 2 ** 51;
 
-/** The authorizations of the default roles are numbered from 1. */
+/** Returns whether the key belongs to an authorization of a default role. These are numbered from 1, below all generated keys. */
 export function isDefaultAuthorizationKey(authorizationKey: string): boolean {
   return Number(authorizationKey) < FIRST_STORED_KEY;
 }

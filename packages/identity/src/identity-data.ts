@@ -12,7 +12,7 @@ export interface User {
   readonly username: string;
   readonly name: string;
   readonly email: string;
-  /** Only gateways read it. It is in no response and in no exported record. */
+  /** The hash of the user's password. Only gateways read it; it appears in no response and in no exported record. */
   readonly passwordHash: string;
 }
 
@@ -23,7 +23,7 @@ export interface Container {
   readonly description: string;
 }
 
-/** It applies to a token whose claim equals the value, or is a list that holds it. */
+/** A mapping rule matches a token whose claim equals `claimValue`, or is a list that contains that value. */
 export interface MappingRule {
   readonly mappingRuleId: string;
   readonly name: string;
@@ -46,7 +46,10 @@ export interface Authorization {
   readonly permissionTypes: readonly PermissionType[];
 }
 
-/** An owner was granted a ready role. It allows nothing by itself: the owner also got the role's authorizations. */
+/**
+ * Records that an owner was granted a ready role. The record allows nothing by itself; the owner also receives the role's
+ * authorizations.
+ */
 export interface RoleAssignment {
   readonly ownerType: OwnerType;
   readonly ownerId: string;

@@ -1,4 +1,7 @@
-/** The ready roles: what each is for, and the authorizations into which it expands (spec 32 §5, ADR 205). */
+/**
+ * The ready roles, which are Grevy's predefined roles: their purposes, and the authorizations that each expands into (spec 32 §5,
+ * ADR 205).
+ */
 import type { RoleScopeKind } from '@grevy/protocol';
 import {
   ANY_RESOURCE,
@@ -34,9 +37,9 @@ export interface RoleGrant {
   readonly permissions: readonly string[];
 }
 
-/** A row of a role's table. A role for everything has every row. */
+/** One grant in the definition of a ready role. A role with the scope "all" gets all of its rows. */
 export interface RoleRow extends RoleGrant {
-  /** `always`: with every scope. A kind: with a scope of that kind, whose ID then replaces the resource `*`. */
+  /** The scopes in which the row applies: `always`, or only scopes of one kind. The scope's ID then replaces the resource `*`. */
   readonly when: 'always' | RoleScopeKind;
   /** The purpose of the row, as a sentence. */
   readonly purpose: string;
@@ -114,7 +117,8 @@ export const READY_ROLES: Readonly<Record<ReadyRoleId, ReadyRole>> = {
       ),
     ],
   },
-  // No permission stands for its repairs: the gateway allows them by the role itself (`repair-permission.ts` of the protocol).
+  // No permission covers this role's repairs. The gateway allows them by the role itself (see the protocol's
+  // `repair-permission.ts`).
   support: {
     name: 'Support',
     summary: 'Reads cases in the monitor, corrects their variables, retries failed steps and sends messages.',
@@ -233,7 +237,7 @@ export const READY_ROLES: Readonly<Record<ReadyRoleId, ReadyRole>> = {
   },
 };
 
-/** The permissions that the roles have gained with feature level 5. Those who had a role by then get these once (ADR 205). */
+/** The permissions that feature level 5 added to the ready roles. Owners who already had a role receive them once (ADR 205). */
 export const PERMISSIONS_GAINED_WITH_8_10: readonly PermissionType[] = [
   'SUSPEND_PROCESS_INSTANCE',
   'CREATE_BATCH_OPERATION_SUSPEND_PROCESS_INSTANCE',
@@ -259,7 +263,7 @@ export function grantsOfReadyRole(role: ReadyRoleId, { kind, id }: RoleScope): r
     }));
 }
 
-/** Scopes as people write them. Without any of the lists, they mean everything. */
+/** The scopes of a role as a user specifies them. If all lists are omitted, the role applies to everything. */
 export interface ChosenScopes {
   readonly processes?: readonly string[] | undefined;
   readonly decisions?: readonly string[] | undefined;
@@ -277,7 +281,7 @@ export function scopesOf(chosen: ChosenScopes): readonly RoleScope[] {
   return SCOPE_LISTS.flatMap(([kind, list]) => [...new Set(chosen[list])].map((id) => ({ kind, id })));
 }
 
-/** As in `all processes`, or `the processes 'order', 'refund' and the message 'paid'`. */
+/** Formats scopes for people, such as `all processes`, or `the processes 'order', 'refund' and the message 'paid'`. */
 export function formatScopes(scopes: readonly RoleScope[]): string {
   const parts = SCOPE_LISTS.flatMap(([kind, plural]) => {
     const ids = scopes.filter((scope) => scope.kind === kind).map(({ id }) => id);

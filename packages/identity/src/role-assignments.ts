@@ -1,6 +1,6 @@
 /**
- * How partition 1 remembers that an owner has a ready role (ADR 205). The entry has the form of an authorization with a resource
- * type of its own: an older gateway ignores such an entry, but could not read one of a new kind.
+ * Encodes how partition 1 stores that an owner has a ready role (ADR 205). The entry is an authorization with a special resource
+ * type, because an older gateway ignores such an entry, but could not read a new kind of entity.
  */
 import {
   type AuthorizationValue,
@@ -13,7 +13,7 @@ import {
 import type { RoleAssignment } from './identity-data.js';
 import { grantsOfReadyRole, isReadyRoleId } from './ready-roles.js';
 
-/** A log may name a role that only a newer version knows. */
+/** An assignment with any role name, since a log may name a role that only a newer version knows. */
 type AnyAssignment = Omit<RoleAssignment, 'role'> & { readonly role: string };
 
 export function entityOfAssignment({ ownerType, ownerId, role, scope }: AnyAssignment): IdentityEntity {
@@ -27,7 +27,7 @@ export function entityOfAssignment({ ownerType, ownerId, role, scope }: AnyAssig
   return { type: 'AUTHORIZATION', value };
 }
 
-/** Undefined for every other entity, and for a role that this version does not know. */
+/** Decodes a role assignment. Returns undefined for any other entity, and for a role that this version does not know. */
 export function assignmentOfEntity({ type, value }: IdentityEntity): RoleAssignment | undefined {
   if (type !== 'AUTHORIZATION' || value.resourceType !== ROLE_ASSIGNMENT_TYPE) return undefined;
   const { ownerType, ownerId, resourceId: id, resourcePropertyName } = value;
@@ -37,7 +37,7 @@ export function assignmentOfEntity({ type, value }: IdentityEntity): RoleAssignm
   return { ownerType, ownerId, role, scope: { kind, id } };
 }
 
-/** The ordinary authorizations for which an assignment stands. Several of them may be for the same resource. */
+/** Expands an assignment into ordinary authorizations. Several of them may be for the same resource. */
 export function authorizationsOfAssignment(assignment: RoleAssignment): readonly AuthorizationValue[] {
   const { ownerType, ownerId, role, scope } = assignment;
   return grantsOfReadyRole(role, scope).map(({ resourceType, resource, permissions }) =>
@@ -51,7 +51,7 @@ export function authorizationsOfAssignment(assignment: RoleAssignment): readonly
   );
 }
 
-/** One authorization for each owner and resource, with all their permissions, by its subject. */
+/** Merges the authorizations that have the same owner and resource. The result is keyed by `subjectOfAuthorization`. */
 export function mergedAuthorizations(
   authorizations: readonly AuthorizationValue[],
 ): ReadonlyMap<string, AuthorizationValue> {

@@ -1,6 +1,7 @@
 /**
- * The allowlist for a caller who holds a permission only as a requester or a clerk: the changes that the task list makes, with
- * their fields (ADR 205). Every other command, operation and field is refused, also one that is added later.
+ * The allowlist for a caller who has a permission only through the role requester or clerk. It lists the changes that the task
+ * list makes, with their fields (ADR 205). Every other command, operation and field is rejected, including any that are added
+ * later.
  */
 import type { CommandIntentOf, UserTaskAttributes, ValueOf, ValueType } from '@grevy/protocol';
 import type { ReadyRoleId } from './ready-roles.js';
@@ -8,7 +9,7 @@ import type { ReadyRoleId } from './ready-roles.js';
 export const TASK_LIST_ROLES: readonly ReadyRoleId[] = ['requester', 'clerk'];
 
 export interface AllowedCommand<Field = string> {
-  /** All other fields of the record must have their defaults. */
+  /** The fields that the command may set. All other fields of the record must have their defaults. */
   readonly fields: readonly Field[];
   /** The values that `action` may have. Some clients spell out the default action. */
   readonly actions?: readonly string[];
@@ -30,7 +31,7 @@ export const TASK_LIST_COMMANDS: {
 } = {
   PROCESS_INSTANCE_CREATION: {
     CREATE: { fields: START },
-    // The gateway removes all variables from the result.
+    // This is safe to allow, because the gateway removes all variables from the result.
     CREATE_WITH_AWAITING_RESULT: { fields: [...START, 'fetchVariables'] },
   },
   USER_TASK: {
@@ -57,13 +58,13 @@ export const TASK_LIST_OPERATIONS: Readonly<Record<string, readonly string[]>> =
 };
 
 export interface TaskRecipient {
-  /** Undefined for a group. */
+  /** The recipient's username, or undefined if the recipient is a group. */
   readonly username: string | undefined;
   /** The groups of the user, or the group itself. */
   readonly groupIds: readonly string[];
 }
 
-/** A task that has candidates stays among them. */
+/** Returns whether a clerk may assign the task to this recipient. A task that has candidates may go only to one of them. */
 export function clerkMayAssign(
   task: Pick<UserTaskAttributes, 'candidateUsersList' | 'candidateGroupsList'>,
   { username, groupIds }: TaskRecipient,
@@ -73,7 +74,10 @@ export function clerkMayAssign(
   return (username !== undefined && users.includes(username)) || groupIds.some((id) => groups.includes(id));
 }
 
-/** @param refused continues "which cannot" */
+/**
+ * Builds the rejection reason.
+ * @param refused the forbidden action, as a phrase that completes "which cannot …"
+ */
 export function beyondTaskListReason(refused: string): string {
   return `Insufficient permissions: the caller has this permission only through the ready role 'requester' or 'clerk', which cannot ${refused}`;
 }
