@@ -42,7 +42,7 @@ export const CHAIN_START: Uint8Array = new Uint8Array(CHAIN_HASH_BYTES);
 const CHECKSUM_OFFSET = 4;
 const CHECKED_FROM = 8;
 const PREVIOUS_HASH_OFFSET = 56;
-/** Up to here, copying a batch into one piece costs less than creating a hash object. */
+/** Up to this payload size, copying a batch into one buffer is cheaper than creating a hash object. */
 const MAX_COPIED_PAYLOAD_BYTES = 4_000;
 
 export interface BatchHeader {
@@ -55,7 +55,7 @@ export interface BatchHeader {
   readonly previousHash: Uint8Array;
 }
 
-/** The header that goes before `payload`. */
+/** Encodes the batch header that precedes `payload`. */
 export function encodeBatchHeader(header: BatchHeader, payload: Uint8Array, salt: number): Buffer {
   const bytes = Buffer.allocUnsafe(BATCH_HEADER_BYTES);
   bytes.set(BATCH_MAGIC, 0);
@@ -94,13 +94,13 @@ export interface DecodedBatch extends BatchHeader {
   readonly payload: Uint8Array;
   /** Hash of this batch, which the next one must carry. */
   readonly hash: Uint8Array;
-  /** Header and payload together. */
+  /** The size of the header and the payload together. */
   readonly byteLength: number;
 }
 
 export type BatchDecoding =
   | { readonly kind: 'batch'; readonly batch: DecodedBatch }
-  /** The bytes end before the batch does: `byteLength` are needed from its start. */
+  /** The input ends before the batch does. `byteLength` is the number of bytes needed from the batch's start. */
   | { readonly kind: 'incomplete'; readonly byteLength: number }
   | { readonly kind: 'invalid'; readonly problem: string };
 

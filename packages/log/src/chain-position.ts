@@ -1,4 +1,4 @@
-/** How far a log has been read or written: what the next batch must look like to continue it. */
+/** A position in the hash chain of a log, given as the values that the next batch must have to continue it. */
 import { CHAIN_START, type DecodedBatch } from './batch-format.js';
 import type { FollowedBatch, LogCursor } from './partition-log.js';
 
@@ -12,12 +12,12 @@ export interface ChainPosition {
   readonly epoch: number;
 }
 
-/** Before the first batch of every log. */
+/** The cursor before the first batch of every log. */
 export const LOG_START: LogCursor = { position: 0, epoch: 0, batchNumber: 0, hash: CHAIN_START, entry: 0 };
 
-/** The start of an empty log whose first record is to have this position: those before it are in a checkpoint. */
+/** Returns the start cursor of an empty log that begins at `firstPosition`. The earlier records are covered by a checkpoint. */
 export function logStartAt(firstPosition: number): LogCursor {
-  // Batch 1 is where the first record of all is.
+  // Batch number 1 is reserved for a log that begins at position 1, so a later start skips it.
   return firstPosition === 1 ? LOG_START : { ...LOG_START, position: firstPosition - 1, batchNumber: 1 };
 }
 
@@ -50,13 +50,13 @@ export function extendChain(chain: ChainPosition, batch: DecodedBatch): ChainPos
   };
 }
 
-/** The cursor at a place of a log that one process has to itself: a batch's entry is its number. */
+/** Converts a chain position of a local log to a cursor. In a local log, the entry number equals the batch number. */
 export function cursorAt({ nextBatchNumber, nextPosition, hash, epoch }: ChainPosition): LogCursor {
   const batchNumber = nextBatchNumber - 1;
   return { position: nextPosition - 1, epoch, batchNumber, hash, entry: batchNumber };
 }
 
-/** A batch that was read, as followers get it. */
+/** Converts a decoded batch to the form that `follow` yields. */
 export function followedBatch(batch: DecodedBatch, entry: number): FollowedBatch {
   const { firstPosition, lastPosition, epoch, batchNumber, payload, hash } = batch;
   const cursor = { position: lastPosition, epoch, batchNumber, hash, entry };

@@ -1,4 +1,4 @@
-/** Directories that are still there after a power failure. */
+/** Creates, syncs and moves directories so that the changes survive a power failure. */
 import { mkdir, open, stat } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import { messageOf } from '@grevy/protocol/message-of';
@@ -6,7 +6,10 @@ import { privateDirectoryMode } from '@grevy/runtime';
 import { rename } from '@grevy/runtime/rename';
 import { systemErrorCode } from './log-error.js';
 
-/** What file systems answer that cannot sync a directory (network and FUSE ones): their servers keep names by themselves. */
+/**
+ * The error codes of file systems that cannot sync a directory, such as network and FUSE file systems. Their servers persist
+ * directory entries themselves.
+ */
 const CANNOT_SYNC = new Set(['EINVAL', 'ENOTSUP', 'EOPNOTSUPP', 'ENOSYS', 'EBADF', 'EISDIR']);
 
 /** Makes created, renamed and deleted files of a directory durable. Windows has no such call and needs none. */
@@ -23,10 +26,8 @@ export async function syncDirectory(directory: string): Promise<void> {
 }
 
 /**
- * Creates a private directory with those above it that are missing, and makes their names durable.
- *
- * It goes up to the nearest one that exists and then down, each step once: the platform's recursive call never ends
- * where a file system answers ENOENT to the creation itself, as /proc does.
+ * Creates a directory and its missing parents, and makes their entries durable. It creates each level once, because Node's
+ * recursive `mkdir` loops forever on a file system that fails the creation itself with ENOENT, as /proc does.
  * @throws the system's error, with the whole path
  */
 export async function createDirectory(path: string): Promise<void> {
@@ -38,7 +39,7 @@ export async function createDirectory(path: string): Promise<void> {
   }
   for (const directory of missing.reverse()) {
     await mkdir(directory, privateDirectoryMode()).catch((error: unknown) => {
-      // Another process, or another partition, was quicker.
+      // Another process or partition may have created the directory first.
       if (systemErrorCode(error) !== 'EEXIST') throw creationError(path, error);
     });
     await syncDirectory(dirname(directory));

@@ -40,7 +40,7 @@ export interface NotedPosition {
   readonly position: number;
 }
 
-/** The highest position noted beside the log in `directory`; undefined when there is no whole note. */
+/** Returns the highest durable position in the note in `directory`, or undefined if there is no intact note. */
 export async function readDurableNote(
   directory: string,
   openFile: OpenSegmentFile,
@@ -70,7 +70,7 @@ export class DurableNote {
     private readonly runtime: Runtime,
   ) {}
 
-  /** Opens the note for writing; creates it, durably empty, for a log that has none. */
+  /** Opens the note for writing. If the log has no note, this creates an empty file and syncs its directory. */
   static async open(
     directory: string,
     salt: number,
@@ -115,7 +115,7 @@ export class DurableNote {
         this.#writing = undefined;
         this.#pauseBeforeNext();
       },
-      // The next position tries again: the disk may have been full only for a moment.
+      // A failed write is ignored and retried with the next position, because the disk may have been full only briefly.
       () => {
         this.#writing = undefined;
       },
@@ -141,7 +141,7 @@ async function openNote(
   });
 }
 
-/** The slot that may be overwritten: the other one holds the newest note. */
+/** Returns the index of the slot that may be overwritten, because the other slot has the newest position. */
 async function staleSlot(file: SegmentFile, salt: number): Promise<number> {
   const [first, second] = (await slotsOf(file)).map((slot) => (slot?.salt === salt ? slot.position : -1));
   return (first ?? -1) > (second ?? -1) ? 1 : 0;

@@ -1,17 +1,20 @@
 /**
- * What a replicated log needs of the stream that stores it: numbered entries that all replicas agree on. NATS JetStream
- * has one implementation, the simulator another.
+ * The storage interface of a replicated log: a stream of numbered entries that all replicas agree on. It is implemented by NATS
+ * JetStream and by the simulator.
  */
 export interface EntryStream {
-  /** Stores the bytes as entry `expectedLast + 1`, if that is the next one. It settles within about `timeoutMs`. */
+  /**
+   * Stores the bytes as entry `expectedLast + 1` if the stream ends at `expectedLast`. The promise settles within about
+   * `timeoutMs`.
+   */
   publish(bytes: Uint8Array, expectedLast: number, timeoutMs: number): Promise<PublishOutcome>;
-  /** As the leader of the stream has it; undefined if there is none. */
+  /** Reads an entry from the stream's leader. Returns undefined if the entry does not exist. */
   entryAt(entry: number): Promise<Uint8Array | undefined>;
-  /** The oldest one as the leader of the stream has it; undefined if there is none. */
+  /** Reads the oldest entry from the stream's leader. Returns undefined if the stream is empty. */
   firstEntry(): Promise<StreamEntry | undefined>;
-  /** From any replica, which may be behind, and may not have older entries yet either; ends where that one ends. */
+  /** Reads entries from any replica, up to that replica's end. The replica may lag, and may still lack older entries too. */
   read(from: number, maxBytes: number): AsyncIterable<StreamEntry>;
-  /** Calls with entries as they are stored; some may be missing. Returns a function that stops the calls. */
+  /** Calls the listener with each newly stored entry, although some may be missed. Returns a function that unsubscribes. */
   onTail(listener: (entry: StreamEntry) => void): () => void;
   purgeBefore(entry: number): Promise<void>;
 }
@@ -23,7 +26,7 @@ export interface StreamEntry {
 
 export type PublishOutcome =
   | { readonly kind: 'stored'; readonly entry: number }
-  /** Something else is stored there; `last` is the last entry that the answering replica knows. */
+  /** The stream does not end at the expected entry. `last` is the last entry that the responding replica knows. */
   | { readonly kind: 'mismatch'; readonly last: number }
-  /** It may have been stored. */
+  /** The outcome is unknown, so the entry may or may not have been stored. */
   | { readonly kind: 'unknown'; readonly why: string };

@@ -1,6 +1,6 @@
 /**
- * Retries writes of a log while the disk is full. Nothing that waits is acknowledged meanwhile, so the log and the state that was
- * built on it go on unchanged when there is space again (ADR 22).
+ * Retries the writes of a log while the disk is full. No waiting append is acknowledged meanwhile, so the log and the state built
+ * on it continue unchanged once there is space again (ADR 22).
  */
 import type { Runtime } from '@grevy/protocol';
 import { FULL_DISK_RETRY_MS } from './limits.js';
@@ -9,7 +9,7 @@ import { isDiskFull } from './log-error.js';
 export interface FullDiskListener {
   /** Called once when a write begins to wait. */
   full(error: unknown): void;
-  /** That write has succeeded. */
+  /** Called when the waiting write has succeeded. */
   recovered(): void;
 }
 
@@ -23,13 +23,13 @@ export class FullDiskRetry {
     this.#listener = listener;
   }
 
-  /** A write that waits gets one last attempt. */
+  /** Stops retrying. A write that is currently waiting gets one last attempt. */
   disable(): void {
     this.#listener = undefined;
     this.#endPause?.();
   }
 
-  /** @param write must have the same effect however often it is called */
+  /** Runs a write, and retries it while the disk is full if retries are enabled. `write` must be idempotent. */
   async run(write: () => Promise<void>): Promise<void> {
     for (let hasWaited = false; ; hasWaited = true) {
       try {

@@ -21,7 +21,7 @@ export interface PendingAppend {
 
 export interface GroupCommitOptions {
   readonly epoch: number;
-  /** Position of the first record that it appends. */
+  /** The position of the first record that the writer will append. */
   readonly nextPosition: number;
   readonly maxPayloadBytes: number;
   readonly runtime: Runtime;
@@ -84,7 +84,7 @@ export class GroupCommitWriter implements LogWriter {
     if (this.#waiting.length > 0) this.#draining ??= this.#drain();
   }
 
-  /** Another writer has taken over. Call it while nothing is being written. */
+  /** Fences this writer because another writer has taken over. No write may be in progress. */
   fence(): void {
     invariant(this.#committingSince === undefined, 'A writer must not be fenced during a write');
     this.#isFenced = true;
@@ -92,7 +92,7 @@ export class GroupCommitWriter implements LogWriter {
   }
 
   async #close(): Promise<void> {
-    // A log that has failed is left as it is: its error has been reported by the appends.
+    // A failed log gets no closing entry. Its error has already been reported to the appends.
     if (this.#failure === undefined && !this.#isFenced) await this.appendEmptyBatch().catch(() => undefined);
     await this.#draining;
   }

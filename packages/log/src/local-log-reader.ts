@@ -55,7 +55,7 @@ export class LocalLogReader {
 
   /**
    * Opens a reader after the cursor's batch, which must be durable.
-   * @throws {LogError} TRIMMED when what comes next is no longer kept, LOST when another batch is there, CORRUPT
+   * @throws {LogError} TRIMMED if the next batch has been compacted, LOST if the log has a different batch at the cursor, CORRUPT
    */
   static async openBehind(options: LocalLogReaderOptions, cursor: LogCursor): Promise<LocalLogReader> {
     const { batchNumber, position } = cursor;
@@ -97,7 +97,7 @@ export class LocalLogReader {
     return batch;
   }
 
-  /** The next batch, with records or without, up to the last one that is durable. Not to be mixed with `next`. */
+  /** Returns the next durable batch, including batches without records. Do not mix calls of this method with calls of `next`. */
   async nextBatch(durableBatchNumber: number): Promise<DecodedBatch | undefined> {
     return this.chain.nextBatchNumber > durableBatchNumber ? undefined : this.#read();
   }
@@ -137,7 +137,7 @@ export class LocalLogReader {
   }
 }
 
-/** Opens the oldest segment that is there. */
+/** Opens the oldest existing segment. */
 async function openOldestSegment({
   directory,
   openFile = openSegmentFile,

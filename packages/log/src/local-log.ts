@@ -48,7 +48,7 @@ export class LocalLog {
     return this.#log.end.position;
   }
 
-  /** Files that hold the log. */
+  /** The number of segment files. */
   get segmentCount(): number {
     return this.#log.segmentCount;
   }
@@ -82,7 +82,7 @@ export class LocalLog {
   }
 }
 
-/** A log with one writer is only fenced by a mistake. */
+/** Throws if the append was fenced, which can happen to a log with a single writer only by mistake. */
 function refuseFenced(outcome: 'durable' | 'fenced'): void {
   if (outcome === 'fenced') throw new LogError('FENCED', 'Another writer has taken over the log.');
 }

@@ -1,9 +1,9 @@
-/** What can go wrong with a log. A caller decides by `code`; the message says what happened and what to do. */
+/** The errors of a log. Callers branch on `code`, and the message explains what happened and what to do. */
 import { InvariantError } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
 
 export type LogErrorCode =
-  /** Another leader has taken over: step down and drop what was not confirmed. */
+  /** Another leader has taken over. The caller must step down and drop its unconfirmed appends. */
   | 'FENCED'
   /** No space is left. The log has stopped. */
   | 'DISK_FULL'
@@ -11,9 +11,9 @@ export type LogErrorCode =
   | 'IO_FAILED'
   /** Bytes that had been acknowledged are damaged or missing. */
   | 'CORRUPT'
-  /** The log ends before what was already read from it, or holds something else there. */
+  /** The log no longer has a batch that was already read from it, or has a different batch in its place. */
   | 'LOST'
-  /** Written by a newer version of this software. */
+  /** The log was written by a newer version of Grevy. */
   | 'NEWER_FORMAT'
   | 'CLOSED'
   /** The batch does not continue the log. */
@@ -61,7 +61,10 @@ export class CorruptLogError extends LogError {
   }
 }
 
-/** Turns an error of the file system into the error of the port. A bug must not look like a failed disk. */
+/**
+ * Wraps a file system error in a `LogError`. An `InvariantError` is returned unchanged, because a bug must not look like a failed
+ * disk.
+ */
 export function ioError(action: string, cause: unknown): LogError | InvariantError {
   if (cause instanceof LogError || cause instanceof InvariantError) return cause;
   const text = messageOf(cause);
@@ -88,7 +91,7 @@ export function isDiskFull(error: unknown): boolean {
   return code === 'ENOSPC' || code === 'EDQUOT' || code === 'EFBIG';
 }
 
-/** Whether what was asked for has been compacted. */
+/** Returns whether the error means that the requested position has been compacted. */
 export function isTrimmed(error: unknown): boolean {
   return error instanceof LogError && error.code === 'TRIMMED';
 }

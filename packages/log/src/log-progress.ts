@@ -1,16 +1,16 @@
-/** Wakes those who wait at the end of a log. */
+/** Wakes the readers that wait at the end of a log. */
 
 export class LogProgress {
   readonly #waiting = new Set<() => void>();
 
-  /** Something has changed: the log has grown, or it was closed. */
+  /** Wakes all waiting readers, because the log has grown or was closed. */
   advance(): void {
     const waiting = [...this.#waiting];
     this.#waiting.clear();
     for (const wake of waiting) wake();
   }
 
-  /** Resolves with the next change, or with the signal. */
+  /** Resolves at the next `advance`, or when the signal aborts. */
   next(signal?: AbortSignal): Promise<void> {
     if (signal?.aborted === true) return Promise.resolve();
     return new Promise((resolve) => {

@@ -1,10 +1,10 @@
 /**
- * Finds the end of a local log after a start, and tells a torn tail from damage.
+ * Finds the end of a local log at start-up, and distinguishes a torn write from corruption.
  *
- * A crash may lose any part of what was written after the last sync, so a bad batch at the end is normal: the log is
- * cut there, because nothing of it was acknowledged. But each batch says which batches were durable when it was
- * written. If any whole batch behind the bad one says that the bad one was durable, acknowledged records are damaged:
- * CorruptLogError, and nothing is cut. For the last batches the note beside the log says so (durable-note.ts).
+ * A crash may lose any part of what was written after the last sync, so a bad batch at the end is normal. The log is truncated
+ * there, because that batch was never acknowledged. However, each batch records which batches were durable when it was written.
+ * If a later intact batch shows that the bad batch was durable, acknowledged records are damaged: recovery throws CorruptLogError
+ * and truncates nothing. For the last batches, the durable note provides that proof (durable-note.ts).
  */
 import { BATCH_HEADER_BYTES, BATCH_MAGIC, decodeBatch } from './batch-format.js';
 import type { ChainPosition } from './chain-position.js';
@@ -26,13 +26,13 @@ export interface RecoveredLog {
   /** All segments, ascending. The last one is written next. */
   readonly segments: readonly [SegmentStart, ...SegmentStart[]];
   readonly salt: number;
-  /** What the next batch must look like. */
+  /** The number, position and previous hash that the next batch must have. */
   readonly chain: ChainPosition;
   /** Where the next batch goes in the last segment. */
   readonly offset: number;
-  /** Where the batches of the last write begin, which may not have reached the disk although they can be read. */
+  /** The offset of the last write's first batch. These batches can be read, but may not have reached the disk. */
   readonly lastGroupOffset: number;
-  /** Files with a segment's name that hold nothing of the log: the crash came before they were begun. */
+  /** The numbers of the segment files that contain nothing of the log, because the crash came before their header was written. */
   readonly unused: readonly number[];
 }
 
@@ -77,7 +77,7 @@ interface Tail {
   readonly unused: readonly number[];
 }
 
-/** Checks that the segments follow each other and opens the last one that was begun. */
+/** Checks that the segments are consecutive, and opens the last segment that has a header. */
 async function openTail(
   directory: string,
   partitionId: number,
@@ -128,7 +128,7 @@ function headerProblem(
   return salt === before.header.salt ? undefined : 'the segment belongs to another log';
 }
 
-/** Position of the first record behind a segment. */
+/** Returns the position of the first record after a segment. */
 async function positionAfter(segment: SegmentReader): Promise<number> {
   while ((await segment.next()).kind === 'batch');
   return segment.chain.nextPosition;
@@ -151,7 +151,7 @@ async function isBlankFirst(
   }
 }
 
-/** Fails if a whole batch behind the end of the log proves that what should be at the end was durable. */
+/** Throws if an intact batch after the end of the log proves that the missing batch was durable. */
 async function refuseDamage(
   directory: string,
   unused: readonly number[],
@@ -166,7 +166,7 @@ async function refuseDamage(
     throw new CorruptLogError(location, end.problem);
   }
   for (const unusedNumber of unused) {
-    // The header of a segment is durable before its first batch, so any batch of the log proves that it is damaged.
+    // A segment's header is durable before its first batch is written, so a batch in this file proves that the header is damaged.
     const unusedPath = segmentPath(directory, unusedNumber);
     if (await holdsGroupFrom(chain.nextBatchNumber, unusedPath, 0, salt, openFile)) {
       const location = { segment: segmentName(unusedNumber), offset: 0, position: chain.nextPosition };
@@ -175,7 +175,7 @@ async function refuseDamage(
   }
 }
 
-/** Whether the file holds, from `offset` on, a whole batch of a write that began with `batchNumber` or a later one. */
+/** Returns whether the file has, at or after `offset`, an intact batch from a write that began with `batchNumber` or later. */
 async function holdsGroupFrom(
   batchNumber: number,
   path: string,
@@ -205,7 +205,10 @@ async function holdsGroupFrom(
   }
 }
 
-/** Number of the oldest batch of the write to which the batch at `offset` belongs; undefined if none is there. */
+/**
+ * Returns the number of the first batch in the write that includes the batch at `offset`, or undefined if no intact batch is
+ * there.
+ */
 async function groupStartAt(
   file: SegmentFile,
   offset: number,

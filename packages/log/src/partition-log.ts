@@ -18,7 +18,10 @@
 export interface AppendRequest {
   /** Position of the first record; must be one above the last record appended. */
   readonly firstPosition: number;
-  /** Positions that the batch takes, at least one. Each has a record in the payload, except in a skip (ADR 76). */
+  /**
+   * The number of positions that the batch takes, at least one. Each has a record in the payload, except in a batch that skips
+   * positions (ADR 76).
+   */
   readonly recordCount: number;
   /** Encoded records. The bytes belong to the log until the append settles. */
   readonly payload: Uint8Array;
@@ -26,7 +29,7 @@ export interface AppendRequest {
 
 export interface LogBatch {
   readonly firstPosition: number;
-  /** `firstPosition - 1` when the batch has no records. */
+  /** The position of the last record, or `firstPosition - 1` if the batch has no records. */
   readonly lastPosition: number;
   /** Epoch of the leader that wrote the batch. */
   readonly epoch: number;
@@ -38,7 +41,7 @@ export interface LogBatch {
 
 /** A reader's place in the log, with the hash that the next batch has to carry. */
 export interface LogCursor {
-  /** Of the last record read; 0 at the beginning. */
+  /** The position of the last record read, or 0 at the start of the log. */
   readonly position: number;
   readonly epoch: number;
   readonly batchNumber: number;
@@ -67,9 +70,9 @@ export type Leadership =
     }
   /** The log has entries after the cursor. Follow it at least up to `lastEntry`, then try again. */
   | { readonly kind: 'behind'; readonly lastEntry: number }
-  /** A leader of a higher epoch is there. */
+  /** A leader with a higher epoch has taken over. */
   | { readonly kind: 'fenced' }
-  /** The log has no majority, or did not answer in time. */
+  /** The log has no majority, or did not respond in time. */
   | { readonly kind: 'unavailable'; readonly reason: string };
 
 export interface PartitionLog {
@@ -81,15 +84,15 @@ export interface PartitionLog {
    */
   follow(from: LogCursor, signal: AbortSignal, options?: FollowOptions): AsyncIterable<FollowedBatch>;
   /**
-   * The cursor before the batch that holds a position, or before the oldest batch that is kept. The end of the log for a
-   * position that it does not hold yet.
+   * Returns the cursor before the batch that contains a position, or for `'start'` before the oldest kept batch. For a position
+   * that is not written yet, it returns the end of the log.
    * @throws {LogError} TRIMMED, CORRUPT, CLOSED
    */
   find(position: number | 'start'): Promise<LogCursor>;
   /**
-   * Tries once to become the leader after `at`, and fences the previous one. Settles within about `timeoutMs`, unless the initial entry is
-   * on the log by then.
-   * @param transfer from a previous leader that has stepped down gracefully, and therefore needs no fencing
+   * Tries once to become the leader after `at`, and fences the previous leader. Settles within about `timeoutMs`, unless the
+   * initial entry is on the log by then.
+   * @param transfer the leadership transfer of a previous leader that has stepped down gracefully, and therefore needs no fencing
    * @throws {LogError} CORRUPT, LOST, CLOSED, DISK_FULL, IO_FAILED
    */
   lead(
@@ -108,7 +111,10 @@ export interface PartitionLog {
 export interface FollowOptions {
   /** Whether the caller knows from elsewhere that it has missed no batch, so that the log need not poll for one. */
   readonly isAtEnd?: () => boolean;
-  /** Awaited after the newest batch, even if the signal aborts. The log buffers the batches that arrive meanwhile. */
+  /**
+   * A hook that the reader awaits after the newest batch, even if the signal aborts. The log buffers the batches that arrive
+   * meanwhile.
+   */
   readonly pause?: () => Promise<void> | undefined;
 }
 
@@ -128,13 +134,15 @@ export interface LogWriter {
    * @throws {LogError} OUT_OF_ORDER, TOO_LARGE, TOO_MANY_IN_FLIGHT, CLOSED, CORRUPT, LOST, DISK_FULL, IO_FAILED
    */
   append(request: AppendRequest): Promise<AppendOutcome>;
-  /** True if the write of an append begins only when the write before is durable. The appends of a shared log overlap. */
+  /** True if a write begins only after the previous write is durable. In a replicated log, appends overlap instead. */
   readonly isSerial: boolean;
-  /** When the log last made progress, in monotonic milliseconds, while appends wait for it; undefined when none waits. */
+  /** The monotonic time of the log's last progress, in milliseconds. It is undefined if no append is waiting. */
   readonly stalledSince: number | undefined;
   /** The cursor after the last durable append. Only the writer of a replicated log provides it. */
   readonly confirmed?: LogCursor | undefined;
-  /** Is set once the writer of a replicated log has closed with all its appends confirmed. */
+  /**
+   * The leadership transfer for the next leader. It is set once a replicated log's writer has closed with all appends confirmed.
+   */
   readonly leadershipTransfer?: LeadershipTransfer | undefined;
   /** Refuses new appends, and waits for those in flight. The log can still be followed. */
   close(): Promise<void>;

@@ -3,7 +3,7 @@ import { BatchReader, BatchWriter, decodeRecord, encodeRecord, type AnyRecord } 
 
 const writer = new BatchWriter();
 
-/** The records as bytes of their own, ready for `LogWriter.append`. */
+/** Encodes records into a new buffer, as the payload for `LogWriter.append`. */
 export function encodeRecords(records: readonly AnyRecord[]): Uint8Array {
   writer.reset();
   for (const record of records) encodeRecord(writer, record);
@@ -11,8 +11,8 @@ export function encodeRecords(records: readonly AnyRecord[]): Uint8Array {
 }
 
 /**
- * The records of a payload, in order.
- * @throws {DecodeError} when the bytes are no records, or records of a newer version
+ * Decodes the records of a payload, in order.
+ * @throws {DecodeError} if the bytes are not records, or are records of a newer version
  */
 export function decodeRecords(payload: Uint8Array): readonly AnyRecord[] {
   const reader = new BatchReader(payload);

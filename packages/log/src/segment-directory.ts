@@ -1,6 +1,6 @@
 /**
- * Names of the files of one log: `segment-<number>.log` hold the log, `spare-<number>.log` wait for use.
- * Ten digits, so that a listing sorts.
+ * The file names of one log. `segment-<number>.log` files contain the log, and `spare-<number>.log` files wait for reuse. Numbers
+ * have ten digits, so that a directory listing sorts correctly.
  */
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-/** One open segment file. The seam through which tests and simulations let a disk fail. */
+/** The interface of one open segment file. Tests and simulations replace it to inject disk failures. */
 import { writevSync } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { MAX_BLOCKING_WRITE_BYTES } from './limits.js';
@@ -11,12 +11,12 @@ export interface SegmentFile {
   /** Makes what was written durable (fdatasync). */
   sync(): Promise<void>;
   size(): Promise<number>;
-  /** Sets the length; what is added reads as zeros and takes no space yet. */
+  /** Sets the file's length. Added bytes read as zeros and take no disk space yet. */
   truncate(byteLength: number): Promise<void>;
   close(): Promise<void>;
 }
 
-/** `create` fails when the file exists. */
+/** The mode in which a segment file is opened. `create` fails if the file exists. */
 export type SegmentAccess = 'read' | 'write' | 'create';
 
 export type OpenSegmentFile = (path: string, access: SegmentAccess) => Promise<SegmentFile>;
@@ -38,7 +38,7 @@ export const openSegmentFile: OpenSegmentFile = async (path, access) => {
     async write(parts, offset) {
       let rest = parts;
       let at = offset;
-      // A small write only copies into the system's cache: that takes less time than a way to another thread and back.
+      // A small write only copies into the page cache, which is faster than a round trip to the thread pool.
       const blocks = byteLengthOf(parts) <= MAX_BLOCKING_WRITE_BYTES;
       while (rest.length > 0) {
         const bytesWritten = blocks
@@ -59,7 +59,7 @@ function byteLengthOf(parts: readonly Uint8Array[]): number {
   return parts.reduce((sum, { length }) => sum + length, 0);
 }
 
-/** What is left of `parts` after their first `byteLength` bytes: a write may stop early. */
+/** Returns `parts` without their first `byteLength` bytes, to continue after a partial write. */
 function withoutPrefix(parts: readonly Uint8Array[], byteLength: number): readonly Uint8Array[] {
   let skip = byteLength;
   const rest: Uint8Array[] = [];

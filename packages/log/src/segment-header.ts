@@ -52,8 +52,8 @@ export function encodeSegmentHeader({ segmentNumber, salt, start }: SegmentHeade
 }
 
 /**
- * The header in `bytes`, or undefined when there is none or it is damaged.
- * @throws {LogError} NEWER_FORMAT for a whole header of a later format
+ * Decodes a segment header. Returns undefined if it is missing or damaged.
+ * @throws {LogError} NEWER_FORMAT for an intact header of a later format
  */
 export function decodeSegmentHeader(bytes: Buffer): SegmentHeader | undefined {
   if (bytes.length < SEGMENT_HEADER_BYTES) return undefined;

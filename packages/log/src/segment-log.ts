@@ -1,15 +1,15 @@
 /**
- * The log of one partition in segment files of this machine.
+ * The log of one partition, stored in local segment files.
  *
- * Group commit: while one sync runs, later batches wait; then all that wait are written at once and share the next
- * sync. So the busier the log, the more batches one sync covers.
+ * It uses group commit: while one sync runs, later batches wait, and are then written together and share the next sync. So the
+ * busier the log, the more batches one sync covers.
  *
  * Invariants:
- *  1. One write (a group) is in flight at a time, and the next one begins only after the sync of the one before.
- *  2. A failed sync is never repeated alone: the system may have dropped the bytes and would report the next one as
- *     successful. On a full disk the whole group may be written again (full-disk-retry.ts); otherwise the log stops.
- *  3. Opening writes the last group again and syncs it, since a process that died after a failed sync leaves bytes that
- *     can be read but are not on the disk. So all that a follower sees is durable.
+ *   1. One write (a group) is in flight at a time, and the next write begins only after the previous sync.
+ *   2. A failed sync is never simply repeated, because the kernel may have dropped the bytes and would then report success.
+ *      On a full disk the whole group may be written again (full-disk-retry.ts); otherwise the log stops.
+ *   3. Opening rewrites and syncs the last group, since a process that died after a failed sync leaves bytes that can be
+ *      read but are not on the disk. Everything that a follower reads is therefore durable.
  */
 import { invariant, type Runtime } from '@grevy/protocol';
 import { type Pace, SYSTEM_RUNTIME } from '@grevy/runtime';
@@ -40,7 +40,7 @@ export interface SegmentLogSettings {
 }
 
 export interface SegmentLogOptions extends SegmentLogSettings {
-  /** Created when it does not exist. */
+  /** The log's directory. It is created if it does not exist. */
   readonly directory: string;
   readonly partitionId: number;
   /** A position that is known to have been durable, such as that of a checkpoint: a log that ends before it is damaged. */
@@ -48,7 +48,7 @@ export interface SegmentLogOptions extends SegmentLogSettings {
   /** The first position of a new log; 1 by default. The log of a backup begins later. */
   readonly firstPosition?: number;
   readonly openFile?: OpenSegmentFile;
-  /** Is told how long writes and syncs take, for metrics. */
+  /** Receives the durations of writes and syncs, for metrics. */
   readonly observer?: LogObserver;
   readonly runtime?: Runtime;
 }
@@ -151,7 +151,7 @@ export class SegmentLog implements PartitionLog {
     }
   }
 
-  /** Position of the oldest record that is kept; one above the end when there is none. */
+  /** The position of the oldest kept record, or the next position if the log has no records. */
   get firstPosition(): number {
     return this.#segments[0].firstPosition;
   }
@@ -234,7 +234,10 @@ export class SegmentLog implements PartitionLog {
     return this.#leadership.lead(at);
   }
 
-  /** The next batch begins a segment in a clean file. Once the log is compacted up to it, no file has an earlier batch. */
+  /**
+   * Seals the existing segments, so that the next batch starts a new segment in a clean file. Once the log is compacted up to
+   * that segment, no file contains an earlier batch.
+   */
   seal(): Promise<void> {
     return this.#trim(async () => {
       await this.#spares.discard();
@@ -263,7 +266,7 @@ export class SegmentLog implements PartitionLog {
     const compacted = this.#trimming.then(trim).catch((error: unknown) => {
       throw ioError('trimming the log', error);
     });
-    // A failed trim leaves the segments in order; the next one tries again.
+    // A failed compaction leaves the segments consistent, and the next compaction tries again.
     this.#trimming = compacted.catch(() => undefined);
     return compacted;
   }
@@ -363,7 +366,7 @@ export class SegmentLog implements PartitionLog {
     return end <= this.#segmentBytes;
   }
 
-  /** The segment is full: begins the next one. It may be called again after a failure. */
+  /** Starts the next segment. It is safe to call this again after a failure. */
   async #startSegment(): Promise<void> {
     const segmentNumber = this.#newestSegment + 1;
     const { segments } = await listSegmentDirectory(this.#directory);

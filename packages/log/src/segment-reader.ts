@@ -12,7 +12,7 @@ import { SEGMENT_HEADER_BYTES, type SegmentHeader } from './segment-header.js';
 
 export type SegmentRead =
   | { readonly kind: 'batch'; readonly batch: DecodedBatch; readonly offset: number }
-  /** Here the batches of this segment end: it is full, or the log ends, or the next batch is damaged. */
+  /** The segment has no further batch, because it is full, the log ends, or the next batch is damaged. */
   | { readonly kind: 'end'; readonly problem: string; readonly offset: number };
 
 export class SegmentReader {
@@ -49,7 +49,7 @@ export class SegmentReader {
     return decoding.kind === 'batch' ? this.#advance(decoding.batch) : undefined;
   }
 
-  /** Reads the next batch from the file, and more ahead. */
+  /** Reads the next batch from the file, and refills the read-ahead buffer. */
   async next(): Promise<SegmentRead> {
     await this.#fill(this.#readBytes);
     let fresh = this.#decode();

@@ -30,7 +30,7 @@ export class SpareSegments {
     this.#nextSpareNumber = (spares.at(-1) ?? 0) + 1;
   }
 
-  /** Gives a spare file, if there is one, the name of a segment. */
+  /** Renames a spare file to the given segment. Returns false if there is no spare. */
   async take(segmentNumber: number): Promise<boolean> {
     const spare = this.#spares.shift();
     if (spare === undefined) return false;
@@ -38,7 +38,7 @@ export class SpareSegments {
     return true;
   }
 
-  /** Takes a segment out of the log: it becomes a spare, or is deleted when there are enough or it must not be kept. */
+  /** Removes a segment from the log. Its file becomes a spare, or is deleted if there are enough spares or `mayKeep` is false. */
   async recycle(segmentNumber: number, mayKeep = true): Promise<void> {
     const path = segmentPath(this.#directory, segmentNumber);
     if (mayKeep && this.#spares.length < MAX_SPARE_SEGMENTS) {
@@ -75,7 +75,7 @@ export class SpareSegments {
       });
   }
 
-  /** Waits for the file in preparation. */
+  /** Waits until the spare that is being zeroed is finished. */
   async settle(): Promise<void> {
     await this.#preparing;
   }

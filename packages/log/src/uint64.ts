@@ -10,7 +10,7 @@ export function writeUint64(target: Buffer, offset: number, value: number): void
   target.writeUInt32BE(value % TWO_POW_32, offset + 4);
 }
 
-/** The value may be above 2^53 when the bytes are garbage: check with `Number.isSafeInteger`. */
+/** Reads a 64-bit integer. Garbage bytes may give a value above 2^53, so callers check it with `Number.isSafeInteger`. */
 export function readUint64(source: Buffer, offset: number): number {
   return source.readUInt32BE(offset) * TWO_POW_32 + source.readUInt32BE(offset + 4);
 }

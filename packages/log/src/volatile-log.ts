@@ -10,9 +10,9 @@ import { LogError } from './log-error.js';
 import { LogProgress } from './log-progress.js';
 import type { FollowedBatch, Leadership, LogCursor, PartitionLog } from './partition-log.js';
 
-/** What users may set. */
+/** The settings that users can configure. */
 export interface VolatileLogSettings {
-  /** Bytes of records that it holds; 1 GiB by default. */
+  /** The maximum bytes of records that the log keeps. The default is 1 GiB. */
   readonly maxBytes?: number;
 }
 
@@ -22,13 +22,16 @@ export interface VolatileLogOptions extends VolatileLogSettings {
 }
 
 /**
- * The bytes it holds are bounded; whoever uses it compacts them as those of a log on disk.
- * A log that is full has stopped, as one on a full disk has.
+ * An in-memory log of limited size. Its user must compact it like a log on disk. When it is full, it stops as a log on a full
+ * disk does.
  */
 export class VolatileLog implements PartitionLog {
   readonly partitionId: number;
   readonly maxBytes: number;
-  /** Stands for the hashes of a chain, with the number of a batch: a cursor of another log does not fit. */
+  /**
+   * A random number that, together with the batch number, replaces the chain hash. A cursor of another log therefore does not
+   * match.
+   */
   readonly #identity: number;
   readonly #progress = new LogProgress();
   readonly #leadership: LocalLeadership;
@@ -60,17 +63,17 @@ export class VolatileLog implements PartitionLog {
     });
   }
 
-  /** Position of the oldest record that is kept; one above the end when there is none. */
+  /** The position of the oldest kept record, or the next position if the log has no records. */
   get firstPosition(): number {
     return this.#batches[0]?.firstPosition ?? this.#end.position + 1;
   }
 
-  /** How many of its `maxBytes` it holds. */
+  /** The bytes of records that the log currently keeps. */
   get byteLength(): number {
     return this.#byteLength;
   }
 
-  /** Behind the last batch. */
+  /** The cursor after the last batch. */
   get end(): LogCursor {
     return this.#end;
   }

@@ -10,12 +10,12 @@ export class Backoff {
 
   constructor(private readonly runtime: Runtime) {}
 
-  /** The stream did not answer, which says nothing of what it has. */
+  /** Records that the stream did not respond. That does not show that anything is missing, so the timer is reset. */
   hadNoAnswer(): void {
     this.#missingSince = undefined;
   }
 
-  /** The stream says that something is missing. Whether it has said so for the whole time. */
+  /** Records that the stream reported something as missing. Returns whether it has done so continuously for `durationMs`. */
   isMissingFor(durationMs: number): boolean {
     this.#missingSince ??= this.runtime.monotonicMs();
     return this.runtime.monotonicMs() - this.#missingSince >= durationMs;

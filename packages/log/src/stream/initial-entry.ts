@@ -3,15 +3,18 @@ import { MAX_STREAM_APPENDS_IN_FLIGHT } from '../limits.js';
 import { LogError } from '../log-error.js';
 import type { LeaderInfo } from '../partition-log.js';
 
-/** @param attempt tells the attempts of one member apart */
+/**
+ * Encodes the payload of an initial entry.
+ * @param attempt a number that distinguishes the attempts of one member
+ */
 export function encodeInitialEntry({ nodeId, member, version }: LeaderInfo, attempt: number): Uint8Array {
   const inFlight = MAX_STREAM_APPENDS_IN_FLIGHT;
   return new TextEncoder().encode(JSON.stringify({ node: nodeId, member, version, attempt, inFlight }));
 }
 
 /**
- * Undefined when the payload is not an initial entry.
- * @throws {LogError} NEWER_FORMAT when the leader may have more in flight than this version fences
+ * Decodes the leader from an initial entry. Returns undefined if the payload is not an initial entry.
+ * @throws {LogError} NEWER_FORMAT if that leader may have more appends in flight than this version fences
  */
 export function decodeInitialEntry(payload: Uint8Array): LeaderInfo | undefined {
   if (payload.length === 0) return undefined;

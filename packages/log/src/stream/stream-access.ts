@@ -1,4 +1,7 @@
-/** What reading, leading and writing of a replicated log share: the stream, and retries during its elections. */
+/**
+ * The access to a stream that the readers, the election and the writer of a replicated log share. It retries requests during the
+ * stream's own elections.
+ */
 import type { Runtime } from '@grevy/protocol';
 import type { EntryStream, StreamEntry } from '../entry-stream.js';
 import { LOST_AFTER_MS, MAX_READ_BYTES, PUBLISH_TIMEOUT_MS } from '../limits.js';
@@ -14,15 +17,15 @@ export interface StreamAccessOptions {
   readonly runtime: Runtime;
   /** Aborts when the log is closed. */
   readonly closed: AbortSignal;
-  /** How long a new leader of the stream may take to know its last entries; 30 s by default. */
+  /** How long a new leader of the stream may lack its last entries before they count as lost. The default is 30 s. */
   readonly lostAfterMs?: number;
 }
 
-/** What became of an entry that was alone on its way. */
+/** The outcome of an append that was the only one in flight. */
 export type SettledEntry =
-  /** `isNew`: just now, so that nothing can stand behind it yet. */
+  /** The entry is stored. `isNew` means that this very request stored it, so no later entry can exist yet. */
   | { readonly kind: 'stored'; readonly isNew: boolean }
-  /** Something else stands there; `last` is the last entry of the stream. */
+  /** A different entry is stored at that number. `last` is the last entry of the stream. */
   | { readonly kind: 'other'; readonly bytes: Uint8Array; readonly last: number }
   | { readonly kind: 'given-up'; readonly reason: string };
 
@@ -44,9 +47,10 @@ export class StreamAccess {
   }
 
   /**
-   * Stores bytes behind `expectedLast`, or finds out what stands there. Nothing else of this writer may be on its way.
-   * @param goesOn asked after each attempt without result
-   * @throws {LogError} LOST when the stream ends before `expectedLast` for good
+   * Stores the bytes after entry `expectedLast`, or finds out which entry is there. The writer must have no other append in
+   * flight.
+   * @param goesOn is called after each inconclusive attempt, and returns whether to retry
+   * @throws {LogError} LOST if the stream permanently ends before `expectedLast`
    */
   async settle(bytes: Uint8Array, expectedLast: number, goesOn: () => boolean): Promise<SettledEntry> {
     const backoff = new Backoff(this.runtime);
@@ -73,9 +77,9 @@ export class StreamAccess {
   }
 
   /**
-   * Whether the stream still has what a cursor was read from.
-   * @returns the first entry behind it when its own one has been compacted
-   * @throws {LogError} LOST when it ends before, or has another batch there
+   * Verifies that the stream still has the entry that a cursor was read from.
+   * @returns the first later entry if the cursor's own entry has been compacted
+   * @throws {LogError} LOST if the stream ends before that entry, or has a different batch there
    */
   async prove(
     { entry, hash }: LogCursor,
@@ -86,7 +90,7 @@ export class StreamAccess {
     while (goesOn()) {
       const [first] = await this.read(entry, 1);
       if (first !== undefined && first.entry > entry) return first;
-      // A replica may be behind; the leader of the stream has everything.
+      // The replica may lag, so a missing entry is read from the stream's leader, which has all entries.
       const answer = first ?? (await this.#asLeaderHasIt(entry));
       if (answer?.bytes !== undefined) {
         if (sameBytes(decodeEntry(this.partitionId, entry, answer.bytes).hash, hash)) return 'there';
@@ -100,7 +104,7 @@ export class StreamAccess {
   }
 
   /**
-   * An entry as the leader of the stream has it; undefined if there is none. Waits while nobody answers.
+   * Reads an entry from the stream's leader, retrying until it responds. Returns undefined if the entry does not exist.
    * @throws {LogError} CLOSED
    */
   async entryAt(entry: number): Promise<Uint8Array | undefined> {
@@ -113,7 +117,10 @@ export class StreamAccess {
     }
   }
 
-  /** The oldest entry; undefined in an empty stream. Waits while nobody answers. @throws {LogError} CLOSED */
+  /**
+   * Reads the oldest entry, retrying until the stream responds. Returns undefined if the stream is empty.
+   * @throws {LogError} CLOSED
+   */
   async firstEntry(): Promise<StreamEntry | undefined> {
     const backoff = new Backoff(this.runtime);
     for (;;) {
@@ -133,20 +140,20 @@ export class StreamAccess {
   }
 
   /**
-   * The next entries that some replica has, without gaps; none when it does not answer. They begin later than asked only
-   * where older ones have been compacted.
+   * Reads consecutive entries from any replica. The result is empty if the replica does not respond. It begins after `from` only
+   * if the earlier entries have been compacted.
    */
   async read(from: number, maxBytes = MAX_READ_BYTES): Promise<readonly StreamEntry[]> {
     const entries: StreamEntry[] = [];
     try {
       for await (const entry of this.stream.read(from, maxBytes)) entries.push(entry);
     } catch {
-      // What came before the failure is whole, and the caller asks again.
+      // The entries read before the failure are valid, and the caller reads the rest again.
     }
     const [first] = entries;
     if (first === undefined) return [];
     if (first.entry > from) {
-      // A replica that was empty gets its entries little by little. The leader of the stream has everything.
+      // A replica that is catching up from empty may still lack older entries, so the stream's leader is queried.
       const answer = await this.#asLeaderHasIt(from);
       if (answer === undefined) return [];
       if (answer.bytes !== undefined) return [{ entry: from, bytes: answer.bytes }];
@@ -155,7 +162,7 @@ export class StreamAccess {
     return gap < 0 ? entries : entries.slice(0, gap);
   }
 
-  /** Undefined when nobody answers. */
+  /** Reads an entry from the stream's leader once. Returns undefined if the request fails. */
   #asLeaderHasIt(entry: number): Promise<{ readonly bytes: Uint8Array | undefined } | undefined> {
     return this.stream.entryAt(entry).then(
       (bytes) => ({ bytes }),

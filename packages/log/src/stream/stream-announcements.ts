@@ -24,7 +24,7 @@ export class StreamAnnouncements {
     };
   }
 
-  /** The entry must be durable. */
+  /** Notifies the listeners of an entry, which must be durable. */
   announce(entry: StreamEntry): void {
     for (const listener of this.#listeners) listener(entry);
   }

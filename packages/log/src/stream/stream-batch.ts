@@ -1,4 +1,7 @@
-/** A batch as an entry of a stream: header and payload together, with salt 0, since a stream holds nothing else. */
+/**
+ * Encodes a batch as one entry of a stream, with header and payload together. The salt is 0, since a stream contains only
+ * batches.
+ */
 import { chainHashOfWhole, decodeBatch, encodeBatchHeader, type DecodedBatch } from '../batch-format.js';
 import { LogError } from '../log-error.js';
 import type { LogCursor } from '../partition-log.js';
@@ -7,11 +10,11 @@ const SALT = 0;
 
 export interface StreamBatch {
   readonly bytes: Uint8Array;
-  /** Behind the batch, if it becomes the entry after the one before. */
+  /** The cursor after this batch, assuming that it is stored as the next entry. */
   readonly cursor: LogCursor;
 }
 
-/** The batch that follows a cursor. */
+/** Encodes the batch that follows a cursor. */
 export function nextBatch(
   partitionId: number,
   at: LogCursor,

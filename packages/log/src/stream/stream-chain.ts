@@ -1,9 +1,9 @@
 /**
- * Which entries of a stream count, as every reader must see it.
+ * Decides which entries of a stream belong to the log. All readers apply this same rule.
  *
- * A deposed leader may have had `MAX_STREAM_APPENDS_IN_FLIGHT` entries on the way. Those that still match land behind the
- * initial entry of the next epoch, within as many entries; they are passed over, and were never confirmed as part of the log.
- * Everything else continues the chain, or the log is damaged.
+ * A deposed leader may have had `MAX_STREAM_APPENDS_IN_FLIGHT` appends in flight. If their expected entry numbers still match,
+ * they are stored within that many entries after the next epoch's initial entry. These late writes were never confirmed, and are
+ * skipped. Every other entry must continue the chain, or the log is corrupt.
  */
 import { NO_BYTES } from '@grevy/protocol';
 import type { DecodedBatch } from '../batch-format.js';
@@ -18,7 +18,10 @@ import { damagedEntry, decodeEntry } from './stream-batch.js';
 export class StreamChain {
   #cursor: LogCursor;
   #nextEntry: number;
-  /** Up to here late writes may stand. A cursor inside of an epoch does not tell where that began: not after it. */
+  /**
+   * The last entry number at which a late write of a deposed leader may appear. A starting cursor does not show where its epoch
+   * began, so the latest possible start, the cursor itself, is assumed.
+   */
   #lateUntil: number;
 
   constructor(
@@ -30,7 +33,7 @@ export class StreamChain {
     this.#lateUntil = from.entry + MAX_STREAM_APPENDS_IN_FLIGHT;
   }
 
-  /** Behind the last batch that counts. */
+  /** The cursor after the last batch that belongs to the log. */
   get cursor(): LogCursor {
     return this.#cursor;
   }
@@ -40,8 +43,8 @@ export class StreamChain {
   }
 
   /**
-   * Takes the next entry.
-   * @returns the batch, or undefined when it does not count
+   * Processes the next entry.
+   * @returns the batch, or undefined if the entry is a late write of a deposed leader
    * @throws {LogError} TRIMMED, CORRUPT, NEWER_FORMAT
    */
   accept({ entry, bytes }: StreamEntry): FollowedBatch | undefined {
@@ -59,8 +62,8 @@ export class StreamChain {
   }
 
   /**
-   * Entries have no gaps, except where the beginning of the log was compacted.
-   * @throws {LogError} TRIMMED when the stream goes on with a later entry than the next one
+   * Checks that no entry was skipped. Entry numbers have a gap only where the start of the log was compacted.
+   * @throws {LogError} TRIMMED if `entry` is later than the expected next entry
    */
   refuseGap(entry: number): void {
     if (entry <= this.#nextEntry) return;

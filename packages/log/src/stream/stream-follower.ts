@@ -1,4 +1,4 @@
-/** Follows a replicated log: what the stream announces as it comes, and what was missed from any replica. */
+/** Follows a replicated log. New entries come from the stream's announcements, and missed entries are read from any replica. */
 import { afterAligned } from '@grevy/runtime';
 import { BEHIND_READ_MS, IDLE_READ_MS } from '../limits.js';
 import { LogProgress } from '../log-progress.js';

@@ -1,12 +1,13 @@
 /**
- * How a broker becomes the leader of a replicated log: by the log itself, without a lease.
+ * Makes a broker the leader of a replicated log. The log itself decides, so no lease is needed.
  *
- *  1. The initial entry of the next epoch goes behind everything that is on the log. Who wrote it there leads.
- *  2. Batches without records follow, one at a time, until the log is `MAX_STREAM_APPENDS_IN_FLIGHT` entries longer than the
- *     deposed leader knew it. What it still had on its way expects an entry before that end, so none of it can match later.
+ *   1. The broker appends the next epoch's initial entry at the end of the log. The broker whose append succeeds leads.
+ *   2. It then appends empty batches, one at a time, until the log is `MAX_STREAM_APPENDS_IN_FLIGHT` entries longer than the
+ *      deposed leader knew it. That leader's appends in flight all expect an earlier entry, so none can be stored later.
+ *      The expected sequence number alone would not fence that leader: after one of its appends is lost or rejected, its
+ *      later appends match again.
  *
- * An expected sequence number alone would not fence it: behind an entry of its own that was lost or refused, its later
- * ones match again. Step 2 is left out behind a leader that has transferred its leadership: nothing of it is on its way.
+ * Step 2 is skipped after a leadership transfer, because the previous leader then has no append in flight.
  */
 import { NO_BYTES } from '@grevy/protocol';
 import { MAX_STREAM_APPENDS_IN_FLIGHT } from '../limits.js';
@@ -21,7 +22,7 @@ export type FailoverOutcome =
 
 type LoneAppend =
   | { readonly kind: 'stored'; readonly cursor: LogCursor }
-  /** Somebody else has written a batch there that counts. */
+  /** Another broker has already written a valid batch at that entry number. */
   | { readonly kind: 'outrun'; readonly entry: number; readonly epoch: number; readonly last: number }
   | { readonly kind: 'given-up'; readonly reason: string };
 
@@ -32,8 +33,8 @@ interface Attempt {
 
 export class StreamLeadership {
   /**
-   * Its initial entry may still reach the log: the next attempt from the same place sends the same bytes, and knows
-   * them again.
+   * The last attempt, whose initial entry may still reach the log. The next attempt from the same cursor resends the same bytes,
+   * and so recognizes that entry as its own.
    */
   #attempt: Attempt | undefined;
 
@@ -102,7 +103,7 @@ export class StreamLeadership {
     return { kind: 'leading', at };
   }
 
-  /** Appends a batch behind `at`, and behind the late writes of deposed leaders that stand there. */
+  /** Appends a batch after `at`, skipping any late writes of deposed leaders that are stored there. */
   async #append({ bytes, cursor }: StreamBatch, at: LogCursor, goesOn: () => boolean): Promise<LoneAppend> {
     for (let entry = at.entry + 1; ; entry += 1) {
       const settled = await this.access.settle(bytes, entry - 1, goesOn);

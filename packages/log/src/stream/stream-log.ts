@@ -1,4 +1,4 @@
-/** The log of a partition on a stream that several brokers share. Each has an instance of its own. */
+/** The log of a partition on a stream that several brokers share. Each broker has its own `StreamLog`. */
 import type { Runtime } from '@grevy/protocol';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import type { EntryStream } from '../entry-stream.js';
@@ -21,12 +21,12 @@ import { StreamWriter } from './stream-writer.js';
 
 export interface StreamLogOptions {
   readonly partitionId: number;
-  /** It stays open when the log is closed. */
+  /** The underlying stream. Closing the log does not close it. */
   readonly stream: EntryStream;
   readonly runtime?: Runtime;
   /** Largest payload of a batch that the stream takes. */
   readonly maxPayloadBytes?: number;
-  /** How long a new leader of the stream may take to know its last entries, before they count as lost; 30 s by default. */
+  /** How long a new leader of the stream may lack its last entries before they count as lost. The default is 30 s. */
   readonly lostAfterMs?: number;
 }
 
@@ -73,7 +73,10 @@ export class StreamLog implements PartitionLog {
     return { kind: 'leading', writer, at: failover.at };
   }
 
-  /** The batch before the position stays, so that cursors behind it can be proved and the stream is never empty. */
+  /**
+   * Compacts the stream, but keeps the batch before the position, so that a cursor after that batch can be verified and the
+   * stream is never empty.
+   */
   async compactBefore(position: number): Promise<void> {
     try {
       const { entry } = await this.find(position);

@@ -1,4 +1,7 @@
-/** Finds the place of a position in a replicated log: in a few reads near its beginning, further on in as many as its length has bits. */
+/**
+ * Finds a position in a replicated log. That takes a few reads near the start of the log, and otherwise a logarithmic number of
+ * reads.
+ */
 import type { DecodedBatch } from '../batch-format.js';
 import { LOG_START } from '../chain-position.js';
 import type { StreamEntry } from '../entry-stream.js';
@@ -15,7 +18,7 @@ interface PlacedBatch {
 }
 
 /**
- * The cursor before the batch that holds a position, or behind the last one.
+ * Returns the cursor before the batch that contains a position, or the end of the log if no batch contains it yet.
  * @throws {LogError} TRIMMED, CORRUPT
  */
 export async function findInStream(access: StreamAccess, position: number | 'start'): Promise<LogCursor> {
@@ -32,7 +35,7 @@ export async function findInStream(access: StreamAccess, position: number | 'sta
   const near = await lastBeginningAtOrBelow(access, first.entry, position);
   const before = near <= first.entry ? start : await cursorBehindLast(access, first.entry, near - 1);
   const found = before && (await readUpTo(access, before, position));
-  // Compacted since the search began, or before, and a replica did not know: it begins again, with what is left.
+  // The log was compacted during the search, or a replica had missed an earlier compaction, so the search restarts.
   return found ?? findInStream(access, position);
 }
 
@@ -46,10 +49,10 @@ async function cursorBehindLast(
 }
 
 /**
- * The last entry up to `last` that counts. A late write of a deposed leader has an initial entry of a higher epoch
- * closely before it.
- * @param first an entry that counts
- * @returns undefined when those next to `last` have been compacted
+ * Returns the last entry up to `last` that belongs to the log. A late write of a deposed leader is recognized by an entry of a
+ * higher epoch shortly before it.
+ * @param first an entry that is known to belong to the log
+ * @returns undefined if the entries near `last` have been compacted
  */
 export async function lastCounted(
   access: StreamAccess,
@@ -68,22 +71,22 @@ export async function lastCounted(
   return counted;
 }
 
-/** Undefined in an empty stream. */
+/** Returns the oldest batch, or undefined if the stream is empty. */
 async function firstBatch(access: StreamAccess): Promise<PlacedBatch | undefined> {
   const first = await access.firstEntry();
   return first && placed(access, first);
 }
 
 /**
- * Late writes are not told apart here. They have higher positions than what counts around them, so the answer may be too
- * early, and never too late.
+ * Searches for the last entry whose batch begins at or below `position`. Late writes of deposed leaders are not filtered out.
+ * They have higher positions than their neighbours, so the result may be too early, but never too late.
  */
 async function lastBeginningAtOrBelow(
   access: StreamAccess,
   first: number,
   position: number,
 ): Promise<number> {
-  // A log is compacted again and again: what is looked for is often near its beginning.
+  // The log is compacted regularly, so the wanted position is often near its start.
   const oldest = await access.read(first, SEARCH_READ_BYTES);
   const known = new Map(oldest.map(({ entry, bytes }) => [entry, bytes]));
   const isAtOrBelow = async (entry: number) => {
@@ -106,7 +109,9 @@ async function lastBeginningAtOrBelow(
   return low;
 }
 
-/** Undefined when what comes next has been compacted. */
+/**
+ * Reads forward to the cursor before the batch that contains `position`. Returns undefined if the next entry has been compacted.
+ */
 async function readUpTo(
   access: StreamAccess,
   from: LogCursor,
@@ -126,7 +131,7 @@ async function readUpTo(
   }
 }
 
-/** A replica may be behind: only the leader of the stream knows its end. */
+/** Reads the next entries from a replica. If it has none, the stream's leader is queried, because the replica may lag. */
 async function nextEntries(access: StreamAccess, entry: number): Promise<readonly StreamEntry[]> {
   const entries = await access.read(entry, SEARCH_READ_BYTES);
   if (entries.length > 0) return entries;
@@ -143,7 +148,7 @@ function cursorBehind({ entry, batch }: PlacedBatch): LogCursor {
   return { position: lastPosition, epoch, batchNumber, hash, entry };
 }
 
-/** Its epoch is that of the batch, whose initial entry may have been compacted. */
+/** Returns the cursor before a batch. It uses the batch's own epoch, since that epoch's initial entry may have been compacted. */
 function cursorBefore({ entry, batch }: PlacedBatch): LogCursor {
   const { firstPosition, epoch, batchNumber, previousHash } = batch;
   if (batchNumber === 1) return LOG_START;
