@@ -14,8 +14,8 @@
  * | 40 | 8 | epoch of the batch before |
  * | 48 | 16 | hash of the batch before |
  *
- * Invariant: a segment header is durable before the first batch is written behind it, and all batches of the segment
- * before are durable before the header is written.
+ * Invariant: a segment header is durable before the first batch is written after it, and all batches of the previous
+ * segment are durable before the header is written.
  */
 import { CHAIN_HASH_BYTES } from './batch-format.js';
 import type { ChainPosition } from './chain-position.js';
