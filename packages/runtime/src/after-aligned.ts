@@ -10,8 +10,9 @@ const EARLY_MS = 3;
 const MAX_SHORTENING = 0.1;
 
 /**
- * Like `runtime.after`, for a timer that its callback sets again. The timer fires a little early until it has reached a full
- * second of the wall clock, or a multiple of a shorter period. No clock, however it is set, makes it late or much too early.
+ * Works like `runtime.after`, for a periodic timer that its callback sets again. Each period is shortened slightly until the
+ * timer is aligned with a full second of the wall clock, or with a multiple of a shorter period. No change of the wall clock can
+ * make it late or much too early.
  */
 export function afterAligned(
   runtime: Pick<Runtime, 'after' | 'now'>,

@@ -1,4 +1,4 @@
-/** A map that forgets the entries that were set longest ago when it has too many, or when its keys are too long together. */
+/** A map that evicts its least recently set entries when it has too many entries, or when its keys' total length is too large. */
 import { MAX_MAP_KEYS_LENGTH } from './limits.js';
 
 export class BoundedMap<Key, Value> extends Map<Key, Value> {

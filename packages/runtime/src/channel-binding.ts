@@ -1,4 +1,4 @@
-/** Channel binding for PostgreSQL. The driver `pg` uses it if the server offers it, but cannot insist on it. */
+/** Enforces channel binding for PostgreSQL. The driver `pg` uses it if the server offers it, but cannot require it. */
 import type { EventEmitter } from 'node:events';
 import type { Duplex } from 'node:stream';
 
@@ -8,8 +8,9 @@ interface PostgresClient {
 }
 
 /**
- * @param client has TLS and `enableChannelBinding`
- * @param unbound is thrown if the server signs the user in by any other method, or by none
+ * Connects a client, and requires SCRAM with channel binding.
+ * @param client a client that is configured with TLS and `enableChannelBinding`
+ * @param unbound the error to throw if the server uses any other authentication method, or no method
  */
 export async function connectWithChannelBinding(client: PostgresClient, unbound: Error): Promise<void> {
   const server = { hasProvedItself: false };

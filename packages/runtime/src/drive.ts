@@ -1,19 +1,19 @@
-/** Lets virtual time pass while promises settle between its callbacks. */
+/** Advances virtual time, and lets promises settle between the callbacks. */
 import type { VirtualRuntime } from './virtual-runtime.js';
 
-/** A turn of the event loop costs as much as many callbacks. */
+/** The number of callbacks between two turns of the event loop. A turn is much more expensive than a callback. */
 const STEPS_PER_LOOP_TURN = 32;
 
 /**
  * Runs callbacks until the promise has settled.
- * @throws {Error} when nothing is due any more, or `limitMs` of virtual time have passed
+ * @throws {Error} if no callback is left, or `limitMs` of virtual time have elapsed
  */
 export async function drive<T>(runtime: VirtualRuntime, promise: Promise<T>, limitMs = Infinity): Promise<T> {
   let isSettled = false;
   const settled = promise.finally(() => {
     isSettled = true;
   });
-  // Its outcome is that of the returned promise; until then nobody else listens.
+  // This prevents an unhandled rejection until `settled` is returned to the caller.
   settled.catch(() => undefined);
   const endMs = runtime.monotonicMs() + limitMs;
   for (let steps = 1; ; steps += 1) {
@@ -25,14 +25,14 @@ export async function drive<T>(runtime: VirtualRuntime, promise: Promise<T>, lim
   }
 }
 
-/** The platform gets to it when all promises have settled that can without its event loop. */
+/** Resolves after the pending microtasks have run, without a turn of the event loop. */
 function settleMicrotasks(): Promise<void> {
   return new Promise((resolve) => {
     process.nextTick(resolve);
   });
 }
 
-/** Files and modules that something waits for come with it. */
+/** Resolves after a turn of the event loop, which lets pending file reads and module loads complete. */
 function nextLoopTurn(): Promise<void> {
   return new Promise((resolve) => {
     setImmediate(resolve);

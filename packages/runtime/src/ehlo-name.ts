@@ -2,12 +2,12 @@
 import { hostname } from 'node:os';
 import { domainToASCII } from 'node:url';
 
-/** A domain or an address literal. Anything else could add an SMTP command. */
+/** Returns whether the text is a domain or an address literal. Any other text could inject an SMTP command. */
 export function isEhloName(text: string): boolean {
   return /^([a-z\d-]+(\.[a-z\d-]+)*|\[(IPv6:)?[\da-f.:]+\])$/i.test(text);
 }
 
-/** The host name if it is fully qualified, which in a container it is not. Otherwise the domain of the sender. */
+/** Returns the host name if it is fully qualified, and otherwise, as in a container, the domain of the sender's address. */
 export function defaultEhloName(senderAddress: string, host = hostname()): string {
   const domain = domainToASCII(senderAddress.slice(senderAddress.lastIndexOf('@') + 1));
   const names = [host, domain].filter(isEhloName);

@@ -6,7 +6,7 @@
 export class FairQueue<Item> {
   /** The items whose path ends here. */
   readonly #items: Item[] = [];
-  /** The owner whose turn is next comes first. */
+  /** The queue of each owner, in the order of their turns. */
   readonly #byOwner = new Map<string, FairQueue<Item>>();
   #size = 0;
   #lastServed: string | undefined;
@@ -29,11 +29,11 @@ export class FairQueue<Item> {
     }
   }
 
-  /** Undefined if the queue is empty. */
+  /** Removes and returns the next item, or undefined if the queue is empty. */
   take(): Item | undefined {
     if (this.#size === 0) return undefined;
     this.#size--;
-    // Only now, so that those who arrived while the last item was served come before its owner.
+    // The last served owner moves to the end only here, so that owners who arrived while its item was served come first.
     if (this.#lastServed !== undefined) this.#moveToEnd(this.#lastServed);
     for (const [owner, queue] of this.#byOwner) {
       this.#lastServed = owner;
@@ -46,7 +46,7 @@ export class FairQueue<Item> {
     const queue = this.#byOwner.get(owner);
     if (queue === undefined) return;
     this.#byOwner.delete(owner);
-    // An empty queue is dropped no earlier, because it knows which of its own owners was served last.
+    // An empty queue is dropped only here, because until then it must remember which of its own owners was served last.
     if (queue.size > 0) this.#byOwner.set(owner, queue);
   }
 }

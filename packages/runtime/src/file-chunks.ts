@@ -2,8 +2,8 @@
 import { createReadStream } from 'node:fs';
 
 /**
- * Opens the file when the first chunk is asked for. A read stream opens it at once: its error would end the process while nobody
- * listens yet, and its descriptor would stay open if nobody ever reads.
+ * Yields a file's chunks, and opens the file only when the first chunk is requested. A read stream would open it immediately, so
+ * an error without a listener could end the process, and the descriptor would leak if the stream is never read.
  */
 export async function* fileChunks(path: string, chunkBytes?: number): AsyncGenerator<Buffer, void> {
   yield* createReadStream(path, { highWaterMark: chunkBytes }) as AsyncIterable<Buffer>;

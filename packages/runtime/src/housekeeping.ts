@@ -23,10 +23,10 @@ export type Budget = (done: Work) => number;
 const SCHEDULERS = new WeakMap<Runtime, Housekeeping>();
 
 export class Housekeeping {
-  /** Resumes the tasks that wait for their turn, oldest first. */
+  /** The functions that resume the tasks that wait for their turn, oldest first. */
   readonly #queue: (() => void)[] = [];
 
-  /** Each thread has one runtime, and so has each process of a simulation. */
+  /** Returns the scheduler of a runtime. Each thread has one runtime, and so does each process of a simulation. */
   static of(runtime: Runtime): Housekeeping {
     const scheduler = SCHEDULERS.get(runtime) ?? new Housekeeping(runtime);
     SCHEDULERS.set(runtime, scheduler);
@@ -35,7 +35,7 @@ export class Housekeeping {
 
   private constructor(private readonly runtime: Runtime) {}
 
-  /** Begins a task. */
+  /** Starts a task, and returns the function that the task awaits after each slice. */
   pace(kind: HousekeepingKind, stopped: AbortSignal = new AbortController().signal): Pace {
     const charge = this.budget(kind);
     return async (done) => {
@@ -48,7 +48,7 @@ export class Housekeeping {
     };
   }
 
-  /** Begins a task that sets its own timers. */
+  /** Starts a task that sets its own timers, and returns the function that computes its pauses. */
   budget(kind: HousekeepingKind): Budget {
     const { share, burstMs } = HOUSEKEEPING_BUDGETS[kind];
     let paidUntilMs = -Infinity;
@@ -59,7 +59,10 @@ export class Housekeeping {
     };
   }
 
-  /** For checkpoints, which have neither a budget nor a place in the queue: memory would fill up if they fell behind the load. */
+  /**
+   * Lets commands run between the slices of a checkpoint. Checkpoints have no budget and do not queue, because memory would fill
+   * up if they fell behind the load.
+   */
   yieldToCommands(): Promise<void> {
     return new Promise((resume) => this.runtime.defer(resume));
   }
@@ -77,7 +80,7 @@ export interface TaskOwner {
   readonly partitionId?: number | undefined;
 }
 
-/** Multiples of its inverse powers spread a grid of any size evenly over an interval (the R2 low-discrepancy sequence). */
+/** The plastic ratio. Multiples of its inverse powers spread any number of points evenly (the R2 low-discrepancy sequence). */
 const PLASTIC_RATIO = 1.324717957244746;
 
 /** The offset of a periodic task from the same task of other brokers and partitions. It is less than the period. */

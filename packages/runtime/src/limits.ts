@@ -3,10 +3,12 @@
 /** Smallest buffer into which chunks are copied, in bytes. */
 export const MIN_ACCUMULATOR_BYTES = 64;
 
-/** Chunks that are kept without a copy at the same time. Each can keep the whole read buffer of a socket alive. */
+/** The maximum number of chunks kept without a copy at one time. Each can keep the whole read buffer of a socket alive. */
 export const MAX_BORROWED_CHUNKS = 256;
 
-/** Requests that a connection of HTTP/1 may have sent without an answer (pipelining); with more, it is closed. */
+/**
+ * The maximum number of pipelined HTTP/1 requests that await a response on one connection. With more, the connection is closed.
+ */
 export const MAX_PIPELINED_REQUESTS = 64;
 
 /** Header fields of an HTTP/1 request that are read; Node.js ignores further ones. */
@@ -36,17 +38,17 @@ export const PROXY_TIMEOUT_MS = 120_000;
 /** How long the token service of AWS may stay silent when a role is assumed. */
 export const AWS_CREDENTIALS_TIMEOUT_MS = 5_000;
 
-/** Warnings or errors of one kind that are logged in each period; further ones are counted. */
+/** The number of similar warnings or errors that are logged in each period. Further lines are only counted. */
 export const SIMILAR_LINES_PER_PERIOD = 10;
 export const LOG_PERIOD_MS = 60_000;
 
-/** Kinds of log lines that are told apart in a period; further ones share one limit. */
+/** The maximum kinds of log lines that are distinguished in one period. Further kinds share one limit. */
 export const MAX_KINDS_OF_LINES = 500;
 
 /** Characters at the beginning of a log line that decide its kind. */
 export const MAX_LINE_KIND_LENGTH = 1_000;
 
-/** Characters of all keys of one `BoundedMap`. Callers choose many of these keys, such as the names of workers. */
+/** The maximum total length of the keys of one `BoundedMap`. Clients choose many of these keys, such as the names of workers. */
 export const MAX_MAP_KEYS_LENGTH = 8 * 1024 * 1024;
 
 /** Reservations of up to so many bytes have a share of their own in a `FairBudget`. */
@@ -59,7 +61,7 @@ export const RENAME_RETRY_MS = 20;
 /** A multipart form is parsed in slices of this size, so that parsing ends soon after the last allowed part. */
 export const FORM_SLICE_BYTES = 16 * 1024;
 
-/** The splitter takes no longer boundary. RFC 2046 §5.1.1 allows 70 characters. */
+/** The longest multipart boundary that the splitter accepts. RFC 2046 §5.1.1 allows 70 characters. */
 export const MAX_FORM_BOUNDARY_LENGTH = 252;
 
 /** How long a library may work on the last bytes of a closed socket. */
@@ -69,7 +71,7 @@ export const CLOSED_SOCKET_GRACE_MS = 1_000;
 export const HOUSEKEEPING_BUDGETS = {
   /** The log is not compacted during a backup, so a backup gets the largest share. */
   backup: { share: 0.5, burstMs: 100 },
-  /** This is 25 MB/s, which leaves the network and the disks of the replicas to the log. */
+  /** This share equals 25 MB/s, which leaves most of the replicas' network and disk capacity to the log. */
   snapshot: { share: 0.1, burstMs: 4 },
   scrub: { share: 0.05, burstMs: 10 },
   erasure: { share: 0.02, burstMs: 1_000 },
@@ -79,19 +81,19 @@ export const HOUSEKEEPING_BUDGETS = {
 
 /** Estimated CPU time of each unit of housekeeping. Work is counted, because a clock would also measure the waiting. */
 export const HOUSEKEEPING_COSTS_MS = {
-  /** Bytes that native code copies and checks. */
+  /** The cost per byte that native code copies and checks. */
   copiedBytes: 4 / 2 ** 20,
-  /** Bytes that JavaScript hashes. */
+  /** The cost per byte that JavaScript hashes. */
   hashedBytes: 16 / 2 ** 20,
-  /** Rows of SQLite that are looked up in each index. */
+  /** The cost per SQLite row that is looked up in each index. */
   rows: 0.02,
-  /** Rows that are read in the order of their table, their bytes, and entries that are read in the order of their index. */
+  /** The cost per row of a table scan. The next two entries are the cost per scanned byte, and per entry of an index scan. */
   scannedRows: 0.003,
   scannedBytes: 4 / 2 ** 20,
   indexEntries: 0.001,
-  /** Pages of SQLite that JavaScript parses. */
+  /** The cost per SQLite page that JavaScript parses. */
   pages: 0.15,
-  /** Calls to the file system or to NATS. */
+  /** The cost per call to the file system or to NATS. */
   requests: 0.2,
   cpuMs: 1,
 } as const;
@@ -99,7 +101,7 @@ export const HOUSEKEEPING_COSTS_MS = {
 /** The pause between two slices of a housekeeping task that sets its own timers and is within its budget. */
 export const MIN_HOUSEKEEPING_PAUSE_MS = 5;
 
-/** The periodic tasks of different brokers and partitions are spread over their period, but over no more than this. */
+/** The maximum time over which the periodic tasks of different brokers and partitions are staggered. */
 export const MAX_STAGGER_MS = 60_000;
 
 /** AWS keys without an expiry are read again after this time, because their file may have been replaced. */
@@ -108,7 +110,7 @@ export const AWS_KEYS_MAX_AGE_MS = 60_000;
 /** How long a server is asked to hold one request of a long poll, in ms. Proxies commonly end a silent request after 30 or 60 seconds. */
 export const MAX_LONG_POLL_HOLD_MS = 25_000;
 
-/** How long after that time the response may arrive, in ms. */
+/** How long after the hold time a long poll's response may still arrive, in ms. */
 export const LONG_POLL_GRACE_MS = 10_000;
 
 /** The average pause after a request of a long poll has failed, in ms. */
@@ -123,8 +125,11 @@ export const MIN_UNIQUE_CHARACTERS = 11;
 /** The longest user name that is expected before a secret password, in a URL or in base64. */
 export const MAX_BASIC_USER_CHARACTERS = 256;
 
-/** A longer secret is compared piece by piece, because V8 refuses very large patterns. */
+/**
+ * The longest part of a secret that one pattern matches. Longer secrets are compared in pieces, because V8 rejects very large
+ * patterns.
+ */
 export const SECRET_PATTERN_CHARACTERS = 128;
 
-/** The search patterns of secrets that are kept. A secret has up to seven. */
+/** The maximum number of cached search patterns for secrets. One secret has up to seven patterns. */
 export const MAX_CACHED_SECRET_PATTERNS = 1536;

@@ -1,4 +1,4 @@
-/** Binds a server to an address. `0.0.0.0` means every address of the machine, those of IPv6 too, as in the reference. */
+/** Binds a server to an address. As in Zeebe, `0.0.0.0` means all addresses of the machine, including IPv6 addresses. */
 import type { Server } from 'node:net';
 import { messageOf } from '@grevy/protocol/message-of';
 
@@ -7,7 +7,7 @@ export interface ListenAddress {
   readonly port: number;
 }
 
-/** What the platform says on machines without IPv6. */
+/** The error codes of binding to `::` on a machine without IPv6. */
 const NO_IPV6 = ['EAFNOSUPPORT', 'EADDRNOTAVAIL'];
 
 /** Resolves to the port. @throws Error that names the address, if it cannot be bound */

@@ -31,7 +31,7 @@ export class LogWindow {
     return true;
   }
 
-  /** Counts lines that are left out without being offered. */
+  /** Counts lines that the caller has omitted without calling `admits`. */
   omit(count: number): void {
     this.#omitted += count;
   }
@@ -52,7 +52,7 @@ interface Kind {
   lastOmitted: WriteLine | undefined;
 }
 
-/** Stands for all kinds beyond `MAX_KINDS_OF_LINES`. */
+/** The key that all kinds of lines beyond `MAX_KINDS_OF_LINES` share. */
 const OTHER_KINDS = '';
 
 /**
@@ -65,7 +65,10 @@ export class SimilarLines {
 
   constructor(private readonly runtime: Runtime) {}
 
-  /** @param text what tells this line from others */
+  /**
+   * Writes a line unless its kind is over the limit.
+   * @param text the text from which the line's kind is derived
+   */
   offer(text: string, write: WriteLine): void {
     const kind = this.#kindOf(text);
     this.#timer ??= this.runtime.after(LOG_PERIOD_MS, () => this.flush());
@@ -73,7 +76,7 @@ export class SimilarLines {
     else kind.lastOmitted = write;
   }
 
-  /** Ends the period, as a program should before it stops. */
+  /** Ends the period and writes the summaries of omitted lines. A program should call this before it exits. */
   flush(): void {
     this.#timer?.cancel();
     this.#timer = undefined;

@@ -17,10 +17,10 @@ export interface LongPoll<Result> {
   shouldRetry(error: unknown): boolean;
 }
 
-/** Resolves to the first result that is not empty. At the deadline it settles as the last request does. */
+/** Resolves to the first non-empty result. At the deadline, it returns the last request's result or throws its error. */
 export async function longPoll<Result>(poll: LongPoll<Result>, runtime: Runtime): Promise<Result> {
   const deadlineMs = runtime.monotonicMs() + poll.timeoutMs;
-  // The time for which the gateway has held requests counts too, because the clock of a test may stand still.
+  // The hold times are subtracted separately, because a test's clock may not advance.
   let unusedMs = poll.timeoutMs;
   const timeLeftMs = () => Math.max(0, Math.round(Math.min(unusedMs, deadlineMs - runtime.monotonicMs())));
   let heldMs = 0;
@@ -43,7 +43,10 @@ export async function longPoll<Result>(poll: LongPoll<Result>, runtime: Runtime)
   }
 }
 
-/** A gateway says "has expired" only of a token that was valid when the request began, so a rejected token is not sent on and on. */
+/**
+ * Returns whether an error is worth retrying. A gateway reports "has expired" only for a token that was valid when the request
+ * began, so a rejected token is not retried forever.
+ */
 export function isTransient({
   code,
   description,

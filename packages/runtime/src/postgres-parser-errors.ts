@@ -1,9 +1,12 @@
-/** The driver `pg` parses in a listener of its socket, where the exception for a malformed message would end the process. */
+/**
+ * Guards against parser errors of the driver `pg`. It parses in a socket listener, where an exception for a malformed message
+ * would end the process.
+ */
 import type { EventEmitter } from 'node:events';
 import type { Duplex } from 'node:stream';
 import { messageOf } from '@grevy/protocol/message-of';
 
-/** Makes such an exception an error of the connection. Must be called before the client connects. */
+/** Turns an exception of the driver's parser into an error of the connection. Call it before the client connects. */
 export function catchParserErrors(connection: EventEmitter & { readonly stream: Duplex }): void {
   const guard = (): void => {
     const { stream } = connection;

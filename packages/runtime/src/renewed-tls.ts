@@ -2,9 +2,9 @@
 import { type ConnectionOptions, createSecureContext } from 'node:tls';
 
 /**
- * Returns the function that each new connection calls. While a file is missing or empty, or a certificate does not have its new key
- * yet, that function returns the last options.
- * @throws what the first `read` throws
+ * Returns a function that provides the current TLS options for each new connection. While a file is missing or empty, or a
+ * certificate does not match its key yet, it returns the last valid options.
+ * @throws any error of the first `read`
  */
 export function renewedTls(read: () => ConnectionOptions): () => ConnectionOptions {
   let options = read();

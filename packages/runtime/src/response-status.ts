@@ -1,10 +1,13 @@
-/** Cuts the error message of a connector off at the status, for alerts and logs. The response after it may have personal data. */
+/** Truncates a connector's error message after the status, for alerts and logs. The quoted response may contain personal data. */
 import { STATUS_CODES } from 'node:http';
 
-/** As in `POST bank.example.com responded with 400 Bad Request`. The server chooses the reason phrase too. */
+/**
+ * Matches a status such as `POST bank.example.com responded with 400`. The reason phrase is excluded, because the server chooses
+ * it.
+ */
 const STATUS_LINE = /(?:\b[A-Z]+ \S+(?: \(redirected to \S+\))?|The server) responded with (\d{3})\b/;
 
-/** The other sentences of connectors that go on with the words of a service, a database or a mail server. */
+/** Matches the other connector messages that continue with text from a service, a database or a mail server. */
 const QUOTING_SENTENCE = new RegExp(
   [
     String.raw`responded with (?:status \d{3}|SQLSTATE \w{5})(?=:)`,

@@ -26,7 +26,10 @@ export function secretInEnvironment(
   return value !== undefined && Object.keys(environment).includes(variable) ? value : undefined;
 }
 
-/** On Linux, where names are exact anyway, a secret store may let its files be read without letting them be listed. */
+/**
+ * Returns whether an error from listing a directory can be ignored. On Linux, where names are case-sensitive anyway, a secret
+ * store may allow reading its files but not listing them.
+ */
 export function mayStayUnlisted(error: unknown): boolean {
   return process.platform === 'linux' && error instanceof Error && 'code' in error && error.code === 'EACCES';
 }
@@ -36,13 +39,16 @@ export function maySpellOtherTenant(name: string): boolean {
   return /^_|__/.test(name);
 }
 
-/** The parts of the path below the directory; undefined if the name or the tenant could lead anywhere else. */
+/** Returns the path segments of a secret's file, or undefined if the name or the tenant could escape the directory. */
 export function secretPathOf(name: string, tenantId: string): readonly string[] | undefined {
   const path = tenantId === DEFAULT_TENANT_ID ? [name] : [tenantId, name];
   return path.every((part) => /^\w[\w.-]*$/.test(part)) ? path : undefined;
 }
 
-/** Editors and `echo` end a file with a line break. @throws UndecodableText */
+/**
+ * Decodes a secret's file and removes trailing line breaks, which editors and `echo` add.
+ * @throws UndecodableText
+ */
 export function decodeSecret(file: Uint8Array): string {
   const text = decodeText(file);
   if (text.includes('\0')) throw new UndecodableText('it has a NUL character. Save it as UTF-8');

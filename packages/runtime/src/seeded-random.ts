@@ -1,4 +1,4 @@
-/** Random numbers that a seed repeats: a Weyl sequence whose values are mixed by two multiplications. */
+/** A seeded, repeatable random number generator: a Weyl sequence whose values are mixed by two multiplications. */
 
 /** A generator of numbers at least 0 and below 1. */
 export function seededRandom(seed: number): () => number {

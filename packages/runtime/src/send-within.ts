@@ -1,4 +1,6 @@
-/** A command as a promise: with its outcome, or with TIMEOUT after a while. Then nothing of it stays in memory. */
+/**
+ * Sends a command and returns a promise of its outcome. After the timeout, the outcome is TIMEOUT and the request is forgotten.
+ */
 import type {
   CommandOutcome,
   CommandRequest,
@@ -8,7 +10,7 @@ import type {
   ValueType,
 } from '@grevy/protocol';
 
-/** Never rejects: every failure is an outcome. */
+/** Sends a command with a timeout. The promise never rejects, because every failure is returned as an outcome. */
 export function sendWithin<V extends ValueType>(
   target: CommandTarget,
   request: CommandRequest<V>,

@@ -8,12 +8,12 @@ import {
   type ServedPartitions,
 } from '@grevy/protocol';
 
-/** What only another broker asks for. */
+/** The operations that only other brokers request, and gateways do not. */
 export type ServedToBrokers = Pick<ServedPartitions, 'epochOf' | 'post'>;
 
 const GATEWAYS_ONLY: ServedToBrokers = { epochOf: () => undefined, post: () => undefined };
 
-/** The other side has a `RemoteBus`. It is served until the channel closes. */
+/** Serves the bus to a `RemoteBus` at the other end of the channel, until the channel closes. */
 export function serveBus(
   bus: Bus & CommandTarget,
   channel: Channel,

@@ -1,7 +1,7 @@
 /** The platform's own time, timers and randomness. The only file that reads them. */
 import type { Runtime, Timer } from '@grevy/protocol';
 
-/** The longest delay that the platform's timers keep; they call at once when it is exceeded. */
+/** The longest delay that Node.js timers support. With a longer delay, they fire immediately. */
 const MAX_TIMER_DELAY_MS = 2 ** 31 - 1;
 
 export const SYSTEM_RUNTIME: Runtime = {

@@ -1,14 +1,17 @@
-/** The time zone of this machine, or UTC where it has none that the time zone database knows: `TZ=""`, `TZ=UTC+3`. */
+/**
+ * Finds the time zone of this machine. It falls back to UTC if the time zone database does not know the zone, as with `TZ=""` or
+ * `TZ=UTC+3`.
+ */
 import { readlinkSync } from 'node:fs';
 
 export interface SystemZone {
-  /** Of the time zone database. */
+  /** The zone's ID in the time zone database. */
   readonly id: string;
-  /** Whether UTC stands in for a zone that is not known. */
+  /** Whether UTC is used because the machine's zone is unknown. */
   readonly isSubstitute: boolean;
 }
 
-/** The last answer, and the variable that it was for: to ask the platform takes as long as the start of an engine. */
+/** Caches the zone for the last value of `TZ`, because querying `Intl` takes as long as starting an engine. */
 let last: { readonly variable: string | undefined; readonly zone: SystemZone } | undefined;
 
 export function systemZone(): SystemZone {
@@ -19,7 +22,7 @@ export function systemZone(): SystemZone {
   return last.zone;
 }
 
-/** Most servers run in UTC, and they start without loading the time zone database. */
+/** Detects UTC without loading the time zone database, which speeds up the start of most servers. */
 function isUtc(variable: string | undefined): boolean {
   if (variable !== undefined) return variable === 'UTC' || variable === 'Etc/UTC';
   try {
@@ -30,13 +33,13 @@ function isUtc(variable: string | undefined): boolean {
 }
 
 function zoneOfPlatform(): SystemZone {
-  // The platform may have no name for it, whatever its types say.
+  // `Intl` may return undefined here, despite its type declaration.
   const id: string | undefined = Intl.DateTimeFormat().resolvedOptions().timeZone;
   return isKnown(id) ? { id, isSubstitute: false } : { id: 'UTC', isSubstitute: true };
 }
 
 function isKnown(id: string | undefined): id is string {
-  // Offsets such as `GMT-02:00` have the sign of POSIX, opposite to what a reader takes them for.
+  // Offsets such as `GMT-02:00` are rejected, because their POSIX sign is the opposite of what people expect.
   if (id === undefined || /[+-]\d\d:/.test(id)) return false;
   try {
     return Intl.DateTimeFormat('en', { timeZone: id }).resolvedOptions().timeZone !== 'Etc/Unknown';

@@ -6,7 +6,7 @@ import { type FileHandle, lstat, mkdtemp, open, readdir, rename, rm } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-/** The owner has it locked for as long as it lives. Process ids would not tell, since containers repeat them. */
+/** The file that the directory's owner keeps locked while it runs. A process ID would not work, since containers reuse them. */
 const LOCK = 'owner.lock';
 
 export interface TemporaryDirectoryOptions {
@@ -27,7 +27,7 @@ export async function createTemporaryDirectory(
 ): Promise<TemporaryDirectory> {
   const { prefix, parent = tmpdir() } = options;
   for (const name of await readdir(parent).catch(() => [])) {
-    // What cannot be removed is no reason not to start.
+    // A directory that cannot be removed must not prevent the start.
     if (name.startsWith(prefix)) await removeIfAbandoned(join(parent, name), options).catch(() => undefined);
   }
   const path = await mkdtemp(join(parent, prefix));
@@ -41,22 +41,28 @@ export async function createTemporaryDirectory(
   };
 }
 
-/** It gets its name once it is locked, so that no other process takes the directory for abandoned in between. */
+/**
+ * Creates the lock file, and gives it its final name only once it is locked. Otherwise another process could take the directory
+ * for abandoned.
+ */
 async function createLock(directory: string): Promise<FileHandle> {
   const unnamed = join(directory, `${LOCK}.new`);
   const lock = await open(unnamed, 'w');
   try {
     if (await tryLock(lock)) await rename(unnamed, join(directory, LOCK));
   } catch {
-    // On a platform or a file system without locks, no other process touches the directory.
+    // If locking is not supported, the file keeps its temporary name, so no other process removes the directory.
   }
   return lock;
 }
 
-/** @throws for a directory without a lock file, which may belong to a running process of an older release */
+/**
+ * Removes a directory unless its owner still holds the lock.
+ * @throws for a directory without a lock file, which may belong to a running process of an older release
+ */
 async function removeIfAbandoned(path: string, { onAbandoned }: TemporaryDirectoryOptions): Promise<void> {
   const status = await lstat(path);
-  // The files of another user are not ours to act on.
+  // Directories of other users are left alone.
   if (!status.isDirectory() || status.uid !== (process.getuid?.() ?? status.uid)) return;
   const lock = await open(join(path, LOCK), 'r+');
   try {

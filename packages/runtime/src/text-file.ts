@@ -1,16 +1,18 @@
 /**
- * Text files as people save them: UTF-8, and UTF-16 as PowerShell's `>` writes it, with or without a byte order mark.
- * Anything else is refused: taken for UTF-8, the `ö` of a Windows code page would silently become another character.
+ * Decodes text files as people save them: UTF-8, or UTF-16 as PowerShell's `>` writes it, with or without a byte order mark.
+ * Other encodings are rejected, because reading a Windows code page as UTF-8 would silently corrupt characters such as `ö`.
  */
 
 export type TextEncoding = 'utf-8' | 'utf-16le' | 'utf-16be';
 
-/** Bytes that are no text in their encoding. The message says where, and what to do. */
+/** The error for bytes that are invalid in their encoding. The message gives the position and advice. */
 export class UndecodableText extends Error {
   override readonly name = 'UndecodableText';
 }
 
-/** The encoding that the first two bytes of a file tell; every text that we read begins with an ASCII character or a mark. */
+/**
+ * Detects the encoding from the first two bytes. This assumes that the text begins with an ASCII character or a byte order mark.
+ */
 export function encodingOf([first, second]: Uint8Array): TextEncoding {
   if (first === undefined || second === undefined) return 'utf-8';
   if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) return 'utf-16le';
@@ -24,8 +26,8 @@ export function decodeText(bytes: Uint8Array, encoding = encodingOf(bytes)): str
 }
 
 /**
- * A file of keys or certificates as UTF-8 without a byte order mark. Nothing is refused, because only the ASCII between the
- * lines BEGIN and END counts, and tools write comments around it in any encoding.
+ * Converts a file of keys or certificates to UTF-8 without a byte order mark. Invalid bytes are tolerated, because only the ASCII
+ * between the BEGIN and END lines matters, and tools write comments around it in any encoding.
  */
 export function pemOf(bytes: Uint8Array): Buffer {
   return Buffer.from(new TextDecoder(encodingOf(bytes)).decode(bytes));
@@ -44,7 +46,7 @@ function refuse(bytes: Uint8Array, encoding: TextEncoding): never {
   const readable = readablePart(bytes, encoding);
   const lines = readable.split(/\r\n|\r|\n/);
   const column = `column ${(lines.at(-1) ?? '').length + 1}`;
-  // What is a line itself has its number from whoever reads the lines.
+  // The line number is omitted for the first line, since a caller that decodes single lines adds that number itself.
   const place = lines.length === 1 ? column : `line ${lines.length}, ${column}`;
   throw new UndecodableText(
     encoding === 'utf-8'
@@ -54,7 +56,7 @@ function refuse(bytes: Uint8Array, encoding: TextEncoding): never {
   );
 }
 
-/** The text before the first malformed character: every shorter beginning can be decoded, no longer one can. */
+/** Returns the text before the first malformed character, found by a binary search for the longest decodable prefix. */
 function readablePart(bytes: Uint8Array, encoding: TextEncoding): string {
   let readable = 0;
   let malformed = bytes.length + 1;

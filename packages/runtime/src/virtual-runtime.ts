@@ -1,17 +1,17 @@
 /**
- * Time that passes only when told to, for simulations and tests.
+ * A runtime whose time advances only on request, for simulations and tests.
  *
  * Invariants:
- *  1. The same seed and the same calls give the same order of callbacks and the same random numbers.
- *  2. A callback never runs inside the call that asked for it.
- *  3. What is due at the same moment runs in the order in which it was asked for.
+ *   1. The same seed and the same calls give the same order of callbacks and the same random numbers.
+ *   2. A callback never runs inside the call that scheduled it.
+ *   3. Callbacks that are due at the same time run in the order in which they were scheduled.
  */
 import type { Runtime, Timer } from '@grevy/protocol';
 import { seededRandom } from './seeded-random.js';
 
 /**
- * Parts of a millisecond in which time passes. Sums of whole parts are exact; with others, a moment that is almost over would
- * never end, since what is added to the time is lost in its last digit.
+ * Time advances in steps of 1/1024 ms, whose sums are exact. With arbitrary fractions, a tiny remaining delay could be lost to
+ * rounding, and would then never elapse.
  */
 const PARTS_OF_MS = 1024;
 
@@ -30,7 +30,7 @@ class Task implements Timer {
     return this.#callback === undefined;
   }
 
-  /** It waits for its time all the same, without what the callback holds. */
+  /** Drops the callback, which frees its references. The task itself stays in the heap. */
   cancel(): void {
     this.#callback = undefined;
   }
@@ -41,7 +41,7 @@ class Task implements Timer {
 }
 
 export interface VirtualRuntimeOptions {
-  /** Epoch milliseconds at which it begins; 0 by default. */
+  /** The start time in epoch milliseconds, by default 0. */
   readonly startMs?: number;
   /** Seed of `random`; 1 by default. */
   readonly seed?: number;
@@ -87,8 +87,8 @@ export class VirtualRuntime implements Runtime {
   }
 
   /**
-   * Runs the next callback that is due within `limitMs`, and moves the time to it.
-   * @returns false when there is none; the time stays
+   * Runs the next callback that is due within `limitMs`, and advances the time to it.
+   * @returns false, without advancing the time, if no callback is due
    */
   runNext(limitMs = Infinity): boolean {
     const inMs = this.nextInMs;
@@ -99,7 +99,7 @@ export class VirtualRuntime implements Runtime {
     return true;
   }
 
-  /** Lets so much time pass, with everything that becomes due in it. */
+  /** Advances the time by `durationMs`, and runs every callback that becomes due. */
   advance(durationMs: number): void {
     const endMs = this.#elapsedMs + inWholeParts(durationMs);
     while (this.runNext(endMs - this.#elapsedMs));

@@ -1,7 +1,7 @@
-/** Keeps a long wait from being silent. */
+/** Reports progress periodically during a long wait. */
 import type { Runtime } from '@grevy/protocol';
 
-/** How long a wait may be silent. */
+/** The interval between two reports during a wait. */
 const WAITING_REPORT_PERIOD_MS = 10_000;
 
 /** Calls `report` periodically, with the whole seconds so far, until the work has ended. */

@@ -1,11 +1,11 @@
-/** Credentials for AWS from wherever its own tools find them (ADR 210). */
+/** Provides AWS credentials from the same sources that AWS's own tools use (ADR 210). */
 import { messageOf } from '@grevy/protocol/message-of';
 import { AWS_CREDENTIALS_TIMEOUT_MS, AWS_KEYS_MAX_AGE_MS } from '../limits.js';
 
 export interface AwsCredentials {
   readonly accessKeyId: string;
   readonly secretAccessKey: string;
-  /** Only temporary credentials have one. */
+  /** The session token, which only temporary credentials have. */
   readonly sessionToken?: string;
 }
 

@@ -1,9 +1,9 @@
-/** One request of HTTP/1, whose body is read only when the server asks for it. */
+/** One HTTP/1 request, whose body is read only on demand. */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { MAX_DISCARDED_BODY_BYTES } from '../limits.js';
 import { ByteAccumulator, type ByteBudget, compacted, holdBack, type RequestSlot } from '../memory/index.js';
 
-/** A body was not read: it is `too-large` itself, or all bodies together are `over-budget`. */
+/** The error for a rejected body. Either the body itself is `too-large`, or all bodies together are `over-budget`. */
 export class BodyRejection extends Error {
   override readonly name = 'BodyRejection';
 
@@ -13,11 +13,11 @@ export class BodyRejection extends Error {
 }
 
 export class IncomingRequest {
-  /** Is called when the response has left, or the connection has ended. */
+  /** Is called when the response has been sent, or the connection has ended. */
   onEnd: (() => void) | undefined;
-  /** Undefined for a request without a body. */
+  /** Lets the held-back body flow again. It is undefined for a request without a body. */
   readonly #releaseBody: (() => void) | undefined;
-  /** A body that came in one piece, until it is read. The stream of the request never gets it. */
+  /** A body that arrived in one chunk and has not been read yet. It bypasses the request's stream. */
   #wholeBody: Buffer | undefined;
   #heldBytes = 0;
   /** Set when the first bytes did not fit the budget; they and the rest are discarded. */
@@ -33,22 +33,22 @@ export class IncomingRequest {
   ) {
     const { 'content-length': length = '0', 'transfer-encoding': encoding } = request.headers;
     if (length === '0' && encoding === undefined) return;
-    // Node.js parses all that came in one read with the headers, whether anybody wants the body or not.
+    // The body is held back, because Node.js parses all bytes that arrive with the headers even if the body is never read.
     this.#releaseBody = holdBack(request, (bytes) => {
       if (!this.#hold(bytes)) this.#dropBody();
     });
     if (encoding === undefined) this.#catchWholeBody(Number(length));
   }
 
-  /** The caller may use the server, so a flood of other requests does not evict this one while it is served. */
+  /** Marks the caller as admitted, so that a flood of other requests cannot evict this request while it is served. */
   admitted(): void {
     this.slot.protect();
   }
 
   /**
-   * Reads the body. Its memory counts until the request is over.
-   * @param mayKeep is asked for each piece that arrives
-   * @throws BodyRejection, or Error if the client goes away
+   * Reads the whole body. Its memory counts against the budget until the request ends.
+   * @param mayKeep is called with the size of each chunk, and returns false to reject the body
+   * @throws BodyRejection, or Error if the client disconnects
    */
   async readBody(maxBytes: number, mayKeep: (bytes: number) => boolean = () => true): Promise<Buffer> {
     const { request } = this;
@@ -72,9 +72,9 @@ export class IncomingRequest {
   }
 
   /**
-   * Gives the body piece by piece, as fast as the reader takes it.
-   * @param heldBytes the memory that the reader needs, which counts until the request is over
-   * @throws BodyRejection, or Error if the client goes away
+   * Yields the body in chunks, at the pace of the consumer.
+   * @param heldBytes the memory that the consumer needs, which counts against the budget until the request ends
+   * @throws BodyRejection, or Error if the client disconnects
    */
   async *streamBody(maxBytes: number, heldBytes: number): AsyncGenerator<Buffer> {
     const { request } = this;
@@ -91,7 +91,7 @@ export class IncomingRequest {
     const wholeBody = this.#takeWholeBody();
     if (wholeBody !== undefined) yield wholeBody;
     let bytes = 0;
-    // A reader that stops early must not cut the connection before the client has heard why.
+    // If the consumer stops early, the connection must stay open so that the client can receive the error response.
     for await (const chunk of request.iterator({ destroyOnReturn: false }) as AsyncIterable<Buffer>) {
       bytes += chunk.length;
       if (bytes > maxBytes) throw new BodyRejection('too-large');
@@ -101,8 +101,8 @@ export class IncomingRequest {
   }
 
   /**
-   * Most clients read a response only when they have sent everything, and lose it if the connection ends before.
-   * Resolves when nothing is left of the body, or if it is more than anybody sends by mistake.
+   * Discards the rest of the body. Most clients read a response only after sending everything, and lose it if the connection
+   * closes earlier. Resolves when the body has ended or exceeds `MAX_DISCARDED_BODY_BYTES`.
    */
   discardBody(): Promise<void> {
     const { request } = this;
@@ -119,14 +119,14 @@ export class IncomingRequest {
     });
   }
 
-  /** The response has been sent. What is left of the body is discarded, so that the connection can go on. */
+  /** Handles the end of the response. The rest of the body is discarded, so that the connection can be reused. */
   answered(): void {
     this.#freeBody();
     this.slot.expose();
     this.#discard();
   }
 
-  /** Frees all that the request holds. */
+  /** Frees the request's body and slot. */
   end(): void {
     this.#freeBody();
     this.slot.release();
@@ -134,13 +134,13 @@ export class IncomingRequest {
   }
 
   /**
-   * Most bodies come in one piece with their headers. Holding such a one back would stop and restart the socket, and a stream
-   * would take several turns to deliver it. Releasing the body ends this too, since that restores `push`.
+   * Captures a body that arrives in one chunk with its headers, as most do. Holding it back would stop and restart the socket,
+   * and a stream would need several turns to deliver it. Releasing the body restores `push`, which also removes this hook.
    */
   #catchWholeBody(announcedBytes: number): void {
     const { request } = this;
     const { push } = request;
-    // It has a name for the reason that `holdBack` gives.
+    // The function is bound to a constant first to avoid V8's old-generation allocation, as `holdBack` explains.
     const takeFirstChunk = (chunk: Buffer | null): boolean => {
       request.push = push;
       if (chunk?.length !== announcedBytes || !this.#hold(announcedBytes)) return request.push(chunk);
@@ -156,7 +156,10 @@ export class IncomingRequest {
     return this.request.destroyed ? undefined : body;
   }
 
-  /** Uses listeners, because a loop that ends early would cut the connection before the client has heard why. */
+  /**
+   * Collects the body with listeners, because leaving a `for await` loop early would close the connection before the client gets
+   * the error response.
+   */
   #receive(maxBytes: number, mayKeep: (bytes: number) => boolean): Promise<Buffer> {
     const { request } = this;
     return new Promise((resolve, reject) => {

@@ -16,12 +16,12 @@ export class MalformedFormError extends Error {
 export interface FormPart {
   readonly name: string;
   readonly fileName: string | undefined;
-  /** By lower-case name. */
+  /** The part's headers, keyed by lower-case name. */
   readonly headers: Readonly<Partial<Record<string, string>>>;
   readonly headerBytes: number;
 }
 
-/** Each part is followed by its bytes. */
+/** An item of a parsed form: the start of a part, or a chunk of the bytes of the latest part. */
 export type FormPiece =
   { readonly kind: 'part'; readonly part: FormPart } | { readonly kind: 'bytes'; readonly bytes: Buffer };
 
@@ -34,7 +34,10 @@ interface OpenPart {
   isAnnounced: boolean;
 }
 
-/** For a body that has arrived whole. @throws MalformedFormError, or the error of `tooManyParts` */
+/**
+ * Parses a form whose body has arrived completely.
+ * @throws MalformedFormError, or the error of `tooManyParts`
+ */
 export async function readWholeForm(
   contentType: string,
   body: Uint8Array,
@@ -58,7 +61,8 @@ export async function* readForm(
   const boundary = parametersOf(contentType).get('boundary') ?? '';
   if (!/^[ -~]+$/.test(boundary) || boundary.length > MAX_FORM_BOUNDARY_LENGTH)
     throw new MalformedFormError('its content type names no valid boundary');
-  // Its parts never push back, so it splits each slice at once. They are emptied before it gets the next one.
+  // The high-water mark is so high that parts never apply back-pressure, and each slice is split synchronously. The parts are
+  // drained before the next slice is written.
   const settings = { boundary, partHwm: 2 ** 30 };
   const splitter = new Dicer(settings);
   const parts: OpenPart[] = [];
@@ -87,7 +91,7 @@ export async function* readForm(
   if (parts.some(({ isAnnounced }) => !isAnnounced)) throw new MalformedFormError('a part has no headers');
 }
 
-/** Only the last part stays in the list, because it may go on. */
+/** Yields the new parts and their buffered bytes. Only the last part stays in the list, because it may continue. */
 function* takePieces(parts: OpenPart[]): Generator<FormPiece> {
   for (const part of parts) {
     if (part.headers === undefined) {
@@ -142,7 +146,7 @@ function byteOfEscape(escape: string): string {
   return String.fromCharCode(Number.parseInt(escape.slice(1), 16));
 }
 
-/** Most clients write UTF-8 into headers, and some Latin-1. */
+/** Decodes a header value. Most clients write UTF-8, and some write Latin-1. */
 function decoded(latin1: string): string {
   const bytes = Buffer.from(latin1, 'latin1');
   return isUtf8(bytes) ? bytes.toString() : latin1;

@@ -18,7 +18,7 @@ export function hostNameOf(host: string | undefined): string | undefined {
   return host === undefined ? undefined : parseHostName(host);
 }
 
-/** Whether no stranger can point the name elsewhere: it is `localhost`, an address, or one of the configured names. */
+/** Returns whether the name is safe from DNS rebinding: it is `localhost`, an IP address, or one of the configured names. */
 export function isOwnHostName(name: string, hostNames: readonly string[]): boolean {
   return (
     name === 'localhost' ||
@@ -28,9 +28,11 @@ export function isOwnHostName(name: string, hostNames: readonly string[]): boole
   );
 }
 
-/** Browsers say from which site a request comes; other clients do not. */
+/**
+ * Returns whether a browser sent the request for a page of another origin. Other clients do not send the headers that show this.
+ */
 export function isFromOtherOrigin({ origin, host, 'sec-fetch-site': site }: IncomingHttpHeaders): boolean {
-  // This holds whatever a proxy has made of `Host`.
+  // `Sec-Fetch-Site` is reliable even if a proxy has rewritten `Host`.
   if (site === 'same-origin') return false;
   if (site === 'cross-site' || site === 'same-site') return true;
   return origin !== undefined && (!URL.canParse(origin) || new URL(origin).host !== host);
@@ -39,7 +41,9 @@ export function isFromOtherOrigin({ origin, host, 'sec-fetch-site': site }: Inco
 /** Domains of Kubernetes, container engines and local networks, in which nobody can register a public name. */
 const PRIVATE_DOMAINS = ['.svc', '.local', '.internal', '.home.arpa'];
 
-/** Besides the private domains: a service of Compose has no domain, and a network of Compose an underscore in its name. */
+/**
+ * Returns whether a name is in a private domain, or looks like a Docker Compose service (no domain) or network (an underscore).
+ */
 export function isPrivateName(name: string): boolean {
   return /^[^.]+$|_[^.]*$/.test(name) || PRIVATE_DOMAINS.some((domain) => name.endsWith(domain));
 }

@@ -1,6 +1,8 @@
-/** What may stand before all paths of a server: nothing, or a path such as `/team/grevy`. */
+/** The optional prefix of all paths of a server, such as `/team/grevy`. */
 
-/** A prefix becomes part of cookies and redirects, so it has no character that means something there. */
+/**
+ * Returns whether the text is a valid prefix. Prefixes appear in cookies and redirects, so special characters are not allowed.
+ */
 export function isPathPrefix(text: string): boolean {
   return /^(\/(?!\.\.?(\/|$))[\w.~-]+)*$/.test(text);
 }

@@ -1,4 +1,7 @@
-/** For what is parsed from a header that nearly all requests share, such as `Host`. It keeps one result, whatever clients send. */
+/**
+ * Memoizes the parsing of a header that nearly all requests share, such as `Host`. Only the last result is kept, so clients
+ * cannot grow the cache.
+ */
 
 /** @param parse a pure function */
 export function rememberLast<Result>(parse: (text: string) => Result): (text: string) => Result {

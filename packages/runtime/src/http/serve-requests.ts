@@ -36,7 +36,7 @@ export function serveRequests(
     if (known !== undefined) return known;
     const open: (() => void)[] = [];
     openRequests.set(socket, open);
-    // A response that waits behind another one hears nothing when the connection ends.
+    // A pipelined response that waits behind another gets no event when the connection closes, so its request is ended here.
     socket.once('close', () => [...open].forEach((end) => end()));
     return open;
   };
@@ -68,12 +68,12 @@ export function serveRequests(
 
   server.maxHeadersCount = MAX_HEADER_FIELDS;
   server.on('request', (request, response) => begin(request, response, false));
-  // Without this listener, Node.js invites the body before anybody has checked the caller.
+  // Without this listener, Node.js sends `100 Continue` before the caller has been checked.
   server.on('checkContinue', (request, response) => begin(request, response, true));
 }
 
 function heapBytesOf({ rawHeaders, url = '' }: IncomingMessage): number {
   const textBytes = rawHeaders.reduce((bytes, text) => bytes + text.length, url.length);
-  // Names are kept a second time in lower case, and the address a second time in parts.
+  // The text counts twice, because header names are also stored in lower case, and the URL is also stored in parts.
   return HTTP_REQUEST_OVERHEAD_BYTES + 2 * textBytes + (rawHeaders.length / 2) * HEADER_FIELD_OVERHEAD_BYTES;
 }

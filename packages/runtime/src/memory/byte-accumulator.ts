@@ -11,7 +11,7 @@ import { MAX_BORROWED_CHUNKS, MIN_ACCUMULATOR_BYTES } from '../limits.js';
 const EMPTY: Buffer = Buffer.alloc(0);
 
 export class ByteAccumulator {
-  /** Those that took a first chunk without a copy in this turn of the event loop. */
+  /** The accumulators that kept their first chunk without copying it in this turn of the event loop. */
   static readonly #borrowers: ByteAccumulator[] = [];
 
   #buffer = EMPTY;
@@ -22,19 +22,19 @@ export class ByteAccumulator {
     return this.#length;
   }
 
-  /** The memory that it holds, which is what budgets have to count. */
+  /** The size of the underlying buffer. Memory budgets must count this size and not `length`. */
   get memoryBytes(): number {
     return this.#buffer.length;
   }
 
-  /** What has arrived so far. Later chunks do not change these bytes. */
+  /** The bytes collected so far. Later chunks do not change them. */
   get bytes(): Buffer {
     return this.#length === this.#buffer.length ? this.#buffer : this.#buffer.subarray(0, this.#length);
   }
 
   /**
-   * @param chunk must not change afterwards
-   * @param maxLength the most that is expected in all; no memory is reserved beyond it
+   * Appends a chunk, which must not change afterwards.
+   * @param maxLength the expected maximum total length; no spare memory is reserved beyond it
    */
   add(chunk: Buffer, maxLength = Infinity): void {
     if (chunk.length === 0) return;
@@ -47,7 +47,7 @@ export class ByteAccumulator {
     this.#length = length;
   }
 
-  /** Returns all bytes and starts again. They may be a slice: whoever keeps them for long keeps them `compacted`. */
+  /** Returns all bytes and resets the accumulator. The result may be a slice, so call `compacted` before keeping it for long. */
   take(): Buffer {
     const { bytes } = this;
     this.#buffer = EMPTY;
@@ -58,7 +58,7 @@ export class ByteAccumulator {
 
   #grow(length: number, maxLength: number): void {
     const doubled = Math.max(2 * this.#buffer.length, MIN_ACCUMULATOR_BYTES);
-    // Not from the pool of Node.js, of which a small buffer is a slice, too.
+    // This bypasses the buffer pool of Node.js, because a pooled buffer is also a slice of a larger one.
     const larger = Buffer.allocUnsafeSlow(Math.max(length, Math.min(doubled, maxLength)));
     larger.set(this.bytes);
     this.#buffer = larger;

@@ -1,6 +1,7 @@
 /**
- * Memory that callers share (ADR 273). An owner may hold as much as is still free, so one owner gets about half of the budget, and
- * the next one half of the rest. An owner's small reservations count apart from its large ones, because one owner may be many programs.
+ * A memory budget that callers share fairly (ADR 273). An owner may hold only as much as remains free, so one owner gets about
+ * half of the budget, and the next owner half of the rest. An owner's small and large reservations are counted separately,
+ * because one owner may be many programs.
  */
 import { MAX_SMALL_RESERVATION_BYTES } from '../limits.js';
 
@@ -29,7 +30,8 @@ export class FairBudget {
       release();
       held += bytes;
       share = `${held <= MAX_SMALL_RESERVATION_BYTES} ${owner.join(' ')}`;
-      // A request that its own limits allow must be possible however small the heap is, so none counts for more than half.
+      // A reservation counts as at most half the budget, so that a request within its own limits succeeds however small the heap
+      // is.
       held = Math.min(held, Math.floor(this.maxBytes / 2));
       isReleased = (this.#heldByShare.get(share) ?? 0) + held > this.maxBytes - this.#held;
       if (!isReleased) this.#count(share, held);

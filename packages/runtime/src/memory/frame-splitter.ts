@@ -1,22 +1,22 @@
 /**
- * Finds frames that begin with their length in a stream of chunks, however it is cut. Only a frame that spans several
- * chunks is copied.
+ * Splits a stream of chunks into length-prefixed frames, regardless of chunk boundaries. Only a frame that spans several chunks
+ * is copied.
  */
 import { ByteAccumulator } from './byte-accumulator.js';
 
 export interface FrameFormat {
   readonly headerBytes: number;
-  /** The length of the payload behind the header that begins at `start`. Throws to reject the frame. */
+  /** Reads the payload length from the header that begins at `start`. Throws to reject the frame. */
   payloadBytes(data: Buffer, start: number): number;
 }
 
 export class FrameSplitter {
-  /** A frame that has begun and not ended. */
+  /** The bytes of a frame that has only partly arrived. */
   readonly #partial = new ByteAccumulator();
-  /** The length of that frame; undefined until its header is complete. */
+  /** The length of the partial frame, or undefined until its header is complete. */
   #frameBytes: number | undefined;
 
-  /** @param onFrame gets the place of a frame, header included */
+  /** @param onFrame is called with the buffer and the bounds of each frame, including its header */
   constructor(
     private readonly format: FrameFormat,
     private readonly onFrame: (data: Buffer, start: number, end: number) => void,
@@ -26,7 +26,10 @@ export class FrameSplitter {
     return this.#partial.length > 0;
   }
 
-  /** @throws what the format or `onFrame` throws; it cannot be used after that */
+  /**
+   * Processes a chunk.
+   * @throws any error of the format or of `onFrame`; the splitter cannot be used afterwards
+   */
   add(chunk: Buffer): void {
     let start = 0;
     while (start < chunk.length) {
@@ -39,13 +42,16 @@ export class FrameSplitter {
     }
   }
 
-  /** Infinity if the header is incomplete. */
+  /** Returns the end offset of the frame at `start`, or Infinity if its header is incomplete. */
   #endOfFrame(data: Buffer, start: number): number {
     const payloadStart = start + this.format.headerBytes;
     return payloadStart > data.length ? Infinity : payloadStart + this.format.payloadBytes(data, start);
   }
 
-  /** Takes what the header or the payload of the partial frame lacks. @returns where the rest of the chunk begins */
+  /**
+   * Adds the bytes that the partial frame's header or payload still lacks.
+   * @returns the offset of the rest of the chunk
+   */
   #continuePartial(chunk: Buffer, start: number): number {
     const partial = this.#partial;
     const wantedBytes = this.#frameBytes ?? this.format.headerBytes;

@@ -1,10 +1,10 @@
 /** The size of the heap, and of the values in it. */
 import { getHeapStatistics } from 'node:v8';
 
-/** A reference to a value, and the value's header. */
+/** The estimated bytes of a reference to a value, plus the value's object header. */
 const VALUE_OVERHEAD_BYTES = 24;
 
-/** @param share of the largest size that the heap of this thread may have, from 0 to 1 */
+/** Converts a share of this thread's heap limit, from 0 to 1, to bytes. */
 export function bytesOfHeap(share: number): number {
   return Math.floor(getHeapStatistics().heap_size_limit * share);
 }

@@ -6,9 +6,9 @@ import type { Readable } from 'node:stream';
 import { ByteAccumulator } from './byte-accumulator.js';
 
 /**
- * Collects what the source pushes in one buffer and asks the source to stop. The stream gets the bytes as one chunk when
- * it is released or when its source ends.
- * @param onGrowth is told by how many bytes the memory for them grows
+ * Collects the chunks that the source still pushes in one buffer, and signals back-pressure. The stream gets the bytes as one
+ * chunk when it is released or when its source ends.
+ * @param onGrowth is called with each increase of the buffer's memory, in bytes
  * @returns the function that releases the stream
  */
 export function holdBack(stream: Readable, onGrowth?: (bytes: number) => void): () => void {
@@ -21,8 +21,8 @@ export function holdBack(stream: Readable, onGrowth?: (bytes: number) => void): 
     stream.push = push;
     if (held.length > 0) stream.push(held.take());
   };
-  // V8 allocates a function that is assigned to a property where it is written among the old objects. From there it would keep
-  // the stream, and all that the stream refers to, alive until the next full garbage collection.
+  // The function is bound to a constant first, because V8 allocates a function literal that is assigned directly to a property in
+  // the old generation. There it would keep the stream and all its references alive until the next full garbage collection.
   const hold = (chunk: Buffer | null): boolean => {
     if (chunk === null) {
       release();

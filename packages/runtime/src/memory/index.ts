@@ -1,4 +1,4 @@
-/** `@grevy/runtime/memory`: reading from others in such a way that a limit on bytes is a limit on memory (ADR 273). */
+/** `@grevy/runtime/memory`: helpers that read from peers so that a limit on received bytes also limits memory (ADR 273). */
 export { ByteAccumulator, compacted } from './byte-accumulator.js';
 export { ByteBudget } from './byte-budget.js';
 export { FairBudget, type Reservation } from './fair-budget.js';

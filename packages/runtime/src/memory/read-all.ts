@@ -2,7 +2,7 @@
 import { ByteAccumulator } from './byte-accumulator.js';
 
 /**
- * Stops reading, which closes the source, as soon as it has brought more than `maxBytes`.
+ * Reads a source to its end. If it yields more than `maxBytes`, reading stops, which closes the source.
  * @throws the error that `tooLarge` returns
  */
 export async function readAll(

@@ -11,9 +11,9 @@ import { bytesOfHeap } from './heap-size.js';
 
 /** The share of the budget that one request holds. It starts as evictable. */
 export interface RequestSlot {
-  /** The server is working on the request, so it is not evicted. */
+  /** Protects the request from eviction while the server works on it. */
   protect(): void;
-  /** The request waits for its client again, so it may be evicted. */
+  /** Makes the request evictable again, because it is waiting for its client. */
   expose(): void;
   /** The request is over. Further calls do nothing. */
   release(): void;
@@ -27,13 +27,14 @@ export class RequestSlots {
     this.#budget = new ByteBudget(maxBytes);
   }
 
-  /** @param share of the largest size that the heap of this thread may have, from 0 to 1 */
+  /** Creates slots whose budget is a share of this thread's heap limit, from 0 to 1. */
   static ofHeap(share: number): RequestSlots {
     return new RequestSlots(bytesOfHeap(share));
   }
 
   /**
-   * @param evict ends the request; its slot has been released by then
+   * Takes a slot, and evicts older requests if necessary.
+   * @param evict ends this request if it is evicted, after its slot has been released
    * @returns undefined if protected requests fill the budget
    */
   take(bytes: number, evict: () => void): RequestSlot | undefined {
@@ -81,7 +82,9 @@ class Slot implements RequestSlot {
   }
 }
 
-/** A linked list, because the old tables of a `Set` keep requests from the garbage collector long after they have ended. */
+/**
+ * A queue of slots as a linked list. A `Set` is avoided because its old hash tables keep finished requests alive for a long time.
+ */
 class SlotQueue {
   oldest: Slot | undefined;
   #newest: Slot | undefined;

@@ -29,13 +29,16 @@ interface Route {
   readonly target: Endpoint;
   readonly origin: URL;
   readonly proxy: HttpProxy | undefined;
-  /** Proxies seldom allow tunnels for plain HTTP, so they get the request itself wherever they may be given its host. */
+  /**
+   * Whether the proxy gets the request itself instead of a tunnel. Proxies seldom allow tunnels for plain HTTP, so such a request
+   * is forwarded if the guard lets the proxy see its host.
+   */
   readonly isForwarded: boolean;
 }
 
 const SHARED_POOL = new ConnectionPool();
 
-/** Also for libraries that make their requests themselves. */
+/** Returns the pool's agent for a protocol. Libraries that make their own requests also use it. */
 export function agentOf(protocol: string, { agents, options }: ConnectionPool = SHARED_POOL): Agent {
   const agent = agents.get(protocol) ?? createAgent(protocol, options);
   agents.set(protocol, agent);
@@ -48,7 +51,7 @@ function createAgent(protocol: string, pool: PoolOptions): Agent {
   if (guard !== undefined && ('bun' in process.versions || 'deno' in process.versions))
     throw new Error('addresses can only be checked on Node.js');
   const reuse = idleMs > 0 ? { keepAlive: true, timeout: idleMs } : {};
-  // A resumed session would go on with the certificates of an earlier connection.
+  // TLS session caching is off for renewable certificates, because a resumed session would keep using the old certificates.
   const [fixedTls, currentTls] = typeof tls === 'function' ? [{ maxCachedSessions: 0 }, tls] : [tls];
   const agent = protocol === 'https:' ? new TlsAgent({ ...reuse, ...fixedTls }) : new Agent(reuse);
   const hooks = agent as unknown as AgentHooks;

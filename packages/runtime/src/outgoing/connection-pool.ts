@@ -9,29 +9,32 @@ import type { Proxies } from './proxies.js';
 export interface RouteGuard {
   /** Resolves the host for a direct connection. */
   lookupFor(target: Endpoint): Promise<LookupFunction>;
-  /** The name or the address that a proxy is asked for, and the advice to give if the proxy rejects that host. */
+  /** Returns the name or address to request from a proxy, and the advice to show if the proxy rejects that host. */
   hostForProxy(target: Endpoint): Promise<{ readonly host: string; readonly advice?: string }>;
   /** Whether a proxy may be given the host as the URL has it. */
   mayForward(target: Endpoint): boolean;
 }
 
 export interface PoolOptions {
-  /** By default those of the process's environment, which are not used for this machine. */
+  /** The proxies to use. By default they come from the process's environment, and are bypassed for localhost. */
   readonly proxies?: Proxies | 'none' | undefined;
   readonly guard?: RouteGuard;
-  /** A function is called for each new connection. */
+  /** The TLS options, or a function that returns them for each new connection. */
   readonly tls?: ConnectionOptions | (() => ConnectionOptions) | undefined;
-  /** `IDLE_CONNECTION_MS` by default. With 0, each request has a connection of its own. */
+  /** How long an idle connection is kept, by default `IDLE_CONNECTION_MS`. With 0, each request gets a new connection. */
   readonly idleMs?: number;
 }
 
 export class ConnectionPool {
-  /** By protocol. `agentOf` adds them when they are needed. */
+  /** The agents by protocol. `agentOf` creates them on demand. */
   readonly agents = new Map<string, Agent>();
 
   constructor(readonly options: PoolOptions = {}) {}
 
-  /** Also ends the requests in flight. Idle connections close by themselves, and keep no process alive. */
+  /**
+   * Closes all connections, including those with a request in flight. Idle connections also close by themselves, and do not keep
+   * the process alive.
+   */
   close(): void {
     for (const agent of this.agents.values()) agent.destroy();
   }

@@ -1,7 +1,6 @@
 /**
- * One request and its response, within their timeouts.
- *
- * On `node:http`, not on `fetch`: that copies every body several times, a fifth of the work of an exporter.
+ * One request and its response, with their timeouts. It uses `node:http` because `fetch` copies every body several times, which
+ * would be a fifth of an exporter's work.
  */
 import { type ClientRequest, type IncomingMessage, request as plainRequest } from 'node:http';
 import { request as tlsRequest } from 'node:https';
@@ -15,13 +14,13 @@ import { checkRequestHeaders } from './request-headers.js';
 import { decodedBody } from './response-body.js';
 import { retryAfterMsOf } from './retry-after.js';
 
-/** Node.js fires a longer timer at once. */
+/** The longest delay of a timer. Node.js fires a timer with a longer delay immediately. */
 const LONGEST_TIMER_MS = 2 ** 31 - 1;
 
 export class Exchange {
   readonly response: Promise<OpenResponse>;
   readonly #sent: ClientRequest;
-  /** Aborted with the first failure. */
+  /** This controller is aborted with the first failure as its reason. */
   readonly #failed = new AbortController();
   readonly #deadline: NodeJS.Timeout | undefined;
   readonly #connecting: NodeJS.Timeout | undefined;
@@ -145,7 +144,8 @@ export class Exchange {
     } catch (error) {
       this.#fail(failureOf(this.url, error));
     } finally {
-      // After an early response, the caller may reuse the memory of a body that is still being sent.
+      // An unfinished request is destroyed, because after an early response the caller may reuse the memory of the body being
+      // sent.
       if (!message.readableEnded || !this.#sent.writableFinished) this.#sent.destroy();
     }
     this.#failed.signal.throwIfAborted();

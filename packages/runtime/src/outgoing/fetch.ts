@@ -1,4 +1,6 @@
-/** Requests in the form of `fetch`, which libraries expect. The limit on the body also applies after decompression. */
+/**
+ * Makes requests with the interface of `fetch`, which libraries expect. The limit on the body also applies after decompression.
+ */
 import type { OutgoingRequest, ResponseHead } from './messages.js';
 import { openRequest, sendRequest } from './requests.js';
 
@@ -7,7 +9,10 @@ export type FetchOptions = RequestInit &
 
 const WITHOUT_BODY: ReadonlySet<number> = new Set([204, 205, 304]);
 
-/** The body has been read when the promise resolves. @throws HttpFailure */
+/**
+ * Fetches a URL, and reads the whole body before it resolves.
+ * @throws HttpFailure
+ */
 export async function fetchWithin(maxBytes: number, url: string, options: FetchOptions): Promise<Response> {
   const response = await sendRequest(new URL(url), {
     ...(await requestOf(url, options)),
@@ -19,8 +24,8 @@ export async function fetchWithin(maxBytes: number, url: string, options: FetchO
 }
 
 /**
- * Follows no redirect.
- * @param translate gives the error with which the request or its body fails
+ * Fetches a URL and streams the body, without following redirects.
+ * @param translate maps an error of the request or its body to the error to throw
  */
 export async function fetchStreamed(
   maxBytes: number,
@@ -44,13 +49,13 @@ export async function fetchStreamed(
   try {
     return responseOf(response, WITHOUT_BODY.has(response.status) ? null : body);
   } catch (error) {
-    // `Response` takes no status above 599.
+    // The `Response` constructor throws for a status above 599.
     response.close();
     return fail(error);
   }
 }
 
-/** `Request` encodes every kind of body, and gives it its content type. */
+/** Converts fetch options to an outgoing request. `Request` is used to encode any kind of body and to set its content type. */
 async function requestOf(url: string | URL, options: FetchOptions): Promise<OutgoingRequest> {
   const request = new Request(url, { ...options, signal: null });
   request.headers.delete('host');

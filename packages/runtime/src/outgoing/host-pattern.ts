@@ -4,7 +4,7 @@ import { type IpRange, isInRange, kindOf, parseIp, parseIpRange } from './ip-add
 
 export interface HostPattern {
   readonly host: string | IpRange;
-  /** Undefined for every port. */
+  /** The port, or undefined if the pattern matches every port. */
   readonly port: number | undefined;
 }
 
@@ -14,7 +14,10 @@ export interface Endpoint {
   readonly port: number;
 }
 
-/** @throws TypeError for a text that is none of these */
+/**
+ * Parses `HOST[:PORT]`.
+ * @throws TypeError if the host is not a name, a wildcard, an IP address or a range, or the port is invalid
+ */
 export function parseHostPattern(text: string): HostPattern {
   const withoutPort = parseIpRange(text);
   if (withoutPort !== undefined) return { host: withoutPort, port: undefined };
@@ -31,7 +34,10 @@ export function parseHostPattern(text: string): HostPattern {
   return { host, port };
 }
 
-/** @param address what the endpoint's host has resolved to; without it, ranges match only a host that is an address */
+/**
+ * Returns whether an endpoint matches the pattern.
+ * @param address the resolved IP address of the host. If it is omitted, a range matches only a host that is an IP address.
+ */
 export function matchesHost(pattern: HostPattern, endpoint: Endpoint, address = endpoint.host): boolean {
   if (pattern.port !== undefined && pattern.port !== endpoint.port) return false;
   if (typeof pattern.host !== 'string') {

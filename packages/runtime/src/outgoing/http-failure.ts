@@ -1,7 +1,7 @@
-/** Why a request got no usable response. No message has the path of a URL, which may be a secret. */
+/** The error for a request that got no usable response. Its message never includes the URL's path, which may be a secret. */
 import { messageOf } from '@grevy/protocol/message-of';
 
-/** What can be done when there is no answer, by the code of the failure. */
+/** The advice to show when a connection fails, by error code. */
 const CONNECTION_ADVICE: readonly (readonly [RegExp, string])[] = [
   [/^CERT_(HAS_EXPIRED|NOT_YET_VALID)$/, 'Renew the certificate of the server, or set the clock right'],
   [/^ERR_TLS_CERT_ALTNAME_INVALID$/, 'Address the server by a name that its certificate has'],
@@ -12,7 +12,7 @@ const CONNECTION_ADVICE: readonly (readonly [RegExp, string])[] = [
   [/^(EPROTO|ERR_SSL_.*)$/, 'Perhaps the server expects http, not https'],
 ];
 
-/** How a server that expects TLS ends a request without it; any server that has just stopped may do so. */
+/** The error codes that occur when a TLS server gets a plain HTTP request. A server that has just stopped can also cause them. */
 const ENDED_CODES = /^(ECONNRESET|HPE_.*)$/;
 
 export class HttpFailure extends Error {
@@ -32,7 +32,7 @@ export class HttpFailure extends Error {
   }
 }
 
-/** @param error of a connection, of the HTTP parser or of a decompressor */
+/** Converts an error of a connection, of the HTTP parser or of a decompressor to an `HttpFailure`. */
 export function failureOf(url: URL, error: unknown): HttpFailure {
   if (error instanceof HttpFailure) return error;
   const kind = /^(HPE_|Z_|ERR__ERROR_)/.test(codeOf(error)) ? 'unreadable' : 'unreachable';

@@ -11,7 +11,7 @@ export type AddressKind = 'public' | 'loopback' | 'link-local' | 'private' | 're
 
 const IPV4_PREFIX = 0xffffn << 32n;
 
-/** Undefined for a text that is no IP address. */
+/** Parses an IP address into a 128-bit number. Returns undefined if the text is not an IP address. */
 export function parseIp(text: string): bigint | undefined {
   if (isIPv4(text)) return IPV4_PREFIX | joined(text.split('.').map(Number), 8n);
   if (!isIPv6(text)) return undefined;
@@ -43,7 +43,7 @@ function ranges(...texts: readonly string[]): readonly IpRange[] {
   return texts.flatMap((text) => parseIpRange(text) ?? []);
 }
 
-/** The first match counts. What matches none is reserved. */
+/** The address ranges of each kind. The first match wins, and an address without a match is reserved. */
 const KINDS: readonly (readonly [AddressKind, readonly IpRange[]])[] = [
   // A connection to the unspecified address reaches this machine.
   ['loopback', ranges('127.0.0.0/8', '0.0.0.0/8', '::1', '::')],

@@ -1,31 +1,31 @@
-/** Outgoing requests and their responses. Every status is a response, also 500. */
+/** The types of outgoing requests and their responses. Every HTTP status, including 500, is a response and not an error. */
 import type { IncomingHttpHeaders } from 'node:http';
 import type { ConnectionPool } from './connection-pool.js';
 
-/** A timeout that is missing or 0 does not apply. */
+/** An outgoing request. A timeout that is omitted or 0 is disabled. */
 export interface OutgoingRequest {
-  /** GET by default. */
+  /** The HTTP method, by default GET. */
   readonly method?: string | undefined;
   readonly headers?: Readonly<Record<string, string>> | undefined;
   readonly body?: string | Uint8Array | undefined;
-  /** By default a shared pool, which follows the proxy variables. */
+  /** The connection pool. The default is a shared pool that uses the proxy environment variables. */
   readonly pool?: ConnectionPool | undefined;
   /** An aborted request fails with the signal's reason. */
   readonly signal?: AbortSignal | undefined;
-  /** Until the end of the response. */
+  /** The timeout for the whole exchange, until the end of the response. */
   readonly timeoutMs?: number | undefined;
   /** How long the server may be silent. The time that the reader of a body takes does not count. */
   readonly silenceTimeoutMs?: number | undefined;
-  /** Includes the name lookup, the proxy and TLS; `silenceTimeoutMs` by default. */
+  /** The timeout for connecting, including the DNS lookup, the proxy and TLS. It defaults to `silenceTimeoutMs`. */
   readonly connectTimeoutMs?: number | undefined;
   /** Whether the request is sent again if the server closes an idle connection just when the request takes it. */
   readonly isRepeatable?: boolean | undefined;
-  /** Called from the moment when the server may have received the request. */
+  /** Is called once the connection is established, after which the server may have received the request. */
   readonly onConnected?: () => void;
 }
 
 export interface BufferedRequest extends OutgoingRequest {
-  /** Applies before and after decompression. */
+  /** The maximum size of the response body, both before and after decompression. */
   readonly maxResponseBytes: number;
   readonly followRedirects?: boolean | undefined;
   /** Chooses the connections for the target of a redirect, or throws to forbid that target. */
@@ -36,7 +36,7 @@ export interface ResponseHead {
   readonly status: number;
   readonly reason: string;
   readonly headers: IncomingHttpHeaders;
-  /** In the server's order and spelling. */
+  /** The headers in the order and spelling in which the server sent them. */
   readonly headerList: readonly (readonly [name: string, value: string])[];
   /** The pause that the server asks for, up to `MAX_REQUESTED_PAUSE_MS`. */
   readonly retryAfterMs: number | undefined;
@@ -48,7 +48,7 @@ export interface BufferedResponse extends ResponseHead {
 
 export interface StreamOptions extends Pick<OutgoingRequest, 'silenceTimeoutMs'> {
   readonly maxBytes?: number;
-  /** Leaves the body compressed. */
+  /** Whether to skip decompressing the body. */
   readonly isRaw?: boolean;
 }
 

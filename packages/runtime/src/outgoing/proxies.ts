@@ -10,7 +10,7 @@ import {
 
 export interface HttpProxy extends Endpoint {
   readonly usesTls: boolean;
-  /** `Proxy-Authorization`, if its URL has a user name. */
+  /** The headers to send to the proxy: `Proxy-Authorization` if the proxy's URL has a user name. */
   readonly headers: Readonly<Record<string, string>>;
 }
 
@@ -30,7 +30,7 @@ export class Proxies {
     this.#exceptions = exceptions.flatMap(patternsOf);
   }
 
-  /** Undefined if the origin is called directly. */
+  /** Returns the proxy for an origin, or undefined if the origin is called directly. */
   of(origin: URL): HttpProxy | undefined {
     const proxy = origin.protocol === 'https:' ? this.#https : this.#http;
     return proxy === undefined || matchesAny(this.#exceptions, origin) ? undefined : proxy;
@@ -38,8 +38,9 @@ export class Proxies {
 }
 
 /**
- * A proxy cannot reach this machine's loopback addresses, so they are called directly.
- * @throws TypeError only if the variable that applies to this origin names no HTTP proxy
+ * Returns the proxy that the process's environment sets for an origin. Loopback addresses are called directly, since a proxy
+ * cannot reach them.
+ * @throws TypeError only if the variable that applies to this origin is not the URL of an HTTP proxy
  */
 export function proxyOfProcess(origin: URL): HttpProxy | undefined {
   const name = origin.protocol === 'https:' ? 'HTTPS_PROXY' : 'HTTP_PROXY';
@@ -58,7 +59,7 @@ function matchesAny(patterns: readonly HostPattern[], origin: URL): boolean {
   return patterns.some((pattern) => matchesHost(pattern, endpoint));
 }
 
-/** The name in lower case wins, as it does in curl. */
+/** Reads a proxy variable. The lower-case name takes precedence, as it does in curl. */
 function valueOf(environment: Environment, name: string): string {
   const values = [environment[name.toLowerCase()], environment[name]].map((value = '') => value.trim());
   return values.find((value) => value !== '') ?? '';
@@ -69,7 +70,7 @@ function proxyOf(environment: Environment, name: string): HttpProxy | undefined 
   if (value === '') return undefined;
   const text = value.includes('://') ? value : `http://${value}`;
   const url = URL.canParse(text) ? new URL(text) : undefined;
-  // The value is not quoted, because it may have a password.
+  // The message does not quote the value, because it may contain a password.
   if (url === undefined || !/^https?:$/.test(url.protocol))
     throw new TypeError(
       `Expected ${name} to be the URL of an HTTP proxy, such as http://proxy.internal:3128.`,
@@ -82,7 +83,7 @@ function proxyOf(environment: Environment, name: string): HttpProxy | undefined 
   };
 }
 
-/** A name stands for itself and its subdomains, with or without a leading dot. */
+/** Parses an entry of `NO_PROXY`. A name matches itself and its subdomains, with or without a leading dot. */
 function patternsOf(entry: string): readonly HostPattern[] {
   try {
     const pattern = parseHostPattern(entry.replace(/^\*?\./, ''));
@@ -90,7 +91,7 @@ function patternsOf(entry: string): readonly HostPattern[] {
       ? [pattern, { ...pattern, host: `*.${pattern.host}` }]
       : [pattern];
   } catch {
-    // Many programs share the variable, and some have entries of their own, such as `<local>`.
+    // Invalid entries are ignored, because other programs share the variable and may use their own syntax, such as `<local>`.
     return [];
   }
 }

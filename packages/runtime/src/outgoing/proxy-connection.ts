@@ -9,8 +9,8 @@ import { type Endpoint, formatEndpoint } from './host-pattern.js';
 import type { HttpProxy } from './proxies.js';
 
 /**
- * The operator has named the proxy, so no guard applies to the proxy itself.
- * @param target the other end of a tunnel; undefined for a connection whose requests the proxy forwards
+ * Connects to a proxy, and optionally opens a tunnel. No guard applies to the proxy itself, because the operator configured it.
+ * @param target the other end of the tunnel, or undefined for a connection whose requests the proxy forwards
  */
 export async function connectThroughProxy(
   proxy: HttpProxy,

@@ -1,7 +1,7 @@
 /** Which headers a caller may give to a request. The HTTP mocks of the test engine apply the same check. */
 import { validateHeaderName, validateHeaderValue } from 'node:http';
 
-/** With these, a caller could make a server or a proxy read the body as a further request, which no guard has seen. */
+/** Matches the headers that control framing. A caller could use them to smuggle a second, unguarded request in the body. */
 const FRAMING_HEADER =
   /^((transfer-encoding|trailer|upgrade|expect|keep-alive):|connection:(?!(close|keep-alive)$))/i;
 

@@ -5,9 +5,9 @@ import { HttpFailure } from './http-failure.js';
 import type { BufferedRequest, BufferedResponse, OpenResponse, OutgoingRequest } from './messages.js';
 
 const REDIRECTS: ReadonlySet<number> = new Set([301, 302, 303, 307, 308]);
-/** How a request fails on a connection that the server has closed. Writing a large body gives the second code. */
+/** The error codes of a request on a connection that the server has closed. EPIPE occurs while writing a large body. */
 const CLOSED_CODES: ReadonlySet<string> = new Set(['ECONNRESET', 'EPIPE']);
-/** Any other header may be a credential. */
+/** The headers that are kept in a redirect to another origin. Any other header may be a credential. */
 const HEADERS_FOR_ANY_ORIGIN = /^(accept(-.+)?|content-type|user-agent)$/i;
 
 /** Resolves with the headers of the response, and follows no redirect. @throws HttpFailure */

@@ -1,13 +1,16 @@
 /** The pause that a server asks for before the next attempt. */
 import { MAX_REQUESTED_PAUSE_MS } from '../limits.js';
 
-/** `Retry-After` has seconds or a date (RFC 9110 §10.2.3). OpenAI and Azure also send milliseconds. */
+/**
+ * Reads the requested pause from `Retry-After`, which has seconds or a date (RFC 9110 §10.2.3), or from the `retry-after-ms`
+ * header of OpenAI and Azure.
+ */
 export function retryAfterMsOf(
   header: (name: string) => string | null | undefined,
   maxMs = MAX_REQUESTED_PAUSE_MS,
 ): number | undefined {
   const after = header('retry-after') ?? '';
-  // The server's own clock has made the date.
+  // The date comes from the server's clock, so it is compared with the server's `Date` header.
   const untilDate = /[a-z]/i.test(after)
     ? Date.parse(after) - (Date.parse(header('date') ?? '') || Date.now())
     : Number.NaN;

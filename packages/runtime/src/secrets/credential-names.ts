@@ -1,16 +1,16 @@
-/** Tells from the name of a field, a header, a parameter or a secret whether its value is a credential (ADR 157). */
+/** Decides from the name of a field, a header, a parameter or a secret whether its value is a credential (ADR 157). */
 import { MIN_UNIQUE_CHARACTERS } from '../limits.js';
 
 /** Only the last word counts: `accessToken` is a credential, and `tokenUrl` is not. */
 const CREDENTIAL =
   /(pass(word|wd|phrase|code)|secret|token|apikey|credentials?|authorization|authentication|signature|cookie|session ?id| (pass|pwd?|pin|auth|bearer|jwt|sig|session|pat|key))$/;
-/** These keys identify business data, and these tokens a page of it. */
+/** Matches names that only look like credentials: keys of business data, and pagination tokens. */
 const IDENTIFIER =
   / (business|cache|correlation|idempotency|issue|message|object|partition|primary|project|public|routing|sort|space) ?key$| (continuation|next|page|sync) ?token$/;
 const USER_NAME = / (user|user ?name|login)$/;
 const SETTING = / (url|uri|endpoint|host|address|region|id|name|user|username|login)$/;
 
-/** The name that a text gives to what follows it, as in `password=`, `"password": "`, `<password>` and `Bearer `. */
+/** Matches a label that precedes a value, as in `password=`, `"password": "`, `<password>` and `Bearer `. */
 const LABEL = /(?:([\w.-]+)\\?["']?\s*(?:[=:>]|%3D)\s*\\?["']?|\b(bearer)(?: |\+|%20))$/i;
 const LABEL_CHARACTERS = 64;
 
@@ -23,14 +23,14 @@ export function isUserName(name: string): boolean {
   return USER_NAME.test(wordsOf(name));
 }
 
-/** Whether the name is that of something which is known to be no credential. */
+/** Returns whether the name denotes an ordinary setting, such as a URL or a host, and not a credential. */
 export function isSettingName(name: string): boolean {
   return SETTING.test(wordsOf(name));
 }
 
 /**
- * Whether a secret is known to be no credential, for a caller that cannot see how it is used: a base URL, or a host, a user or an
- * ID that its name announces. A URL with a password, a query or a generated part in its path may grant access.
+ * Returns whether a secret is known not to be a credential, judging only by its name and value. That is true for a base URL, and
+ * for a host, user or ID that is named as such. A URL with a password, a query or a generated path segment may grant access.
  */
 export function isSetting(name: string, value: string): boolean {
   if (/hook/i.test(name)) return false;

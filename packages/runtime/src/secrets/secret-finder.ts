@@ -11,7 +11,7 @@ export interface Occurrence {
 
 const PATTERNS = new BoundedMap<string, RegExp>(MAX_CACHED_SECRET_PATTERNS);
 
-/** Where the secret is plain, URL-encoded, or escaped for JSON or HTML. */
+/** Returns the places where the secret occurs in plain form, URL-encoded, or escaped for JSON or HTML. */
 export function occurrencesIn(text: string, secret: string): readonly Occurrence[] {
   if (text.length < Math.min(secret.length, SECRET_PATTERN_CHARACTERS)) return [];
   // Node reads the bytes of a header as Latin-1.
@@ -19,14 +19,17 @@ export function occurrencesIn(text: string, secret: string): readonly Occurrence
   return [...forms].flatMap((form) => occurrencesOfForm(text, form, spellingsOf));
 }
 
-/** Where the secret is in base64, also as a part of longer base64. */
+/** Returns the places where the secret occurs in Base64, including inside a longer Base64 string. */
 export function base64OccurrencesIn(text: string, secret: string): readonly Occurrence[] {
   return base64FormsOf(Buffer.from(secret)).flatMap((form) =>
     occurrencesOfForm(text, form, base64SpellingsOf),
   );
 }
 
-/** Large patterns take seconds to compile, so only the first piece is searched for, and the others are compared after a match. */
+/**
+ * Finds one form of a secret. Large patterns take seconds to compile, so only the first piece is searched for, and the other
+ * pieces are compared after a match.
+ */
 function occurrencesOfForm(text: string, form: string, spell: Spelling): readonly Occurrence[] {
   const first = pieceAt(form, 0);
   if (first === '' || text.length < first.length) return [];
@@ -47,7 +50,7 @@ function occurrencesOfForm(text: string, form: string, spell: Spelling): readonl
   return found;
 }
 
-/** A piece does not end inside a surrogate pair. */
+/** Returns the piece of a form that begins at `offset`. A piece never ends inside a surrogate pair. */
 function pieceAt(form: string, offset: number): string {
   return form.slice(offset, offset + SECRET_PATTERN_CHARACTERS).replace(/(?<=[^])[\ud800-\udbff]$/, '');
 }
@@ -71,7 +74,10 @@ function patternOf(piece: string, spell: Spelling, flags: 'g' | 'y'): RegExp {
   return pattern;
 }
 
-/** On its own, and at each of the three offsets inside a longer text, less the characters that its neighbours share. */
+/**
+ * Returns the Base64 forms of the bytes: encoded alone, and at each of the three alignments inside a longer text. The latter omit
+ * the characters that also depend on neighbouring bytes.
+ */
 function base64FormsOf(bytes: Buffer): readonly string[] {
   const inside = [0, 1, 2].map((offset) =>
     Buffer.concat([Buffer.alloc(offset), bytes])
@@ -99,7 +105,10 @@ function spellingsOf(character: string): string {
   return `(?:${[percent, unicode.join(''), entityPattern(character), ...literals].join('|')})`;
 }
 
-/** Any named entity stands for any special character, which masks no less than a table of all names would. */
+/**
+ * Returns the pattern of a character's HTML entities. It accepts any named entity, which masks at least as much as a table of all
+ * names would.
+ */
 function entityPattern(character: string): string {
   const code = character.codePointAt(0) ?? 0;
   return `&(?:#0*${code}|#[xX]0*${hexPattern(code, 1)}|[A-Za-z]{2,8});`;

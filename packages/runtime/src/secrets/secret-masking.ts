@@ -1,6 +1,6 @@
 /**
- * The two rules by which the gateway and the connectors replace secrets (ADR 157). An error loses a secret wherever it is. A result
- * is business data, so the less a credential stands out from ordinary text, the fewer places are taken for an echo of it.
+ * The two rules by which the gateway and the connectors mask secrets (ADR 157). In an error, every occurrence of a secret is
+ * masked. A result is business data, so the more a credential resembles ordinary text, the fewer of its occurrences are masked.
  */
 import { unescape } from 'node:querystring';
 import { MAX_BASIC_USER_CHARACTERS, MIN_MASKED_PART_CHARACTERS, MIN_UNIQUE_CHARACTERS } from '../limits.js';
@@ -12,7 +12,10 @@ export { MIN_MASKED_PART_CHARACTERS, MIN_UNIQUE_CHARACTERS };
 export interface MaskedSecret {
   readonly value: string;
   readonly replacement: string;
-  /** A base URL or a user name, which a result keeps inside a longer string. */
+  /**
+   * Whether the secret is a setting, such as a base URL or a user name. In a result, a setting is not masked inside a longer
+   * string.
+   */
   readonly isSetting?: boolean;
 }
 
@@ -56,7 +59,7 @@ export function withoutCredentials(text: string, secrets: readonly MaskedSecret[
   return whole?.replacement ?? withoutEchoes(text, secrets);
 }
 
-/** As `withoutCredentials`, but a credential that is the whole string is judged as one inside a string. */
+/** Works like `withoutCredentials`, but applies the rules for substrings even if the credential is the whole string. */
 export function withoutEchoes(text: string, secrets: readonly MaskedSecret[]): string {
   const echoes = secrets
     .filter(({ isSetting }) => isSetting !== true)
@@ -68,7 +71,7 @@ export function withoutEchoes(text: string, secrets: readonly MaskedSecret[]): s
   return replaced(text, [...echoes, ...basicCredentialsIn(text, secrets)]);
 }
 
-/** Whether a number of a result that equals a credential is an echo of it. An amount may equal a PIN. */
+/** Returns whether a number in a result that equals a credential should be masked. An amount may equal a PIN by chance. */
 export function isEchoedNumber(digits: string, fieldName: string): boolean {
   return !isOrdinary(digits) || isCredentialName(fieldName);
 }
@@ -80,7 +83,7 @@ export function isOrdinary(value: string): boolean {
 }
 
 function isEcho(text: string, { from, until, isComplete }: Occurrence, credential: string): boolean {
-  // Two tokens of one issuer begin alike.
+  // A partial match is not enough, because two tokens of one issuer have the same prefix.
   if (credential.length >= MIN_UNIQUE_CHARACTERS) return isComplete;
   const before = text.slice(Math.max(0, from - LONGEST_ESCAPE), from).replace(ENDING_ESCAPE, ' ');
   if (WORD_CHARACTER.test(before.slice(-1) + (text[until] ?? ''))) return false;
@@ -133,12 +136,12 @@ function preferringCredentials(secrets: readonly MaskedSecret[]): readonly Maske
   return [...secrets].sort((one, other) => Number(one.isSetting === true) - Number(other.isSetting === true));
 }
 
-/** The result has one character for each byte, which is a form that the finder knows. */
+/** Decodes Base64 to Latin-1, with one character per byte, which is a form that `occurrencesIn` recognizes. */
 function decoded(base64: string): string {
   return Buffer.from(unescape(base64), 'base64').toString('latin1');
 }
 
-/** Secrets that overlap share the replacement of the first and longest one. A replacement is not searched again. */
+/** Applies the replacements. Overlapping secrets share the replacement of the earliest and longest match. */
 function replaced(text: string, found: readonly Replacement[]): string {
   let result = '';
   let copiedUntil = 0;
