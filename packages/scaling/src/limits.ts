@@ -1,22 +1,22 @@
 /** Every limit of changing a cluster, in one place. */
 
-/** Brokers in a cluster. Each one votes in JetStream and has a route to every other. */
+/** The maximum number of brokers in a cluster. Each broker votes in JetStream and has a route to every other broker. */
 export const MAX_BROKERS = 256;
 
-/** A stream has at most so many replicas. */
+/** The maximum number of replicas of a stream. */
 export const MAX_REPLICATION_FACTOR = 5;
 
 /** How often the coordinator checks whether the current step can go on. */
 export const STEP_POLL_MS = 200;
 
-/** How often it logs what a step is waiting for. */
+/** The interval at which the coordinator logs what a step is waiting for. */
 export const WAIT_LOG_PERIOD_MS = 10_000;
 
-/** Between changes, the streams of one partition that has moved are compared with the configuration in each period. */
+/** The interval at which the coordinator, between changes, compares one moved partition's streams with the configuration. */
 export const STREAM_CHECK_PERIOD_MS = 10_000;
 
 /** How often a request is planned again when the configuration has changed before the plan was stored. */
 export const MAX_PLANNING_ATTEMPTS = 10;
 
-/** How long a command that adds partitions waits for the first partition. It is sent again afterwards. */
+/** The timeout of a command to the first partition while partitions are added. After it, the command is sent again. */
 export const SCALE_COMMAND_TIMEOUT_MS = 5000;

@@ -1,9 +1,12 @@
-/** Reads a request to `/actuator/cluster` (spec 35 §2). What is unknown is rejected: a mistyped dry run must change nothing. */
+/**
+ * Parses a request to `/actuator/cluster` (spec 35 §2). Unknown parameters and fields are rejected, so that a mistyped dry run
+ * changes nothing.
+ */
 import { refusal, type ChangeRequest, type Refusal, type WantedBrokers } from '../planning/change-request.js';
 
 export interface HttpRequest {
   readonly method: string;
-  /** The names of the path below `/actuator/cluster`. */
+  /** The path segments after `/actuator/cluster`. */
   readonly below: readonly string[];
   readonly query: Iterable<readonly [string, string]>;
   readonly body: unknown;
@@ -23,7 +26,7 @@ interface Route {
   read(body: unknown, id: string, parameters: Parameters): ClusterRequest;
 }
 
-/** Camunda's manual has both spellings of the dry run. */
+/** The query parameters of a change. Camunda's manual uses both spellings of the dry run. */
 const OF_CHANGES = ['dryRun', 'dry-run', 'force'];
 
 const ROUTES: Readonly<Record<string, Route>> = {
@@ -52,7 +55,7 @@ const ROUTES: Readonly<Record<string, Route>> = {
   'GET /actuator/cluster/changes': { parameters: [], read: () => ({ kind: 'list-changes' }) },
   'GET /actuator/cluster/changes/{id}': {
     parameters: [],
-    // Camunda's IDs have 64 bits, so a longer number is valid, and only unknown.
+    // Camunda's change IDs have 64 bits, so a number of any length is accepted here, and later reported as unknown.
     read: (body, id) => ({
       kind: 'get-change',
       changeId: /^-?\d+$/.test(id) ? Number(id) : idOfPath(id, body),
@@ -148,12 +151,12 @@ function idOfPath(id: string, body: unknown): number {
   return wholeNumber(id, 'the id in the path');
 }
 
-/** Generated clients send null for what is not set. */
+/** Parses an optional number. Null counts as absent, because generated clients send it for unset fields. */
 function optionalNumber(value: unknown, what: string): number | undefined {
   return value === undefined || value === null ? undefined : wholeNumber(value, what);
 }
 
-/** Camunda's examples also write ids as strings. */
+/** Parses a whole number. A string of digits is accepted too, because Camunda's examples write ids as strings. */
 function wholeNumber(value: unknown, what: string): number {
   const text = typeof value === 'number' ? String(value) : value;
   if (typeof text === 'string' && /^\d{1,9}$/.test(text)) return Number(text);

@@ -20,7 +20,7 @@ export interface BrokerJson {
     readonly id: number;
     readonly state: ReplicaConfiguration['state'] | 'BOOTSTRAPPING';
     readonly priority: number;
-    /** Zeebe lists the exporters that can be switched here. Grevy's are in the settings. */
+    /** Zeebe lists its switchable exporters here. Grevy configures exporters in its settings, so the list is always empty. */
     readonly config: { readonly exporting: { readonly exporters: readonly never[] } };
   }[];
 }
@@ -31,14 +31,14 @@ export interface PendingChangeJson {
   readonly startedAt: string;
   readonly completed: readonly (ChangeStep & { readonly completedAt: string })[];
   readonly pending: readonly ChangeStep[];
-  /** Grevy's own: what the first pending step is waiting for. */
+  /** A Grevy extension that describes what the first pending step is waiting for. */
   readonly waitingFor?: string | undefined;
 }
 
 export interface LastChangeJson extends Pick<CompletedChange, 'id' | 'status'> {
   readonly startedAt: string;
   readonly completedAt: string;
-  /** Grevy's own. Present while the open step of a cancelled change is being finished or taken back. */
+  /** A Grevy extension. It is present while the open step of a cancelled change is being finished or rolled back. */
   readonly waitingFor?: string | undefined;
 }
 
@@ -51,7 +51,7 @@ export interface ClusterResponse {
   readonly version: number;
   readonly clusterId: string;
   readonly brokers: readonly BrokerJson[];
-  /** Grevy's own, and only present during an outage. The `state` of a broker says only whether it is a member. */
+  /** A Grevy extension that is present only during an outage. A broker's `state` shows only its membership, not its health. */
   readonly outage?: Outage | undefined;
   readonly lastChange?: LastChangeJson | undefined;
   readonly pendingChange?: PendingChangeJson | undefined;
@@ -102,8 +102,8 @@ export function changeResponse(current: ClusterConfiguration, plan: ChangePlan):
 }
 
 /**
- * The known changes, in ascending order of their IDs.
- * @param remembered changes that have ended, of which the configuration stores only the last one
+ * Returns the known changes, in ascending order of their IDs.
+ * @param remembered the changes that have ended. The configuration itself stores only the last of them.
  */
 export function changesJson(
   { lastChange, pendingChange }: ClusterResponse,

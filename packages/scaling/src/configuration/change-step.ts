@@ -1,4 +1,4 @@
-/** The steps of a change. Each may be repeated from any point, because a new coordinator does not know how far it came. */
+/** The steps of a change. Each step can be repeated from any point, because a new coordinator does not know its progress. */
 
 export type ChangeStep =
   | BrokerAdd
@@ -19,7 +19,7 @@ export interface BrokerAdd {
 export interface BrokerRemove {
   readonly operation: 'BROKER_REMOVE';
   readonly brokerId: number;
-  /** The broker is down, and nobody waits for it. */
+  /** Is set if the broker is down, so that the step does not wait for it. */
   readonly isForced?: true;
 }
 
@@ -28,7 +28,7 @@ export interface PartitionJoin {
   readonly brokerId: number;
   readonly partitionId: number;
   readonly priority: number;
-  /** The broker whose replica of the streams it takes over; undefined when the replication factor rises. */
+  /** The broker whose replica of the streams the joining broker takes over. It is undefined if the replication factor rises. */
   readonly replaces?: number;
 }
 
@@ -48,10 +48,10 @@ export interface PartitionReconfigurePriority {
 /** Drops the replicas of brokers that are down, without replacing them. */
 export interface PartitionForceReconfigure {
   readonly operation: 'PARTITION_FORCE_RECONFIGURE';
-  /** One of those that stay. */
+  /** One of the brokers that keep the partition. */
   readonly brokerId: number;
   readonly partitionId: number;
-  /** Those that stay. */
+  /** All brokers that keep the partition. */
   readonly brokers: readonly number[];
 }
 
@@ -65,11 +65,11 @@ export interface StartPartitionScaleUp {
 /** Creates a partition with all its replicas at once. */
 export interface PartitionBootstrap {
   readonly operation: 'PARTITION_BOOTSTRAP';
-  /** Its preferred leader. */
+  /** The new partition's preferred leader. */
   readonly brokerId: number;
   readonly partitionId: number;
   readonly priority: number;
-  /** All its brokers, by descending priority. */
+  /** All brokers of the new partition, by descending priority. */
   readonly brokers: readonly number[];
 }
 

@@ -6,87 +6,98 @@ import type { Routing } from '@grevy/protocol';
 import type { ChangeStep } from './change-step.js';
 
 export interface ClusterConfiguration {
-  /** From 1; each write raises it by one. */
+  /** The configuration's version. It starts at 1, and each write increments it. */
   readonly version: number;
   readonly clusterId: string;
   /** The replication factor of the last completed change. */
   readonly replicationFactor: number;
-  /** Ascending by id; the ids may have gaps. */
+  /** The brokers in ascending order of their ids, which may have gaps. */
   readonly brokers: readonly BrokerConfiguration[];
-  /** Ascending by id, from 1 and without gaps. */
+  /** The partitions in ascending order of their ids, which start at 1 and have no gaps. */
   readonly partitions: readonly PartitionConfiguration[];
   readonly routing: Routing;
   readonly lastChange?: CompletedChange | undefined;
   readonly pendingChange?: PendingChange | undefined;
-  /** Undefined unless the installation began with a restore. No backup has it. */
+  /** The restore from which this installation began, if any. Backups do not include this field. */
   readonly restore?: Restore | undefined;
 }
 
 export interface Restore {
-  /** Random. Sessions are sealed with it, so none from before the restore goes on (ADR 73). */
+  /** A random ID. Sessions are sealed with it, so no session from before the restore stays valid (ADR 73). */
   readonly id: string;
-  /** A copy changes nothing outside its data directories, until it is released (ADR 76). */
+  /**
+   * Whether the installation is a restored copy, which changes nothing outside its data directories until it is released (ADR
+   * 76).
+   */
   readonly isCopy: boolean;
   /**
    * The installation derives its route passwords from the ID, also after a restored copy is released. Restores of 1.5.0 lack this
    * field (ADR 76).
    */
   readonly isIsolated?: true;
-  /** Epoch milliseconds. Restores of 1.5.0 lack it. */
+  /** The time of the restore in epoch milliseconds. Restores made by 1.5.0 lack this field. */
   readonly restoredAt?: number;
 }
 
 export interface BrokerConfiguration {
   readonly id: number;
-  /** JOINING: it is to start JetStream. LEAVING: it has no replicas left, and is to stop JetStream. */
+  /** A JOINING broker must start JetStream. A LEAVING broker has no replicas left, and must stop JetStream. */
   readonly state: 'JOINING' | 'ACTIVE' | 'LEAVING';
-  /** The name of its `nats-server`. A broker that gets the id of a removed one has a new name. */
+  /** The name of the broker's `nats-server`. A broker that reuses the id of a removed broker gets a new name. */
   readonly serverName: string;
-  /** Rises whenever the broker or one of its replicas changes. */
+  /** A counter that increases whenever the broker or one of its replicas changes. */
   readonly version: number;
-  /** Epoch milliseconds; 0 until its first change. */
+  /** The time of the broker's last change in epoch milliseconds, or 0 if it has never changed. */
   readonly lastUpdatedAt: number;
 }
 
 export interface PartitionConfiguration {
   readonly id: number;
-  /** BOOTSTRAPPING: its servers are getting its tag. No broker opens it, which would create its streams. */
+  /**
+   * While a partition is BOOTSTRAPPING, its NATS servers are getting its placement tag. No broker opens it yet, because that
+   * would create its streams.
+   */
   readonly state: 'BOOTSTRAPPING' | 'ACTIVE';
   readonly replicas: readonly ReplicaConfiguration[];
-  /** Where its streams are, or are moving to. */
+  /** The current placement of the partition's streams, or their target during a move. */
   readonly placement: Placement;
-  /** Where its streams come from, while they move. */
+  /** The placement that the streams are moving away from. It is set only during a move. */
   readonly previousPlacement?: Placement | undefined;
 }
 
 export interface ReplicaConfiguration {
   readonly brokerId: number;
   /**
-   * JOINING: the broker opens it and catches up, but may not lead. LEAVING: the broker transfers leadership and closes it. The
-   * broker deletes its data only when the configuration no longer lists it.
+   * A JOINING replica is opened and catches up, but may not lead. A LEAVING replica transfers its leadership and is closed. The
+   * broker deletes a replica's data only when the configuration no longer lists the replica.
    */
   readonly state: 'JOINING' | 'ACTIVE' | 'LEAVING';
-  /** The replica with the highest one is the preferred leader. */
+  /** The replica with the highest priority is the preferred leader. */
   readonly priority: number;
 }
 
-/** The `nats-server`s of exactly these brokers carry the tag, and the streams of the partition ask for it. */
+/**
+ * The placement of a partition's streams. The streams require the tag, and the `nats-server`s of exactly these brokers carry it.
+ */
 export interface Placement {
   readonly tag: string;
   readonly brokerIds: readonly number[];
 }
 
 export interface PendingChange {
-  /** One more than that of the change or purge before it. */
+  /** The change's ID, which is one higher than the ID of the previous change or purge. */
   readonly id: number;
-  /** Epoch milliseconds. */
+  /** The start time in epoch milliseconds. */
   readonly startedAt: number;
-  /** The replication factor once it is complete. */
+  /** The replication factor that applies once the change is complete. */
   readonly replicationFactor: number;
-  /** The partition count of a change that this one has replaced. These partitions have to be created, whatever happens to this change. */
+  /**
+   * The partition count announced by an earlier change that this change replaced. Those partitions must be created, regardless of
+   * what happens to this change.
+   */
   readonly announcedPartitionCount?: number | undefined;
   readonly completed: readonly CompletedStep[];
-  /** The first one is being executed. */
+  /** The remaining steps. The first of them is being executed. */
   readonly pending: readonly ChangeStep[];
 }
 

@@ -1,11 +1,14 @@
-/** A configuration as it is stored: JSON with the number of its format. */
+/** Encodes a configuration for storage, as JSON with a format number. */
 import type { ClusterConfiguration } from './cluster-configuration.js';
 import { isCopy } from './queries.js';
 
 const FIRST_FORMAT = 1;
-/** A release that does not know copies would act as production, so it must refuse them. */
+/** The format of a restored copy. An older release must reject it, because it would run the copy as if it were production. */
 const FORMAT_OF_COPY = 2;
-/** A release that does not derive the route password from the restore could join the original. */
+/**
+ * The format of an isolated restore. An older release must reject it, because it would not derive the route password from the
+ * restore, and could join the original cluster.
+ */
 const FORMAT_OF_ISOLATED = 3;
 
 export function encodeConfiguration(configuration: ClusterConfiguration): string {
@@ -17,7 +20,10 @@ function formatOf(configuration: ClusterConfiguration): number {
   return isCopy(configuration) ? FORMAT_OF_COPY : FIRST_FORMAT;
 }
 
-/** @throws Error when it is damaged or of a newer format */
+/**
+ * Decodes a stored configuration.
+ * @throws Error if the text is damaged or has a newer format
+ */
 export function decodeConfiguration(text: string): ClusterConfiguration {
   const { format, configuration } = parse(text);
   if (typeof format === 'number' && format > FORMAT_OF_ISOLATED) {
@@ -37,7 +43,7 @@ function parse(text: string): { readonly format?: unknown; readonly configuratio
   }
 }
 
-/** Only Grevy writes it, so the outline is enough to tell it from something else. */
+/** Checks only the top-level shape, which is enough because only Grevy writes configurations. */
 function isConfiguration(value: unknown): value is ClusterConfiguration {
   if (typeof value !== 'object' || value === null) return false;
   const { version, brokers, partitions, routing }: Partial<ClusterConfiguration> = value;

@@ -6,7 +6,7 @@ export interface ClusterDimensions {
   readonly replicationFactor: number;
 }
 
-/** The three numbers alone, out of settings that have more. */
+/** Copies only the three dimensions out of a larger settings object. */
 export function dimensionsOf({
   partitionsCount,
   clusterSize,

@@ -1,4 +1,4 @@
-/** The edits of which changes consist. Each returns a new configuration; `nextVersion` makes the result one that can be stored. */
+/** The edits that make up a change. Each returns a new configuration, and `nextVersion` prepares the result for storing. */
 import type {
   BrokerConfiguration,
   ClusterConfiguration,
@@ -9,7 +9,7 @@ import type {
 } from './cluster-configuration.js';
 import { brokerOf, replicasOfBroker } from './queries.js';
 
-/** Raises the version of the configuration, and those of the brokers that the edit concerns. */
+/** Increments the version of the configuration, and the version of each broker that the edit affects. */
 export function nextVersion(
   stored: ClusterConfiguration,
   edited: ClusterConfiguration,
@@ -28,7 +28,10 @@ export function nextVersion(
   };
 }
 
-/** Adds the broker if it is new. NATS ignores the name of a removed server for minutes, so no name is given twice. */
+/**
+ * Sets a broker's state, and adds the broker if it is new. A server name is never reused, because NATS ignores the name of a
+ * removed server for minutes.
+ */
 export function withBroker(
   configuration: ClusterConfiguration,
   id: number,
@@ -48,7 +51,7 @@ export function withoutBroker(configuration: ClusterConfiguration, id: number): 
   return { ...configuration, brokers: configuration.brokers.filter((broker) => broker.id !== id) };
 }
 
-/** Replaces the partition, or adds it behind the last one. */
+/** Replaces the partition, or appends it if it is new. */
 export function withPartition(
   configuration: ClusterConfiguration,
   partition: PartitionConfiguration,
@@ -74,7 +77,10 @@ export function withoutReplicas(
   return { ...partition, replicas };
 }
 
-/** Has the streams move to other brokers. The tag is named after the version that will store it. */
+/**
+ * Gives the partition a new placement, so that its streams move to these brokers. The tag is named after the next configuration
+ * version.
+ */
 export function withPlacement(
   partition: PartitionConfiguration,
   brokerIds: readonly number[],

@@ -23,7 +23,10 @@ export function initialConfiguration(clusterId: string, dimensions: ClusterDimen
   };
 }
 
-/** @param brokerIds by descending priority */
+/**
+ * Creates a partition's configuration.
+ * @param brokerIds its brokers, by descending priority
+ */
 export function newPartition(
   id: number,
   brokerIds: readonly number[],

@@ -8,7 +8,9 @@ import type {
 } from './cluster-configuration.js';
 import type { ClusterDimensions } from './dimensions.js';
 
-/** Until it has, the settings of every broker must be those of the first start. */
+/**
+ * Returns whether the configuration has ever changed. Until then, every broker's settings must match those of the first start.
+ */
 export function hasChanged({ version }: ClusterConfiguration): boolean {
   return version > 1;
 }
@@ -17,7 +19,7 @@ export function isCopy(configuration: ClusterConfiguration | undefined): boolean
   return configuration?.restore?.isCopy === true;
 }
 
-/** Undefined for an installation whose route passwords follow from the settings alone. */
+/** Returns the ID of an isolated restore, or undefined if the route passwords are derived from the settings alone. */
 export function isolatedRestoreId(restore: Restore | undefined): string | undefined {
   return restore?.isIsolated === true ? restore.id : undefined;
 }
@@ -44,7 +46,7 @@ export function replicaOf(
   return partitionOf(configuration, partitionId)?.replicas.find((replica) => replica.brokerId === brokerId);
 }
 
-/** The partitions that a broker is to have open, ascending. */
+/** Returns the ids of the partitions that a broker must have open, in ascending order. */
 export function partitionsToOpen(configuration: ClusterConfiguration, brokerId: number): readonly number[] {
   return configuration.partitions
     .filter(({ id, state }) => {
@@ -97,7 +99,7 @@ export function currentDimensions(configuration: ClusterConfiguration): ClusterD
   };
 }
 
-/** The replicas of a broker in any state, ascending by partition. */
+/** Returns a broker's replicas in any state, ordered by partition. */
 export function replicasOfBroker(
   { partitions }: ClusterConfiguration,
   brokerId: number,
@@ -109,7 +111,7 @@ export function replicasOfBroker(
   );
 }
 
-/** Changes and purges are numbered together, from 1. */
+/** Returns the ID of the next change. Changes and purges share one sequence, which starts at 1. */
 export function nextChangeId({ pendingChange, lastChange }: ClusterConfiguration): number {
   return ((pendingChange ?? lastChange)?.id ?? 0) + 1;
 }
@@ -123,7 +125,7 @@ export function isChanging({ pendingChange, brokers, partitions }: ClusterConfig
   );
 }
 
-/** The partitions whose streams have been given another placement than their first one. */
+/** Returns the partitions whose streams no longer have their initial placement. */
 export function movedPartitions({ partitions }: ClusterConfiguration): readonly PartitionConfiguration[] {
   return partitions.filter(({ id, placement }) => placement.tag !== `partition:${id}`);
 }

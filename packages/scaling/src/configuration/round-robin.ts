@@ -1,4 +1,4 @@
-/** Which brokers hold which partition: ROUND_ROBIN of spec 15 §3. */
+/** Distributes partitions over brokers with the ROUND_ROBIN scheme of spec 15 §3. */
 import type { ClusterDimensions } from './dimensions.js';
 
 /** The brokers of a partition, its preferred leader first. Brokers are sorted as text: 10 comes before 2. */

@@ -59,8 +59,9 @@ export class ChangeExecutor {
   }
 
   /**
-   * A broker that does not lead keeps its timer too, which is how it notices that it has taken over.
-   * @param delayMs applies while the cluster is changing
+   * Schedules the next attempt. A broker that is not the leader keeps its timer too, so that it notices when it becomes the
+   * leader.
+   * @param delayMs the delay to use while the cluster is changing
    */
   #schedule(delayMs: number): void {
     const { store, runtime } = this.options;
@@ -84,7 +85,7 @@ export class ChangeExecutor {
     this.#schedule(hasStored ? 0 : STEP_POLL_MS);
   }
 
-  /** @returns whether it has stored a new version */
+  /** Makes one attempt to progress. Returns whether a new version of the configuration was stored. */
   async #attempt(): Promise<boolean> {
     const { store, actions, runtime } = this.options;
     if (!this.#isActive) return false;
@@ -118,7 +119,7 @@ export class ChangeExecutor {
       const completed = [...change.completed, { step, completedAt: runtime.now() }];
       return edited({ ...applyStep(stored, step), pendingChange: { ...change, completed, pending } });
     }
-    // Leaders can only give way once they know the new priorities.
+    // Rebalancing must wait until all running brokers know the new priorities.
     const up = actions.observe().map(({ brokerId }) => brokerId);
     const behind = attempt.awaitVersion(up.filter((id) => brokerOf(stored, id) !== undefined));
     if (behind !== undefined) return behind;
@@ -126,7 +127,7 @@ export class ChangeExecutor {
     return edited(withChangeEnded(stored, 'COMPLETED', runtime.now()));
   }
 
-  /** Finishes what a cancelled change has left, and undoes what a deposed coordinator may have done to a stream. */
+  /** Finishes the open step of a cancelled change, and undoes any change that a deposed coordinator has made to a stream. */
   async #correct(stored: ClusterConfiguration, attempt: StepAttempt): Promise<Outcome | undefined> {
     const broker = stored.brokers.find(({ state }) => state !== 'ACTIVE');
     if (broker !== undefined) {
@@ -154,7 +155,7 @@ export class ChangeExecutor {
     );
   }
 
-  /** On a timer of its own, because an action may hang. */
+  /** Logs periodically what the step is waiting for. This uses a separate timer, because an action may hang. */
   #logWaitLater(periods: number): Timer {
     const { store, runtime, logger } = this.options;
     return runtime.after(WAIT_LOG_PERIOD_MS, () => {

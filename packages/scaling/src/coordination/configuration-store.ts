@@ -1,11 +1,14 @@
-/** Where the configuration is kept: in a file of a single broker, or in a stream of a cluster. */
+/** The storage of the configuration: a file on a single broker, or a stream in a cluster. */
 import type { ClusterConfiguration } from '../configuration/cluster-configuration.js';
 
-/** What a broker follows. */
+/** A broker's read-only view of the configuration. */
 export interface ConfigurationSource {
-  /** The newest version that this broker knows; it never goes back. */
+  /** The newest version that this broker knows. It never reverts to an older version. */
   readonly current: ClusterConfiguration;
-  /** Calls after `current` has changed. Versions may be skipped. @returns a function that stops the calls */
+  /**
+   * Calls the listener after `current` has changed. Versions may be skipped.
+   * @returns a function that unsubscribes
+   */
   onChange(listener: () => void): () => void;
 }
 
@@ -13,7 +16,7 @@ export interface ConfigurationStore extends ConfigurationSource {
   /** The newest version that anybody has stored. @throws when the store cannot be reached */
   read(): Promise<ClusterConfiguration>;
   /**
-   * Compare-and-set: stores it only if the newest version is the one before it.
+   * Stores `next` with compare-and-set, that is, only if the stored version directly precedes it.
    * @returns whether it was stored
    * @throws when the outcome is unknown
    */

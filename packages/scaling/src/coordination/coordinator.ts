@@ -11,9 +11,9 @@ import { changeInProgress, planChange, type ChangePlan } from '../planning/plan-
 import { ChangeExecutor, type ExecutorOptions } from './change-executor.js';
 
 export interface CoordinatorOptions extends ExecutorOptions {
-  /** It keeps its logs in its own files. */
+  /** Whether this is a single broker that keeps its logs in local files. */
   readonly isSingleBroker: boolean;
-  /** Refuses a change while something runs that it would disturb, such as a backup. */
+  /** Returns the reason to reject a change if an operation is running that the change would disturb, such as a backup. */
   findConflict(): Promise<Refusal | undefined>;
 }
 
@@ -21,13 +21,13 @@ export interface Purged {
   readonly changeId: number;
 }
 
-/** The version to store, unless it is a dry run, and the response. */
+/** The result of deciding on a request: the response, and the version to store unless the request is a dry run. */
 interface Decision<Response> {
   readonly next: ClusterConfiguration | undefined;
   readonly response: Response;
 }
 
-/** Its leader coordinates. */
+/** The partition whose leader is the coordinator. */
 export const COORDINATING_PARTITION_ID = 1;
 
 const NO_COORDINATOR = refusal(
@@ -42,7 +42,7 @@ const PURGE_RUNNING = refusal(
 
 export class Coordinator {
   readonly #executor: ChangeExecutor;
-  /** Requests that are being planned, which a purge must not overtake. */
+  /** The number of change requests that are being planned. No purge may start while there are any. */
   #openChanges = 0;
   #isPurging = false;
 
@@ -54,7 +54,7 @@ export class Coordinator {
     this.#executor.close();
   }
 
-  /** As this broker knows it; that needs no leader. */
+  /** Returns the cluster's status as this broker knows it, which works without a leader. */
   status(): ClusterResponse {
     return clusterResponse(this.options.store.current, this.#executor.waitingFor);
   }
@@ -62,7 +62,7 @@ export class Coordinator {
   async change(request: ChangeRequest, isDryRun: boolean): Promise<ChangeResponse | Refusal> {
     const { store, logger } = this.options;
     if (!this.options.isLeader()) {
-      // The reason why there is no leader, such as a lost majority, says more.
+      // Planning may reveal a more specific reason for the missing leader, such as a lost majority.
       const plan = this.#plan(store.current, request);
       return isRefusal(plan) ? plan : NO_COORDINATOR;
     }
@@ -98,8 +98,8 @@ export class Coordinator {
   }
 
   /**
-   * Has the partitions purged while no change runs, and stores that as the last change.
-   * @param purgePartitions undefined for a dry run
+   * Purges the partitions unless a change is running, and records the purge as the last change.
+   * @param purgePartitions performs the purge; it is undefined for a dry run
    */
   async purge(purgePartitions: (() => Promise<Refusal | undefined>) | undefined): Promise<Purged | Refusal> {
     const { runtime } = this.options;
@@ -139,7 +139,9 @@ export class Coordinator {
     );
   }
 
-  /** Decides again whenever somebody else has stored a version meanwhile. */
+  /**
+   * Decides on the stored configuration and writes the result. It retries if another writer has stored a version in the meantime.
+   */
   async #decide<Response extends object>(
     decide: (
       stored: ClusterConfiguration,

@@ -1,4 +1,4 @@
-/** The newest configuration that a process or a thread has been told of. */
+/** Keeps the newest configuration that a process or a thread has received. */
 import type { ClusterConfiguration } from '../configuration/cluster-configuration.js';
 import type { ConfigurationSource } from './configuration-store.js';
 

@@ -1,4 +1,4 @@
-/** What the heartbeats of the brokers say about a step. */
+/** Queries on the brokers' heartbeats, which show how far a step has progressed. */
 import type { ObservedBroker, ObservedReplica } from './ports.js';
 
 export function isUp(observed: readonly ObservedBroker[], brokerId: number): boolean {
@@ -28,7 +28,7 @@ export function hasLeader(observed: readonly ObservedBroker[], partitionId: numb
   return observed.some(({ brokerId }) => observedReplica(observed, partitionId, brokerId)?.role === 'leader');
 }
 
-/** Those of the brokers that are down, or have not applied this version of the configuration. */
+/** Returns the given brokers that are down, or that have not applied this version of the configuration. */
 export function brokersBehind(
   observed: readonly ObservedBroker[],
   brokerIds: readonly number[],

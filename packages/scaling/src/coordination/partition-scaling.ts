@@ -1,4 +1,4 @@
-/** `PartitionScaling` by commands to the first partition, for a single broker and a cluster alike (ADR 165). */
+/** Implements `PartitionScaling` with commands to the first partition, for both a single broker and a cluster (ADR 165). */
 import {
   DEFAULT_TENANT_ID,
   NO_KEY,
@@ -11,7 +11,7 @@ import { SCALE_COMMAND_TIMEOUT_MS } from '../limits.js';
 import { DONE, waitingFor, type PartitionScaling, type Progress } from './ports.js';
 
 export interface PartitionScalingOptions {
-  /** It must reach the leader of the first partition. */
+  /** A bus that reaches the leader of the first partition. */
   readonly bus: Pick<Bus, 'send'>;
 }
 

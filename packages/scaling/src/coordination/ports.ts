@@ -1,8 +1,8 @@
 /**
- * What the coordinator sees of a cluster, and what it does to one besides writing its configuration.
+ * The interfaces through which the coordinator observes a cluster and acts on it, apart from writing its configuration.
  *
- * Every action makes one attempt: it looks at what is, acts if that is still needed, and reports how far things are. The
- * coordinator repeats it until it is done, and treats an exception like waiting. So each action must be idempotent.
+ * Every action makes one attempt: it checks the current state, acts if that is still needed, and reports its progress. The
+ * coordinator repeats it until it is done, and treats an exception like waiting, so each action must be idempotent.
  */
 import type {
   BrokerConfiguration,
@@ -25,50 +25,59 @@ export interface ObservedBroker {
   readonly version: string;
   readonly featureLevel: number;
   /**
-   * The newest version of the configuration whose tags and JetStream role its `nats-server` has. Undefined for a release that
-   * does not know the configuration.
+   * The newest configuration version whose tags and JetStream role the broker's `nats-server` has applied. It is undefined for a
+   * release that has no stored configuration.
    */
   readonly configurationVersion: number | undefined;
-  /** The replicas that it has open, or is opening. */
+  /** The replicas that the broker has open, or is opening. */
   readonly replicas: readonly ObservedReplica[];
 }
 
 export interface ObservedReplica {
   readonly partitionId: number;
   readonly role: 'leader' | 'follower' | 'failed';
-  /** It could lead at once: it follows the end of the log, and its read model has no gap. */
+  /** Whether the replica could lead immediately: it has reached the end of the log, and its read model has no gap. */
   readonly isCaughtUp: boolean;
 }
 
-/** The voters of the JetStream cluster. With an external NATS, or on a single broker, everything is done at once. */
+/** Changes the voters of the JetStream cluster. With an external NATS or on a single broker, each action is done immediately. */
 export interface Voters {
-  /** Done when the broker's server is a voter that is current. */
+  /** Adds the broker's server as a voter. The action is done when that voter has caught up. */
   add(broker: BrokerConfiguration): Promise<Progress>;
-  /** Done when it is no voter any more, and holds no replica of the configuration's stream. */
+  /**
+   * Removes the broker's server. The action is done when it is no longer a voter, and has no replica of the configuration's
+   * stream.
+   */
   remove(broker: BrokerConfiguration, isForced: boolean): Promise<Progress>;
 }
 
 export interface StreamPlacement {
-  /** The streams are in an external NATS, so a placement only decides their number of replicas. */
+  /** Whether the streams are in an external NATS, where a placement decides only their number of replicas. */
   readonly isExternal?: boolean;
-  /** Done when all streams of the partition are on exactly the brokers of its placement, and these are current. */
+  /**
+   * Moves a partition's streams. The action is done when they are on exactly the placement's brokers, and all replicas have
+   * caught up.
+   */
   place(partition: PartitionConfiguration, configuration: ClusterConfiguration): Promise<Progress>;
 }
 
-/** What the engine has to do for new partitions, before and after their brokers open them empty (ADR 165). */
+/** The engine's part in adding partitions, before and after their brokers open them empty (ADR 165). */
 export interface PartitionScaling {
-  /** Done when the first partition can take new ones: it responds, and no earlier ones are still being added. */
+  /** Waits until the first partition is ready for new partitions: it responds, and no earlier scale-up is still running. */
   announce(partitionCount: number): Promise<Progress>;
-  /** Done when the new partitions, which are open by now, have the global state, and all others know them. */
+  /**
+   * Copies the global state to the new partitions, which must be open. The action is done when they have that state, and all
+   * other partitions know them.
+   */
   redistribute(partitionCount: number): Promise<Progress>;
 }
 
 export interface ClusterActions {
-  /** Including this broker, and those that wait to be added. */
+  /** Returns the brokers that are up, including this broker and any that wait to be added. */
   observe(): readonly ObservedBroker[];
   readonly voters: Voters;
   readonly streams: StreamPlacement;
   readonly partitions: PartitionScaling;
-  /** Asks every leader that is not the preferred one to transfer its leadership. */
+  /** Asks every leader that is not its partition's preferred leader to transfer its leadership. */
   rebalance(): void;
 }

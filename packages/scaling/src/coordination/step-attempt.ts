@@ -1,6 +1,6 @@
 /**
- * One attempt to get on with a step (spec 35 §3). How far the step has come follows from the configuration alone, so any
- * coordinator can go on with it. An attempt ends with something to store, or with something to wait for.
+ * One attempt to advance a step (spec 35 §3). The step's progress follows from the configuration alone, so any coordinator can
+ * continue it. An attempt ends with a configuration to store, or with a reason to wait.
  */
 import type {
   BrokerAdd,
@@ -35,16 +35,22 @@ import type { ClusterActions, ObservedBroker, Progress } from './ports.js';
 
 export type Outcome =
   | { readonly kind: 'waiting'; readonly waitingFor: string }
-  /** The step goes on once this is stored. */
+  /** The step continues once this configuration is stored. */
   | { readonly kind: 'edited'; readonly configuration: ClusterConfiguration };
 
-/** Undefined: there is nothing to wait for and nothing to store, so the step may go on, or is done. */
+/**
+ * The outcome of one part of a step. Undefined means that there is nothing to wait for or to store, so the step continues or is
+ * done.
+ */
 type Next = Outcome | undefined;
 
 export class StepAttempt {
   readonly #observed: readonly ObservedBroker[];
 
-  /** @param isCurrent reads the stored configuration, and says whether this is still that one and still to be executed here */
+  /**
+   * @param isCurrent rereads the stored configuration, and returns whether it is unchanged and this broker is still the
+   * coordinator
+   */
   constructor(
     private readonly configuration: ClusterConfiguration,
     private readonly actions: ClusterActions,
@@ -89,7 +95,7 @@ export class StepAttempt {
     const behind = this.awaitVersion(placement.brokerIds);
     if (behind !== undefined) return behind;
     const next = await this.#act(() => this.actions.streams.place(partition, this.configuration));
-    // NATS does not say that a move hangs because a server which it leaves is down.
+    // NATS does not report that a move is stuck because one of its source servers is down, so the message adds that hint.
     const down = (previousPlacement?.brokerIds ?? []).filter(
       (id) => !isUp(this.#observed, id) && brokerOf(this.configuration, id)?.state === 'ACTIVE',
     );
@@ -131,7 +137,8 @@ export class StepAttempt {
         this.#edit(withReplica(partition, { brokerId, state: 'JOINING', priority }))
       );
     }
-    // Also after the streams have begun to move: the replica may have been restarted, and is about to become electable.
+    // This check repeats after the streams have begun to move, since the replica may have restarted and is about to become
+    // electable.
     return (
       this.#awaitCaughtUp(partitionId, [brokerId]) ??
       this.#moveTo(partition, brokersAfterJoin(partition, step))
@@ -143,7 +150,7 @@ export class StepAttempt {
     const partition = partitionOfStep(this.configuration, step);
     const replica = replicaOf(this.configuration, partitionId, brokerId);
     const staying = brokersWithout(partition, brokerId);
-    // The leaving replica may have the only complete history.
+    // A remaining replica must have caught up first, because the leaving replica may have the only complete history.
     const unready = this.#awaitCaughtUp(partitionId, staying);
     if (unready !== undefined) return unready;
     if (replica?.state === 'ACTIVE') {
@@ -185,7 +192,7 @@ export class StepAttempt {
         ? undefined
         : waiting(`a leader of partition ${partitionId}`);
     }
-    // A change that was replaced has begun to create it on a broker that is lost.
+    // An earlier, replaced change has begun to create this partition on a broker that is now lost.
     if (!isPlacedOn(partition, brokers)) {
       return this.#edit(
         withPlacement({ ...partition, replicas: created.replicas }, brokers, this.configuration),
@@ -198,7 +205,10 @@ export class StepAttempt {
     );
   }
 
-  /** NATS drops the source even if the target is down, so a move begins only while all its brokers are up. */
+  /**
+   * Moves a partition's streams. A move begins only while all target brokers are up, because NATS drops the source replica even
+   * if the target is down.
+   */
   async #moveTo(partition: PartitionConfiguration, brokerIds: readonly number[]): Promise<Next> {
     if (isPlacedOn(partition, brokerIds)) {
       return partition.previousPlacement === undefined ? undefined : this.place(partition);
@@ -210,12 +220,15 @@ export class StepAttempt {
     );
   }
 
-  /** An external NATS may have too few servers for the earlier placement, and needs none of its tags for the next one. */
+  /**
+   * Finishes an earlier move. This is skipped with an external NATS, which may have too few servers for that placement and does
+   * not need its tags.
+   */
   async #finishEarlierMove(partition: PartitionConfiguration): Promise<Next> {
     return this.actions.streams.isExternal === true ? undefined : this.finishMove(partition);
   }
 
-  /** One of the brokers is enough. */
+  /** Waits until at least one of the brokers has caught up with the partition. */
   #awaitCaughtUp(partitionId: number, brokerIds: readonly number[]): Next {
     if (brokerIds.some((id) => isCaughtUp(this.#observed, partitionId, id))) return undefined;
     const up = brokerIds.filter((id) => isUp(this.#observed, id));

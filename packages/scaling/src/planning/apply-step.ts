@@ -1,4 +1,4 @@
-/** What a configuration is once a step is done. The planner predicts with it, and the coordinator ends each step with it. */
+/** Computes the configuration after a step. The planner uses it to predict the result, and the coordinator to end each step. */
 import type { ChangeStep, PartitionJoin } from '../configuration/change-step.js';
 import type { ClusterConfiguration, PartitionConfiguration } from '../configuration/cluster-configuration.js';
 import {

@@ -1,6 +1,6 @@
 /**
- * Cancels the pending change in one write (spec 35 §5). Completed steps stay. The open one is kept if its target is ready, and
- * is taken back otherwise; the coordinator then brings the streams and the voters in line.
+ * Cancels the pending change in one write (spec 35 §5). Completed steps stay. The open step is kept if its target is ready, and
+ * is rolled back otherwise. The coordinator then adjusts the streams and the voters to match.
  */
 import type { ClusterConfiguration, PartitionConfiguration } from '../configuration/cluster-configuration.js';
 import { withChangeEnded } from '../configuration/edits.js';
@@ -36,7 +36,7 @@ export function cancelChange(
   return withoutPendingChange(configuration, observed, nowMs);
 }
 
-/** The count that the pending change may have announced to the partitions, until it routes to all of them. */
+/** Returns the partition count that the pending change may already have announced, until it routes to all of these partitions. */
 export function announcedPartitionCount({ pendingChange }: ClusterConfiguration): number | undefined {
   if (pendingChange === undefined) return undefined;
   const { pending, announcedPartitionCount: inherited } = pendingChange;
@@ -59,7 +59,7 @@ export function withoutPendingChange(
   };
 }
 
-/** Afterwards the replicas are exactly those of the placement, and all are active. */
+/** Completes or rolls back a partition's open move, so that its replicas match its placement and are all active. */
 function withoutOpenMove(
   partition: PartitionConfiguration,
   observed: readonly ObservedBroker[],

@@ -1,7 +1,7 @@
-/** What an operator asks for, and why it may be refused (spec 35 §2, §4). */
+/** An operator's request to change the cluster, and the reasons for rejecting it (spec 35 §2, §4). */
 
 export interface ChangeRequest {
-  /** Undefined keeps the brokers. */
+  /** The wanted brokers. If this is undefined, the brokers stay as they are. */
   readonly brokers?: WantedBrokers | undefined;
   readonly partitionCount?: number | undefined;
   readonly replicationFactor?: number | undefined;
@@ -11,15 +11,18 @@ export interface ChangeRequest {
 
 export type WantedBrokers =
   | { readonly ids: readonly number[] }
-  /** The ids from 0 to below it, as a StatefulSet has them. */
+  /** The brokers with the ids 0 to `count - 1`, as in a StatefulSet. */
   | { readonly count: number }
   | { readonly add: readonly number[]; readonly remove: readonly number[] };
 
 export interface Refusal {
   readonly kind: 'refused';
-  /** `invalid`: the request has to change. `conflict`: the cluster has to. `timed-out`: it may have been accepted. */
+  /**
+   * With `invalid`, the request must be corrected. With `conflict`, the cluster's state must change first. With `timed-out`, the
+   * request may have been accepted.
+   */
   readonly reason: 'invalid' | 'forbidden' | 'not-found' | 'conflict' | 'unavailable' | 'timed-out';
-  /** Says what to do. */
+  /** A message that tells the operator what to do. */
   readonly message: string;
 }
 

@@ -1,18 +1,18 @@
-/** Brokers and steps in the words of messages. */
+/** Formats brokers and steps for messages. */
 import type { ChangeStep } from '../configuration/change-step.js';
 
-/** `broker 3`, `brokers 3, 4 and 5` */
+/** Formats a list of brokers, such as `broker 3` or `brokers 3, 4 and 5`. */
 export function formatBrokers(ids: readonly number[]): string {
   if (ids.length === 1) return `broker ${ids.join()}`;
   return `brokers ${ids.slice(0, -1).join(', ')} and ${ids.slice(-1).join()}`;
 }
 
-/** `Broker 3 is`, `Brokers 3 and 4 are` */
+/** Formats the start of a sentence, such as `Broker 3 is` or `Brokers 3 and 4 are`. */
 export function brokersAre(ids: readonly number[]): string {
   return `B${formatBrokers(ids).slice(1)} ${ids.length === 1 ? 'is' : 'are'}`;
 }
 
-/** What a change is doing. After its last step, it moves the leaders. */
+/** Describes the current step of a change. After its last step, a change moves the leaders. */
 export function formatCurrentStep(completedCount: number, pending: readonly ChangeStep[]): string {
   const [step] = pending;
   if (step === undefined) return 'Moving leaders to their preferred brokers';

@@ -15,9 +15,9 @@ export interface ClusterState {
   readonly configuration: ClusterConfiguration;
   /** The brokers that are up. */
   readonly observed: readonly ObservedBroker[];
-  /** It keeps its logs in its own files. */
+  /** Whether this is a single broker that keeps its logs in local files. */
   readonly isSingleBroker: boolean;
-  /** Its streams are not on the machines of the brokers. */
+  /** Whether the cluster's streams are in an external NATS instead of on the brokers' machines. */
   readonly hasExternalNats?: boolean | undefined;
   readonly nowMs: number;
 }
@@ -70,7 +70,10 @@ export function changeInProgress(changeId: number): Refusal {
   );
 }
 
-/** The replication factor stays as long as a partition still has it, so that the next change restores the lost replicas. */
+/**
+ * Computes the target of a forced removal. The replication factor is kept if any partition still has that many replicas, so that
+ * the next change restores the lost ones.
+ */
 function forcedTarget(
   { partitions, replicationFactor }: ClusterConfiguration,
   { brokerIds, partitionCount }: Target,

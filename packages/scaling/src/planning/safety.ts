@@ -9,7 +9,10 @@ import { memberIds, type Target } from './target.js';
 const RESTORE =
   'Start the brokers that are down. If their data is lost, restore a backup into a new cluster (grevy restore).';
 
-/** @param observed the brokers that are up */
+/**
+ * Returns the reason why a change is unsafe in the cluster's current state, if any.
+ * @param observed the brokers that are up
+ */
 export function problemOfCluster(
   configuration: ClusterConfiguration,
   { brokerIds }: Target,
@@ -60,7 +63,10 @@ function problemOfMajorities(configuration: ClusterConfiguration, up: readonly n
   return loss && `${loss}, so the cluster has lost the majority that has to agree to a change. ${RESTORE}`;
 }
 
-/** An external NATS has the logs and the configuration, so the brokers need no majority. Only the history is theirs. */
+/**
+ * Reports a partition whose brokers are all down. With an external NATS, which has the logs and the configuration, the brokers
+ * store only the history and need no majority.
+ */
 function problemOfLostReplicas(
   { partitions }: ClusterConfiguration,
   up: readonly number[],

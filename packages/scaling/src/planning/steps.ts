@@ -24,7 +24,7 @@ export function stepsTo(
   ];
 }
 
-/** Lost replicas are dropped and not replaced. New partitions that were announced are still created. */
+/** Plans a forced removal, which drops lost replicas without replacing them. Partitions that were announced are still created. */
 export function forcedStepsTo(configuration: ClusterConfiguration, target: Target): readonly ChangeStep[] {
   const reconfigurations = configuration.partitions.flatMap(({ id, state, replicas }): ChangeStep[] => {
     const brokers = replicas
@@ -41,7 +41,10 @@ export function forcedStepsTo(configuration: ClusterConfiguration, target: Targe
   ];
 }
 
-/** @param wanted by descending priority */
+/**
+ * Plans the steps that move a partition's replicas.
+ * @param wanted the target brokers, by descending priority
+ */
 function moves(partition: PartitionConfiguration, wanted: readonly number[]): readonly ChangeStep[] {
   const { id: partitionId, replicas } = partition;
   const current = replicas.map(({ brokerId }) => brokerId);

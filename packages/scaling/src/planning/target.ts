@@ -1,4 +1,7 @@
-/** The brokers and numbers that a request asks for, and the requests that no state of the cluster would allow (spec 35 §4). */
+/**
+ * Computes the target brokers and counts of a request, and rejects requests that are invalid in any state of the cluster (spec 35
+ * §4).
+ */
 import { MAX_PARTITIONS } from '@grevy/protocol';
 import type { ClusterConfiguration } from '../configuration/cluster-configuration.js';
 import { brokerOf } from '../configuration/queries.js';
@@ -7,7 +10,7 @@ import { refusal, type ChangeRequest, type Refusal, type WantedBrokers } from '.
 import { brokersAre, formatBrokers } from './messages.js';
 
 export interface Target {
-  /** Ascending. */
+  /** The ids of the target brokers, in ascending order. */
   readonly brokerIds: readonly number[];
   readonly partitionCount: number;
   readonly replicationFactor: number;
@@ -42,7 +45,7 @@ export function targetOf(
   return problem === undefined ? target : refusal('invalid', problem);
 }
 
-/** Without those that a change has begun to remove. */
+/** Returns the ids of the cluster's brokers, except the brokers that are being removed. */
 export function memberIds({ brokers }: ClusterConfiguration): readonly number[] {
   return brokers.filter(({ state }) => state !== 'LEAVING').map(({ id }) => id);
 }
