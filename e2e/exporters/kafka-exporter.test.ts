@@ -109,8 +109,13 @@ describe('Kafka', () => {
       .toBe('exported');
     await exporter.stop();
 
-    for (const topic of ['wide', 'narrow'])
-      expect(await admin.fetchTopicOffsets(topic)).toMatchObject([{ high: '20' }]);
+    for (const topic of ['wide', 'narrow']) {
+      const partitions = await admin.fetchTopicOffsets(topic);
+      expect(
+        partitions.reduce((sum, { high }) => sum + Number(high), 0),
+        topic,
+      ).toBe(20);
+    }
     await admin.disconnect();
   }, 120_000);
 
