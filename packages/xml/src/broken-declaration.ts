@@ -1,6 +1,9 @@
-/** What is wrong with the XML declaration, the first thing of a document, in the words of Xerces. */
+/** Describes errors in a document's XML declaration, in the wording of Xerces. */
 
-/** @param finding what saxes says */
+/**
+ * Translates an error in the XML declaration.
+ * @param finding the error message of the saxes parser
+ */
 export function declarationProblem(finding: string, source: string): string {
   const declaration = /^<\?xml[^>]*/.exec(source)?.[0] ?? '';
   if (finding.startsWith('version number ')) return unsupportedVersion(valueOf('version', declaration));
@@ -18,7 +21,10 @@ function valueOf(name: string, declaration: string): string {
   return pattern.exec(declaration)?.slice(1).join('') ?? '';
 }
 
-/** Of a declaration that is well-formed otherwise; XML 1.1 can be read too. */
+/**
+ * Returns the message for an unsupported version in an otherwise well-formed declaration. Despite its wording, XML 1.1 is
+ * accepted too.
+ */
 export function unsupportedVersion(version: string): string {
   return `XML version "${version}" is not supported, only XML 1.0 is supported.`;
 }

@@ -1,14 +1,14 @@
-/** An entity or character reference that is malformed, unknown or unfinished, in the words of Xerces. */
+/** Describes an entity or character reference that is malformed, unknown or unfinished, in the wording of Xerces. */
 
-/** Longest piece of a broken reference that is looked at. */
+/** The maximum number of characters of a broken reference that are examined. */
 const MAX_QUOTED_REFERENCE = 200;
 
 const VERBATIM_OR_REFERENCE = /<!--[^]*?(?:-->|$)|<!\[CDATA\[[^]*?(?:\]\]>|$)|<\?[^]*?(?:\?>|$)|&/g;
 const REFERENCE = /^&(?:#(\d+)|#x([0-9a-fA-F]+)|amp|lt|gt|apos|quot);/;
-/** The document ends before it can be said whether this is a reference. */
+/** Matches an incomplete reference that is cut off by the end of the document. */
 const CUT_OFF = /^&(?:#x?[0-9a-fA-F]*|[\p{L}_:][\p{L}\p{N}_:.-]*)?$/u;
 
-/** Where the first one of a document begins, and what is wrong with it; saxes only tells where the next `;` is. */
+/** Finds the start of the first broken reference and describes its error. saxes reports only the position of the next `;`. */
 export function firstBrokenReference(
   source: string,
 ): { readonly start: number; readonly message: string } | undefined {

@@ -1,7 +1,6 @@
 /**
- * Bytes to text: UTF-8 and UTF-16 (with or without byte order mark), ISO-8859-1, US-ASCII, and the legacy encodings that
- * modelling tools on old systems write.
- * The messages are those of Xerces, the parser of the reference.
+ * Decodes XML bytes to text: UTF-8 and UTF-16 (with or without byte order mark), ISO-8859-1, US-ASCII, and the legacy encodings
+ * that modelling tools on old systems write. The error messages match those of Xerces, Zeebe's XML parser.
  */
 import { invalidEncodingName } from './broken-declaration.js';
 
@@ -14,22 +13,25 @@ export type Decoded =
       readonly readable: string;
     };
 
-/** The decoder of the JavaScript runtime; a standard of its own (WHATWG Encoding), so not among TypeScript's. */
+/**
+ * The runtime's `TextDecoder` is declared here, because it comes from the WHATWG Encoding standard and not from the ECMAScript
+ * types.
+ */
 declare class TextDecoder {
   constructor(label: string, options: { readonly fatal: true });
   /** @throws TypeError if the bytes are malformed. */
   decode(bytes: Uint8Array): string;
 }
 
-/** Names in lower case, which that standard knows as well. */
+/** Matches the lower-case names of the supported legacy encodings, which `TextDecoder` also knows. */
 const LEGACY_ENCODINGS =
   /^(macintosh|windows-125[013-8]|iso-8859-([2-9]|1[03-6])|koi8-[ru]|tis-620|big5|euc-(jp|kr)|gb2312|gbk|gb18030|shift_jis|iso-2022-jp)$/;
 
-/** Characters 0x80 to 0x9f of windows-1252; some versions of the runtime take it for ISO-8859-1. */
+/** The characters 0x80 to 0x9f of windows-1252. Some versions of the runtime wrongly decode that encoding as ISO-8859-1. */
 const WINDOWS_1252_EXTRAS = '€\u0081‚ƒ„…†‡ˆ‰Š‹Œ\u008dŽ\u008f\u0090‘’“”•–—˜™š›œ\u009džŸ';
 
 const UTF_8_MARK = [0xef, 0xbb, 0xbf];
-/** How `<?` begins a file in UTF-16 that has no byte order mark. */
+/** The bytes of `<?` at the start of a UTF-16 file without a byte order mark. */
 const UTF_16_LE_START = [0x3c, 0, 0x3f, 0];
 const UTF_16_BE_START = [0, 0x3c, 0, 0x3f];
 
@@ -56,7 +58,7 @@ export function decode(bytes: Uint8Array): Decoded {
   return decodeBytes(text, declaredEncoding(decodeLatin1(text.subarray(0, 200))) ?? 'UTF-8');
 }
 
-/** Undefined for the encodings in which an ASCII character is one byte. */
+/** Detects UTF-16 and its byte order. Returns undefined for encodings in which an ASCII character is one byte. */
 export function utf16Of(bytes: Uint8Array): 'utf-16le' | 'utf-16be' | undefined {
   const startsWith = (start: readonly number[]) => start.every((byte, index) => bytes[index] === byte);
   if (startsWith([0xfe, 0xff]) || startsWith(UTF_16_BE_START)) return 'utf-16be';
@@ -64,8 +66,8 @@ export function utf16Of(bytes: Uint8Array): 'utf-16le' | 'utf-16be' | undefined 
 }
 
 /**
- * The text of a file, to be passed on in UTF-8: a declaration that names another encoding is corrected, and a file in UTF-8
- * stays as it is. Of a file that cannot be decoded, it is the readable beginning.
+ * Decodes a file so that it can be passed on as UTF-8. A declaration that names another encoding is corrected, and a UTF-8 file
+ * stays unchanged. If the file cannot be decoded, this returns its readable beginning.
  */
 export function xmlText(bytes: Uint8Array): string {
   const decoded = decode(bytes);
@@ -118,7 +120,7 @@ function decodeAscii(bytes: Uint8Array): Decoded {
     : undecodable(`Byte "${other}" is not a member of the (7-bit) ASCII character set.`);
 }
 
-/** Every byte is the code of its character. */
+/** Decodes ISO-8859-1, in which each byte equals its code point. */
 export function decodeLatin1(bytes: Uint8Array): string {
   let text = '';
   for (const byte of bytes) text += String.fromCharCode(byte);
@@ -144,7 +146,10 @@ function decodeLegacy(bytes: Uint8Array, encoding: string): Decoded {
   return text === undefined ? undecodable(`Malformed ${encoding} sequence.`) : { ok: true, text };
 }
 
-/** What declares another encoding is read in that one behind the declaration, so it makes no sense there. */
+/**
+ * Decodes UTF-16. If the declaration names another encoding, the text after it is decoded in that encoding, which produces
+ * garbage.
+ */
 function decodeUtf16(bytes: Uint8Array, encoding: 'utf-16le' | 'utf-16be'): Decoded {
   const head = decodeUnits(bytes.subarray(0, 400), encoding);
   const declared = declaredEncoding(head) ?? encoding;
@@ -192,7 +197,7 @@ function decodeNatively(bytes: Uint8Array, encoding: string): string | undefined
   }
 }
 
-/** The first malformed sequence, by the table of well-formed ones of the Unicode standard (section 3.9). */
+/** Finds the first malformed sequence, according to the Unicode standard's table of well-formed sequences (section 3.9). */
 function malformedUtf8(bytes: Uint8Array): { readonly offset: number; readonly message: string } {
   let offset = 0;
   while (offset < bytes.length) {

@@ -1,7 +1,7 @@
 /** Walks a tree without recursion. */
 import type { XmlElement } from './document.js';
 
-/** All elements below, in document order, the element itself first. */
+/** Yields the element and then all its descendants, in document order. */
 export function* descendantsOf(element: XmlElement): Generator<XmlElement> {
   const pending = [element];
   for (let next = pending.pop(); next !== undefined; next = pending.pop()) {

@@ -1,9 +1,9 @@
 /**
- * The tree of a parsed document: what a reader of BPMN or DMN walks.
+ * The tree of a parsed document, which the BPMN and DMN readers traverse.
  *
  * Invariants:
- *  1. The tree is complete: every element and attribute of the document, as written, in document order.
- *  2. Text is what the document says after entity and end-of-line handling; it is never trimmed here.
+ *   1. The tree is complete: it has every element and attribute of the document, as written, in document order.
+ *   2. Text has its entities and line ends resolved, but is never trimmed here.
  */
 
 export interface XmlDocument {
@@ -15,7 +15,7 @@ export interface XmlAttribute {
   readonly name: string;
   readonly prefix: string;
   readonly localName: string;
-  /** Empty for attributes without prefix: the default namespace does not apply to attributes. */
+  /** The attribute's namespace. It is empty without a prefix, because the default namespace does not apply to attributes. */
   readonly namespace: string;
   readonly value: string;
 }
@@ -27,7 +27,7 @@ export interface XmlElement {
   readonly localName: string;
   /** Empty if the element is in no namespace. */
   readonly namespace: string;
-  /** In document order, namespace declarations (`xmlns…`) included. */
+  /** The attributes in document order, including namespace declarations (`xmlns…`). */
   readonly attributes: readonly XmlAttribute[];
   readonly parent: XmlElement | undefined;
   readonly children: readonly XmlElement[];
@@ -35,11 +35,11 @@ export interface XmlElement {
   readonly line: number;
   /** Line on which the end tag ends. */
   readonly endLine: number;
-  /** False only in the rest of a document that is not well-formed: its end tag was not reached. */
+  /** Whether the parser reached the element's end tag. It is false only in the partial tree of a malformed document. */
   readonly isClosed: boolean;
   /**
-   * What an attribute says; without a namespace: the attribute without prefix. An empty one says nothing and counts as
-   * absent, as the reference's model library reads it; `attributes` has it as written.
+   * Returns an attribute's value. If no namespace is given, it finds the unprefixed attribute. An empty value counts as absent,
+   * as it does in Zeebe's model library; `attributes` still lists it.
    */
   attribute(localName: string, namespace?: string): string | undefined;
   /** The character data directly inside the element; that of child elements is not included. */

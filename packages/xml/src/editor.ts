@@ -7,7 +7,7 @@ import { descendantsOf } from './descendants.js';
 import { XMLNS_NAMESPACE, type XmlElement } from './document.js';
 
 export interface NewElement {
-  /** The prefix is declared only if the document has none for the namespace. */
+  /** The element's namespace. The prefix is used and declared only if the document has no prefix for this namespace yet. */
   readonly namespace: { readonly uri: string; readonly prefix: string };
   readonly localName: string;
   readonly attributes?: Readonly<Record<string, string | number>>;
@@ -15,7 +15,7 @@ export interface NewElement {
 }
 
 interface Span {
-  /** Of the white space in front of the element. */
+  /** The offset at which the white space before the element starts. */
   readonly spaceStart: number;
   readonly start: number;
   readonly startTagEnd: number;
@@ -26,7 +26,9 @@ const MARKUP = /<!--[^]*?-->|<!\[CDATA\[[^]*?\]\]>|<\?[^]*?\?>|(<[^"'>]*(?:(?:"[
 const ATTRIBUTE = /([^ \t\r\n=]+)[ \t\r\n]*=[ \t\r\n]*("[^"]*"|'[^']*')|[^ \t\r\n]+/g;
 const ESCAPE = 0x1b;
 
-/** ISO-2022-JP, which switches character sets by escape sequences, uses the bytes of markup inside other characters. */
+/**
+ * Returns false for a file with escape sequences, as in ISO-2022-JP, where the bytes of markup can occur inside other characters.
+ */
 export function isEditable(bytes: Uint8Array): boolean {
   return utf16Of(bytes) !== undefined || !bytes.includes(ESCAPE);
 }
@@ -41,7 +43,7 @@ export class XmlEditor {
   readonly #spans = new Map<XmlElement, Span>();
   readonly #edits: { readonly start: number; readonly end: number; readonly units: string }[] = [];
 
-  /** @param root parsed from these bytes */
+  /** @param root the root element that was parsed from `bytes` */
   constructor(bytes: Uint8Array, root: XmlElement) {
     this.#utf16 = utf16Of(bytes);
     this.#units = this.#utf16 === undefined ? decodeLatin1(bytes) : decodeUnits(bytes, this.#utf16);
@@ -52,7 +54,7 @@ export class XmlEditor {
     this.#indentStep = this.#indentOf(root.children[0] ?? root) || '  ';
   }
 
-  /** @param value undefined removes the attribute */
+  /** Sets an attribute, or removes it if `value` is undefined. */
   setAttribute(element: XmlElement, name: string, value: string | number | undefined): void {
     const { start, startTagEnd } = this.#spanOf(element);
     const tag = this.#units.slice(start, startTagEnd);
@@ -68,7 +70,7 @@ export class XmlEditor {
     this.#edits.push({ start: spaceStart, end, units: '' });
   }
 
-  /** @param previous the child behind which the elements go; without one, they come first */
+  /** Inserts elements into `parent` after the child `previous`, or at the start if `previous` is undefined. */
   insert(parent: XmlElement, previous: XmlElement | undefined, elements: readonly NewElement[]): void {
     if (elements.length === 0) return;
     const { start, startTagEnd, end } = this.#spanOf(parent);
@@ -84,7 +86,7 @@ export class XmlEditor {
     this.#edits.push({ start: end - '/>'.length, end, units: `>${units}${endTag}` });
   }
 
-  /** Undefined if nothing was changed. */
+  /** Returns the edited file, or undefined if nothing was changed. */
   editedBytes(): Uint8Array | undefined {
     if (this.#edits.length === 0) return undefined;
     let units = '';
@@ -155,7 +157,10 @@ export class XmlEditor {
     return write(top, topIndent);
   }
 
-  /** A character reference is valid in every encoding. */
+  /**
+   * Escapes an attribute value. Outside UTF-8, non-ASCII characters become character references, which are valid in every
+   * encoding.
+   */
   #escaped(value: string | number): string {
     return String(value).replace(/[<&"]|[^ -~]/gu, (character) =>
       this.#isUtf8 && character > '\u00a0'

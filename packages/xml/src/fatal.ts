@@ -1,19 +1,18 @@
 /**
- * What is wrong with a document that is not well-formed, in the words of Xerces, the parser of the reference:
- * clients and tests know those texts. saxes finds the violation; the names in the message are read from the
- * source text around the place.
+ * Describes why a document is not well-formed, in the wording of Xerces (Zeebe's XML parser), because clients and tests know
+ * those messages. saxes finds the violation, and the names in the message are read from the source text around it.
  */
 import { declarationProblem } from './broken-declaration.js';
 import { firstBrokenReference } from './broken-reference.js';
 import { XML_NAMESPACE, XMLNS_NAMESPACE } from './document.js';
 import { attributeNotFollowed, elementNotFollowed } from './names.js';
 
-/** Where the parser stood when it found a violation. */
+/** The parser's state when it found a violation. */
 export interface Violation {
-  /** What saxes said. */
+  /** The error message of saxes. */
   readonly finding: string;
   readonly source: string;
-  /** Offset behind the last character that was read. */
+  /** The offset just after the last character that was read. */
   readonly position: number;
   /** Name of the innermost element that is open; undefined outside the root. */
   readonly openElement: string | undefined;
@@ -24,7 +23,7 @@ export interface Violation {
 
 export interface StartTagInProgress {
   readonly name: string;
-  /** Offset behind the element name. */
+  /** The offset just after the element's name. */
   readonly position: number;
   readonly attributeNames: readonly string[];
 }
@@ -58,7 +57,7 @@ function brokenReference(violation: Violation): BrokenPlace | undefined {
     : undefined;
 }
 
-/** The end tag that is being read, if it is not that of the open element or does not end after the name. */
+/** Describes the end tag being read, if it does not match the open element or has no `>` after its name. */
 function brokenEndTag(violation: Violation): BrokenPlace | undefined {
   const { source, position, openElement, startTag } = violation;
   if (openElement === undefined || startTag !== undefined || isInsideVerbatim(violation)) return undefined;
@@ -80,7 +79,9 @@ function brokenEndTag(violation: Violation): BrokenPlace | undefined {
   };
 }
 
-/** The document ends in a `<!` in the content of an element that begins neither a comment nor a CDATA section. */
+/**
+ * Detects a truncated document whose last markup is a `<!` in element content that begins neither a comment nor a CDATA section.
+ */
 function brokenMarkup(violation: Violation): BrokenPlace | undefined {
   const { source, openElement, startTag } = violation;
   if (openElement === undefined || startTag !== undefined || !isTruncated(violation)) return undefined;
@@ -177,7 +178,7 @@ function isInsideMarkup(violation: Violation): boolean {
   return isInsideVerbatim(violation) || source.lastIndexOf('<') > source.lastIndexOf('>');
 }
 
-/** The document ends in a comment or in a CDATA section. */
+/** Returns whether the document ends inside a comment or a CDATA section. */
 function isInsideVerbatim({ source }: Violation): boolean {
   return (
     source.lastIndexOf('<!--') > source.lastIndexOf('-->') ||
@@ -185,7 +186,7 @@ function isInsideVerbatim({ source }: Violation): boolean {
   );
 }
 
-/** Where the reference says that the violation is. */
+/** Returns the offset at which Xerces reports the violation. */
 function placeOf(violation: Violation): number {
   const { finding, source, position, startTag, rootClosed } = violation;
   if (finding === 'text data outside of root node.') {
@@ -244,7 +245,7 @@ function malformedName(finding: string, startTag: StartTagInProgress | undefined
   return attributeNotFollowed(name, startTag.name);
 }
 
-/** The attribute whose name or value the parser is reading: what follows the last complete one. */
+/** Returns the name of the attribute that the parser is reading, which is the name after the last complete attribute. */
 function attributeInProgress({ source, position, startTag }: Violation): string {
   const written = source.slice(startTag?.position ?? position, position);
   const complete = /\s+[^\s=<>"'/]+\s*=\s*(?:"[^"]*"|'[^']*')/y;
@@ -282,7 +283,7 @@ function disallowedCharacter(violation: Violation): string {
   return `An invalid XML character (Unicode: 0x${character.toString(16)}) was found in ${where}.`;
 }
 
-/** A character that no document may contain, in a tag but not in the value of an attribute. */
+/** Describes an illegal character that occurs in a tag but outside an attribute value. Returns undefined for any other place. */
 function unexpectedInTag(violation: Violation): string | undefined {
   const { source, position, startTag } = violation;
   if (startTag === undefined) {

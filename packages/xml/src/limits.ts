@@ -1,9 +1,9 @@
 /** Every limit of the XML reader, with the message that is reported when it is reached. */
 
 export const XML_LIMITS = {
-  /** Largest document in bytes. The protocol's own message limit is far below it. */
+  /** The largest document, in bytes. The protocol's message size limit is much lower. */
   maxDocumentBytes: 16 * 1024 * 1024,
-  /** Deepest nesting of elements, the root being level 1. Everything that walks the tree may recurse. */
+  /** The maximum nesting depth of elements, where the root is level 1. This limit lets code traverse the tree recursively. */
   maxDepth: 512,
   /** Most attributes (namespace declarations included) of one element. */
   maxAttributes: 10_000,

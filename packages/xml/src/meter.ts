@@ -1,12 +1,12 @@
 /** Counts the work that a document causes, so that its reader can keep to a budget (ADR 185). */
 
-/** Each method may throw, which ends the reading. */
+/** Receives counts of the work of reading a document. Any method may throw, which aborts the reading. */
 export interface XmlMeter {
-  /** Elements and attributes that are parsed. */
+  /** Reports parsed elements and attributes. */
   xmlNodes(count: number): void;
   /**
-   * Children, attributes and pieces of text that the tree gives to its reader, each time it gives them. A rule that searches
-   * the same large element again and again is counted here, without knowing of the meter.
+   * Reports each access to the children, attributes or text of an element. A validation rule that searches a large element
+   * repeatedly is thus charged without knowing about the meter.
    */
   lookups(count: number): void;
 }

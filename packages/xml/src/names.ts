@@ -1,4 +1,4 @@
-/** Names as XML with namespaces has them: what an element or attribute may be called. */
+/** Checks element and attribute names against the rules of XML with namespaces. */
 
 const NAME_START =
   'A-Z_a-z\\u00C0-\\u00D6\\u00D8-\\u00F6\\u00F8-\\u02FF\\u0370-\\u037D\\u037F-\\u1FFF\\u200C-\\u200D\\u2070-\\u218F' +
@@ -11,8 +11,8 @@ const NC_NAME_AT_START = new RegExp(`^[${NAME_START}][${NAME_CHARACTER}]*`);
 const NAME_CHARACTERS_AT_START = new RegExp(`^[${NAME_CHARACTER}]*`);
 
 /**
- * What is wrong with a name; undefined if nothing is, or if another rule says it.
- * @param element the element whose attribute it is the name of; undefined if it names an element
+ * Describes the error in a name. Returns undefined if the name is valid, or if another rule reports the error.
+ * @param element the owning element if `name` is an attribute's name; undefined if it is an element's name
  */
 export function nameProblem(name: string, element?: string): string | undefined {
   const colon = name.indexOf(':');
@@ -30,7 +30,7 @@ export function nameProblem(name: string, element?: string): string | undefined 
   return element === undefined ? elementNotFollowed(known) : attributeNotFollowed(known, element);
 }
 
-/** An element's name, and then something that cannot be. */
+/** Returns the message for an illegal character after an element's name. */
 export function elementNotFollowed(element: string): string {
   return (
     nameProblem(element) ??
@@ -38,7 +38,7 @@ export function elementNotFollowed(element: string): string {
   );
 }
 
-/** An attribute's name, and then something that cannot be. */
+/** Returns the message for an illegal character after an attribute's name. */
 export function attributeNotFollowed(attribute: string, element: string): string {
   return (
     nameProblem(attribute, element) ??

@@ -24,7 +24,7 @@ export type XmlParseResult =
       readonly rest: XmlDocument | undefined;
     };
 
-/** Ends the parse at the first violation; saxes would go on. */
+/** Is thrown to abort parsing at the first violation, because saxes would otherwise continue. */
 class NotWellFormed extends Error {
   constructor(readonly fatal: Fatal) {
     super(fatal.message);
@@ -32,12 +32,13 @@ class NotWellFormed extends Error {
 }
 
 /**
- * saxes adds a property to the parser for each handler. From the seventh on, V8 turns an instance of the class itself into a
- * hash table, which parses several times slower. An instance of a subclass has room for all of them.
+ * This subclass exists for speed. saxes adds a property for each handler, and from the seventh on, V8 turns a direct
+ * `SaxesParser` instance into a hash table, which parses several times slower. An instance of a subclass has enough in-object
+ * slots.
  */
 class Parser extends SaxesParser<{ xmlns: true; position: true }> {}
 
-/** The tree while it grows. */
+/** Holds the root of the tree that is being built. */
 interface Tree {
   root: TreeElement | undefined;
 }
@@ -48,8 +49,7 @@ const DOCTYPE_REFUSED =
 const SUPPORTED_VERSIONS: ReadonlySet<string> = new Set(['1.0', '1.1']);
 
 /**
- * Parses a document. The error has the line (from 1) and the wording of Xerces, the parser of the reference
- * (BPMN rejections quote it).
+ * Parses a document. An error has a 1-based line and the wording of Xerces, Zeebe's XML parser, because BPMN rejections quote it.
  */
 export function parseXml(bytes: Uint8Array, meter?: XmlMeter): XmlParseResult {
   if (bytes.length > XML_LIMITS.maxDocumentBytes) {
@@ -64,7 +64,7 @@ export function parseXml(bytes: Uint8Array, meter?: XmlMeter): XmlParseResult {
   }
 }
 
-/** What can be decoded is parsed first: it may be wrong before the place that cannot. */
+/** Parses the decodable part of the text first, because it may have a syntax error before the undecodable bytes. */
 function parseText(decoded: Decoded, tree: Tree, meter: XmlMeter | undefined): TreeElement {
   const source = decoded.ok ? decoded.text : decoded.readable;
   const parser = new Parser({ xmlns: true, position: true });
@@ -75,7 +75,7 @@ function parseText(decoded: Decoded, tree: Tree, meter: XmlMeter | undefined): T
 
   parser.on('error', (error) => {
     const finding = error.message.replace(/^\d+:\d+: /, '');
-    // saxes closes the innermost element before it says that the end tag is another's.
+    // saxes closes the innermost element before it reports a mismatched end tag, so that element is reopened.
     const isMismatch = finding === 'unexpected close tag.';
     if (isMismatch) lastClosed?.reopen();
     throw new NotWellFormed(

@@ -1,4 +1,4 @@
-/** A document that is well-formed and follows a schema, or the first thing that is wrong with it. */
+/** Reads a document that must be well-formed and valid against a schema, or reports its first error. */
 import type { XmlDocument } from './document.js';
 import type { XmlMeter } from './meter.js';
 import { parseXml } from './parse.js';
@@ -10,13 +10,13 @@ export type XmlReadResult =
   | { readonly ok: false; readonly problem: XmlProblem };
 
 export interface XmlProblem {
-  /** Fatal: not well-formed. Error: well-formed so far, against the schema. */
+  /** `fatal` means that the document is not well-formed, and `error` that it violates the schema. */
   readonly severity: 'fatal' | 'error';
   readonly line: number;
   readonly message: string;
 }
 
-/** A violation of the schema that stands before the place where a document is not well-formed comes first. */
+/** Parses and validates a document. If it is malformed, a schema violation earlier in the text is reported instead. */
 export function readXml(bytes: Uint8Array, schema: Schema, meter?: XmlMeter): XmlReadResult {
   const parsed = parseXml(bytes, meter);
   const document = parsed.ok ? parsed.document : parsed.rest;

@@ -57,7 +57,7 @@ export class TreeElement implements XmlElement {
     this.isClosed = true;
   }
 
-  /** The end tag was another element's. */
+  /** Marks the element as open again, because the end tag that closed it belonged to another element. */
   reopen(): void {
     this.isClosed = false;
   }

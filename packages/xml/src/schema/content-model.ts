@@ -25,24 +25,24 @@ export type Leaf =
 
 export interface ContentModel {
   readonly leaves: readonly Leaf[];
-  /** No child may follow. */
+  /** Whether the model allows no children at all. */
   readonly isEmpty: boolean;
   /** Leaves that may come first, as indexes. */
   readonly first: readonly number[];
   /** Leaves that may come after each leaf. */
   readonly follow: readonly (readonly number[])[];
-  /** The content may end before the first child. */
+  /** Whether the element may have no children. */
   readonly nullable: boolean;
   /** The content may end after these leaves. */
   readonly last: ReadonlySet<number>;
 }
 
-/** Where a reader of the children stands. */
+/** The automaton's state while the children of an element are matched. */
 export interface ContentState {
   /** Leaves that may come next, as indexes. */
   readonly allowed: readonly number[];
   readonly complete: boolean;
-  /** The leaf of the child before, undefined at the start. */
+  /** The leaf that matched the previous child, or undefined at the start. */
   readonly previous: number | undefined;
 }
 
@@ -62,7 +62,7 @@ interface Fragment {
 
 const EMPTY: Fragment = { first: [], last: [], nullable: true };
 
-/** Compiles the parts of a type, the base's first, as one sequence. */
+/** Compiles the content parts of a type as one sequence, starting with the part of its base type. */
 export function compileContent(parts: readonly ContentPart[]): ContentModel {
   const compiler = new ContentCompiler();
   let whole = EMPTY;

@@ -1,4 +1,4 @@
-/** What is said about children that a content model does not allow, or that are missing. */
+/** The messages for children that a content model does not allow, or that are missing. */
 import type { XmlElement } from '../document.js';
 import type { ContentModel, ContentState, Leaf } from './content-model.js';
 

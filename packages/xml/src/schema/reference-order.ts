@@ -1,9 +1,9 @@
 /**
- * Which of several dangling references is reported: Xerces takes the first of a hash set, and only the first error
- * of a document counts. The order below is that of its strings in such a set.
+ * Chooses which of several dangling references to report. Xerces reports the first entry of a Java hash set, and only a
+ * document's first error is shown, so this module reproduces the order of strings in such a set.
  */
 
-/** The first of the names in hash order: by bucket, inside a bucket by age. */
+/** Returns the first name in hash set order: by bucket, and within a bucket by insertion order. */
 export function firstInHashOrder(names: readonly string[]): string | undefined {
   let buckets = 16;
   while (names.length > buckets * 0.75) buckets *= 2;

@@ -34,7 +34,7 @@ export interface TypeEntry {
 }
 
 export interface Schema {
-  /** By expanded name. */
+  /** The global element declarations, keyed by expanded name. */
   readonly elements: ReadonlyMap<string, ElementDeclaration>;
   readonly types: ReadonlyMap<string, TypeDefinition>;
 }
@@ -72,7 +72,7 @@ export function expandedName(namespace: string, localName: string): string {
   return `{${namespace}}${localName}`;
 }
 
-/** Makes a schema of the tables, which are given by the prefix that the other tables use. */
+/** Builds a schema from tables, which are keyed by the prefix that the other tables use for them. */
 export function defineSchema(tables: Readonly<Record<string, NamespaceTable>>): Schema {
   const elements = new Map<string, ElementDeclaration>();
   const types = new Map<string, TypeDefinition>();

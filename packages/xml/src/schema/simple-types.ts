@@ -19,7 +19,7 @@ export type SimpleTypeName =
 export type SimpleType =
   | { readonly kind: 'built-in'; readonly name: SimpleTypeName }
   | { readonly kind: 'enumeration'; readonly name: string; readonly values: readonly string[] }
-  /** anyURI, or one of some names that are none. */
+  /** A union of anyURI and a list of names that are not URIs. */
   | { readonly kind: 'uri-or-name'; readonly name: string; readonly names: readonly string[] };
 
 const NAMES: ReadonlySet<string> = new Set<SimpleTypeName>([
@@ -45,8 +45,8 @@ export const XSD_NAMESPACE = 'http://www.w3.org/2001/XMLSchema';
 export const ANY_TEXT: SimpleType = { kind: 'built-in', name: 'string' };
 
 /**
- * The other simple types that XML Schema builds in. Only extension elements of other tools have them, by `xsi:type`;
- * whether the text fits is those tools' business.
+ * The other built-in simple types of XML Schema. They occur only in the extension elements of other tools, through `xsi:type`, so
+ * their values are not checked.
  */
 export const UNCHECKED_TYPES: ReadonlySet<string> = new Set([
   ...['anySimpleType', 'normalizedString', 'token', 'language', 'Name', 'NMTOKEN', 'NMTOKENS'],
@@ -59,12 +59,12 @@ export const UNCHECKED_TYPES: ReadonlySet<string> = new Set([
 const DOUBLE = /^(?:[+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][+-]?\d+)?|-?INF|NaN)$/;
 const INTEGER = /^[+-]?\d+$/;
 
-/** The value of an attribute as the type sees it: all types but string ignore white space around it. */
+/** Normalizes an attribute's value. All types except strings ignore surrounding white space. */
 export function normalize(type: SimpleType, text: string): string {
   return isString(type) ? text : trimmed(text);
 }
 
-/** The content of an element: white space inside of it is one blank, for all types but string. */
+/** Collapses each run of white space in an element's content to one blank, for all types except strings. */
 export function collapsed(type: SimpleType, text: string): string {
   return isString(type) ? text : text.replace(/[\t\n\r ]+/g, ' ');
 }
@@ -85,7 +85,7 @@ function isWhiteSpace(code: number): boolean {
   return code === 0x20 || code === 0x9 || code === 0xa || code === 0xd;
 }
 
-/** What is wrong with a normalized value; undefined if nothing is. `context` gives meaning to prefixes. */
+/** Describes the error in a normalized value, or returns undefined if it is valid. `context` resolves namespace prefixes. */
 export function checkValue(type: SimpleType, value: string, context: XmlElement): string | undefined {
   if (type.kind === 'enumeration') {
     if (type.values.includes(value)) return undefined;

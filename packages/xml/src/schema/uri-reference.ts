@@ -1,14 +1,15 @@
 /**
- * URI references as XML Schema's anyURI has them: RFC 2396 with the IPv6 addresses of RFC 2732. Characters that a URI
- * cannot contain but that may be escaped (white space, quotes, letters beyond ASCII) are taken as if they were.
- * Texts may be megabytes long: no expression below can go back more than a few characters.
+ * Validates URI references as XML Schema's anyURI defines them: RFC 2396 with the IPv6 addresses of RFC 2732. Characters that
+ * need escaping (white space, quotes, non-ASCII letters) are accepted as if they were escaped.
+ *
+ * Texts may be megabytes long, so no regular expression below backtracks more than a few characters.
  */
 
 const UNFINISHED_ESCAPE = /%(?![0-9A-Fa-f]{2})/;
 const ALLOWED = `%A-Za-z0-9\\-_.!~*'();:@&=+$,\\u0000- "<>\\\\^\`{|}\\u007F-\\uFFFF`;
 const NOT_IN_AUTHORITY = new RegExp(`[^${ALLOWED}]`);
 const NOT_IN_PATH = new RegExp(`[^${ALLOWED}/]`);
-/** Of queries, fragments, and what follows a scheme without a slash. */
+/** Matches a character that is not allowed in a query, a fragment, or an opaque part (after a scheme without a slash). */
 const NOT_IN_OPAQUE = new RegExp(`[^${ALLOWED}/?[\\]]`);
 const SCHEME = /^[A-Za-z][A-Za-z0-9+\-.]*$/;
 
@@ -38,7 +39,7 @@ function isHierarchical(text: string): boolean {
   return beforeQuery.startsWith('//') && hasBracketedHost(beforeQuery.slice(2));
 }
 
-/** `user@[::1]:80/path` */
+/** Returns whether the text has a valid IPv6 host in brackets, as in `user@[::1]:80/path`. */
 function hasBracketedHost(text: string): boolean {
   const [authority, path] = split(text, /\//);
   const start = authority.indexOf('[');
@@ -54,7 +55,7 @@ function hasBracketedHost(text: string): boolean {
   );
 }
 
-/** What stands before the first match, and from there on. */
+/** Splits the text just before the first match of the separator. */
 function split(text: string, separator: RegExp): readonly [before: string, rest: string] {
   const index = text.search(separator);
   return index < 0 ? [text, ''] : [text.slice(0, index), text.slice(index)];
@@ -64,7 +65,7 @@ const LONGEST_IPV6_ADDRESS = '0000:0000:0000:0000:0000:0000:255.255.255.255'.len
 const HEXADECIMAL_GROUP = /^[0-9A-Fa-f]{1,4}$/;
 const IPV4_ADDRESS = /^(?:(?:25[0-5]|2[0-4]\d|[01]?\d?\d)(?:\.(?!$)|$)){4}$/;
 
-/** Eight groups, or fewer with one `::` among them; an IPv4 address at the end stands for two. */
+/** Validates an IPv6 address: eight groups, or fewer with one `::`. An IPv4 address at the end counts as two groups. */
 function isIpv6Address(text: string): boolean {
   const halves = text.split('::');
   if (text.length > LONGEST_IPV6_ADDRESS || halves.length > 2) return false;

@@ -37,8 +37,8 @@ import {
 } from './simple-types.js';
 
 /**
- * The first violation, or undefined if the document is valid. Of the rest of a document that is not well-formed,
- * what was read is checked.
+ * Returns the first violation, or undefined if the document is valid. For a malformed document, it checks the part that was
+ * parsed.
  */
 export function validate(document: XmlDocument, schema: Schema): SchemaViolation | undefined {
   const { root } = document;
@@ -61,7 +61,9 @@ const ANY_TYPE = { kind: 'any' } as const;
 
 type EffectiveType = TypeDefinition | typeof ANY_TYPE;
 
-/** The value as written: unlike `element.attribute`, the schema tells an empty one from none. */
+/**
+ * Returns an attribute's value as written. Unlike `element.attribute`, it distinguishes an empty value from a missing attribute.
+ */
 function writtenAttribute(element: XmlElement, localName: string, namespace = ''): string | undefined {
   return element.attributes.find((each) => each.localName === localName && each.namespace === namespace)
     ?.value;
@@ -88,7 +90,7 @@ class Validator {
     }
   }
 
-  /** An IDREF that names nothing; known only when the document has been read. */
+  /** Reports an IDREF that matches no ID. This can be checked only after the whole document has been validated. */
   unboundReference(line: number): SchemaViolation | undefined {
     const reference = firstInHashOrder([...this.#references].filter((name) => !this.#ids.has(name)));
     if (reference === undefined) return undefined;
@@ -125,7 +127,7 @@ class Validator {
     return abstractType(element, type) ?? type;
   }
 
-  /** A type of XML Schema itself: how tools say what a value in their extension elements is. */
+  /** Resolves a built-in type of XML Schema, which tools use to declare the type of a value in their extension elements. */
   #builtInType(name: string): EffectiveType | undefined {
     if (name === 'anyType') return ANY_TYPE;
     if (isSimpleTypeName(name)) return { kind: 'simple', name, type: { kind: 'built-in', name } };
@@ -235,7 +237,7 @@ class Validator {
       state = stateAfter(content, index);
     }
     if (!element.isClosed) return undefined;
-    // Between elements blanks are no text, but an element without content has no place for them either.
+    // White space between child elements is ignored, but an element of an empty type must not contain even white space.
     const text = content.isEmpty ? /./s : /[^\t\n\r ]/;
     if (!type.isMixed && text.test(element.text())) return unexpectedText(element, content);
     return state.complete ? undefined : incompleteContent(element, content, state);
@@ -280,7 +282,7 @@ function abstractType(element: XmlElement, type: EffectiveType): SchemaViolation
   return { line: element.line, message };
 }
 
-/** No element of the schemas may be left empty with `xsi:nil`. */
+/** Reports an `xsi:nil` attribute, because no element of these schemas is nillable. */
 function prohibitedNil(element: XmlElement): SchemaViolation | undefined {
   if (writtenAttribute(element, 'nil', XSI_NAMESPACE) === undefined) return undefined;
   const { name, line } = element;
@@ -288,7 +290,7 @@ function prohibitedNil(element: XmlElement): SchemaViolation | undefined {
   return { line, message };
 }
 
-/** Namespace declarations and the attributes of XML Schema itself may stand anywhere. */
+/** Returns whether this is a namespace declaration or an `xsi:` attribute, which every element may have. */
 function isSchemaAttribute({ namespace, localName }: XmlAttribute): boolean {
   if (namespace === XMLNS_NAMESPACE) return true;
   const names = ['type', 'nil', 'schemaLocation', 'noNamespaceSchemaLocation'];
