@@ -6,9 +6,9 @@ import type { RecordSource } from './records/record-source.js';
 import { recordedHierarchies } from './records/recorded-hierarchies.js';
 
 export interface ShadowRunOptions extends ShadowRunSettings {
-  /** Only root instances of these processes. */
+  /** Repeats only the root instances of these processes. */
   readonly processIds?: readonly string[] | undefined;
-  /** Only those that started at or after this time, and before `untilMs`; in epoch milliseconds. */
+  /** Repeats only the instances that started at or after this time and before `untilMs`, in epoch milliseconds. */
   readonly sinceMs?: number | undefined;
   readonly untilMs?: number | undefined;
   readonly onProgress?: ((text: string) => void) | undefined;

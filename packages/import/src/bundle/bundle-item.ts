@@ -1,4 +1,4 @@
-/** What a reader yields, and what a bundle holds (spec 37 §1). */
+/** The items that a reader yields and a bundle stores (spec 37 §1). */
 import type {
   IdentityEntity,
   ImportFinding,
@@ -10,15 +10,15 @@ import type {
 } from '@grevy/protocol';
 import type { Evidence } from './evidence.js';
 
-/** Its `kind`, such as `derived-timer`, is what `--accept` names. */
+/** A problem found in a source or bundle. `--accept` refers to a finding by its `kind`, such as `derived-timer`. */
 export type Finding = ImportFinding;
 
-/** A root process instance with all that it has called. It is imported whole or not at all. */
+/** A root process instance with all the instances that it has called. A hierarchy is imported completely or not at all. */
 export interface Hierarchy {
   readonly rootKey: Key;
   readonly bpmnProcessId: string;
   readonly tenantId: string;
-  /** In any order. Possibly none if a finding rejects the hierarchy. */
+  /** The hierarchy's entries, in any order. The list may be empty if a finding rejects the hierarchy. */
   readonly entries: readonly InstanceEntry[];
   readonly findings: readonly Finding[];
 }
@@ -33,25 +33,25 @@ export type BundleItem =
 
 export interface SourcePartition {
   readonly partitionId: number;
-  /** Undefined if the source has no positions. */
+  /** The partition's last log position, or undefined if the source has no positions. */
   readonly lastPosition: number | undefined;
   readonly highestKey: Key;
 }
 
 /** What is known about a source once all of it has been read. */
 export interface SourceSummary {
-  /** `other` is a reader that is not part of Grevy. */
+  /** The reader that produced the bundle. `other` means a reader that is not part of Grevy. */
   readonly reader: 'state-dump' | 'records' | 'rest' | 'grevy' | 'other';
-  /** Such as `8.8.0`; empty if unknown. */
+  /** The source's version, such as `8.8.0`, or '' if it is unknown. */
   readonly version: string;
   readonly partitions: readonly SourcePartition[];
   /** The number of partitions over which the source has hashed correlation keys and business ids. */
   readonly routingPartitionCount: number;
-  /** About the source as a whole, such as a day without records. */
+  /** The findings about the source as a whole, such as a day without records. */
   readonly findings: readonly Finding[];
-  /** Undefined in an export, and in the bundles of Grevy 1.0.0. */
+  /** The evidence of the source's completeness. It is undefined in an export, and in bundles written by Grevy 1.0.0. */
   readonly evidence?: Evidence | undefined;
 }
 
-/** Items come in any order, and one at a time, so that memory does not grow with the source. */
+/** A running read of a source. It yields items one at a time and in any order, so that memory does not grow with the source. */
 export type SourceReading = AsyncGenerator<BundleItem, SourceSummary, undefined>;

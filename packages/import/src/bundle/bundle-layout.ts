@@ -6,7 +6,7 @@ export const MANIFEST_FILE = 'manifest.json';
 /** The checksum of the manifest, as `sha256sum` prints it. */
 export const MANIFEST_CHECKSUM_FILE = 'manifest.sha256';
 
-/** It is created first and removed last, so a folder that has it is not a bundle. */
+/** A marker file that the writer creates first and removes last. A folder that contains it is not a complete bundle. */
 export const INCOMPLETE_MARKER = 'INCOMPLETE';
 
 export const LIST_FILES: Readonly<Record<ListName, string>> = {
@@ -21,16 +21,16 @@ export const LIST_FILES: Readonly<Record<ListName, string>> = {
 
 export const LIST_NAMES = Object.keys(LIST_FILES) as readonly ListName[];
 
-/** These lists name files, which are in a folder with the name of the list. */
+/** The lists whose items refer to files. Each list's files are in a folder of the same name. */
 export const FOLDERS = ['resources', 'documents'] as const;
 export type Folder = (typeof FOLDERS)[number];
 
-/** Such a name cannot lead out of its folder on any system. */
+/** Matches a file name that cannot escape its folder on any operating system. */
 export const PLAIN_FILE_NAME = /^[A-Za-z0-9][\w.-]{0,127}$/;
 
 export function forEachList<T>(valueOf: (name: ListName) => T): Record<ListName, T> {
   return Object.fromEntries(LIST_NAMES.map((name) => [name, valueOf(name)])) as Record<ListName, T>;
 }
 
-/** Optional. Its checksum is the second line of the manifest's checksum file, which Grevy 1.0.0 ignores. */
+/** The optional evidence file. Its checksum is the second line of the manifest's checksum file, which Grevy 1.0.0 ignores. */
 export const EVIDENCE_FILE = 'evidence.json';

@@ -77,7 +77,7 @@ export function documentLine(
 
 type LineReader<Item> = (json: unknown, folder: FolderReader) => Item | Promise<Item>;
 
-/** Each throws a TypeError for a line that is not valid. */
+/** The parser for the lines of each list. Each parser throws a TypeError for an invalid line. */
 export const LINE_READERS: { readonly [Name in ListName]: LineReader<BundleLists[Name]> } = {
   resources: readResource,
   hierarchies: readHierarchy,
@@ -95,14 +95,14 @@ export function entryOf<V extends Variants>(variants: V, json: unknown, place = 
   throw new TypeError(read.message + place);
 }
 
-/** Grevy cannot check the hashes of another system, so they would be a risk without a use (ADR 213). */
+/** Clears a user's password hash. Grevy cannot verify another system's hashes, so keeping them would only be a risk (ADR 213). */
 function withoutPasswordHash(entity: IdentityEntity): IdentityEntity {
   return entity.type === 'USER' ? { type: 'USER', value: { ...entity.value, passwordHash: '' } } : entity;
 }
 
 function withContent(entry: ResourceEntry, resource: Uint8Array): ResourceEntry {
   if (entry.type === 'DELETED_VERSION') return entry;
-  // The values of all other types have the field `resource`, and keep their type.
+  // The cast is safe, because every other entry type has the field `resource`.
   return {
     type: entry.type,
     value: { ...entry.value, value: { ...entry.value.value, resource } },

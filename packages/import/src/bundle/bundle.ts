@@ -42,7 +42,7 @@ export class BundleError extends Error {
   override readonly name = 'BundleError';
 }
 
-/** For the short lists. */
+/** Reads a whole list into memory. Use it only for short lists. */
 export async function readWhole<Name extends ListName>(
   bundle: Bundle,
   name: Name,

@@ -5,15 +5,17 @@ import { isObject } from './json-fields.js';
 const TYPE_FIELD = 'camunda.document.type';
 
 export interface DocumentReference {
-  /** Empty for the default store. */
+  /** The ID of the document's store, or '' for the default store. */
   readonly storeId: string;
   readonly documentId: string;
-  /** Empty if the reference has none. */
+  /** The hash of the content, or '' if the reference has no hash. */
   readonly contentHash: string;
   readonly metadata: Readonly<Record<string, unknown>>;
 }
 
-/** Downloads a document. It gives the reason for one that the source does not have, and throws if the source is unreachable. */
+/**
+ * Downloads a document. It returns a reason if the source does not have the document, and throws if the source is unreachable.
+ */
 export type DocumentSource = (
   reference: DocumentReference,
 ) => Promise<{ readonly content: Uint8Array } | { readonly missingBecause: string }>;
@@ -21,7 +23,7 @@ export type DocumentSource = (
 export function* documentReferencesOf(item: BundleItem): Generator<DocumentReference> {
   for (const json of userDataOf(item)) {
     if (!json.includes(TYPE_FIELD)) continue;
-    // Users' data may be nested more deeply than the stack allows.
+    // This uses an explicit stack, because users' data may be nested too deeply for recursion.
     const pending: unknown[] = [JSON.parse(json)];
     while (pending.length > 0) {
       const value = pending.pop();

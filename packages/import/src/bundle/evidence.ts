@@ -1,16 +1,22 @@
-/** `evidence.json`: what a reader has seen its source to show (ADR 217). It lies beside the manifest, whose fields are frozen. */
+/**
+ * `evidence.json` records which data a reader found its source to show completely (ADR 217). It is a separate file because the
+ * manifest's fields are frozen.
+ */
 import { type Key, keyToText } from '@grevy/protocol';
 import { JsonFields } from './json-fields.js';
 
 export interface Evidence {
-  /** The value types whose entities the source shows. Of any other type, the source may have entities that the bundle lacks. */
+  /** The value types whose entities the source shows. For any other type, the source may have entities that the bundle lacks. */
   readonly valueTypes: readonly string[];
   /**
-   * For each partition, the key from whose creation on nothing is missing. The counter 0 stands for the partition's beginning.
-   * A partition without a key may lack records up to its end.
+   * For each partition, the key from which on no records are missing. A key with the counter 0 means the partition's beginning. A
+   * partition without a key here may lack records up to its end.
    */
   readonly completeFrom: readonly Key[];
-  /** The resources that `--models` has added without a checksum to compare, and the instances that changed during the reading. */
+  /**
+   * The keys of the resources that `--models` added without a checksum to compare, and of the instances that changed while being
+   * read.
+   */
   readonly unverifiedKeys: readonly Key[];
 }
 

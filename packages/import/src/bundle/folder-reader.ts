@@ -35,7 +35,7 @@ export class FolderReader {
     throw this.damaged(`${path} is a link or a folder, but has to be a file of the bundle`);
   }
 
-  /** A file that has no checksum. */
+  /** Reads a file without comparing it with a checksum. */
   async uncheckedFile(path: string, maxBytes: number): Promise<Buffer> {
     const size = await this.sizeOf(path);
     if (size === undefined) throw this.damaged(`${path} is missing`);
@@ -57,7 +57,9 @@ export class FolderReader {
     while ((await chunks.next()).done !== true);
   }
 
-  /** The checksum is compared again at the end, because the file may have changed since it was verified. */
+  /**
+   * Yields a file's lines. The checksum is compared again at the end, because the file may have changed since it was verified.
+   */
   async *lines(path: string, expected: Checksum): AsyncGenerator<Buffer> {
     const pending = new ByteAccumulator();
     for await (const chunk of this.#chunks(path, expected)) {

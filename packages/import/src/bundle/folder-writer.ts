@@ -1,4 +1,4 @@
-/** Writes the files of a bundle: for their owner only, durably, and with their checksums. */
+/** Writes the files of a bundle durably, makes them accessible only to their owner, and computes their checksums. */
 import { createHash } from 'node:crypto';
 import { chmod, type FileHandle, mkdir, open, readdir, rm, rmdir } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
@@ -30,7 +30,10 @@ export class FolderWriter {
     private readonly isNew: boolean,
   ) {}
 
-  /** @throws BundleError if the folder has other files than those of an interrupted attempt */
+  /**
+   * Prepares the folder.
+   * @throws BundleError if it contains anything but the files of an interrupted attempt
+   */
   static async begin(directory: string): Promise<FolderWriter> {
     const first = await mkdir(resolve(directory), { recursive: true, mode: OWNER_FOLDER });
     for (
@@ -47,7 +50,7 @@ export class FolderWriter {
     if (isInterrupted) await writer.#removeFiles();
     else if (names.length > 0)
       throw new BundleError(`The folder ${directory} is not empty. Name a new folder for the bundle.`);
-    // Only the owner of a mounted volume may change it. The files are protected in any case.
+    // This may fail on a mounted volume that has another owner. The files have their own restrictive mode anyway.
     await chmod(directory, OWNER_FOLDER).catch(() => undefined);
     await writer.file(INCOMPLETE_MARKER, 'This bundle is being written, or its writer was interrupted.\n');
     await syncFolder(directory);
@@ -75,14 +78,14 @@ export class FolderWriter {
     return list;
   }
 
-  /** Makes the folder a bundle. */
+  /** Syncs the folder and removes the incomplete marker, which makes the bundle valid. */
   async commit(): Promise<void> {
     for (const folder of [...FOLDERS, '.']) await syncFolder(join(this.directory, folder));
     await rm(join(this.directory, INCOMPLETE_MARKER));
     await syncFolder(this.directory);
   }
 
-  /** Leaves no personal data behind. */
+  /** Removes the files written so far, because they contain personal data. */
   async discard(): Promise<void> {
     for (const list of this.#lists) await list.close();
     await this.#removeFiles();
@@ -143,7 +146,7 @@ export class ListWriter {
 }
 
 async function syncFolder(path: string): Promise<void> {
-  // Windows cannot open a folder, and makes its entries durable by itself.
+  // Windows cannot open a folder for syncing, and makes directory entries durable by itself.
   if (process.platform === 'win32') return;
   const handle = await open(path, 'r');
   try {

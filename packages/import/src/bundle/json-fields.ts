@@ -4,7 +4,10 @@ import { type Key, keyFromText } from '@grevy/protocol';
 export class JsonFields {
   readonly #members: Readonly<Record<string, unknown>>;
 
-  /** @throws TypeError unless the JSON is an object that has only known fields; so does every method for a wrong field */
+  /**
+   * @throws TypeError unless the JSON is an object with only known fields. The methods also throw a TypeError for an invalid
+   * field.
+   */
   constructor(json: unknown, known: readonly string[]) {
     if (!isObject(json)) throw new TypeError('Expected a JSON object');
     const unknown = Object.keys(json).find((name) => !known.includes(name));

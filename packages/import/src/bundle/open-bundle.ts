@@ -20,7 +20,10 @@ import { sha256Of } from './folder-writer.js';
 import { isObject } from './json-fields.js';
 import { BUNDLE_FORMAT, BUNDLE_FORMAT_VERSION, type Manifest, manifestFromJson } from './manifest.js';
 
-/** @throws BundleError for a folder that is no bundle, or a damaged or a newer one */
+/**
+ * Opens and verifies a bundle.
+ * @throws BundleError if the folder is not a bundle, is damaged, or has a newer format
+ */
 export async function openBundle(directory: string): Promise<Bundle> {
   const folder = new FolderReader(directory);
   const { id, manifest } = await readManifest(folder);
@@ -122,7 +125,7 @@ async function* readList<Name extends ListName>(
     throw invalid(folder, file, `It has ${number} lines, but the manifest says ${lists[name].lines}`);
 }
 
-/** The checksums match, so the program that has written the bundle is at fault. */
+/** Returns the error for invalid content. The checksums match at this point, so the program that wrote the bundle is at fault. */
 function invalid(folder: FolderReader, place: string, cause: unknown): BundleError {
   return new BundleError(`The bundle ${folder.directory} is not valid at ${place}: ${messageOf(cause)}.`);
 }

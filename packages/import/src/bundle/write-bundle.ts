@@ -19,14 +19,14 @@ import { FolderWriter, type ListWriter, sha256Of } from './folder-writer.js';
 import { type ListChecksum, manifestFromJson, manifestToJson } from './manifest.js';
 
 export interface WriteOptions {
-  /** Without it, the documents to which variables refer are only listed. */
+  /** The source from which documents are downloaded. If it is omitted, referenced documents are only listed. */
   readonly documents?: DocumentSource | undefined;
-  /** Is called after each call hierarchy, with their number so far. */
+  /** Is called after each call hierarchy, with the number of hierarchies written so far. */
   readonly onProgress?: ((hierarchies: number) => void) | undefined;
 }
 
 /**
- * The folder has to be new or empty. After a failure nothing is left in it.
+ * Writes a bundle into a new or empty folder. After a failure, the written files are removed.
  * @throws BundleError, or the error of the reader
  */
 export async function writeBundle(
@@ -50,7 +50,7 @@ export async function writeBundle(
     for (; next.done !== true; next = await reading.next()) await writer.add(next.value);
     return await writer.end(next.value);
   } catch (error) {
-    // The reader closes its files and connections, and fails with the same error.
+    // Throwing the error into the reader makes it close its files and connections.
     await reading.throw(error).catch(() => undefined);
     await folder.discard().catch(() => undefined);
     throw error;
@@ -80,7 +80,7 @@ class BundleWriter {
     const lists = forEachList((name) => present(ended, name));
     const createdAt = new Date().toISOString();
     const manifest = manifestToJson({ createdAt, source, lists });
-    // A bundle that could not be opened must not look finished.
+    // The manifest is parsed before it is written, so that a bundle that cannot be opened never looks finished.
     manifestFromJson(JSON.parse(manifest));
     const { sha256: id } = await this.folder.file(MANIFEST_FILE, manifest);
     const evidence =
@@ -113,7 +113,9 @@ class BundleWriter {
     await this.lists.documents.add(documentLine(reference, stored));
   }
 
-  /** The name comes from the source, so only its harmless characters are used, after a number that makes it unique. */
+  /**
+   * Stores a file under a unique number followed by its name. The name comes from the source, so unsafe characters are replaced.
+   */
   async #store(folder: Folder, sourceName: string, content: Uint8Array): Promise<StoredFile> {
     const ending = (sourceName.split(/[/\\]/).at(-1) ?? '').replace(/[^\w.-]+/g, '_').slice(-80);
     const name = `${this.lists[folder].lines + 1}-${ending.replace(/\.+$/, '')}`;

@@ -1,6 +1,7 @@
 /**
- * The models say what the source must show (ADR 217). The engine validates the entries that a bundle has, and this check names
- * those that it may lack: the absence of an entry counts only if there is evidence that the source would have shown it.
+ * Uses the process models to check that a source shows all required state (ADR 217). The engine validates the entries that a
+ * bundle has, and this check reports the entries that it may lack. A missing entry is taken as absent only if there is evidence
+ * that the source would have shown it.
  */
 import { CONNECTOR_NAMES } from '@grevy/api/connector-types';
 import {
@@ -35,10 +36,10 @@ const NO_EVIDENCE = finding(
   'The bundle has no evidence of what its source shows. Grevy 1.0.0 did not collect any.',
 );
 
-/** A value type that holds state of an instance, and the words for that state. */
+/** A value type that contains state of an instance, and a description of that state for messages. */
 type Need = readonly [ValueType, string];
 
-/** The findings that all instances share which are at the same elements of one definition. */
+/** The cached findings for all instances that are at the same elements of the same definition. */
 interface Place {
   readonly findings: readonly Finding[];
   readonly agentId: string | undefined;
@@ -49,7 +50,10 @@ export class CompletenessCheck {
   readonly #evidence: SourceEvidence;
   readonly #needs: ModelNeeds;
   readonly #places = new Map<string, Place>();
-  /** The report keeps only a few reasons for each process, but has to name every missing file. */
+  /**
+   * The findings about missing files. They are collected separately, because the report keeps only a few reasons per process but
+   * must name every missing file.
+   */
   readonly #missingFiles = new Map<string, Finding>();
 
   constructor(
@@ -61,7 +65,9 @@ export class CompletenessCheck {
     this.#needs = new ModelNeeds(this.#resources, this.#evidence, source.reader);
   }
 
-  /** Complete after `ofSource`. */
+  /**
+   * The referenced resources that are not deployed in the source either. The list is complete only after `ofSource` was called.
+   */
   get undeployed(): readonly string[] {
     return [...this.#needs.undeployed];
   }
@@ -111,7 +117,7 @@ export class CompletenessCheck {
     return findings;
   }
 
-  /** About the instances that are yet to be started. Call it after all hierarchies. */
+  /** Returns the findings that affect instances yet to be started. Call it after all hierarchies have been checked. */
   ofSource(): readonly Finding[] {
     if (!this.#evidence.exists) return [NO_EVIDENCE];
     const ids = this.#evidence.incompletePartitionIds.join(', ');
@@ -165,7 +171,10 @@ export class CompletenessCheck {
     return place;
   }
 
-  /** The engine rejects an instance whose definition or element is unknown. */
+  /**
+   * Computes the findings for a set of active elements. Unknown definitions and elements are skipped, because the engine rejects
+   * them.
+   */
   #examine(
     definitionKey: Key,
     instances: readonly ImportedElementInstance[],
@@ -195,7 +204,7 @@ export class CompletenessCheck {
     return { findings: [...findings, ...this.#needs.ofElements(definition, ahead)], agentId: agent?.id };
   }
 
-  /** Only an export of Grevy has the error that `caught error()` is yet to read. */
+  /** Reports the caught errors that `caught error()` has yet to read. Only a Grevy export contains these errors. */
   #lostErrors(
     elements: readonly ImportedElementInstance[],
     entries: readonly InstanceEntry[],
@@ -246,7 +255,7 @@ export class CompletenessCheck {
   }
 
   #unseen(needs: Iterable<Need>): Finding[] {
-    // A global listener may be older than the instance.
+    // Global listeners need a source that is complete from its beginning, because a listener may be older than the instance.
     const isShown = (type: ValueType): boolean =>
       type === 'GLOBAL_LISTENER' ? this.#evidence.showsAll(type) : this.#evidence.shows(type);
     return [...needs]

@@ -5,7 +5,7 @@ import { groupBy } from '@grevy/protocol/group-by';
 import type { ResourceData, ResourceVersion } from '../readers/deployed-resources.js';
 
 export class DeployedVersions {
-  /** Each list is in the order of the keys. */
+  /** The versions by kind, tenant and id. Each list is sorted by key. */
   readonly #byId: ReadonlyMap<string, readonly ResourceVersion[]>;
 
   constructor(versions: Iterable<ResourceVersion>) {
@@ -35,7 +35,7 @@ export class DeployedVersions {
   }
 }
 
-/** The versions whose files are there. */
+/** Returns the versions whose files are available. */
 export function versionsIn({ entries, decisions }: ResourceData): readonly ResourceVersion[] {
   const files = [...entries.values()].flatMap(({ type, value }) =>
     type === 'DECISION_REQUIREMENTS' ? [] : [value.value],
@@ -67,7 +67,7 @@ export function versionOfValue(value: Metadata): ResourceVersion {
   return as('decision', value.decisionId, value.decisionKey, value.decisionRequirementsKey);
 }
 
-/** The references of the elements, and that to the start form. */
+/** Returns the references of a model's elements, plus the reference to its start form. */
 export function allReferencesOf(model: ExecutableProcess): readonly Reference[] {
   const { id: elementId, startFormId: targetId, embeddedForms } = model;
   if (targetId === undefined || embeddedForms.has(targetId)) return referencesOf(model);

@@ -1,4 +1,6 @@
-/** What a source must show of each kind of element and event (ADR 217). A kind that is missing here does not compile. */
+/**
+ * Lists the value types that a source must show for each kind of element and event (ADR 217). Omitting a kind is a compile error.
+ */
 import type { CatchEvent, CatchEventDefinition, ExecutableProcess, FlowNode } from '@grevy/bpmn';
 import type { ValueType } from '@grevy/protocol';
 
@@ -10,7 +12,7 @@ const SUBSCRIPTIONS: Readonly<Record<CatchEventDefinition['type'], readonly Valu
   SIGNAL: ['SIGNAL_SUBSCRIPTION'],
   CONDITIONAL: ['CONDITIONAL_SUBSCRIPTION'],
   COMPENSATION: ['COMPENSATION_SUBSCRIPTION'],
-  // The engine finds these in the model at the moment at which they are thrown.
+  // These events need no subscription, because the engine looks them up in the model when they are thrown.
   ERROR: [],
   ESCALATION: [],
   LINK: [],
@@ -27,7 +29,7 @@ export function awaitedTypesOf(element: ModelElement): readonly ValueType[] {
   return 'catchEvents' in element ? element.catchEvents.flatMap(subscriptionTypesOf) : [];
 }
 
-/** A task that the engine performs by itself need not subscribe to its boundary events. */
+/** Returns whether the engine performs the task itself, in which case the task need not subscribe to its boundary events. */
 export function completesAtOnce(element: ModelElement): boolean {
   const types = ['TASK', 'MANUAL_TASK', 'SEND_TASK', 'SCRIPT_TASK', 'BUSINESS_RULE_TASK'];
   return types.includes(element.elementType) && !('job' in element);
@@ -38,7 +40,7 @@ export function remainingTypesOf(element: ModelElement): readonly ValueType[] {
   return 'compensations' in element && element.compensations.length > 0 ? SUBSCRIPTIONS.COMPENSATION : [];
 }
 
-/** The value types that hold the work of an active element. */
+/** Returns the value types that represent an active element's work: a job or a user task. */
 export function workTypesOf(element: ModelElement): readonly ValueType[] {
   switch (element.elementType) {
     case 'SERVICE_TASK':
@@ -52,7 +54,7 @@ export function workTypesOf(element: ModelElement): readonly ValueType[] {
     case 'INTERMEDIATE_THROW_EVENT':
     case 'END_EVENT':
       return element.event.type === 'MESSAGE' && element.event.job !== undefined ? ['JOB'] : [];
-    // These wait only for events, for other element instances, or not at all.
+    // These elements wait only for events or for other element instances, or do not wait at all.
     case 'PROCESS':
     case 'SUB_PROCESS':
     case 'EVENT_SUB_PROCESS':

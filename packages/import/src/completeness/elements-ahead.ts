@@ -2,7 +2,7 @@
 import type { FlowNode } from '@grevy/bpmn';
 import type { ModelElement } from './element-needs.js';
 
-/** @param entered the elements whose activation is still to come, which are part of the result */
+/** @param entered the elements that are about to be activated. They are included in the result. */
 export function elementsAhead(
   active: Iterable<ModelElement>,
   entered: Iterable<ModelElement>,

@@ -1,4 +1,4 @@
-/** What the elements that are still to run need besides their instance: resources, buffered messages and cluster variables (ADR 217). */
+/** Checks the dependencies of the elements that have yet to run: resources, buffered messages and cluster variables (ADR 217). */
 import { type Reference, type ReferenceKind, referencesOfElement } from '@grevy/bpmn';
 import { DEFAULT_TENANT_ID, type Key, type ValueOf, type ValueType } from '@grevy/protocol';
 import type { Finding, SourceSummary } from '../bundle/bundle-item.js';
@@ -32,7 +32,7 @@ export class ModelNeeds {
     this.versions = new DeployedVersions(versionsIn(resources.data));
   }
 
-  /** For the elements of a definition, and for all processes that they may call. */
+  /** Returns the findings for the given elements of a definition, and for all processes that these elements may call. */
   ofElements(definition: Definition, elements: Iterable<ModelElement>): readonly Finding[] {
     const findings = [...this.#ofFile(definition.processDefinitionKey)];
     const calledKeys = new Set<Key>();
@@ -83,14 +83,17 @@ export class ModelNeeds {
           ? ' of the same deployment'
           : '';
     const name = `${kind} '${targetId}'${version} for ${place}`;
-    // A search silently leaves out what its user may not read.
+    // A search silently omits resources that its user may not read, so it never proves that a resource is absent.
     if (!showsAll || this.reader === 'rest')
       return [finding('missing-resource', `The bundle lacks the ${name}.`)];
     this.undeployed.add(name);
     return [];
   }
 
-  /** No setting makes searches show more, so all that they leave out has one kind and one remedy. */
+  /**
+   * Creates a finding about state that the source does not show. For searches, all such findings have one kind and one remedy,
+   * because no setting makes searches show more.
+   */
   unseen(kind: FindingKind, reason: string): Finding {
     return finding(this.reader === 'rest' ? 'not-in-searches' : kind, reason);
   }
@@ -112,7 +115,7 @@ export class ModelNeeds {
   #ofFile(key: Key): readonly Finding[] {
     const entry = this.resources.data.entries.get(key);
     const known = this.#findingsOfFiles.get(key);
-    // The content of a form does not decide how an instance goes on.
+    // Forms are skipped, because their content does not affect how an instance continues.
     if (known !== undefined || entry === undefined || entry.type === 'FORM') return known ?? [];
     const { resourceName, resource } = entry.value.value;
     const findings: Finding[] = [];

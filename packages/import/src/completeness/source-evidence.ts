@@ -1,4 +1,4 @@
-/** Answers what a source is known to show (ADR 217). Whatever the evidence does not cover counts as not shown. */
+/** Determines which data a source is known to show (ADR 217). Anything that the evidence does not cover counts as not shown. */
 import {
   counterOfKey,
   type Key,
@@ -10,7 +10,9 @@ import {
 import type { SourceSummary } from '../bundle/bundle-item.js';
 import type { Evidence } from '../bundle/evidence.js';
 
-/** The evidence of a source that shows its present state, and so has no beginning that could have expired. */
+/**
+ * Returns the evidence for a source that shows its current state. Unlike records, such a source cannot lack an expired beginning.
+ */
 export function evidenceOfState(
   partitionCount: number,
   unverifiedKeys: Iterable<Key>,
@@ -23,7 +25,10 @@ export function evidenceOfState(
   };
 }
 
-/** Whether the reader has the engine's own state before it. Other programs answer for their bundles with findings of their own. */
+/**
+ * Whether each reader sees the engine's own state. Third-party readers count as complete, because they must report their own
+ * findings.
+ */
 const READS_ENGINE_STATE: Readonly<Record<SourceSummary['reader'], boolean>> = {
   grevy: true,
   'state-dump': true,
@@ -33,7 +38,7 @@ const READS_ENGINE_STATE: Readonly<Record<SourceSummary['reader'], boolean>> = {
 };
 
 export class SourceEvidence {
-  /** False for records and searches that Grevy 1.0.0 has read. */
+  /** Whether the bundle has evidence. It is false for bundles that Grevy 1.0.0 read from records or searches. */
   readonly exists: boolean;
   readonly #valueTypes: ReadonlySet<string>;
   readonly #completeFrom: ReadonlyMap<number, Key>;

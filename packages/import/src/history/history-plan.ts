@@ -16,7 +16,7 @@ import {
 } from '@grevy/protocol';
 import { SortedSpill } from '../records/sorted-spill.js';
 
-/** A called instance counts with its root. */
+/** The counts of the history to import. A called instance is not counted separately from its root. */
 export interface HistoryCounts {
   endedInstances: number;
   runningInstances: number;
@@ -24,7 +24,10 @@ export interface HistoryCounts {
   withoutStart: number;
   /** Ended instances that retention will remove at once. */
   expired: number;
-  /** Left out: instances that ended before `sinceMs`, and those whose records do not fit into memory. */
+  /**
+   * The instances that are omitted because they ended before `sinceMs`. `tooLarge` counts those whose records do not fit into
+   * memory.
+   */
   endedEarlier: number;
   tooLarge: number;
   entries: number;
@@ -48,7 +51,7 @@ export class HistoryPlan {
     tooLarge: 0,
     entries: 0,
   };
-  /** The entry of a definition, if the source has its file. A reader fills this before it adds what uses the definition. */
+  /** The entries of the definitions whose files the source has. A reader adds a definition before any entry that uses it. */
   readonly definitions = new Map<Key, HistoryEntry>();
   #retentionOf: ReturnType<typeof retentionByProcess> | undefined;
   readonly #options: PlanOptions;
@@ -60,12 +63,15 @@ export class HistoryPlan {
     this.#options = options;
   }
 
-  /** Whether something that has ended at this time is wanted. */
+  /** Returns whether something that ended at this time is recent enough to be imported. */
   includes(endedMs: number): boolean {
     return endedMs >= (this.#options.sinceMs ?? 0);
   }
 
-  /** @param entries each behind those that it belongs to */
+  /**
+   * Adds a call hierarchy.
+   * @param entries its entries, each after the entries that it belongs to
+   */
   addHierarchy(rootKey: Key, entries: readonly HistoryEntry[]): void {
     const { counts } = this;
     const root = entries.flatMap(({ type, value }) =>
@@ -97,7 +103,7 @@ export class HistoryPlan {
     this.counts.entries++;
   }
 
-  /** The JSON of the entries: first of the definitions, then of each partition. */
+  /** Yields the lists of entries as JSON: first the definitions, then one list per partition. */
   *lists(): Generator<Iterable<{ readonly text: string }>, void> {
     for (const list of [...this.#partitionIds].sort((one, other) => one - other))
       yield this.#spill.read(list);
@@ -119,7 +125,10 @@ export class HistoryPlan {
   }
 }
 
-/** The keys of the definitions that an entry uses. An instance needs a row of its definition, even one without a file. */
+/**
+ * Returns the keys of the definitions that an entry uses. For a process it also returns a fallback entry, because an instance
+ * needs a definition row even without a file.
+ */
 function definitionsOf({
   type,
   value: entry,

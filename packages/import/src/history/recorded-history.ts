@@ -1,4 +1,7 @@
-/** Reads history from exported records: everything that has ended, as its last event left it, and the starts of the rest (spec 37 §8). */
+/**
+ * Reads history from exported records: the final state of everything that has ended, and the start of everything else (spec 37
+ * §8).
+ */
 import {
   EMPTY_DOCUMENT,
   NO_CATCH_EVENT_FOUND,
@@ -84,11 +87,11 @@ function evaluationOf({ key, value, timestamp, intent }: RecordOf<'DECISION_EVAL
 }
 
 class PastOfHierarchy {
-  /** By key, in the order of their start. Undefined while an element instance is active. */
+  /** The element instances by key, in the order of their start. The value is undefined while an element instance is active. */
   readonly #elements = new Map<Key, HistoryEntryOf<'ELEMENT_INSTANCE'> | undefined>();
-  /** Of the element instances, incidents, jobs and user tasks that have not ended. */
+  /** The starts of the element instances, incidents, jobs and user tasks that have not ended. */
   readonly #starts = new Map<Key, HistoryEntryOf<'START'>>();
-  /** By the key of the scope. */
+  /** The number of children of each scope, by the scope's key. */
   readonly #childCounts = new Map<Key, number>();
   readonly #flows = new Map<string, HistoryEntryOf<'SEQUENCE_FLOW'>>();
   readonly #variables = new Map<Key, HistoryEntryOf<'VARIABLE'>>();
@@ -100,7 +103,7 @@ class PastOfHierarchy {
 
   entries(): readonly HistoryEntry[] {
     const elements = [...this.#elements.values()].flatMap((value) => value ?? []);
-    // An instance whose start is missing is first seen at its end, behind its elements.
+    // A process instance whose start is missing is first seen at its end, after its elements, so it is moved to the front.
     const isLate = ({ startedMs, value }: HistoryEntryOf<'ELEMENT_INSTANCE'>) =>
       startedMs === 0 && value.bpmnElementType === 'PROCESS';
     const ordered = [
@@ -156,7 +159,7 @@ class PastOfHierarchy {
         return;
       }
       case 'JOB': {
-        // A job that has thrown an error is not canceled afterwards, unless nothing has caught the error.
+        // A caught error also ends a job, because no CANCELED event follows it.
         if (!isEnd && !(intent === 'ERROR_THROWN' && event.value.elementId !== NO_CATCH_EVENT_FOUND)) return;
         this.#starts.delete(key);
         if (event.value.type !== USER_TASK_JOB_TYPE) return;

@@ -66,7 +66,7 @@ class SearchedHistory {
     this.#plan = plan;
   }
 
-  /** With those of the instances that it has called. */
+  /** Returns the history entries of an instance, including those of the instances that it has called. */
   async entriesOf(instance: ProcessInstance): Promise<readonly HistoryEntry[]> {
     const { processInstanceKey } = instance;
     const filter = { processInstanceKey };
@@ -126,7 +126,7 @@ class SearchedHistory {
   ): Promise<readonly HistoryEntry[]> {
     const { processInstanceKey, processDefinitionId } = instance;
     const key = keyOf(processInstanceKey);
-    // A row does not name its scope, but a search finds the children of one.
+    // A search result does not name its scope, so the children of each scope are searched for instead.
     const scopeKeys = new Map<string, Key>();
     const childCounts = new Map<string, number>();
     for (const { elementInstanceKey: elementInstanceScopeKey } of elements.filter(({ type }) =>
@@ -179,7 +179,7 @@ class SearchedHistory {
     return entries;
   }
 
-  /** Also hands the file of the definition to the plan. */
+  /** Returns a definition's version, and adds the definition's file to the plan. */
   async #versionOf(definitionKey: string, otherwise: number): Promise<number> {
     const known = this.#versions.get(definitionKey);
     if (known !== undefined) return known;
@@ -275,7 +275,7 @@ class SearchedHistory {
   }
 }
 
-/** Empty if the source is a Grevy that does not know the start. */
+/** Returns an instance's start date, or '' if the source is a Grevy that does not know the exact date. */
 function startDateOf(instance: ProcessInstance): string {
   return 'isStartDateExact' in instance && instance.isStartDateExact === false ? '' : instance.startDate;
 }

@@ -6,17 +6,20 @@ import { ServerError, type ServerConnection } from '../target/server-connection.
 import type { HistoryPlan } from './history-plan.js';
 
 export interface SentHistory {
-  /** Such as variables that are larger than a message of the server may be. */
+  /** The number of entries that were too large to send, such as variables that exceed the server's message size. */
   readonly oversizedEntries: number;
 }
 
 export interface SendOptions {
-  /** Entries per second. */
+  /** The maximum number of entries to send per second. */
   readonly rate?: number | undefined;
   onProgress(sent: number): void;
 }
 
-/** Also checks that the caller may import history, and that the server can take it. @throws ImportError, ServerError */
+/**
+ * Returns the server's retention settings. It also checks that the caller may import history, and that the server is not on hold.
+ * @throws ImportError, ServerError
+ */
 export async function retentionOf(server: ServerConnection): Promise<HistoryRetention['retention']> {
   const { retention } = await server.json<HistoryRetention>('GET', HISTORY_IMPORT_PATH);
   const { hold } = await server.json<Hold>('GET', IMPORT_PATHS.hold);

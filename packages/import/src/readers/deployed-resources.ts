@@ -31,20 +31,23 @@ export interface ResourceVersion {
   readonly id: string;
   readonly tenantId: string;
   readonly key: Key;
-  /** Of a decision: the key of its requirements graph. Otherwise the same as `key`. */
+  /** The key of the version's file. For a decision, this is the key of its requirements graph; otherwise it equals `key`. */
   readonly fileKey: Key;
   readonly version: number;
   readonly versionTag: string;
   readonly deploymentKey: Key;
 }
 
-/** A version that a deployment or an instance names. Both further fields are empty unless a deployment has given them. */
+/**
+ * A version that a deployment or an instance refers to. `resourceName` and `checksum` are empty unless a deployment has provided
+ * them.
+ */
 export interface NamedVersion extends ResourceVersion {
   readonly resourceName: string;
   readonly checksum: Uint8Array;
 }
 
-/** Plain data, so that an incremental reading can save it. */
+/** The deployed resources as plain data, so that an incremental read can save them. */
 export interface ResourceData {
   readonly entries: Map<Key, DeployedEntry>;
   readonly decisions: Map<Key, ValueOf<'DECISION'>>;
@@ -59,7 +62,7 @@ export interface ResourceData {
 }
 
 export class DeployedResources {
-  /** Undefined for a file that Grevy cannot read. The check of the bundle says why. */
+  /** The parsed models by key. The value is undefined for a file that Grevy cannot parse; the bundle check reports why. */
   readonly #models = new Map<Key, ExecutableProcess | undefined>();
 
   constructor(
@@ -74,7 +77,7 @@ export class DeployedResources {
     },
   ) {}
 
-  /** Not every source has the checksum, and the import computes it anyway. */
+  /** Adds a process definition. Its checksum is dropped, because not every source has it and the import computes it anyway. */
   addProcess(value: ValueOf<'PROCESS'>, createdMs = 0): void {
     this.#add(value.processDefinitionKey, {
       type: 'PROCESS',
@@ -85,7 +88,7 @@ export class DeployedResources {
   addDecisionRequirements(value: ValueOf<'DECISION_REQUIREMENTS'>, createdMs = 0): void {
     this.#add(value.decisionRequirementsKey, {
       type: 'DECISION_REQUIREMENTS',
-      // The decisions behave as a fresh deployment of their file would.
+      // `keepsZeroSeconds` is set as a new deployment of this file would set it.
       value: {
         value: { ...value, keepsZeroSeconds: computesTimes(value.resource) },
         createdMs,
@@ -124,7 +127,7 @@ export class DeployedResources {
     this.#models.delete(key);
   }
 
-  /** The next version of an id follows this one, even if it has been deleted. */
+  /** Records the highest version of an id. The next deployment continues from that number, even if the version was deleted. */
   noteVersion(version: DeletedVersion): void {
     const id = idOf(version);
     const known = this.data.highestVersions.get(id);
@@ -146,7 +149,10 @@ export class DeployedResources {
     return model;
   }
 
-  /** A multi-instance activity shares its id with its body. */
+  /**
+   * Finds the model element of an element instance. The type decides between a multi-instance body and its activity, which share
+   * an id.
+   */
   element(value: ValueOf<'PROCESS_INSTANCE'>): ExecutableProcess | FlowNode | undefined {
     const model = this.model(value.processDefinitionKey);
     if (value.bpmnElementType === 'PROCESS') return model;
@@ -162,7 +168,8 @@ export class DeployedResources {
     const findings: Finding[] = [];
     const deletedVersions = new Map(this.data.highestVersions);
     const decisions = groupBy(this.data.decisions.values(), (each) => each.decisionRequirementsKey);
-    // After the deletion of a version, every partition has the timers of the previous one, and would start an instance (spec 14 §5).
+    // Only the import partition's start timers are kept. After a version is deleted, every partition has the previous version's
+    // timers, and each would start an instance (spec 14 §5).
     const ownTimers = [...this.data.startTimers.values()].filter(
       ({ key }) => partitionOfKey(key) === IMPORT_PARTITION_ID,
     );
@@ -189,7 +196,7 @@ export class DeployedResources {
       if (version !== undefined && deletedVersions.get(idOf(version))?.version === version.version)
         deletedVersions.delete(idOf(version));
       if (entry.type === 'PROCESS') {
-        // Only the latest version has start events, even if that is one that the source is deleting.
+        // Only the latest version has active start events, even if the source is deleting that version.
         const isLatest = version !== undefined && latestKeys.get(idOf(version)) === key;
         const value = { ...entry.value, startTimers: isLatest ? (timers.get(key) ?? []) : [] };
         yield { kind: 'resource', entry: { ...entry, value } };
@@ -210,7 +217,10 @@ export class DeployedResources {
     return findings;
   }
 
-  /** Every partition of the source has a copy of each resource; the first one counts, and replaces an unverified file. */
+  /**
+   * Adds a resource. Every partition of the source has a copy, so later copies are ignored unless they replace an unverified
+   * file.
+   */
   #add(key: Key, entry: DeployedEntry): void {
     if (this.data.entries.has(key) && !this.data.unverified.delete(key)) return;
     this.#models.delete(key);
@@ -220,7 +230,10 @@ export class DeployedResources {
   }
 }
 
-/** Decisions take the number of a deleted version again, so theirs is not kept. */
+/**
+ * Returns the version to remember for an entry. Decisions have no such version, because they reuse the number of a deleted
+ * version.
+ */
 function versionOf({ type, value: { value } }: DeployedEntry): DeletedVersion | undefined {
   if (type === 'DECISION_REQUIREMENTS' || !('version' in value)) return undefined;
   const id =

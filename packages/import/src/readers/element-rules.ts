@@ -5,7 +5,10 @@ export function joinsTokens({ elementType }: FlowNode): boolean {
   return elementType === 'PARALLEL_GATEWAY' || elementType === 'INCLUSIVE_GATEWAY';
 }
 
-/** Whether an event with variables activates the element, which keeps them as its trigger while its start is held up. */
+/**
+ * Returns whether the element is activated by an event with variables, which it keeps as its trigger until its activation
+ * finishes.
+ */
 export function holdsEventWhileActivating(element: ExecutableProcess | FlowNode): boolean {
   if (element.elementType === 'PROCESS')
     return element.startEvents.some((event) => event !== element.noneStartEvent);

@@ -1,4 +1,7 @@
-/** The environment of the few expressions that a reader evaluates. No source shows its time zone, and UTC is that of Camunda's images. */
+/**
+ * The FEEL runtime for the few expressions that a reader evaluates. No source shows its time zone, so it uses UTC, the default of
+ * Camunda's images.
+ */
 import { CYCLE_FUNCTION } from '@grevy/bpmn';
 import type { FeelRuntime } from '@grevy/feel';
 

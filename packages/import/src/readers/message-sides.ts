@@ -11,19 +11,19 @@ export interface MessageSide {
   readonly elementInstanceKey: Key;
   readonly messageName: string;
   readonly correlationKey: string;
-  /** A message is on its way to the process instance, which has not confirmed it. */
+  /** Whether a message has been sent to the process instance, which has not confirmed it yet. */
   readonly isCorrelating: boolean;
 }
 
 export class MessageSides {
-  /** Those of the instances that have not been joined yet. */
+  /** The message sides of the instances that have not been joined yet, by process instance key. */
   readonly #byInstance: Map<Key, MessageSide[]>;
 
   constructor(sides: Iterable<MessageSide>) {
     this.#byInstance = groupBy(sides, ({ processInstanceKey }) => processInstanceKey);
   }
 
-  /** Gives the subscriptions of an instance the keys of their other sides. */
+  /** Matches an instance's subscriptions with their sides on the message partitions, and stores the keys of those sides. */
   join({ key, elements }: RunningInstance): readonly Finding[] {
     const sides = this.#byInstance.get(key);
     if (sides === undefined) return [];
@@ -43,7 +43,10 @@ export class MessageSides {
     return correlating === undefined ? [] : [finding('not-at-rest', underWay(correlating))];
   }
 
-  /** A message for an instance that has ended would return, and could then reach another instance. */
+  /**
+   * Reports messages that are being correlated to an ended instance. Such a message would be rejected, and could then reach
+   * another instance.
+   */
   remainingFindings(): readonly Finding[] {
     const correlating = [...this.#byInstance.values()].flat().filter(({ isCorrelating }) => isCorrelating);
     return correlating.map((side) =>

@@ -13,11 +13,11 @@ type Wanted = Pick<NamedVersion, 'kind' | 'id' | 'versionTag' | 'checksum'>;
 type Candidate = Omit<Wanted, 'checksum'> & { readonly path: string; readonly file: DeployedResource };
 
 export class ModelFiles {
-  /** Why files cannot be used. A project may well have drafts, so this does not stop a reading. */
+  /** The reasons why files were skipped. They do not stop the reading, because a project may contain drafts. */
   readonly rejections: string[] = [];
   readonly #byId: ReadonlyMap<string, readonly Candidate[]>;
 
-  /** @param contents by path */
+  /** @param contents the content of each file, by path */
   constructor(contents: ReadonlyMap<string, Uint8Array> = new Map()) {
     const candidates = [...contents].flatMap(([path, resource]) => {
       const { resource: file, rejection } = readAlone(basename(path), resource);
@@ -77,7 +77,7 @@ function readAlone(resourceName: string, resource: Uint8Array): ReadFile {
   return readEachResource([{ resourceName, resource }], options)[0] ?? {};
 }
 
-/** The ids and version tags in a file; none if the file cannot be deployed. */
+/** Returns the ids and version tags that a file defines, or an empty list if the file cannot be deployed. */
 export function targetsInFile(resourceName: string, resource: Uint8Array): ReturnType<typeof targetsIn> {
   const file = readAlone(resourceName, resource).resource;
   return file === undefined ? [] : targetsIn(file);

@@ -1,4 +1,7 @@
-/** Keys for entities whose keys the source does not show. They lie far above the keys that it does show, and so above all of its keys. */
+/**
+ * Generates keys for entities whose keys the source does not show. They lie so far above the visible keys that they also exceed
+ * all hidden keys.
+ */
 import { counterOfKey, type Key, makeKey, partitionOfKey } from '@grevy/protocol';
 import { UNSEEN_KEY_COUNT } from '../limits.js';
 
@@ -6,7 +9,7 @@ export class NewKeys {
   readonly #seenCounters = new Map<number, number>();
   readonly #issuedCounters = new Map<number, number>();
 
-  /** Call it before `next`. */
+  /** Records a key of the source. Call this for all known keys before the first call of `next`. */
   see(key: Key): void {
     const partitionId = partitionOfKey(key);
     this.#seenCounters.set(

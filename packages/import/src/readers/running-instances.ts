@@ -22,34 +22,39 @@ interface ProcessName {
   readonly tenantId: string;
 }
 
-/** An element instance with everything that ends with it. */
+/** An element instance, with all entries that end when it ends. */
 export interface RunningElement {
   readonly key: Key;
   readonly processInstanceKey: Key;
-  /** Undefined while the source has named the element only as the owner of something. */
+  /**
+   * The element instance's own entry. It is undefined while the source has mentioned the element only as the owner of other
+   * entries.
+   */
   instance: ImportedElementInstance | undefined;
-  /** By type and by key, or by the id of their sequence flow for tokens. */
+  /** The owned entries, keyed by type and key. Tokens use the id of their sequence flow instead of a key. */
   readonly entries: Map<string, OwnedEntry>;
   /** The elements that a client has asked to activate in this scope, and that are not active yet. */
   requestedElementIds?: string[];
-  /** Of a process instance that is yet to be activated: its runtime instructions. */
+  /** The runtime instructions of a process instance that has not been activated yet. */
   terminateAfterElementIds?: readonly string[];
-  /** Of a process instance: the batch of its creation, while a restart may still be activating elements in it. */
+  /**
+   * The batch in which a process instance was created. It is set while a restart may still be activating elements in that batch.
+   */
   restoringBatch?: number;
-  /** Set if a restart may have activated the element. `batch` is removed when the element is known to have gone on. */
+  /** Is set if a restart may have activated the element. `batch` is removed once the element is known to have progressed. */
   restored?: { batch?: number; position: number; hasChild: boolean };
-  /** The values that `startedListeners` may have, while the records leave a doubt. */
+  /** The possible values of `startedListeners`, while the records are ambiguous. */
   possibleListenerCounts?: readonly number[];
 }
 
-/** Plain data, so that an incremental reading can save it. */
+/** A running process instance as plain data, so that an incremental read can save it. */
 export interface RunningInstance {
   readonly key: Key;
   readonly elements: Set<RunningElement>;
   readonly findings: Finding[];
-  /** Of an instance whose start is missing: the process that one of its records names. */
+  /** The process that one of the instance's records names. It is set only if the instance's start is missing. */
   process?: ProcessName;
-  /** Of the start message whose lock the instance holds. */
+  /** The correlation key of the start message whose lock the instance holds. */
   lockedCorrelationKey?: string;
   /** The message subscriptions that the partition of their correlation key has not confirmed yet. */
   openingSubscriptionKeys?: Set<Key>;
@@ -95,7 +100,7 @@ export class RunningInstances {
     return element;
   }
 
-  /** The end of a process instance takes all its elements along. */
+  /** Removes an element. If it is a process instance, all its elements are removed too. */
   removeElement(key: Key): void {
     for (const element of this.#instances.get(key)?.elements ?? []) this.#elements.delete(element.key);
     this.#instances.delete(key);
@@ -105,13 +110,18 @@ export class RunningInstances {
     this.#instances.get(element.processInstanceKey)?.elements.delete(element);
   }
 
-  /** An instance keeps the first finding of each kind, so that a long history does not fill the memory. */
+  /**
+   * Adds a finding to an instance. Only the first finding of each kind is kept, so that a long history does not fill the memory.
+   */
   report(processInstanceKey: Key, kind: FindingKind, reason: string): void {
     const { findings } = this.ensureInstance(processInstanceKey);
     if (!findings.some((known) => known.kind === kind)) findings.push(finding(kind, reason));
   }
 
-  /** @param missing such as `the creation of the job 2251799813685255` */
+  /**
+   * Reports that an instance lacks a record.
+   * @param missing describes the record, such as `the creation of the job 2251799813685255`
+   */
   reportGap(
     { processInstanceKey, bpmnProcessId, tenantId }: ProcessName & { readonly processInstanceKey: Key },
     missing: string,
@@ -125,7 +135,10 @@ export class RunningInstances {
     return [...this.#instances.keys()].flatMap((key) => this.#valueOf(key)?.processDefinitionKey ?? []);
   }
 
-  /** @param inspect has the findings that only the reader can make */
+  /**
+   * Yields the hierarchies and their start locks.
+   * @param inspect returns the reader's own findings about an instance
+   */
   *items(
     resources: DeployedResources,
     inspect: (instance: RunningInstance) => readonly Finding[] = () => [],
@@ -149,7 +162,7 @@ export class RunningInstances {
     }
   }
 
-  /** A lock is in the process in which its instance runs, also after a migration. */
+  /** The lock belongs to the process in which its instance currently runs, even after a migration. */
   *#startLockOf({ key, lockedCorrelationKey: correlationKey }: RunningInstance): Generator<BundleItem, void> {
     const bpmnProcessId = this.#valueOf(key)?.bpmnProcessId;
     if (correlationKey === undefined || bpmnProcessId === undefined) return;
@@ -161,7 +174,7 @@ export class RunningInstances {
     return this.#elements.get(key)?.instance?.value;
   }
 
-  /** A called instance is younger than its caller, so the search ends. */
+  /** Returns the key of an instance's root. The loop ends because a caller's key is lower than that of the called instance. */
   #rootOf(key: Key): Key {
     for (let root = key; ;) {
       const parent = this.#valueOf(root)?.parentProcessInstanceKey ?? NO_KEY;
@@ -170,7 +183,10 @@ export class RunningInstances {
     }
   }
 
-  /** The engine rejects an instance whose next step is held back, but an event that is held back leaves no trace. */
+  /**
+   * Reports a suspended instance. The engine rejects it if its next step is deferred, but deferred events leave no trace in the
+   * source.
+   */
   #suspensionFindings({ key }: RunningInstance): readonly Finding[] {
     if ((this.#elements.get(key)?.instance?.suspendedMs ?? 0) === 0) return [];
     const reason = `The process instance ${keyToText(key)} stays suspended. The source does not show which messages and conditions wait for its resumption.`;
@@ -195,7 +211,8 @@ export class RunningInstances {
       return [finding('missing-definition', reason)];
     }
     for (const element of elements) {
-      // A modification gives variables to elements before it activates them, and a termination may come first.
+      // Variables without their element are normal: a modification creates them before the activation, and a termination may come
+      // first.
       const orphan = [...element.entries.values()].find(({ type }) => type !== 'VARIABLE');
       if (element.instance !== undefined || orphan === undefined) continue;
       const what = orphan.type.toLowerCase().replaceAll('_', ' ');
@@ -217,7 +234,7 @@ export function getEntry<Type extends OwnedEntry['type']>(
   type: Type,
   id: Key | string,
 ): EntryOf<Type> | undefined {
-  // The id of an entry begins with its type.
+  // The cast is safe, because an entry's id begins with its type.
   return element?.entries.get(`${type} ${id}`)?.value as EntryOf<Type> | undefined;
 }
 
@@ -248,19 +265,22 @@ export function changeElement(
 export function formKeyOf({ type, value }: InstanceEntry): Key {
   if (type === 'USER_TASK') return value.value.formKey;
   if (type !== 'JOB' || value.value.type !== USER_TASK_JOB_TYPE) return NO_KEY;
-  // Before Camunda 8.4, the header may have any text of the model.
+  // Before Camunda 8.4, the header may contain arbitrary text from the model instead of a key.
   const { formKey } = userTaskOfHeaders(value.value.customHeaders);
   return partitionOfKey(formKey) > 0 ? formKey : NO_KEY;
 }
 
-/** The engine derives the paths from the scopes. */
+/** Empty element paths. The engine derives the real paths from the scopes. */
 export const NO_PATHS = {
   elementInstancePath: [],
   processDefinitionPath: [],
   callingElementPath: [],
 } as const;
 
-/** Camunda 8.10 notes where an input mapping has put references to secrets, and shows these places to nobody (spec 36 §7). */
+/**
+ * Reports local variables that refer to secrets. Camunda 8.10 records where an input mapping has put such references, but does
+ * not expose that (spec 36 §7).
+ */
 function secretFindings({ elements }: RunningInstance): readonly Finding[] {
   for (const element of elements) {
     if (element.key === element.processInstanceKey) continue;
@@ -279,7 +299,7 @@ function secretFindings({ elements }: RunningInstance): readonly Finding[] {
   return [];
 }
 
-/** In an order that does not depend on the reader. */
+/** Returns an element's entries in an order that does not depend on the reader. */
 function entriesOf({ instance, entries }: RunningElement): InstanceEntry[] {
   if (instance === undefined) return [];
   const owned = [...entries].sort(([a], [b]) => a.length - b.length || (a < b ? -1 : 1));

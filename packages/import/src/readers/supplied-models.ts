@@ -10,7 +10,7 @@ import { hasChecksum, type ModelFiles } from './model-files.js';
 import { formKeyOf, type RunningInstances } from './running-instances.js';
 
 export class SuppliedModels {
-  /** @param newKey gives a key of the first partition that the source has not issued */
+  /** @param newKey returns a key of the first partition that the source has not issued */
   constructor(
     private readonly resources: DeployedResources,
     private readonly files: ModelFiles,
@@ -25,7 +25,10 @@ export class SuppliedModels {
     if (file !== undefined) this.#add(file, named);
   }
 
-  /** @returns a finding for each latest version that the source names, and that still has no file */
+  /**
+   * Adds the files for the versions that the source names.
+   * @returns a finding for each latest version that still has no file
+   */
   addAllNamed(instances: RunningInstances): readonly Finding[] {
     const { named, entries, deleting, unverified } = this.resources.data;
     const usedKeys = new Set([...instances.definitionKeys(), ...this.#nameFormsOfTasks(instances)]);
@@ -34,7 +37,7 @@ export class SuppliedModels {
     for (const { fileKey } of latest) usedKeys.add(fileKey);
     for (const version of living) {
       if (usedKeys.has(version.fileKey) || this.files.hasExactly(version)) this.addNamed(version);
-      // The fold has needed this file for instances that have ended since.
+      // This unverified file is dropped, because it was needed only for instances that have since ended.
       else if (unverified.delete(version.fileKey)) this.resources.delete(version.fileKey);
     }
     return latest
@@ -48,7 +51,7 @@ export class SuppliedModels {
       });
   }
 
-  /** Adds the targets of references under new keys. No file takes the place of a version that the source shows. */
+  /** Adds the files that models refer to, under new keys. A file never replaces a version that the source shows. */
   addReferenced(): void {
     if (this.files.isEmpty) return;
     const { data } = this.resources;
@@ -81,7 +84,10 @@ export class SuppliedModels {
     }
   }
 
-  /** An expression may choose any file. No process is added on that suspicion, because its start events would become active. */
+  /**
+   * Returns the possible targets of a reference. An expression may select any supplied file, but processes are not added on that
+   * guess, because their start events would become active.
+   */
   #candidates(reference: Reference): readonly Reference[] {
     if (reference.targetId !== undefined) return [reference];
     return reference.kind === 'process'
@@ -89,7 +95,10 @@ export class SuppliedModels {
       : this.files.idsOf(reference.kind).map((targetId) => ({ ...reference, targetId }));
   }
 
-  /** Searches do not show deployments, so a definition that binds a file to its deployment gets a new one. */
+  /**
+   * Returns a definition's deployment key. Searches do not show deployments, so a new key is generated if the definition has no
+   * key.
+   */
   #deploymentKeyOf(definition: ValueOf<'PROCESS'>): Key {
     const { entries } = this.resources.data;
     const entry = entries.get(definition.processDefinitionKey);
@@ -99,7 +108,10 @@ export class SuppliedModels {
     return value.deploymentKey;
   }
 
-  /** An open task has the key of its form, and its model has the id. @returns the keys */
+  /**
+   * Names the forms of open tasks, combining the form key from the task with the form id from its model.
+   * @returns the form keys
+   */
   #nameFormsOfTasks(instances: RunningInstances): readonly Key[] {
     const forms = new Map<Key, ResourceVersion>();
     for (const { instance, entries } of [...instances.all()].flatMap(({ elements }) => [...elements])) {

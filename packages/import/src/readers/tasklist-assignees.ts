@@ -1,4 +1,7 @@
-/** The engine does not know who has a job-based user task: only Tasklist does, until Camunda 8.9 (spec 37 §2). */
+/**
+ * Reads the assignees of job-based user tasks from Tasklist. Until Camunda 8.9, only Tasklist knows them, and the engine does not
+ * (spec 37 §2).
+ */
 import {
   type InstanceEntry,
   type Key,
@@ -13,7 +16,7 @@ import type { ServerConnection } from '../target/server-connection.js';
 import { finding } from './findings.js';
 import { keyOf, SourceApi } from './rest/source-api.js';
 
-/** By the keys of the jobs. An empty text stands for an open task without an assignee. */
+/** The assignees by job key. An empty string means an open task without an assignee. */
 export type Assignees = ReadonlyMap<Key, string>;
 
 interface Task {
@@ -22,7 +25,10 @@ interface Task {
   readonly sortValues: readonly string[];
 }
 
-/** @param connection sends below `/v1` of Tasklist */
+/**
+ * Fetches the assignees of all open tasks.
+ * @param connection a connection to Tasklist's API `/v1`
+ */
 export async function fetchAssignees(connection: ServerConnection): Promise<Assignees> {
   const api = new SourceApi(connection);
   const assignees = new Map<Key, string>();
@@ -46,7 +52,10 @@ export async function fetchAssignees(connection: ServerConnection): Promise<Assi
   }
 }
 
-/** @param assignees undefined if Tasklist has not been read */
+/**
+ * Adds assignees to the job-based user tasks of a reading.
+ * @param assignees undefined if Tasklist has not been read
+ */
 export async function* withAssignees(
   reading: SourceReading,
   assignees: Assignees | undefined,
@@ -61,7 +70,7 @@ export async function* withAssignees(
     }
     return next.value;
   } catch (error) {
-    // The reader closes its files and connections, and fails with the same error.
+    // Throwing the error into the reader makes it close its files and connections.
     await reading.throw(error);
     throw error;
   }

@@ -6,15 +6,15 @@ import { encodingOf } from '@grevy/runtime/text-file';
 import { MAX_RECORD_TEXT_LENGTH } from '../limits.js';
 
 export interface JsonItem {
-  /** Not yet checked. */
+  /** The item's text, which has not been validated as JSON yet. */
   readonly text: string;
-  /** Such as `line 3` or `item 3`. */
+  /** The item's location for messages, such as `line 3` or `item 3`. */
   readonly place: string;
-  /** Whether the file ends without a line break behind it, so that the line may break off. */
+  /** Whether this is the file's last line and has no line break, so that it may be truncated. */
   readonly isUnfinished: boolean;
 }
 
-/** A list at the top, or the list of a log or a state that zdb has printed. */
+/** Matches the start of a top-level JSON array, or of the array in a log or state that zdb has printed. */
 const LIST_START = /^\s*(?:\{\s*"(?:records|data)"\s*:\s*)?\[/;
 const DUMP_START = /^\{"data":\[\s*\{"cf":"/;
 const INDENTED_START = /^\s*\{[ \t]*\r?\n/;
@@ -50,7 +50,10 @@ async function* textOf(path: string): AsyncGenerator<string, void> {
   }
 }
 
-/** The first bytes tell gzip, because the path may be that of a pipe, which cannot be read twice. */
+/**
+ * Decompresses a file if it is gzip. That is detected from the first chunk, because the file may be a pipe that cannot be read
+ * twice.
+ */
 async function* decompressed(file: AsyncIterable<Buffer>): AsyncGenerator<Buffer, void> {
   const chunks = file[Symbol.asyncIterator]();
   try {
@@ -61,7 +64,7 @@ async function* decompressed(file: AsyncIterable<Buffer>): AsyncGenerator<Buffer
       yield* { [Symbol.asyncIterator]: () => chunks };
     })();
     const isGzip = first.value[0] === 0x1f && first.value[1] === 0x8b;
-    // The last stream of a pipeline fails with the error of any other.
+    // The callback can ignore errors, because the last stream of a pipeline also fails with the error of any earlier stream.
     yield* isGzip ? pipeline(Readable.from(all), createGunzip({ chunkSize: 65_536 }), () => undefined) : all;
   } finally {
     await chunks.return?.();
@@ -98,7 +101,7 @@ class LineSplitter implements Splitter {
 /** zdb does not escape the keys of its rows, so their quotes and brackets cannot be counted. A row ends where the next begins. */
 class RowSplitter implements Splitter {
   #rest = '';
-  /** The end of the text so far, in which the beginning of a row may have been cut. */
+  /** The end of the text so far, which may contain the incomplete start of the next row. */
   #tail = '';
   #number = 0;
 

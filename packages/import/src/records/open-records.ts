@@ -24,7 +24,7 @@ import { SearchServer, type SearchAccess } from './search-server.js';
 
 export interface RecordSourceOptions extends SearchAccess {
   readonly indexPrefix?: string | undefined;
-  /** Gets a line for a person while files are sorted, or a request is retried. */
+  /** Receives progress messages while files are sorted or a request is retried. */
   readonly onProgress?: ((text: string) => void) | undefined;
 }
 
@@ -51,7 +51,7 @@ export async function openRecordSource(
   return new MergedSource(stores);
 }
 
-/** Two records at one position are the same record if these agree. Exporters of different versions add different fields. */
+/** Two records at one position are the same record if these fields agree. Other fields may differ between exporter versions. */
 const IDENTIFYING_FIELDS = ['valueType', 'intent', 'key', 'timestamp'];
 
 export class MergedSource implements RecordSource {

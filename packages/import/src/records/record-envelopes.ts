@@ -1,8 +1,10 @@
-/** Finds the records in what tools write around them: dumps of Elasticsearch and Kafka, and the log that zdb prints. */
+/**
+ * Extracts records from the envelopes that tools put around them: dumps of Elasticsearch and Kafka, and the log that zdb prints.
+ */
 import { canonicalJson, elementsOf, membersOf, type Members } from '@grevy/protocol';
 
 export interface FoundRecord {
-  /** Canonical. */
+  /** The record as canonical JSON. */
   readonly json: string;
   readonly members: Members;
 }
@@ -17,7 +19,7 @@ export function recordsIn(text: string): readonly FoundRecord[] | undefined {
 /** The number of hits in all pages, if the text is the response of a search; otherwise 0. */
 export function totalHitsOf(text: string): number {
   const total = /"hits"\s*:\s*\{\s*"total"\s*:\s*(?:\{\s*"value"\s*:\s*)?(\d+)/.exec(text);
-  // A variable of a record may hold a search response too.
+  // The top-level `hits` member is checked, because a record's variable may also contain a search response.
   return total === null || membersOf(objectJson(text) ?? '{}').get('hits') === undefined
     ? 0
     : Number(total[1]);
@@ -40,9 +42,12 @@ function unwrapped(json: string): readonly FoundRecord[] | undefined {
   if (members.has('valueType') && members.has('position')) return [{ json, members }];
   const content = WRAPPED_IN.map((name) => members.get(name)).find((each) => each !== undefined);
   if (content !== undefined) return unwrapped(content);
-  // An entry of Raft's own in the log of zdb, or the action line of a bulk request.
+  // Raft's own entries in a zdb log, and the action lines of a bulk request, contain no records.
   return members.has('index') && (members.has('term') || members.size === 1) ? [] : undefined;
 }
 
-/** A hit and a response of a search; an entry of zdb; a message as kcat, and as other consumers of Kafka print it. */
+/**
+ * The members that wrap records: `_source` and `hits` in a search response, `entries` in a zdb log, and `payload` (kcat) or
+ * `value` in a Kafka message.
+ */
 const WRAPPED_IN = ['_source', 'hits', 'entries', 'payload', 'value'];

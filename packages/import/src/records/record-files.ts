@@ -15,7 +15,7 @@ import {
 } from './record-source.js';
 import { SortedSpill } from './sorted-spill.js';
 
-/** The keys of these records are always those of the partition that has written them. Others are distributed. */
+/** The value types whose keys always belong to the partition that wrote the record. Records of other types may be distributed. */
 const LOCAL_VALUE_TYPES = new Set([
   '"PROCESS_INSTANCE"',
   '"MESSAGE"',
@@ -23,7 +23,7 @@ const LOCAL_VALUE_TYPES = new Set([
   '"COMMAND_DISTRIBUTION"',
 ]);
 
-/** The list of the spill for a log of zdb is negative, because the log tells its partition only by its keys. */
+/** The id of a list in the spill. A zdb log gets a negative id, because its partition is known only from its keys. */
 type List = number;
 
 /** @throws UnreadableSource */
@@ -56,7 +56,10 @@ class FileSorter {
     this.#onProgress = onProgress;
   }
 
-  /** @param isNamed whether the user has named it. Other files than those of records may lie in a folder. */
+  /**
+   * Adds a file or a folder.
+   * @param isNamed whether the user named this path. A file that was only found in a folder need not contain records.
+   */
   async addPath(path: string, isNamed: boolean): Promise<void> {
     try {
       if (!(await stat(path)).isDirectory()) return await this.#addFile(path, isNamed);

@@ -11,35 +11,38 @@ export interface RecordSource {
    * @throws UnreadableSource
    */
   read(partitionId: number, selection?: RecordSelection): AsyncIterable<AnyRecord>;
-  /** What is missing or unknown in the records that have been read so far. Ask after reading all partitions. */
+  /** Returns the findings about missing or unknown records so far. Call it after reading all partitions. */
   findings(): readonly Finding[];
-  /** The end of the last day of which the findings say that it lacks records; 0 if there is none. */
+  /** Returns the end of the last day that lacks records according to the findings, or 0 if no day does. */
   lastGapMs?(): number;
   close(): void;
 }
 
 export interface RecordedPartition {
   readonly partitionId: number;
-  /** When the source was opened. */
+  /** The partition's last position at the time when the source was opened. */
   readonly lastPosition: number;
 }
 
 export interface RecordSelection {
-  /** Only records behind this position. */
+  /** Selects only the records after this position. */
   readonly afterPosition?: number | undefined;
-  /** Only these value types. Such a reading adds no findings about missing records. */
+  /** Selects only these value types. A filtered read adds no findings about missing records. */
   readonly valueTypes?: readonly ValueType[] | undefined;
   /** Is called before each record that the exporter has numbered. */
   readonly onSequence?: ((sign: SequenceSign, valueType: string) => void) | undefined;
 }
 
-/** Of the records of one value type: the first that was exported, the first that is left, one behind a gap, or simply the next. */
+/**
+ * A record's place in the sequence of its value type: the first ever exported (`first`), the first still available (`late`), the
+ * first after a gap (`gap`), or simply the next.
+ */
 export type SequenceSign = 'first' | 'late' | 'gap' | 'next';
 
 export const ROUNDED_KEYS =
   'A tool such as jq has rounded the keys, which exceed 2^53 from partition 4 on. Copy the data again without that tool';
 
-/** The message says which source, why, and what to do. */
+/** The error for a source that cannot be read. Its message names the source, the cause and the remedy. */
 export class UnreadableSource extends Error {
   override readonly name = 'UnreadableSource';
 }
@@ -47,7 +50,7 @@ export class UnreadableSource extends Error {
 /** A record that has not been parsed yet. */
 export interface RecordText {
   readonly position: number;
-  /** Canonical. */
+  /** The record as canonical JSON. */
   readonly json: string;
 }
 
@@ -55,7 +58,7 @@ export interface RecordText {
 export interface RecordStore {
   readonly partitions: readonly RecordedPartition[];
   readonly findings: readonly Finding[];
-  /** In the order of positions, which may repeat. */
+  /** Yields a partition's records in the order of their positions. A position may occur more than once. */
   read(partitionId: number, selection: RecordSelection): AsyncIterator<RecordText> | Iterator<RecordText>;
   close(): void;
 }

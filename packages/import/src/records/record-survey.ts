@@ -1,7 +1,7 @@
 /**
- * Notices what is missing in records. A gap in the positions proves nothing, because commands are usually not exported. These
- * do: a gap in the `sequence` that the exporters of Elasticsearch and OpenSearch count for each value type, and a record
- * without another that is always written with it. A day without any record is only a suspicion.
+ * Detects missing records. A gap in the positions proves nothing, because commands are usually not exported. Two things are
+ * proof: a gap in the `sequence` that the Elasticsearch and OpenSearch exporters count for each value type, and a record that
+ * lacks a companion that is always written with it. A day without any record is only a suspicion.
  */
 import { EMPTY_DOCUMENT, counterOfKey, keyFromText, type AnyRecord, type ValueType } from '@grevy/protocol';
 import type { Finding } from '../bundle/bundle-item.js';
@@ -10,7 +10,7 @@ import type { RecordSelection } from './record-source.js';
 
 const DAY_MS = 24 * 60 * 60_000;
 
-/** Zeebe's bookkeeping, which says nothing about definitions and instances. */
+/** Matches the names of Zeebe's bookkeeping records, which say nothing about definitions and instances. */
 const IRRELEVANT =
   /^(?:USAGE_METRIC|IDENTITY_SETUP|ASYNC_REQUEST|REDISTRIBUTION|SCALE|CHECKPOINT|EXPRESSION|JOB_METRICS_BATCH|COMMAND_DISTRIBUTION|BATCH_OPERATION\w*|PROCESS_INSTANCE (?:CANCELING|ANCESTOR_MIGRATED)$)/;
 
@@ -19,14 +19,17 @@ const RESTORE =
 
 /** One reading of a partition, in the order of positions. */
 export interface PartitionSurvey {
-  /** @param sequence the JSON of that field, if the record has it */
+  /**
+   * Adds the next record.
+   * @param sequence the JSON of the record's `sequence` field, if it has one
+   */
   add(valueType: string, record: AnyRecord | undefined, sequence: string | undefined): void;
 }
 
 export class RecordSurvey {
   /** For each day, the value types that have records, and those that must have some. */
   readonly #days = new Map<number, { readonly seen: Set<string>; readonly needed: Set<ValueType> }>();
-  /** Days that a partition has skipped without proof that nothing is missing. */
+  /** The days on which a partition has no records, unless there is proof that nothing is missing. */
   readonly #suspectDays = new Map<number, 'counted' | 'uncounted'>();
   readonly #sequenceGaps = new Set<string>();
   readonly #lateStarts = new Set<string>();

@@ -63,7 +63,7 @@ function* hierarchiesIn(spill: SortedSpill, partitionId: number): Generator<Reco
   for (const { order, text } of spill.read(partitionId)) {
     if (order !== rootKey) {
       if (events.length > 0) yield hierarchy();
-      // The order is the key that was added, and the text is that of a record.
+      // The cast is safe, because each line was added with its root key as the order.
       [rootKey, events, length] = [order as Key, [], 0];
     }
     if ((length += text.length) <= MAX_HIERARCHY_LENGTH) events.push(JSON.parse(text) as AnyRecord);

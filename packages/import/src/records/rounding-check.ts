@@ -4,7 +4,7 @@ import { ROUNDED_KEYS, UnreadableSource } from './record-source.js';
 
 const FIRST_ROUNDED_PARTITION_ID = 4;
 
-/** A sequence flow and its target take consecutive keys, so one of the two is odd. */
+/** Detects rounded keys. A sequence flow and its target take consecutive keys, so one of the two must be odd. */
 export class RoundingCheck {
   #hasFlow = false;
   #hasTarget = false;

@@ -1,6 +1,6 @@
 /**
- * Records in the indices of Elasticsearch or OpenSearch. A page is the next records behind a position. That needs no scroll
- * and no point in time, so it works alike on every version, keeps nothing open on the server, and can be retried.
+ * Reads records from the indices of Elasticsearch or OpenSearch. Each page requests the records after a position. That needs no
+ * scroll and no point in time, so it works on every version, keeps nothing open on the server, and can be retried.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { elementsOf, MAX_PARTITIONS, membersOf } from '@grevy/protocol';
@@ -15,9 +15,11 @@ import { ResponseTooLarge, type SearchServer } from './search-server.js';
 
 export const DEFAULT_INDEX_PREFIX = 'zeebe-record';
 
-/** An exporter with a record this young may be amid a bulk request, whose records become visible index by index. */
+/**
+ * If the newest record is younger than this, the exporter may be in a bulk request, whose records become visible index by index.
+ */
 const LIVE_AGE_MS = 60_000;
-/** Longer than such a request and the default refresh interval. */
+/** The time to wait for a live exporter. It is longer than a bulk request and the default refresh interval. */
 const SETTLING_MS = 3_000;
 
 interface PartitionBucket {

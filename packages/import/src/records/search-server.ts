@@ -15,11 +15,11 @@ import { UnreadableSource } from './record-source.js';
 export interface SearchAccess {
   readonly username?: string | undefined;
   readonly password?: string | undefined;
-  /** The encoded form, as Elasticsearch and Kibana show it. */
+  /** The API key in its encoded form, as Elasticsearch and Kibana show it. */
   readonly apiKey?: string | undefined;
   /** The certificate authorities to trust instead of the usual ones, in PEM. */
   readonly ca?: Buffer | undefined;
-  /** The pause before the first retry; it doubles with each. */
+  /** The pause before the first retry. It doubles with each further retry. */
   readonly retryDelayMs?: number | undefined;
 }
 
@@ -30,7 +30,7 @@ const TRANSIENT_STATUSES: ReadonlySet<number> = new Set([408, 429, 500, 502, 503
 const CERTIFICATE_ERROR = /CERT|SELF_SIGNED|UNABLE_TO_VERIFY/;
 
 export class SearchServer {
-  /** Without credentials, for messages. */
+  /** The server's URL without credentials, for use in messages. */
   readonly name: string;
   readonly #access: SearchAccess;
   readonly #authorization: string | undefined;

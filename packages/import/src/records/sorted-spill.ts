@@ -13,11 +13,11 @@ import { UnreadableSource } from './record-source.js';
 
 export interface SortedLine {
   readonly order: number;
-  /** Without line breaks. */
+  /** The line's text, which must not contain line breaks. */
   readonly text: string;
 }
 
-/** Sorted lines in the file, as compressed blocks that each begin with their length. */
+/** A run of sorted lines in the file, stored as length-prefixed compressed blocks. */
 interface Run {
   readonly start: number;
   readonly end: number;
@@ -38,7 +38,10 @@ export class SortedSpill {
     this.#maxInMemory = maxInMemory;
   }
 
-  /** @param list each list is sorted and read by itself */
+  /**
+   * Adds a line.
+   * @param list the id of the list; each list is sorted and read separately
+   */
   add(list: number, order: number, text: string): void {
     const lines = this.#pending.get(list) ?? [];
     this.#pending.set(list, lines);

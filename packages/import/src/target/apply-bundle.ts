@@ -1,6 +1,6 @@
 /**
- * `grevy import apply`: takes a checked bundle into a server, where it stays on hold (spec 37 §4). It keeps no state of its own.
- * After a crash it sends everything again, and the server answers UNCHANGED for what it has.
+ * `grevy import apply`: sends a checked bundle to a server, which stays on hold (spec 37 §4). The command keeps no state of its
+ * own. After a crash it sends everything again, and the server responds UNCHANGED for the items that it already has.
  */
 import { IMPORT_PATHS, type ImportResults } from '@grevy/api';
 import { keyOfResource } from '@grevy/engine';
@@ -23,7 +23,7 @@ export interface ApplyResult {
   /** `not-begun`: the check has failed, and the server is unchanged. `stopped`: the server has rejected something, and is on hold. */
   readonly outcome: 'not-begun' | 'stopped' | 'applied';
   readonly report: CheckReport;
-  /** What the server has rejected although the check has passed. */
+  /** The items that the server has rejected although the check succeeded. */
   readonly rejections: readonly FindingGroup[];
   /** The hierarchies that the server had from an earlier attempt. */
   readonly unchangedHierarchies: number;
@@ -71,11 +71,11 @@ class ApplyRun {
     this.#selection = new Selection(options.skip);
   }
 
-  /** The key counters are raised first, so that new identity data takes no key of the source. */
+  /** Runs all steps. The key counters are raised first, so that new identity data cannot take a key of the source. */
   async all(): Promise<boolean> {
     const highestKeys = this.bundle.source.partitions.map(({ highestKey }) => keyToText(highestKey));
     await this.server.json('POST', IMPORT_PATHS.begin, { bundleId: this.#importId, highestKeys });
-    // The steps that the server counts come last, so that full counts mean a whole import.
+    // The steps whose items the server counts come last, so that complete counts prove a complete import.
     const steps = [
       () => this.#sharedData(),
       () => this.#documents(),

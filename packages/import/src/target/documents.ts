@@ -3,7 +3,7 @@ import type { DocumentReference, DocumentSource } from '../bundle/document-refer
 import { sha256Of } from '../bundle/folder-writer.js';
 import { type ServerConnection, ServerError } from './server-connection.js';
 
-/** Camunda and Grevy have the same routes for documents. */
+/** Returns a function that downloads documents from a server. Camunda and Grevy have the same routes for documents. */
 export function documentSourceOf(server: ServerConnection): DocumentSource {
   return async (reference) => {
     const { documentId, storeId, contentHash } = reference;
@@ -17,7 +17,7 @@ export function documentSourceOf(server: ServerConnection): DocumentSource {
   };
 }
 
-/** Why the server does not have the document with this content; undefined if it has. */
+/** Describes how the server's copy of a document differs from `content`. Returns undefined if the server has the same content. */
 export async function differenceOfDocument(
   server: ServerConnection,
   reference: DocumentReference,
@@ -29,14 +29,14 @@ export async function differenceOfDocument(
   return sha256Of(found.content) === contentHash ? undefined : 'It has other content';
 }
 
-/** @returns why the server has rejected the document; undefined if it has it now */
+/** Uploads a document. Returns the reason if the server rejects it, or undefined if the server has it afterwards. */
 export async function uploadDocument(
   server: ServerConnection,
   reference: DocumentReference,
   content: Uint8Array,
 ): Promise<string | undefined> {
   const { documentId, storeId } = reference;
-  // No content contains its own hash.
+  // The hash is a safe multipart boundary, because no content contains its own hash.
   const boundary = sha256Of(content);
   const part = (name: string, rest: string) =>
     `--${boundary}\r\nContent-Disposition: form-data; name="${name}"${rest}\r\n\r\n`;
@@ -57,12 +57,12 @@ export async function uploadDocument(
     return undefined;
   } catch (error) {
     if (!isAboutTheDocument(error)) throw error;
-    // An earlier attempt may have stored it.
+    // The rejection is ignored if an earlier attempt has already stored the same document.
     return (await differenceOfDocument(server, reference, content)) === undefined ? undefined : error.message;
   }
 }
 
-/** Why the server cannot keep documents under this store id; undefined if it can. */
+/** Returns the reason why the server cannot store documents under this store id, or undefined if it can. */
 export async function problemOfStore(server: ServerConnection, storeId: string): Promise<string | undefined> {
   try {
     await server.send({ method: 'GET', path: `/documents/none${queryOf({ storeId })}` });
@@ -73,7 +73,10 @@ export async function problemOfStore(server: ServerConnection, storeId: string):
   return undefined;
 }
 
-/** A key that the variable has as a JSON number may have lost digits, so only one as text is passed on. */
+/**
+ * Builds the upload's metadata. A process instance key is passed on only if it is a string, because a JSON number may have lost
+ * digits.
+ */
 function metadataOf({ metadata }: DocumentReference): string {
   const { contentType, fileName, expiresAt, processDefinitionId, processInstanceKey, customProperties } =
     metadata;

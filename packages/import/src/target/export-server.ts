@@ -17,7 +17,9 @@ import {
   readSecuritySettings,
 } from './shared-data/read-shared-data.js';
 
-/** Puts the server on hold, unless it is, and leaves it so: the instances are about to run elsewhere. */
+/**
+ * Exports a server's state. It puts the server on hold and leaves it on hold, because the instances are about to run elsewhere.
+ */
 export async function* exportServer(server: ServerConnection): SourceReading {
   const status = await holdServer(server);
   const { since } = await server.json<Hold>('GET', IMPORT_PATHS.hold);
@@ -97,7 +99,7 @@ async function* sharedDataOfServer(server: ServerConnection): AsyncGenerator<Bun
   return settings.checksTenants ? findingsOfHiddenTenants(server, identity) : [];
 }
 
-/** Searches show only the tenants of the caller, also to an administrator. */
+/** Reports the tenants that the caller is not a member of. Searches show only the caller's tenants, even to an administrator. */
 async function findingsOfHiddenTenants(
   server: ServerConnection,
   identity: readonly IdentityEntity[],

@@ -1,4 +1,4 @@
-/** How far a command is, for whoever shows it. */
+/** The types with which a command reports its progress. */
 
 export type ImportStep =
   'checking' | 'shared-data' | 'documents' | 'resources' | 'instances' | 'messages' | 'verifying';

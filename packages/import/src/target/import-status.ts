@@ -10,20 +10,23 @@ export interface ImportCounts {
 }
 
 export interface ImportState {
-  /** `none` also after an abort. `exporting` is the hold of `grevy export`. */
+  /** The phase of the import. It is `none` again after an abort, and `exporting` while `grevy export` has the server on hold. */
   readonly phase: 'none' | 'importing' | 'releasing' | 'released' | 'exporting';
-  /** Of the running import, or of the one that was released. */
+  /** The id of the running import, or of the import that was released. */
   readonly importId: string | undefined;
   readonly bundleId: string | undefined;
   readonly stored: ImportCounts;
-  /** Undefined unless `apply` has begun the import. */
+  /** The counts that `apply` has announced. They are undefined unless `apply` has begun the import. */
   readonly expected: ImportCounts | undefined;
   /** Whether the server has all that is expected. */
   readonly isComplete: boolean;
   readonly status: ImportStatus;
 }
 
-/** The server stores this id on its log. With the counts in it, `release` needs no bundle to tell an interrupted import from a whole one. */
+/**
+ * Builds the id that the server stores in its log. The id includes the counts, so `release` can detect an interrupted import
+ * without the bundle.
+ */
 export function importIdOf(bundleId: string, { resources, hierarchies, messages }: ImportCounts): string {
   return `${bundleId}/${resources}/${hierarchies}/${messages}`;
 }
@@ -65,7 +68,7 @@ function phaseOf({ partitions }: ImportStatus, importId: string | undefined): Im
   return importId === undefined ? 'none' : 'released';
 }
 
-/** As in `3 of 3 resources, 40 of 100 instances and 0 of 2 messages`. */
+/** Formats the stored counts, such as `3 of 3 resources, 40 of 100 root instances and 0 of 2 messages`. */
 export function formatStored({ stored, expected }: ImportState): string {
   const count = (name: keyof ImportCounts) =>
     [stored[name], ...(expected === undefined ? [] : [expected[name]])]

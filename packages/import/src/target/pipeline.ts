@@ -1,6 +1,9 @@
 /** Works on several items at a time, and takes the next one only when there is capacity, so that memory stays bounded. */
 
-/** After a failure no further item is begun. The first error is thrown once those under way have ended. */
+/**
+ * Runs `work` for each item. After a failure no further item starts, and the first error is thrown once the running items have
+ * ended.
+ */
 export async function pipeline<Item>(
   items: AsyncIterable<Item> | Iterable<Item>,
   maxInFlight: number,

@@ -1,4 +1,7 @@
-/** Packs entries into requests of a size that a server takes. The same bundle is always cut alike, which a resumed import needs. */
+/**
+ * Packs entries into requests of a size that a server accepts. A bundle is always split in the same way, which resuming an import
+ * requires.
+ */
 import { IMPORT_REQUEST_BYTES } from '@grevy/api';
 import { entryToJson, type Key, keyToText } from '@grevy/protocol';
 import type { Hierarchy } from '../bundle/bundle-item.js';
@@ -13,7 +16,10 @@ export interface RequestItem {
 /** Requests that have to be sent one after the other. There are several only for a hierarchy with several parts. */
 export type Batch = readonly (readonly RequestItem[])[];
 
-/** @param units each has the parts of one hierarchy, or a single entry */
+/**
+ * Packs items into batches.
+ * @param units each unit is either the parts of one hierarchy or a single entry
+ */
 export async function* batchesOf(
   units: AsyncIterable<readonly RequestItem[]> | Iterable<readonly RequestItem[]>,
 ): AsyncGenerator<Batch> {

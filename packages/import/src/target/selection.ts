@@ -8,17 +8,17 @@ type Version = EntryOf<'DELETED_VERSION'>;
 
 export class Selection {
   readonly #used = new Set<Key>();
-  /** Of the skipped hierarchies that were named by the key of a called instance. */
+  /** The root keys of the skipped hierarchies, which `--skip` may have named by the key of a called instance. */
   readonly #furtherRootKeys = new Set<Key>();
 
   constructor(private readonly skip: ReadonlySet<Key> = new Set()) {}
 
-  /** The keys that have named nothing so far. */
+  /** The keys from `--skip` that have matched nothing so far. */
   get unusedKeys(): readonly Key[] {
     return [...this.skip].filter((key) => !this.#used.has(key));
   }
 
-  /** The key of any of its process instances skips a hierarchy whole. */
+  /** Returns whether a hierarchy is skipped. The key of any of its process instances skips the whole hierarchy. */
   skipsHierarchy(hierarchy: Hierarchy): boolean {
     if (this.skip.size === 0) return false;
     const named = [hierarchy.rootKey, ...processInstanceKeysOf(hierarchy)].filter((key) => this.#skips(key));
@@ -26,15 +26,17 @@ export class Selection {
     return named.length > 0;
   }
 
-  /** Call it after all hierarchies, because a start lock is skipped with its instance. */
+  /**
+   * Returns whether a message entry is skipped. Call it after all hierarchies, because a start lock is skipped with its instance.
+   */
   skipsMessage(entry: MessageEntry): boolean {
     const key = keyOfMessage(entry);
     return this.#skips(key) || this.#furtherRootKeys.has(key);
   }
 
   /**
-   * The resources in the order of their deployment. A skipped version counts as deleted, so that its number is not given again.
-   * `superseded` has the skipped ones that were the latest version of their id.
+   * Returns the resources in deployment order. A skipped version counts as deleted, so that its number is not reused.
+   * `superseded` lists the skipped versions that were the latest of their id.
    */
   async resources(
     bundle: Bundle,
@@ -73,7 +75,7 @@ export function keyOfMessage({ type, value }: MessageEntry): Key {
   return type === 'START_LOCK' ? value.processInstanceKey : value.key;
 }
 
-/** The engine does not remember the versions of deleted decisions. */
+/** Returns an entry's version. It is undefined for decisions, because the engine does not remember their deleted versions. */
 function versionOf({ type, value }: ResourceEntry): Version | undefined {
   if (type === 'DELETED_VERSION') return value;
   if (type === 'DECISION_REQUIREMENTS') return undefined;

@@ -6,13 +6,13 @@ import { isObject } from '../bundle/json-fields.js';
 import { FIRST_RETRY_PAUSE_MS, MAX_RETRY_MS, MAX_RETRY_PAUSE_MS, SEARCH_PAGE_ITEMS } from '../limits.js';
 import { type ImportTransport, NoResponseError, type TransportRequest } from './transport.js';
 
-/** The server has answered with an error (RFC 9457). */
+/** The server has responded with an error (RFC 9457). */
 export class ServerError extends Error {
   override readonly name = 'ServerError';
   /** The pause that the server asks for. */
   readonly retryAfterMs: number | undefined;
 
-  /** @param title such as `NOT_FOUND`; undefined if the response is not one of the API */
+  /** @param title the problem's title, such as `NOT_FOUND`, or undefined if the response does not come from the API */
   constructor(
     detail: string,
     readonly status: number,
@@ -22,18 +22,21 @@ export class ServerError extends Error {
   }
 }
 
-/** The server rejects searches for as long as it runs: with 403, or with 503 before 1.2. */
+/** Returns whether the server's read model is disabled. Such a server rejects all searches with 403, or with 503 before 1.2. */
 export function lacksReadModel(error: unknown): error is ServerError {
   return error instanceof ServerError && error.message.includes('grevy.readModel.enabled');
 }
 
-/** 429 is not among them: it answers wrong passwords, and another attempt would prolong the block. */
+/**
+ * The statuses that are retried. 429 is not retried, because it means wrong passwords, and another attempt would prolong the
+ * block.
+ */
 const TRANSIENT_STATUSES = [502, 503, 504];
 
 export class ServerConnection {
   #hasResponded = false;
 
-  /** @param onRetry is told why a request is repeated */
+  /** @param onRetry is called with the reason whenever a request is retried */
   constructor(
     readonly transport: ImportTransport,
     private readonly onRetry: (reason: string) => void = () => undefined,
@@ -60,7 +63,10 @@ export class ServerConnection {
     }
   }
 
-  /** The form of the result is that of the contract, which the caller names. A string as body is JSON already. */
+  /**
+   * Sends a JSON request. The response is not validated against `Result`. A string body is sent as it is, because it is already
+   * JSON.
+   */
   async json<Result>(
     method: TransportRequest['method'],
     path: string,
@@ -86,7 +92,7 @@ export class ServerConnection {
     }
   }
 
-  /** An address that has never responded is most likely mistyped, and the user should learn that at once. */
+  /** Returns whether to retry. An address that has never responded is not retried, because it is most likely mistyped. */
   #isTransient(error: unknown): error is Error {
     if (error instanceof NoResponseError) return this.#hasResponded;
     return (

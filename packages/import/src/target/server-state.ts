@@ -29,7 +29,10 @@ export async function* readMessages(
     for (const json of entries) yield entryOf(MESSAGE_ENTRIES, json);
 }
 
-/** @param rootKeys all hierarchies of the partition by default */
+/**
+ * Yields a partition's hierarchies.
+ * @param rootKeys the hierarchies to read; by default all are read
+ */
 export async function* readHierarchies(
   server: ServerConnection,
   partitionId: number,

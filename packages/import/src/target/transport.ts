@@ -2,10 +2,10 @@
 
 export interface TransportRequest {
   readonly method: 'GET' | 'POST' | 'PUT' | 'DELETE';
-  /** Below `/v2`, with its query. */
+  /** The path relative to `/v2`, including the query string. */
   readonly path: string;
   readonly body?: string | Uint8Array | undefined;
-  /** JSON by default. */
+  /** The body's content type, by default JSON. */
   readonly contentType?: string | undefined;
 }
 
@@ -17,7 +17,10 @@ export interface TransportResponse {
 }
 
 export interface ImportTransport {
-  /** @throws NoResponseError where another attempt may succeed; any other error ends the command */
+  /**
+   * Sends one request.
+   * @throws NoResponseError if another attempt may succeed; any other error ends the command
+   */
   send(request: TransportRequest): Promise<TransportResponse>;
   pause(delayMs: number): Promise<void>;
   monotonicMs(): number;

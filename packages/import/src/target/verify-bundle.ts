@@ -33,10 +33,10 @@ import { planSharedData } from './shared-data/shared-data-plan.js';
 export type VerifyOptions = Pick<CheckOptions, 'accept' | 'skip' | 'onProgress'>;
 
 export interface VerifyResult {
-  /** What was compared. */
+  /** The number of items of each kind that were compared. */
   readonly counts: ImportCounts & { readonly documents: number };
   readonly differenceCount: number;
-  /** The first ones, each as a sentence. */
+  /** The first differences, each described in a sentence. */
   readonly differences: readonly string[];
 }
 
@@ -109,7 +109,7 @@ class Verification {
       this.#differs(`The server has ${further} instances that are skipped or not in the bundle`);
   }
 
-  /** The hierarchies of one partition that one request asks for. */
+  /** Yields the bundle's hierarchies in groups, each of which is read from one partition with one request. */
   async *#groups(): AsyncGenerator<readonly [partitionId: number, Map<Key, Hierarchy>]> {
     const groups = new Map<number, Map<Key, Hierarchy>>();
     let [hierarchies, entries] = [0, 0];
@@ -129,7 +129,7 @@ class Verification {
     yield* groups;
   }
 
-  /** Messages come back in another order and may be many, so only their checksums are kept. */
+  /** Compares the messages. Only their checksums are kept, because they may be many and come back in a different order. */
   async messages(): Promise<void> {
     const checksums = new Map<string, string>();
     for await (const entry of this.bundle.read('messages'))
@@ -168,7 +168,7 @@ class Verification {
   }
 }
 
-/** The engine keeps neither the time of publication nor the order of the receivers. */
+/** Returns a message's checksum. It ignores the publication time and the order of receivers, which the engine does not keep. */
 function checksumOf(entry: MessageEntry): string {
   if (entry.type === 'START_LOCK') return sha256Of(entryToJson(entry));
   const correlatedProcessIds = [...entry.value.correlatedProcessIds].sort();

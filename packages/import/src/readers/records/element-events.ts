@@ -101,14 +101,17 @@ function activating(
     running.requestedElementIds = [element.startEvent.id];
   if (element.elementType === 'START_EVENT' && element.flowScope.elementType === 'EVENT_SUB_PROCESS') {
     const enclosing = state.instances.element(scope.instance?.value.flowScopeKey ?? NO_KEY);
-    // Exporters leave out PROCESS_EVENT by default, so the interruption is also taken from its effect.
+    // Exporters omit PROCESS_EVENT by default, so the interruption is also inferred from the activation of the start event.
     if (element.interrupting && !isRequested && scope.restored === undefined)
       changeElement(enclosing, { interruptingElementId: element.flowScope.id });
     adoptTrigger(enclosing, running, element.id);
   }
 }
 
-/** An element that a client activates takes no token from a sequence flow. */
+/**
+ * Consumes a client's request to activate the element, and returns whether there was one. Such an element takes no token from a
+ * sequence flow.
+ */
 function takeRequest({ instances }: FoldedState, scope: RunningElement, elementId: string): boolean {
   for (const { requestedElementIds = [] } of [scope, instances.element(scope.processInstanceKey) ?? scope]) {
     const index = requestedElementIds.indexOf(elementId);
@@ -118,8 +121,9 @@ function takeRequest({ instances }: FoldedState, scope: RunningElement, elementI
 }
 
 /**
- * A joining gateway takes one token from each flow that has any, and every other element takes one in all. An element that a
- * client activates takes none, but the source counts one less all the same, and completes the scope by that count (spec 10 §2.5).
+ * Removes the tokens that an activated element consumes. A joining gateway takes one token from each flow that has any, and other
+ * elements take one in total. An element that a client activates takes no token, but the source still decrements the count by
+ * which it completes the scope (spec 10 §2.5).
  */
 function consumeTokens(scope: RunningElement, element: FlowNode, isRequested: boolean): void {
   const arrived = isRequested
@@ -150,7 +154,11 @@ function addTokens(scope: RunningElement | undefined, sequenceFlowId: string, ad
   else putEntry(scope, { type: 'WAITING_TOKENS', value: { scopeKey: scope.key, sequenceFlowId, count } });
 }
 
-/** @param model is given if the tokens at parallel joins stay. They move again if a client has activated the event sub-process. */
+/**
+ * Drops the waiting tokens of a scope.
+ * @param model if it is given, tokens at parallel joins are kept, because they move again if a client has activated the event
+ * sub-process
+ */
 function dropTokens(scope: RunningElement, model?: ExecutableProcess): void {
   for (const { sequenceFlowId } of entriesOfType(scope, 'WAITING_TOKENS')) {
     const flow = model?.hasInclusiveJoin === false ? model.elementsById.get(sequenceFlowId) : undefined;
@@ -161,7 +169,10 @@ function dropTokens(scope: RunningElement, model?: ExecutableProcess): void {
   delete scope.requestedElementIds;
 }
 
-/** The start event of an event sub-process takes its trigger from the scope around the sub-process, without a record. */
+/**
+ * Moves an event trigger from the enclosing scope to the start event of an event sub-process. The source writes no record for
+ * this.
+ */
 function adoptTrigger(
   enclosing: RunningElement | undefined,
   startEvent: RunningElement,
@@ -195,13 +206,16 @@ function ended(state: FoldedState, event: Event, scope: RunningElement | undefin
   }
 }
 
-/** The variables of a called process are the trigger of its call activity, without a record (spec 13 §8.4). */
+/**
+ * Stores the variables of a called process as the event trigger of its call activity. The source writes no record for this (spec
+ * 13 §8.4).
+ */
 function storeResultOfCalledProcess({ instances, resources }: FoldedState, { key, value }: Event): void {
   const caller = instances.element(value.parentElementInstanceKey);
   const activity = caller?.instance && resources.element(caller.instance.value);
   if (caller?.instance === undefined || activity?.elementType !== 'CALL_ACTIVITY') return;
   const { outputMappings, propagateAllChildVariables, listeners } = activity;
-  // Otherwise the call activity does not read the result, or nothing can stop its completion.
+  // Without mappings, propagation and end listeners, the call activity never needs the stored result.
   if (outputMappings === undefined && !propagateAllChildVariables && listeners.end.length === 0) return;
   const result = entriesOfType(instances.element(key), 'VARIABLE')
     .map((entry) => entry.value)
@@ -231,7 +245,7 @@ function migrated(
   const [from, to] = [resources.element(element.instance.value), resources.element(value)];
   const { businessIdAssignmentKey } = element.instance.value;
   changeElement(element, { value: { ...withoutPaths(value), businessIdAssignmentKey } });
-  // An event sub-process that has not started yet has its event in the scope around it.
+  // An event sub-process that has not started yet has its event trigger in the enclosing scope, so the trigger is renamed there.
   if (
     scope !== undefined &&
     from?.elementType === 'EVENT_SUB_PROCESS' &&
@@ -249,7 +263,10 @@ function migrated(
     );
 }
 
-/** A migration stores an input collection only if the expression changes, while an import goes by the model (spec 30 §8.3). */
+/**
+ * Returns whether a migrated loop keeps rereading its input collection although its new model reads it once. A migration stores
+ * the collection only if the expression changes, whereas an import follows the model (spec 30 §8.3).
+ */
 function keepsRereadingInput(
   body: RunningElement,
   from: ExecutableProcess | FlowNode | undefined,
@@ -273,7 +290,10 @@ function renameTriggers(element: RunningElement, renamed: (id: string) => string
     });
 }
 
-/** The process instance holds ids of elements that are not active, so no ELEMENT_MIGRATED has renamed them. */
+/**
+ * Folds a migration by renaming the ids of inactive elements that the process instance stores. No ELEMENT_MIGRATED event covers
+ * them.
+ */
 export function foldMigration(
   { instances }: FoldedState,
   { intent, value }: EventOf<'PROCESS_INSTANCE_MIGRATION'>,
@@ -295,9 +315,10 @@ export function foldModification(
   for (const { elementId, ancestorScopeKeys } of value.activateInstructions) {
     for (const scopeKey of ancestorScopeKeys)
       changeElement(instances.element(scopeKey), { interruptingElementId: '' });
-    // A token that is moved onto a join has taken this flow, which has a record of its own (ADR 221).
+    // A token that is moved onto a join is listed as a sequence flow. It is skipped, because that flow has its own record (ADR
+    // 221).
     if (model?.elementsById.get(elementId)?.elementType === 'SEQUENCE_FLOW') continue;
-    // An inner scope is always younger than the scopes around it.
+    // The innermost scope has the highest key, because it is younger than its enclosing scopes.
     const scopeKey = ancestorScopeKeys.reduce((a: Key, b) => (b > a ? b : a), value.processInstanceKey);
     request(instances.element(scopeKey), elementId);
   }
@@ -311,7 +332,7 @@ export function foldCreation(
   if (startInstructions.length + runtimeInstructions.length === 0) return;
   const root = instances.ensureElement(processInstanceKey, processInstanceKey);
   const model = resources.model(value.processDefinitionKey);
-  // A join that waits is listed with a sequence flow, which has a record of its own (spec 10 §3.3).
+  // A token at a join is listed as a sequence flow. It is skipped, because that flow has its own record (spec 10 §3.3).
   for (const { elementId } of startInstructions)
     if (model?.elementsById.get(elementId)?.elementType !== 'SEQUENCE_FLOW') request(root, elementId);
   const terminateAfterElementIds = runtimeInstructions.map(({ afterElementId }) => afterElementId);
@@ -334,7 +355,9 @@ function request(scope: RunningElement | undefined, elementId: string): void {
   if (scope !== undefined) (scope.requestedElementIds ??= []).push(elementId);
 }
 
-/** The trigger of a start event has the definition as its scope, and stays with the new instance. */
+/**
+ * Folds an event trigger. The trigger of a start event names the definition as its scope, but is stored with the new instance.
+ */
 export function foldProcessEvent(state: FoldedState, { key, intent, value }: EventOf<'PROCESS_EVENT'>): void {
   const { instances, resources } = state;
   const { scopeKey, processDefinitionKey, processInstanceKey, targetElementId, variables } = value;
@@ -358,7 +381,10 @@ export function foldProcessEvent(state: FoldedState, { key, intent, value }: Eve
     changeElement(scope, { interruptingElementId: target.flowScope.id });
 }
 
-/** Grevy leaves out the items that do not fit into a record (ADR 271). The import then evaluates the collection again. */
+/**
+ * Folds a loop's input collection. Grevy omits the items if they do not fit into a record (ADR 271), and the import then
+ * evaluates the collection again.
+ */
 export function foldInputCollection(
   { instances }: FoldedState,
   { key: scopeKey, value }: EventOf<'MULTI_INSTANCE'>,

@@ -48,7 +48,7 @@ import {
 
 type Fold<V extends ValueType> = (state: FoldedState, event: EventOf<V>) => void;
 
-/** The events of these value types change nothing that an import moves, or no exporter shows them. */
+/** The value types that are not folded, because their events change nothing that is imported, or are never exported. */
 type Unfolded =
   | 'AUDIT_ENTRY'
   | 'BATCH_OPERATION_CHUNK'
@@ -96,7 +96,7 @@ type Unfolded =
   | 'PROCESS_INSTANCE_RESTART'
   | 'WEBHOOK_CLAIM';
 
-/** A value type that is neither here nor among the unfolded ones does not compile. */
+/** The fold function of each value type. A value type that is neither here nor in `Unfolded` causes a compile error. */
 const FOLDS: { readonly [V in Exclude<ValueType, Unfolded>]: Fold<V> } = {
   PROCESS_INSTANCE: (state, event) => {
     foldProcessInstance(state, event);
@@ -172,7 +172,7 @@ const FOLDS: { readonly [V in Exclude<ValueType, Unfolded>]: Fold<V> } = {
   COMMAND_DISTRIBUTION: foldDistribution,
 };
 
-/** A record that is not newer than those of its partition so far has been folded by an earlier reading. */
+/** Folds one record. A record at or before its partition's last position is skipped, because an earlier read has folded it. */
 export function foldRecord(state: FoldedState, record: AnyRecord): void {
   const { global } = state;
   const { partitionId, position, key, valueType } = record;
@@ -188,17 +188,17 @@ export function foldRecord(state: FoldedState, record: AnyRecord): void {
   partition.lastTimestamp = record.timestamp;
   partition.lastValueType = valueType;
   if (record.recordType !== 'EVENT') return;
-  // The key of an error is whatever the failed command had.
+  // ERROR records are ignored here, because their key is copied from the failed command and may never have been issued.
   if (key > partition.highestKey && partitionOfKey(key) === partitionId && valueType !== 'ERROR')
     partition.highestKey = key;
-  // An idle partition may have no record of the newest version.
+  // The highest version of all partitions is kept, because an idle partition may have no record from the newest version.
   if (
     record.brokerVersion !== global.brokerVersion &&
     record.brokerVersion.localeCompare(global.brokerVersion, 'en', { numeric: true }) > 0
   )
     global.brokerVersion = record.brokerVersion;
   global.valueTypes.add(valueType);
-  // The table has the fold of each value type under its name.
+  // The cast is safe, because the table maps each value type to the fold of that type.
   (FOLDS as Partial<Record<ValueType, (state: FoldedState, event: never) => void>>)[valueType]?.(
     state,
     record as never,

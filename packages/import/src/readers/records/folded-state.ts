@@ -1,4 +1,4 @@
-/** What the events of a source have left so far. It grows with what runs, and not with the history. */
+/** The state that results from the source's events so far. Its size depends on the running instances, and not on the history. */
 import type {
   AnyRecord,
   EntryOf,
@@ -23,7 +23,7 @@ export interface PartitionProgress {
   highestKey: Key;
 }
 
-/** The beginning of the records, a loss of any records, or the lack of a record of this type that was called for. */
+/** The cause of a gap: the start of the available records, a loss of records, or a missing record of an expected value type. */
 export type GapCause = 'beginning' | 'loss' | ValueType;
 
 export interface PartitionEvidence {
@@ -31,45 +31,52 @@ export interface PartitionEvidence {
   readonly gaps: Map<GapCause, Key>;
   /** The last batch that had a record of each value type. */
   readonly lastBatches: Map<ValueType, number>;
-  /** The position of the command whose events are being read, and the value types that must be among these. */
+  /**
+   * The position of the command whose events are being read. `expected` has the value types that must occur among these events.
+   */
   batch: number;
   readonly expected: Set<ValueType>;
-  /** Of the newest instance whose creation has a record. */
+  /** The key of the newest instance that has a creation record. */
   lastCreatedKey: Key;
-  /** A sign that the records reach back to the beginning, and a proof that they do not. */
+  /**
+   * Whether there is a sign that the records reach back to the partition's beginning. `hasLateStart` is proof that they do not.
+   */
   hasBeginning: boolean;
   hasLateStart: boolean;
 }
 
-/** The parts that belong to no instance. Plain data, so that an incremental reading can save it. */
+/** The folded state that belongs to no instance. It is plain data, so that an incremental read can save it. */
 export interface GlobalData {
   brokerVersion: string;
-  /** Of the partitions to which a command has been distributed. */
+  /** The highest id of any partition to which a command was distributed. */
   highestNamedPartitionId: number;
-  /** About the records that have been read so far. */
+  /** The findings about the records that have been read so far. */
   findings: readonly Finding[];
   readonly partitions: Map<number, PartitionProgress>;
   readonly valueTypes: Set<AnyRecord['valueType']>;
-  /** The value types of which there must be records, according to other records. */
+  /** The value types that other records prove must have records. */
   readonly calledFor: Set<ValueType>;
   readonly evidence: Map<number, PartitionEvidence>;
   /** The broker versions that have exported more than the default value types of Camunda 8.8. */
   readonly unreducedVersions: Set<string>;
   filtersVariables: boolean;
-  /** Until when whole days or files may be missing; 0 if none are. */
+  /** The end of the last period in which whole days or files may be missing, or 0 if there is no such period. */
   lastGapMs: number;
   /** The partitions that have each resource. A partition deletes a definition only when its own instances have ended. */
   readonly partitionsOfResources: Map<Key, Set<number>>;
-  /** By partition, element instance and message name. */
+  /** The subscriptions on the message partitions, keyed by partition, element instance and message name. */
   readonly messageSides: Map<string, MessageSide & { readonly bpmnProcessId: string }>;
   readonly messageStarts: Map<Key, ValueOf<'MESSAGE_START_EVENT_SUBSCRIPTION'>>;
   /** The buffered messages that a process has received, by correlation key. */
   readonly receivedMessages: Map<string, Set<Key>>;
-  /** By buffered message, the instances whose migrations are assumed to have copied its receipt. */
+  /** For each buffered message, the migrated instances whose new process is assumed to have received it. */
   readonly derivedReceipts: Map<Key, Set<Key>>;
   readonly identities: Map<string, IdentityEntity>;
   readonly clusterVariables: Map<string, ValueOf<'CLUSTER_VARIABLE'>>;
-  /** Of each partition, in the order in which they run. A change of a user task keeps those that its partition had then. */
+  /**
+   * The global listeners of each partition, in execution order. A change of a user task keeps the listeners that its partition
+   * had when the change began.
+   */
   readonly globalListeners: Map<number, readonly ValueOf<'GLOBAL_LISTENER'>[]>;
   readonly runningBatchOperations: Set<Key>;
   readonly signalsUnderWay: Set<Key>;

@@ -12,7 +12,7 @@ import {
 import { versionOfValue } from '../../completeness/deployed-versions.js';
 import type { EventOf, FoldedState } from './folded-state.js';
 
-/** All partitions get what is global, but this one takes the commands. */
+/** The partition that processes the commands for global data, which it then distributes to all partitions. */
 export const FIRST_PARTITION_ID = 1;
 
 interface ResourceEvent {
@@ -20,7 +20,10 @@ interface ResourceEvent {
   readonly partitionId: number;
 }
 
-/** @param add is called for CREATED */
+/**
+ * Folds the creation or deletion of a resource.
+ * @param add stores the resource; it is called only for CREATED
+ */
 export function foldResource(
   { resources, global }: FoldedState,
   event: ResourceEvent,
@@ -41,7 +44,10 @@ export function foldResource(
   resources.data.deleting.add(key);
 }
 
-/** A deployment names its files with their checksums, also if the exporter leaves out the records that have their content. */
+/**
+ * Records the names and checksums of a deployment's files. They are available even if the exporter omits the records with the
+ * content.
+ */
 export function foldDeployment({ resources }: FoldedState, { intent, value }: EventOf<'DEPLOYMENT'>): void {
   if (intent !== 'CREATED') return;
   for (const file of [...value.processesMetadata, ...value.formMetadata, ...value.resourceMetadata])
@@ -84,7 +90,7 @@ export function foldIdentity(
   }
   identities.delete(id);
   if (entity.type === 'MEMBERSHIP' || entity.type === 'AUTHORIZATION') return;
-  // A namesake must not inherit the memberships and authorizations.
+  // Memberships and authorizations are deleted too, so that a new entity with the same id does not inherit them.
   for (const [otherId, other] of identities) if (referencesOf(other).includes(id)) identities.delete(otherId);
 }
 
@@ -112,7 +118,9 @@ export function foldGlobalListener(
   global.globalListeners.set(partitionId, intent === 'DELETED' ? others : inRunningOrder([...others, value]));
 }
 
-/** The configured listeners replace those that were configured, and those of the API that have one of their ids. */
+/**
+ * Folds a batch of configured listeners. They replace all previously configured listeners, and any API listener with the same id.
+ */
 export function foldConfiguredListeners(
   { global }: FoldedState,
   { value, partitionId }: EventOf<'GLOBAL_LISTENER_BATCH'>,
@@ -124,7 +132,7 @@ export function foldConfiguredListeners(
   global.globalListeners.set(partitionId, inRunningOrder([...others, ...value.listeners]));
 }
 
-/** The partition of its key coordinates a batch operation, and knows when all partitions are done. */
+/** Tracks running batch operations. Only the partition in the operation's key counts, because it coordinates the others. */
 export function foldBatchOperation(
   { global }: FoldedState,
   {
@@ -140,7 +148,10 @@ export function foldBatchOperation(
     global.runningBatchOperations.delete(key);
 }
 
-/** The import itself brings resources to all partitions, but a signal that has reached only some would be lost. */
+/**
+ * Tracks signals that are still being distributed, because a signal that has reached only some partitions would be lost.
+ * Resources need no tracking, since the import sends them to all partitions.
+ */
 export function foldDistribution(
   { global }: FoldedState,
   { key, intent, value }: EventOf<'COMMAND_DISTRIBUTION'>,

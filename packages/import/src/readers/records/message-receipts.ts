@@ -7,7 +7,7 @@ import type { Finding } from '../../bundle/bundle-item.js';
 import { finding } from '../findings.js';
 import type { FoldedState } from './folded-state.js';
 
-/** The messages for which an instance waits, with the process that it has been migrated to. */
+/** A migrated instance's message subscription, with the id of the process that the instance was migrated to. */
 type Receiver = Pick<
   ValueOf<'MESSAGE_SUBSCRIPTION'>,
   'tenantId' | 'messageName' | 'correlationKey' | 'processInstanceKey' | 'bpmnProcessId'
@@ -55,7 +55,9 @@ export function migrateReceipts(state: FoldedState, sourceProcessId: string, rec
   }
 }
 
-/** An instance that holds a correlation key takes along the receipts for the start messages of both processes. */
+/**
+ * Copies the receipts for the start messages of both processes when an instance that holds a correlation key lock is migrated.
+ */
 export function migrateStartReceipts(
   state: FoldedState,
   sourceProcessId: string,
@@ -72,7 +74,10 @@ export function migrateStartReceipts(
       migrateReceipts(state, sourceProcessId, { ...migrated, messageName, correlationKey });
 }
 
-/** @returns the findings whose instances have ended, because the receipts also affect later instances */
+/**
+ * Reports the assumed receipts.
+ * @returns the findings for instances that have ended, since their receipts still affect later instances
+ */
 export function reportDerivedReceipts({ instances, global }: FoldedState): readonly Finding[] {
   const findings: Finding[] = [];
   for (const [messageKey, instanceKeys] of global.derivedReceipts)

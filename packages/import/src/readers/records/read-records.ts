@@ -18,12 +18,12 @@ import { evidenceOf, isReduced, PartitionWitness } from './record-evidence.js';
 import { loadState, saveState } from './saved-state.js';
 
 export interface RecordOptions {
-  /** A file in which the state is kept, so that the next reading continues from there. */
+  /** A file that saves the folded state, so that the next read can continue from it. */
   readonly progressFile?: string | undefined;
   /** How many process instances run in the source, including called ones. An idle one may have no record left. */
   readonly runningInstances?: number | undefined;
   readonly models?: ModelFiles | undefined;
-  /** Gets the number of records that have been read, every now and then. */
+  /** Is called periodically with the number of records read so far. */
   readonly onProgress?: ((records: number) => void) | undefined;
 }
 
@@ -39,11 +39,11 @@ export async function* readRecords(source: RecordSource, options: RecordOptions 
   const supplied = new SuppliedModels(state.resources, models, () => keys.next(FIRST_PARTITION_ID));
   const witnesses = await foldSource(state, source, supplied, options);
   state.global.lastGapMs = Math.max(state.global.lastGapMs, source.lastGapMs?.() ?? 0);
-  // What an earlier reading has missed stays missing.
+  // The findings of earlier reads are kept, because records that were missing then are still missing.
   const known = new Map([...state.global.findings, ...source.findings()].map((each) => [each.reason, each]));
   state.global.findings = [...known.values()].filter(({ kind }) => kind !== 'missing-partitions');
   if (progressFile !== undefined) await saveState(progressFile, state);
-  // The next reading may find the rest of a batch or of a file, so these gaps are not saved.
+  // These gaps are added after saving, because the next read may find the rest of a batch or of a file.
   for (const witness of witnesses) witness.endBatch();
   if (source.findings().some(({ kind }) => kind === 'truncated-file')) state.global.lastGapMs = Infinity;
   for (const { highestKey } of state.global.partitions.values()) keys.see(highestKey);
@@ -94,7 +94,10 @@ async function foldSource(
   return witnesses;
 }
 
-/** The fold counts tokens with the model, so a definition that turns up only later is of no use to the instance. */
+/**
+ * Finds an instance's definition, or reports it as missing. It is needed immediately, because the fold uses the model to count
+ * tokens.
+ */
 function findDefinition(
   { resources, instances }: FoldedState,
   supplied: SuppliedModels,
@@ -113,7 +116,10 @@ function findDefinition(
     );
 }
 
-/** Whether the source still has the record with which the last reading has ended. @throws UnreadableSource if it has another one there */
+/**
+ * Returns whether the source still has the record at which the last read ended.
+ * @throws UnreadableSource if a different record is at that position
+ */
 async function hasRecord(
   source: RecordSource,
   partitionId: number,
@@ -163,7 +169,7 @@ function* itemsOf(state: FoldedState): Generator<BundleItem, readonly Finding[]>
   return [...findings, ...sides.remainingFindings()];
 }
 
-/** What shows that an instance has not come to rest, beyond what the engine sees in its entries. */
+/** Returns the signs that an instance is not at rest, other than those that the engine detects in its entries. */
 function restFindings(
   state: FoldedState,
   { elements, openingSubscriptionKeys }: RunningInstance,
@@ -174,7 +180,10 @@ function restFindings(
   return [...opening, ...[...elements].flatMap((element) => elementFindings(state, element))];
 }
 
-/** An element that has an incident instead of a job repeats all its listeners, whatever their count. */
+/**
+ * Reports restarted elements whose current listener is ambiguous. Elements with an incident instead of a job are skipped, because
+ * they repeat all their listeners.
+ */
 function listenerFindings({ elements }: RunningInstance): readonly Finding[] {
   return [...elements].flatMap((element) => {
     const [job] = entriesOfType(element, 'JOB');
@@ -223,7 +232,9 @@ function countFindings({ instances }: FoldedState, counted: number | undefined):
     : [finding('missing-instances', `${found}, but ${counted} have been counted in the source.`)];
 }
 
-/** A partition whose records are missing altogether is still named by the subscriptions of the others. */
+/**
+ * Summarizes the source. A partition without any records is still counted if the subscriptions of other partitions refer to it.
+ */
 function summaryOf({ global }: FoldedState, keys: NewKeys, findings: readonly Finding[]): SourceSummary {
   const named = [...global.messageSides.values()].map(({ processInstanceKey }) =>
     partitionOfKey(processInstanceKey),

@@ -28,7 +28,7 @@ import { entriesOfType } from '../running-instances.js';
 import type { FoldedState, GapCause, PartitionEvidence } from './folded-state.js';
 import { FIRST_PARTITION_ID } from './global-events.js';
 
-/** All that the exporters of Camunda 8.8 and later write, unless `includeEnabledRecords` is set. */
+/** The only value types that the exporters of Camunda 8.8 and later write, unless `includeEnabledRecords` is set. */
 const DEFAULT_TYPES: readonly ValueType[] = [
   'DEPLOYMENT',
   'PROCESS',
@@ -41,7 +41,9 @@ const DEFAULT_TYPES: readonly ValueType[] = [
 
 const DEPLOYED_TYPES: readonly ValueType[] = ['PROCESS', 'DECISION_REQUIREMENTS', 'FORM', 'RESOURCE'];
 
-/** A source has no entity of the first type if it shows the second, and no record has called for the first. */
+/**
+ * Pairs of value types. If a source shows the second type, and no record implies the first, it has no entity of the first type.
+ */
 const WITNESSES: readonly (readonly [ValueType, ValueType])[] = [
   ...DEPLOYED_TYPES.map((type) => [type, 'DEPLOYMENT'] as const),
   ['COMPENSATION_SUBSCRIPTION', 'PROCESS_INSTANCE'],
@@ -70,20 +72,21 @@ export class PartitionWitness {
     state.global.evidence.set(partitionId, this.#own);
   }
 
-  /** Records are missing before the next one. */
+  /** Notes that records are missing before the next record. */
   gap(cause: GapCause = 'loss'): void {
     this.#own.gaps.set(cause, NO_KEY);
   }
 
-  /** What the exporter's sequence number says about the next record. */
+  /** Evaluates the exporter's sequence number of the next record. */
   sequence(sign: SequenceSign, valueType: string): void {
     this.#isFirstOfItsType = sign === 'first';
     if (sign === 'late') this.#own.hasLateStart = true;
-    // The models show whether an instance has needed the earlier records of a type, except for its variables.
+    // A late start counts as a gap only for variables. For other types, the models show whether an instance needed the earlier
+    // records.
     if (sign === 'gap' || (sign === 'late' && valueType === 'VARIABLE')) this.gap();
   }
 
-  /** Call it after the record has been folded. */
+  /** Collects the evidence from one record. Call it after the record has been folded. */
   add(record: AnyRecord): void {
     const own = this.#own;
     own.hasBeginning ||= this.#showsBeginning(record);
@@ -115,13 +118,16 @@ export class PartitionWitness {
     expected.clear();
   }
 
-  /** Identity data and polls for jobs may come before the first deployment, and are often not exported. */
+  /**
+   * Returns whether a record shows the partition's beginning. The first deployment counts, because only identity data and job
+   * polls can precede it, and they are often not exported.
+   */
   #showsBeginning({ position, sourceRecordPosition, key, valueType, recordType }: AnyRecord): boolean {
     if (position === 1 || (recordType === 'EVENT' && key === makeKey(this.partitionId, 1))) return true;
     if (recordType !== 'EVENT' || this.#own.lastBatches.has('PROCESS_INSTANCE')) return false;
     if (!DEPLOYED_TYPES.includes(valueType)) return false;
     if (this.#isFirstOfItsType || sourceRecordPosition === 1) return true;
-    // Retention goes by time, so a partition that still has the first deployment is as complete as the first partition.
+    // Retention is based on time, so a partition that still has the first deployment is as complete as partition 1.
     const { global, resources } = this.state;
     return (
       global.evidence.get(FIRST_PARTITION_ID)?.hasBeginning === true &&
@@ -138,7 +144,8 @@ export class PartitionWitness {
     if (setsVariables(element)) global.calledFor.add('VARIABLE');
     if (intent === 'ELEMENT_ACTIVATED') {
       if (!completesAtOnce(element)) this.#expect(awaitedTypesOf(element));
-      // A source may run a native user task as a job. An ad-hoc sub-process gets no job if an instruction starts inside it.
+      // These two kinds are exempt: a source may run a native user task as a job, and an ad-hoc sub-process gets no job if an
+      // instruction starts inside it.
       if (!('task' in element) && element.elementType !== 'AD_HOC_SUB_PROCESS')
         this.#expect(workTypesOf(element));
       if (element.elementType === 'BOUNDARY_EVENT' && element.eventType === 'TIMER' && !element.interrupting)
@@ -152,14 +159,18 @@ export class PartitionWitness {
       if (isCreated && this.#own.lastCreatedKey < value.processInstanceKey) {
         global.calledFor.add('PROCESS_INSTANCE_CREATION');
         this.gap('PROCESS_INSTANCE_CREATION');
-        // Without variables, only the record of the creation takes a key between the instance and its start event.
+        // A larger distance proves that variables exist, because otherwise only the creation record takes a key between the
+        // instance and its start event.
         if (key - value.processInstanceKey > 2 && !this.#own.lastBatches.has('VARIABLE'))
           this.#expect(['VARIABLE']);
       }
     } else this.#expect(remainingTypesOf(element));
   }
 
-  /** From Camunda 8.9 on, an exporter can filter variables by their names and types. */
+  /**
+   * Checks that all variables of a creation have records, because from Camunda 8.9 on an exporter can filter variables by name
+   * and type.
+   */
   #creation({ value: { processInstanceKey, variables } }: RecordOf<'PROCESS_INSTANCE_CREATION'>): void {
     this.#own.lastCreatedKey = processInstanceKey;
     const shown = entriesOfType(this.state.instances.element(processInstanceKey), 'VARIABLE').length;
@@ -185,11 +196,13 @@ export class PartitionWitness {
   }
 }
 
-/** A key that was issued for this event, so that all records of an entity with that key or a higher one are yet to come. */
+/**
+ * Returns a key that was issued for this event, or NO_KEY. All records of entities with that key or a higher one are yet to come.
+ */
 function issuedKeyOf({ key, valueType, intent, value }: AnyRecord): Key {
   if (intent === 'SEQUENCE_FLOW_TAKEN' || intent === 'PUBLISHED') return key;
   if (intent !== 'CREATED') return NO_KEY;
-  // A new instance takes its key just before its first variable does, or else the record of its creation.
+  // A new instance's key is issued just before the key of its first variable or, without variables, of its creation record.
   if (valueType === 'VARIABLE' || valueType === 'PROCESS_INSTANCE_CREATION')
     return key - value.processInstanceKey === 1 ? value.processInstanceKey : key;
   return valueType === 'JOB' || DEPLOYED_TYPES.includes(valueType) ? key : NO_KEY;

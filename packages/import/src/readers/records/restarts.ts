@@ -1,6 +1,6 @@
 /**
- * Derives what a restart has given the elements of its new instance: the listeners that they skip, and the interruption of a
- * scope (spec 30 §7.6). No exporter shows ELEMENT_RESTORED, so a restart is recognized by the order of the other events.
+ * Derives the state that a restart gives the elements of its new instance: the listeners that they skip, and the interruption of
+ * a scope (spec 30 §7.6). No exporter shows ELEMENT_RESTORED, so a restart is recognized by the order of the other events.
  */
 import type { Key } from '@grevy/protocol';
 import { changeElement, type RunningElement } from '../running-instances.js';
@@ -8,12 +8,16 @@ import type { EventOf, FoldedState } from './folded-state.js';
 
 type ElementEvent = EventOf<'PROCESS_INSTANCE'>;
 
-/** ELEMENT_RESTORED and RESTARTED lie between the activation of a restored process and the job of its listener. */
+/**
+ * The number of unexported records (ELEMENT_RESTORED and RESTARTED) between a restored process's activation and its listener's
+ * job.
+ */
 const HIDDEN_RECORDS = 2;
 
 /**
- * A restart activates all its elements in the batch of the creation, before any token moves and any element ends. Until then,
- * an ordinary start activates only the process and its start event. Call it after the event has been folded.
+ * Marks the elements that a restart may have activated. A restart activates all of them in the batch of the creation, before any
+ * token moves or any element ends, whereas an ordinary start activates only the process and its start event. Call it after the
+ * event has been folded.
  */
 export function foldRestoration(state: FoldedState, event: ElementEvent): void {
   const { key, intent, value, position } = event;
@@ -26,7 +30,7 @@ export function foldRestoration(state: FoldedState, event: ElementEvent): void {
   } else if (intent === 'ELEMENT_ACTIVATED') {
     if (element?.restored !== undefined) element.restored.position = position;
   } else if (intent === 'ELEMENT_COMPLETING') {
-    // An element that has reached its completion by itself has other records between the two events.
+    // An element that completed normally has other records between its ACTIVATED and COMPLETING events.
     if (element?.restored !== undefined && position !== element.restored.position + 1)
       delete element.restored.batch;
   } else delete root.restoringBatch;
@@ -43,7 +47,7 @@ function activating(
   const scope = state.instances.element(value.flowScopeKey);
   if (scope !== undefined) {
     const scopeType = scope.instance?.value.bpmnElementType;
-    // A restart runs these two again from their beginning.
+    // A restart reruns multi-instance bodies and ad-hoc sub-processes from their beginning.
     const isRerun = scopeType === 'MULTI_INSTANCE_BODY' || scopeType === 'AD_HOC_SUB_PROCESS';
     if (scope.restored === undefined || isRerun) return;
     // A restart interrupts a scope whose only child is an interrupting event sub-process.
@@ -55,14 +59,14 @@ function activating(
   element.restored = { batch, position, hasChild: false };
 }
 
-/** With start instructions, the process is activated before the record of its creation. */
+/** Returns whether the creation record preceded the process's activation. With start instructions, the order is reversed. */
 function followsItsCreation({ global }: FoldedState, partitionId: number, key: Key): boolean {
   return global.evidence.get(partitionId)?.lastCreatedKey === key;
 }
 
 /**
- * A restored element may begin with any of its listeners, and the types of its jobs tell with which. While several listeners
- * fit, the earliest one counts. Call it after the event has been folded.
+ * Derives from a job's type which listener a restored element is running, since it may resume at any of them. While several
+ * listeners match, the earliest is assumed. Call it after the event has been folded.
  */
 export function foldRestoredListener({ instances, resources }: FoldedState, event: EventOf<'JOB'>): void {
   const { intent, value: job } = event;

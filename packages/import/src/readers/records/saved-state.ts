@@ -1,4 +1,6 @@
-/** Keeps the folded state between two readings, so that the reading during the stop has to fetch only the newest records. */
+/**
+ * Saves the folded state between two reads, so that the final read, while the source is stopped, fetches only the newest records.
+ */
 import { createHash } from 'node:crypto';
 import { type FileHandle, open, rm } from 'node:fs/promises';
 import { deserialize, serialize } from 'node:v8';
@@ -12,7 +14,7 @@ import type { ResourceData } from '../deployed-resources.js';
 import type { RunningInstance } from '../running-instances.js';
 import { FoldedState, type GlobalData } from './folded-state.js';
 
-/** The file is a header and then these parts, each behind its length. */
+/** A part of the saved state. The file has a header followed by these parts, each prefixed with its length. */
 type Part =
   | { readonly kind: 'global'; readonly global: GlobalData; readonly resources: ResourceData }
   | { readonly kind: 'instance'; readonly instance: RunningInstance }
@@ -22,7 +24,9 @@ type Part =
 const LENGTH_BYTES = 4;
 const OWNER_ONLY = 0o600;
 
-/** The parts have the fields of this build, so only a build with the same entries reads them. */
+/**
+ * Returns the file's header. It has a hash of the version and the entry schemas, so that only a matching build reads the file.
+ */
 function header(): Buffer {
   const entries = JSON.stringify([INSTANCE_ENTRIES, RESOURCE_ENTRIES, MESSAGE_ENTRIES]);
   return Buffer.from(
@@ -32,7 +36,9 @@ function header(): Buffer {
   );
 }
 
-/** An interrupted attempt leaves the previous file as it was. The file holds personal data. */
+/**
+ * Saves the state atomically, so that an interrupted attempt leaves the previous file intact. The file contains personal data.
+ */
 export async function saveState(path: string, state: FoldedState): Promise<void> {
   const temporary = `${path}.new`;
   try {
@@ -78,7 +84,10 @@ function* partsOf(
   yield { kind: 'end', sha256: hashSoFar() };
 }
 
-/** @returns a new state if there is no such file @throws UnreadableSource for a damaged or foreign one */
+/**
+ * Loads the saved state, or returns a new state if the file does not exist.
+ * @throws UnreadableSource if the file is damaged or from another build
+ */
 export async function loadState(path: string): Promise<FoldedState> {
   let file: FileHandle | undefined;
   try {

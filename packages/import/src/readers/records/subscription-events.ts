@@ -28,12 +28,14 @@ export function foldMessage(state: FoldedState, { key, intent, value, timestamp 
     state.messages.set(key, { key, createdMs: timestamp, value, correlatedProcessIds: [] });
 }
 
-/** These events are on another partition than their instance, so they are joined with it only when all has been read. */
+/**
+ * Folds the message partition's side of a subscription. It is joined with its instance only after all partitions have been read.
+ */
 export function foldMessageSubscription(state: FoldedState, event: EventOf<'MESSAGE_SUBSCRIPTION'>): void {
   const { key, intent, value, partitionId } = event;
   const { processInstanceKey, elementInstanceKey, messageName, correlationKey, bpmnProcessId } = value;
   const { messageSides } = state.global;
-  // REJECTED has no key.
+  // The subscription is identified without its key, because a REJECTED event has no key.
   const id = `${partitionId} ${elementInstanceKey} ${messageName}`;
   if (intent === 'CORRELATING' || intent === 'REJECTED')
     markMessage(state, value.messageKey, bpmnProcessId, intent === 'CORRELATING');
@@ -78,7 +80,7 @@ export function foldProcessMessageSubscription(
     const element = instances.ensureElement(value.elementInstanceKey, value.processInstanceKey);
     const opening = (instances.ensureInstance(value.processInstanceKey).openingSubscriptionKeys ??=
       new Set());
-    // Of two events of one element that wait for the same name, the second takes the place of the first.
+    // If two events of one element wait for the same message name, the second subscription replaces the first.
     for (const other of entriesOfType(element, 'MESSAGE_SUBSCRIPTION')) {
       if (other.value.messageName !== value.messageName) continue;
       deleteEntry(element, 'MESSAGE_SUBSCRIPTION', other.key);
@@ -98,7 +100,7 @@ export function foldProcessMessageSubscription(
   else putEntry(element, { type: 'MESSAGE_SUBSCRIPTION', value: { ...known, value } });
 }
 
-/** The subscriptions of start events follow from their definitions, as in the next function. */
+/** Folds a signal subscription. Subscriptions of start events are ignored, because they follow from their definitions. */
 export function foldSignalSubscription(
   { instances }: FoldedState,
   { key, intent, value, timestamp }: EventOf<'SIGNAL_SUBSCRIPTION'>,
@@ -129,7 +131,10 @@ export function foldConditionalSubscription(
   else if (intent === 'DELETED' || value.interrupting) deleteEntry(element, 'CONDITIONAL_SUBSCRIPTION', key);
 }
 
-/** A subscription outlives its activity, and often the scope of that, so it is kept with the process instance. */
+/**
+ * Folds a compensation subscription. It is stored with the process instance, because it outlives its activity and often that
+ * activity's scope.
+ */
 export function foldCompensationSubscription(
   { instances }: FoldedState,
   { key, intent, value, timestamp }: EventOf<'COMPENSATION_SUBSCRIPTION'>,

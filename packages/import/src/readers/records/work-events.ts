@@ -41,7 +41,7 @@ export function foldVariable(
     throw new UnreadableSource(
       `The variables '${known.value.name}' and '${value.name}' both have the key ${keyToText(key)}. ${ROUNDED_KEYS}.`,
     );
-  // MIGRATED has no value.
+  // A MIGRATED event does not contain the variable's value, so the known value is kept.
   const kept = known !== undefined && intent === 'MIGRATED' ? { ...value, value: known.value.value } : value;
   putEntry(scope, {
     type: 'VARIABLE',
@@ -51,7 +51,7 @@ export function foldVariable(
 
 export function foldJob({ instances }: FoldedState, { key, intent, value, timestamp }: EventOf<'JOB'>): void {
   const isCaught = intent === 'ERROR_THROWN' && value.elementId !== NO_CATCH_EVENT_FOUND;
-  // A migration may create the job of a listener anew, which must not count twice.
+  // A migration may cancel and recreate a listener's job, which must not be counted twice.
   if (intent === 'CANCELED') countListener(instances.element(value.elementInstanceKey), value, -1);
   if (intent === 'COMPLETED' || intent === 'CANCELED' || isCaught)
     return deleteEntry(instances.element(value.elementInstanceKey), 'JOB', key);
@@ -120,7 +120,7 @@ export function foldIncident(
   const element = instances.ensureElement(value.elementInstanceKey, value.processInstanceKey);
   const createdMs = getEntry(element, 'INCIDENT', key)?.createdMs ?? timestamp;
   putEntry(element, { type: 'INCIDENT', value: { key, createdMs, value: { ...value, ...NO_PATHS } } });
-  // A job that is too large to be handed out waits for its incident.
+  // A job that was too large to activate is blocked until its incident is resolved.
   if (getEntry(element, 'JOB', value.jobKey)?.state === 'ACTIVATABLE')
     changeJob(element, value.jobKey, { state: 'FAILED' });
 }
@@ -166,7 +166,10 @@ export function foldUserTask(
     changeTask(element, () => ({ startedListeners: startedListenersIn(value, task, resources) }));
 }
 
-/** The listeners of the model run between the global ones, and the target of a migration may have another number of them. */
+/**
+ * Converts the number of started listeners for a migrated task. The model's listeners run between the global listeners, and the
+ * target model may have a different number of them.
+ */
 function startedListenersIn(migrated: UserTaskValue, task: UserTask, resources: DeployedResources): number {
   const countBeforeLastGlobals = ({ processDefinitionKey, elementId }: UserTaskValue): number => {
     const found = resources.model(processDefinitionKey)?.elementsById.get(elementId);
@@ -183,7 +186,9 @@ function startedListenersIn(migrated: UserTaskValue, task: UserTask, resources: 
     : Math.min(task.startedListeners, after);
 }
 
-/** Setting the variables of a native task is an update of the task, which its listeners may hold up (spec 31 §3). */
+/**
+ * Folds a variable update of a native user task. It counts as an update of the task, which its listeners may delay (spec 31 §3).
+ */
 export function foldVariableDocument(
   { instances }: FoldedState,
   { key, intent, value }: EventOf<'VARIABLE_DOCUMENT'>,
@@ -216,7 +221,7 @@ function taskAfter(
       const globalListeners = listeners.filter(
         ({ eventTypes }) => eventTypes.includes(state.toLowerCase()) || eventTypes.includes('all'),
       );
-      // VARIABLE_DOCUMENT UPDATING has begun the change of an update.
+      // For an update, an earlier VARIABLE_DOCUMENT UPDATING event may have set fields of the change, so they are kept.
       const begun = intent === 'UPDATING' ? task : { ...atRest(task.value), value: task.value };
       return { ...begun, state, changedValue: value, globalListeners };
     }

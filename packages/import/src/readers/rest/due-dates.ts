@@ -3,7 +3,7 @@ import type { TimerOccurrence } from '@grevy/bpmn';
 import { type Key, keyFromText, keyToText } from '@grevy/protocol';
 import { UnreadableSource } from '../../records/record-source.js';
 
-/** `none` says that the timer has fired for the last time. */
+/** A due date that the user has given. `none` means that the timer will not fire again. */
 export type GivenDueDate = { readonly dueDateMs: number; readonly repetitions: number | undefined } | 'none';
 
 const DATE_WITH_OFFSET = /^\d{4}-\d\d-\d\dT\d\d:\d\d(:\d\d(\.\d+)?)?(Z|[+-]\d\d:\d\d)$/;
@@ -13,8 +13,8 @@ export class DueDates {
   readonly #unused = new Set<string>();
 
   /**
-   * Each line has the key of the waiting element instance or of the definition, the id of the timer event, a date or `none`, and
-   * for a cycle the remaining repetitions.
+   * Parses a file of due dates. Each line has the key of the waiting element instance or definition, the id of the timer event, a
+   * date or `none`, and for a cycle the remaining repetitions.
    * @throws UnreadableSource for any other line
    */
   constructor(text = '', fileName = '') {
@@ -44,12 +44,15 @@ export class DueDates {
     }
   }
 
-  /** The lines that have named no timer. */
+  /** The timer names from the file that have matched no timer. */
   get unused(): readonly string[] {
     return [...this.#unused];
   }
 
-  /** @param repetitions for a line that has none */
+  /**
+   * Returns the given due date of a timer, if any.
+   * @param repetitions the default for a line that omits the repetitions
+   */
   of(ownerKey: Key, eventId: string, repetitions: number): TimerOccurrence | 'none' | undefined {
     const given = this.#dates.get(timerName(ownerKey, eventId));
     this.#unused.delete(timerName(ownerKey, eventId));
@@ -57,7 +60,7 @@ export class DueDates {
   }
 }
 
-/** As a line of the file begins. */
+/** Formats a timer's name as it appears at the start of a line in the file of due dates. */
 export function timerName(ownerKey: Key, eventId: string): string {
   return `${keyToText(ownerKey)},${eventId}`;
 }

@@ -1,4 +1,7 @@
-/** Searches call every living element instance ACTIVE. Its step in the life cycle follows from its jobs and incidents. */
+/**
+ * Derives an element instance's life cycle state from its jobs and incidents, because searches report every running one as
+ * ACTIVE.
+ */
 import type { Incident, Job } from '@grevy/api';
 import type { FlowNode, JobDefinition } from '@grevy/bpmn';
 import type { ImportedElementInstance } from '@grevy/protocol';
@@ -22,7 +25,7 @@ export async function stepOf(searched: SearchedElement, derivation: Derivation):
   if (incident !== undefined && state === undefined) {
     const reason = `Searches do not show whether the incident of ${nameOf(searched)} has stopped its start or its end.`;
     derivation.report('unsearchable-state', reason);
-    // The element waits for no event at either step, so missing subscriptions are no further finding.
+    // In both possible states the element waits for no event, so this choice causes no findings about missing subscriptions.
     return { state: 'ELEMENT_ACTIVATING' };
   }
   if (state === 'ELEMENT_ACTIVATING') reportEventVariables(searched, derivation);
@@ -32,7 +35,10 @@ export async function stepOf(searched: SearchedElement, derivation: Derivation):
   };
 }
 
-/** An event sub-process that a modification has activated, or has given siblings, has not interrupted its scope. */
+/**
+ * Returns the id of the event sub-process that has interrupted a scope, or ''. A sub-process that a modification has activated,
+ * or has given siblings, has not interrupted its scope.
+ */
 async function interruptionOf(
   scope: SearchedElement,
   { model, history, report }: Derivation,
@@ -51,7 +57,7 @@ async function interruptionOf(
   const isStillSubscribed = ofStartEvents.some(
     ({ messageSubscriptionState: state }) => state === 'CREATED' || state === 'MIGRATED',
   );
-  // An interruption closes the subscriptions of all event sub-processes, but searches show only those to messages.
+  // An interruption closes the subscriptions of all event sub-processes, but searches show only message subscriptions.
   const showsInterruption = ofStartEvents.some(
     ({ elementId, messageSubscriptionState: state }) => state === 'DELETED' || elementId === startEvent.id,
   );
@@ -85,7 +91,10 @@ function stepOfListener(searched: SearchedElement, job: Job, derivation: Derivat
   return { state: STATES_OF_PHASES[phase], startedListeners: (index ?? 0) + 1 };
 }
 
-/** After an incident all listeners run again, so the number of jobs tells the listener only if none can fail to start. */
+/**
+ * Finds the listener that a job belongs to. After an incident all listeners run again, so the job count identifies the listener
+ * only if no listener can fail to start.
+ */
 function indexOfListener(
   listeners: readonly JobDefinition[],
   jobType: string,
@@ -101,7 +110,10 @@ function indexOfListener(
   return isStatic || jobCount === 1 ? (jobCount - 1) % listeners.length : undefined;
 }
 
-/** The event that has activated an element waits with its variables until the element completes. */
+/**
+ * Reports that searches do not show the variables of the event that activated an element. The element keeps them until it
+ * completes.
+ */
 function reportEventVariables(searched: SearchedElement, { report }: Derivation): void {
   const { element } = searched;
   if (element.elementType === 'PROCESS') {
@@ -116,7 +128,10 @@ function reportEventVariables(searched: SearchedElement, { report }: Derivation)
   }
 }
 
-/** @returns undefined if both the activation and the completion can have failed */
+/**
+ * Derives the state of an element that has an incident. Returns undefined if either its activation or its completion may have
+ * failed.
+ */
 async function stateAtIncident(
   searched: SearchedElement,
   { errorType, creationTime }: Incident,
@@ -146,7 +161,9 @@ async function stateAtIncident(
   return state;
 }
 
-/** @returns undefined if the model lets both the activation and the completion raise this error */
+/**
+ * Derives from the model which state raised an error. Returns undefined if both the activation and the completion can raise it.
+ */
 function failedStateInModel(
   errorType: Incident['errorType'],
   element: FlowNode,
@@ -162,14 +179,17 @@ function failedStateInModel(
   return isCollected || listeners.start.length + listeners.end.length > 0 ? undefined : 'ELEMENT_ACTIVATING';
 }
 
-/** If the element cannot raise the incident, a migration has removed the cause, and the model no longer tells the step. */
+/**
+ * Returns whether the element cannot raise this incident in its current model, which means that a migration has removed the
+ * cause.
+ */
 function isFromEarlierModel(errorType: Incident['errorType'], element: FlowNode): boolean {
   if (errorType === 'IO_MAPPING_ERROR')
     return (element.inputMappings ?? element.outputMappings) === undefined;
   return errorType === 'EXTRACT_VALUE_ERROR' && element.eventType === 'NONE';
 }
 
-/** @returns undefined for an element whose work leaves nothing that a search shows */
+/** Returns whether the element has finished its work, or undefined if that work leaves no trace in the searches. */
 async function hasDoneItsWork(
   { element, jobs, subscriptions, keyText }: SearchedElement,
   { history }: Derivation,

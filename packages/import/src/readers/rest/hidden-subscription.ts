@@ -7,7 +7,7 @@ import { feelRuntimeAt } from '../feel-runtime.js';
 import { entriesOfType } from '../running-instances.js';
 import { type Derivation, nameOf, type SearchedElement } from './searched-element.js';
 
-/** @returns undefined if the subscription cannot be derived, or if the visible one has taken its place */
+/** Derives a subscription. Returns undefined if that is impossible, or if the visible subscription has replaced it. */
 export function hiddenSubscription(
   searched: SearchedElement,
   event: CatchEvent,
@@ -39,7 +39,7 @@ export function hiddenSubscription(
   };
 }
 
-/** @returns undefined unless the result is a string or an integer */
+/** Evaluates an expression to a string. Returns undefined unless the result is a string or an integer. */
 function evaluated(
   expression: Expression | undefined,
   scope: SearchedElement | undefined,

@@ -1,4 +1,4 @@
-/** What the searches say about one running process instance, and the further searches that only some instances need. */
+/** The search results for one running process instance, and the further searches that only some instances need. */
 import type {
   ElementInstance,
   ElementWaitState,
@@ -17,16 +17,16 @@ import { keyOf, type SourceApi } from './source-api.js';
 
 export interface InstanceRows {
   readonly instance: ProcessInstance;
-  /** The active ones, without the process itself. */
+  /** The active element instances, excluding the process itself. */
   readonly elements: readonly ElementInstance[];
-  /** Those of active scopes, with their whole values. */
+  /** The variables of the active scopes, with untruncated values. */
   readonly variables: readonly Variable[];
-  /** Including those that have ended, as the subscriptions. */
+  /** The instance's jobs. Like `subscriptions`, this list includes those that have ended. */
   readonly jobs: readonly Job[];
   readonly subscriptions: readonly MessageSubscription[];
   readonly userTasks: readonly UserTask[];
   readonly incidents: readonly Incident[];
-  /** Empty before Camunda 8.10. */
+  /** The wait states of the elements. The list is empty before Camunda 8.10. */
   readonly waitStates: readonly ElementWaitState[];
 }
 
@@ -63,7 +63,7 @@ export class RunningRows {
     );
   }
 
-  /** Of the process instances and their active elements. */
+  /** Returns the keys of the process instances and of their active elements. */
   keys(): Key[] {
     const elements = [...this.elements.values()].flat();
     return [
@@ -72,7 +72,10 @@ export class RunningRows {
     ].map(keyOf);
   }
 
-  /** Searches show no single moment. These are the instances whose rows differ in a later reading, or that have only elements. */
+  /**
+   * Returns the instances whose rows differ in a later read, or that have element rows but no instance row. This is needed
+   * because searches are not a consistent snapshot.
+   */
   changedKeys(later: RunningRows): readonly Key[] {
     const [before, after] = [this, later].map(
       (rows) => new Map(rows.instances.map((each) => [each.processInstanceKey, each.state])),
@@ -149,14 +152,17 @@ export class RunningRows {
   }
 }
 
-/** Element instances that have ended keep their definitions, and so reveal a migration. */
+/** The traces of an instance's migrations. Ended element instances keep their old definition keys, and so reveal a migration. */
 interface PastMigrations {
   readonly earlierDefinitionKeys: ReadonlySet<string>;
-  /** No migration was later than this, because an element has ended in the present model then. Infinity if none has. */
+  /**
+   * The latest possible time of a migration, which is when the first element ended in the current model. It is Infinity if no
+   * element has.
+   */
   readonly latestMs: number;
 }
 
-/** The past of one instance. Each search is sent at most once. */
+/** Searches the history of one instance. Each search is sent at most once. */
 export class InstanceHistory {
   readonly #elements = new Map<string, Promise<readonly ElementInstance[]>>();
   #takenFlowIds: Promise<ReadonlySet<string>> | undefined;
@@ -168,7 +174,7 @@ export class InstanceHistory {
     private readonly definitionKey: string,
   ) {}
 
-  /** In every state, and in the order of their keys, as the next. */
+  /** Returns the instance's element instances in all states, ordered by key. `childrenOf` uses the same order. */
   elements(): Promise<readonly ElementInstance[]> {
     return this.#search({ processInstanceKey: this.processInstanceKey });
   }
@@ -189,7 +195,7 @@ export class InstanceHistory {
     }));
   }
 
-  /** The source does not say how often a flow was taken, nor in which scope. */
+  /** Returns the ids of the sequence flows that were taken. The source does not show how often, or in which scope. */
   takenFlowIds(): Promise<ReadonlySet<string>> {
     const path = `/process-instances/${this.processInstanceKey}/sequence-flows`;
     return (this.#takenFlowIds ??= this.api

@@ -9,7 +9,7 @@ import { type Derivation, nameOf, type SearchedElement } from './searched-elemen
 type ById = ReadonlyMap<string, readonly ElementInstance[]>;
 
 interface Past {
-  /** The element instances of the whole process instance, and those of this instance of the scope. */
+  /** The element instances of the whole process instance. `own` has only those of this instance of the scope. */
   readonly all: ById;
   readonly own: ById;
   readonly isOnlyInstanceOfScope: boolean;
@@ -50,7 +50,7 @@ export async function addTokens(scope: SearchedElement, derivation: Derivation):
   }
 }
 
-/** @returns the flows that have one token each, or undefined if that cannot be told */
+/** Returns the incoming flows on which one token waits, or undefined if that cannot be determined. */
 function waitingFlows(join: FlowNode, past: Past): readonly SequenceFlow[] | undefined {
   const firings = past.own.get(join.id)?.length ?? 0;
   const arrivals = join.incoming.map((flow) => arrivalsOn(flow, past));
@@ -63,7 +63,7 @@ function waitingFlows(join: FlowNode, past: Past): readonly SequenceFlow[] | und
   return isEmpty && !hasLateArrival(join, past) ? [] : undefined;
 }
 
-/** After a modification or a migration, a join may have fired without a token that has arrived since. */
+/** Returns whether a token arrived after the join last fired, which can happen after a modification or a migration. */
 function hasLateArrival({ id, incoming }: FlowNode, { own, takenFlowIds }: Past): boolean {
   const firedMs = Date.parse(own.get(id)?.at(-1)?.startDate ?? '');
   return incoming
@@ -79,7 +79,7 @@ function arrivalsOn({ id, source }: SequenceFlow, past: Past): number | undefine
       .get(source.id)
       ?.filter(({ state, type }) => state === 'COMPLETED' && type === source.elementType).length ?? 0;
   const completions = completionsIn(past.own);
-  // A modification or a migration has put the token there.
+  // The flow was taken although its source never completed, so a modification or a migration put the token there.
   if (completionsIn(past.all) === 0) return past.isOnlyInstanceOfScope ? 1 : undefined;
   const chooses =
     (source.elementType === 'EXCLUSIVE_GATEWAY' || source.elementType === 'INCLUSIVE_GATEWAY') &&

@@ -8,8 +8,8 @@ import { type Derivation, nameOf, type SearchedElement } from './searched-elemen
 import { keyOf } from './source-api.js';
 
 /**
- * Whether the instance may have been migrated after `sinceMs`, from a model with an element that matches. A migration before the
- * end of the first element leaves no trace, so the instance may then come from any other definition of its tenant.
+ * Returns whether the instance may have been migrated after `sinceMs` from a model that has a matching element. A migration
+ * before the first element ended leaves no trace, so in that case any other definition of the tenant may be the origin.
  */
 export async function mayBeMigrated(
   { value }: SearchedElement,
@@ -31,7 +31,10 @@ export async function mayBeMigrated(
   );
 }
 
-/** A running loop keeps the way in which it reads its input collection, while an import takes that from the model (spec 30 §8.3). */
+/**
+ * Reports a loop that may have been migrated. A running loop keeps its way of reading the input collection, whereas an import
+ * takes that from the model (spec 30 §8.3).
+ */
 export async function reportMigratedLoop(body: SearchedElement, derivation: Derivation): Promise<void> {
   const { element, startedMs } = body;
   if (!('loop' in element)) return;
@@ -48,7 +51,10 @@ export async function reportMigratedLoop(body: SearchedElement, derivation: Deri
     );
 }
 
-/** A migrated event keeps its signal name, condition or due date, while an import takes these from the present model. */
+/**
+ * Reports an event that may have been migrated. It would keep its signal name, condition or due date, whereas an import takes
+ * these from the current model.
+ */
 export async function reportMigratedEvent(
   owner: SearchedElement,
   event: CatchEvent,
@@ -72,7 +78,10 @@ function triggerOf(element: FlowNode): string | undefined {
   return event?.type === 'TIMER' ? event.timer.expression.text : undefined;
 }
 
-/** An interrupting event sub-process ends its scope, unless a modification has given the scope another token. */
+/**
+ * Finds an ended interrupting event sub-process in a scope that is still active. That happens only if a modification has given
+ * the scope another token.
+ */
 export async function outlivedInterruptionOf(
   { element, keyText }: SearchedElement,
   { resources, history }: Derivation,

@@ -20,7 +20,7 @@ import { sharedData } from './shared-data.js';
 import { keyOf, SourceApi } from './source-api.js';
 
 export interface SearchOptions {
-  /** Start timers whose due dates are not given count from here. */
+  /** The time from which start timers are scheduled if their due dates are not given. */
   readonly nowMs: number;
   readonly dueDates?: DueDates | undefined;
   readonly models?: ModelFiles | undefined;
@@ -29,7 +29,7 @@ export interface SearchOptions {
 const NOT_IN_SEARCHES =
   'Searches do not show buffered messages, the locks of message start events, runtime instructions, RPA scripts, or forms that no open task or start event has. Only --models can add the scripts and forms.';
 
-/** The reader derives the other value types, or reports each case in which it cannot. */
+/** The value types that searches do not show. The reader derives all other types, or reports each case in which it cannot. */
 const UNSEARCHABLE: readonly ValueType[] = [
   'MESSAGE',
   'MESSAGE_START_EVENT_SUBSCRIPTION',
@@ -92,7 +92,7 @@ export async function* readSearches(connection: ServerConnection, options: Searc
   const partitions = Array.from({ length: partitionsCount }, (_, index) => ({
     partitionId: index + 1,
     lastPosition: undefined,
-    // Jobs and variables may be newer than any element instance.
+    // A new, much higher key is used, because jobs and variables may have higher keys than any element instance.
     highestKey: keys.next(index + 1),
   }));
   for (const reason of mismatches) findings.push(finding('changing-source', reason));
@@ -107,7 +107,7 @@ export async function* readSearches(connection: ServerConnection, options: Searc
     partitions,
     routingPartitionCount: partitionsCount,
     findings,
-    // Nobody knows to which instances the items of a lost page belong.
+    // After a mismatch no partition counts as complete, because the missing items could belong to any instance.
     evidence: mismatches.size === 0 ? evidence : { ...evidence, completeFrom: [] },
   };
 }
@@ -138,7 +138,8 @@ async function* hierarchiesOf(
         dueDates,
         history: new InstanceHistory(api, processInstanceKey, processDefinitionKey),
         newKey: (owner) => keys.next(partitionOfKey(owner)),
-        // Each timer needs its own line in the file of due dates, and each derived correlation key has to be checked.
+        // These kinds are reported for every occurrence, because each timer needs its own due date and each correlation key must
+        // be checked.
         report: (kind, reason) =>
           kind === 'unknown-due-date' || kind === 'derived-timer' || kind === 'derived-subscription'
             ? void instances.ensureInstance(key).findings.push(finding(kind, reason))
@@ -150,7 +151,7 @@ async function* hierarchiesOf(
   yield* instances.items(resources);
 }
 
-/** Only later versions name the root of an instance. */
+/** Groups instances by their root. It follows the parent keys, because only later Camunda versions return the root's key. */
 function byRoot(instances: readonly ProcessInstance[]): ReadonlyMap<string, readonly ProcessInstance[]> {
   const parents = new Map(instances.map((each) => [each.processInstanceKey, each.parentProcessInstanceKey]));
   return groupBy(instances, ({ processInstanceKey }) => {

@@ -15,10 +15,10 @@ export interface SearchedElement {
   readonly startedMs: number;
   readonly value: ValueOf<'PROCESS_INSTANCE'>;
   readonly element: ExecutableProcess | FlowNode;
-  /** Undefined for the process instance. */
+  /** The enclosing scope, or undefined for the process instance. */
   scope?: SearchedElement;
   readonly children: SearchedElement[];
-  /** Including those that have ended, as the subscriptions. */
+  /** The element's jobs. Like `subscriptions`, this list includes those that have ended. */
   readonly jobs: readonly Job[];
   readonly subscriptions: readonly MessageSubscription[];
   readonly userTasks: readonly UserTask[];
@@ -26,13 +26,13 @@ export interface SearchedElement {
   readonly waitStates: readonly ElementWaitState[];
 }
 
-/** What the derivations for one process instance share. */
+/** The context that all derivations for one process instance share. */
 export interface Derivation {
   readonly model: ExecutableProcess;
   readonly resources: DeployedResources;
   readonly history: InstanceHistory;
   readonly dueDates: DueDates;
-  /** For timers and subscriptions, whose keys no search shows. */
+  /** Generates a key on the partition of the given key, for timers and subscriptions, whose keys no search shows. */
   newKey(partitionOf: Key): Key;
   report(kind: FindingKind, reason: string): void;
 }

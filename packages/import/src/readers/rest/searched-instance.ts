@@ -15,7 +15,7 @@ import { addVariable, addWork } from './work-entries.js';
 
 export class SearchedInstance {
   readonly #elements = new Map<string, SearchedElement>();
-  /** The scopes of the elements whose model leaves a choice, by the keys of these. */
+  /** Maps an element instance's key to its scope, for elements whose scope cannot be derived from the model alone. */
   readonly #scopes = new Map<string, SearchedElement>();
   readonly #process: ValueOf<'PROCESS_INSTANCE'>;
   readonly #rowsByElement;
@@ -48,14 +48,17 @@ export class SearchedInstance {
     this.#register(this.#process.processInstanceKey, this.#process, instance.startDate);
   }
 
-  /** Without a call, the instance has only its root element, which is enough to reject it by name. */
+  /**
+   * Adds the instance's elements and their state. Until this is called, the instance has only its root element, which is enough
+   * to report it as rejected.
+   */
   async derive(derivation: Derivation, rootProcessInstanceKey: Key): Promise<void> {
     const { instance, elements, variables } = this.rows;
     const root = this.#add(instance.processInstanceKey, this.#process, derivation.model, instance.startDate);
     if (instance.state === 'SUSPENDED')
       changeElement(root.running, { suspendedMs: Date.parse(instance.suspendedDate ?? instance.startDate) });
     const active = new Map([[derivation.model as ExecutableProcess | FlowNode, [root]]]);
-    // A scope is older than its children.
+    // In key order, each scope is added before its children.
     for (const row of inKeyOrder(elements)) {
       const added = await this.#addElement(row, active, derivation);
       if (added === undefined) return;
@@ -82,7 +85,10 @@ export class SearchedInstance {
     await reportCompensations(this.#process, derivation);
   }
 
-  /** @param active the instances of each element so far */
+  /**
+   * Adds one element instance.
+   * @param active the instances added so far, by model element
+   */
   async #addElement(
     row: ElementInstance,
     active: ReadonlyMap<ExecutableProcess | FlowNode, readonly SearchedElement[]>,

@@ -17,7 +17,10 @@ interface Form {
   readonly schema: string;
 }
 
-/** A form can be fetched only through a start event or an open task that has it. */
+/**
+ * Fetches the source's definitions, forms and decisions. A form can be fetched only through a start event or an open task that
+ * uses it.
+ */
 export async function fetchResources(
   api: SourceApi,
   resources: DeployedResources,
@@ -27,7 +30,7 @@ export async function fetchResources(
   for await (const row of api.search<ProcessDefinition>('process-definitions')) {
     const { processDefinitionId: id, tenantId, version } = row;
     const path = `/process-definitions/${row.processDefinitionKey}`;
-    // Versions before 8.10 have no state, and go on listing deleted definitions.
+    // Versions before 8.10 return no state, and keep listing deleted definitions.
     const state: string = row.state;
     resources.noteVersion({ resourceType: 'PROCESS', id, tenantId, version });
     const resource = await api.file(`${path}/xml`);
@@ -53,7 +56,7 @@ export async function fetchResources(
   await fetchDecisions(api, resources);
 }
 
-/** A form that is embedded in its model has no key of its own. */
+/** Adds a deployed form. A form that is embedded in its model has no key of its own, and is skipped. */
 function addForm(resources: DeployedResources, form: Form | undefined): void {
   if (
     form === undefined ||

@@ -26,10 +26,16 @@ import { findingsOfSchedules } from '../../target/shared-data/paused-schedules.j
 import { keyOf, type SourceApi, unless } from './source-api.js';
 import { jsonOf } from './work-entries.js';
 
-/** With an identity provider, a source does not have users, and responds to their search as to a missing permission. */
+/**
+ * The statuses of a search that is not available. A source with an identity provider has no users, and responds to their search
+ * as if a permission were missing.
+ */
 const CLOSED_STATUSES = [403, 404];
 
-/** Only Grevy has job policies. However Camunda or its proxy rejects the unknown route, the reading must go on. */
+/**
+ * The statuses with which Camunda or its proxy may reject the route of job policies, which only Grevy has. They do not stop the
+ * reading.
+ */
 const UNKNOWN_ROUTE_STATUSES = [400, 401, 403, 404, 405, 500, 501];
 
 export async function* sharedData(api: SourceApi, findings: Finding[]): AsyncGenerator<BundleItem, void> {

@@ -12,7 +12,7 @@ import {
 import { UnreadableSource } from '../../records/record-source.js';
 import { type ServerConnection, ServerError } from '../../target/server-connection.js';
 
-/** How a version responds to a route or a filter value that it does not have yet. */
+/** The statuses with which an older version rejects a route or a filter value that it does not have. */
 const UNSUPPORTED_STATUSES = [400, 404, 405, 501];
 const TOO_OLD = 'This reader needs Camunda 8.8 or later.';
 
@@ -27,14 +27,14 @@ class SourceResponseError extends UnreadableSource {
 
 interface Mismatch {
   readonly reason: string;
-  /** Whether there were fewer items than any page has reported. */
+  /** Whether fewer items arrived than the lowest total that any page reported. */
   readonly lacksItems: boolean;
 }
 
 export class SourceApi {
   #hasSucceeded = false;
 
-  /** @param onMismatch is told of a search whose items and totals disagree. Without it, a search that lacks items fails. */
+  /** @param onMismatch is called if a search's items and totals disagree. If it is omitted, a search that lacks items throws. */
   constructor(
     private readonly connection: ServerConnection,
     private readonly onMismatch?: (reason: string) => void,
@@ -45,7 +45,10 @@ export class SourceApi {
     this.#report(yield* this.#pages<Item>(resource, filter));
   }
 
-  /** The total shrinks when items that have been read leave the filter, so only an empty page ends a search of several pages. */
+  /**
+   * Yields the items of all pages. Only an empty page ends a search of several pages, because the total shrinks when items that
+   * were already read stop matching the filter.
+   */
   async *#pages<Item>(
     resource: string,
     filter: object | undefined,
@@ -86,13 +89,13 @@ export class SourceApi {
     else if (mismatch.lacksItems) throw new UnreadableSource(`${mismatch.reason} Run the command again.`);
   }
 
-  /** Keys are strings in the responses, so no digit is lost. */
+  /** Sends one search request. Parsing the response as JSON is safe, because its keys are strings and lose no digits. */
   searchOnce<Result>(resource: string, request: object): Promise<Result | undefined> {
     const path = `/${resource}/search`;
     return this.#send(`POST ${path}`, () => this.connection.json<Result | undefined>('POST', path, request));
   }
 
-  /** As `search`, but begins again if the items and the totals disagree. */
+  /** Collects all items of a search, and restarts it if the items and the totals disagree. */
   async all<Item>(resource: string, filter?: object): Promise<Item[]> {
     for (let reading = 1; ; reading++) {
       const items: Item[] = [];
@@ -105,7 +108,7 @@ export class SourceApi {
     }
   }
 
-  /** As `all`, for what only later versions have. @returns undefined if this version does not */
+  /** Works like `all`, but returns undefined if the source's version does not support the search. */
   allIfSupported<Item>(resource: string, filter?: object): Promise<Item[] | undefined> {
     return unless(UNSUPPORTED_STATUSES, this.all<Item>(resource, filter));
   }
@@ -114,7 +117,7 @@ export class SourceApi {
     return this.#send(`GET ${path}`, () => this.connection.json<Result>('GET', path));
   }
 
-  /** @returns undefined if there is no such entity, as the next */
+  /** Fetches an entity, or returns undefined if it does not exist. */
   find<Result>(path: string): Promise<Result | undefined> {
     return unless([404], this.get<Result | undefined>(path));
   }
@@ -127,7 +130,10 @@ export class SourceApi {
     return bytes?.length === 0 ? undefined : bytes;
   }
 
-  /** SaaS limits the rate of requests. Before the first success, the same status means wrong passwords. */
+  /**
+   * Sends a request, and retries it on 429 because SaaS limits the request rate. Before the first success, 429 means wrong
+   * passwords and is not retried.
+   */
   async #send<Result>(name: string, send: () => Promise<Result>): Promise<Result> {
     for (let attempt = 1; ; attempt++) {
       try {
@@ -158,7 +164,7 @@ export class SourceApi {
   }
 }
 
-/** @returns undefined if the source responds with one of the statuses */
+/** Awaits a request, and returns undefined if the source responds with one of the statuses. */
 export async function unless<Result>(
   statuses: readonly number[],
   result: Promise<Result>,
@@ -171,7 +177,7 @@ export async function unless<Result>(
   }
 }
 
-/** Older versions leave out what later ones give as null. */
+/** Parses a key from a response. Both null and a missing field, which older versions use instead, give NO_KEY. */
 export function keyOf(text: string | null | undefined): Key {
   if (text === null || text === undefined) return NO_KEY;
   // Before 8.8, keys were numbers, of which `JSON.parse` has already lost digits.

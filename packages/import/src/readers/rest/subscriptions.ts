@@ -8,7 +8,10 @@ import { type Derivation, nameOf, type SearchedElement } from './searched-elemen
 import { keyOf } from './source-api.js';
 import { addTimers } from './timers.js';
 
-/** For an element in the state ELEMENT_ACTIVATED. An interrupted scope no longer waits for its event sub-processes. */
+/**
+ * Adds the subscriptions of an element in the state ELEMENT_ACTIVATED. An interrupted scope no longer waits for its event
+ * sub-processes.
+ */
 export async function addSubscriptions(searched: SearchedElement, derivation: Derivation): Promise<void> {
   const { element, running } = searched;
   // A scope subscribes when its start event completes.
@@ -73,7 +76,10 @@ function addMessageSubscriptions(
   }
 }
 
-/** A terminating element has closed its subscriptions, and rests while a user task or a called process runs its listeners. */
+/**
+ * Returns whether the element may be terminating. It would then have closed its subscriptions, and be waiting for the listeners
+ * of a user task or a called process.
+ */
 function mayWaitToTerminate({ element, userTasks, children }: SearchedElement): boolean {
   return (
     element.elementType === 'CALL_ACTIVITY' ||

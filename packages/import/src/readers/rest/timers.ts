@@ -17,7 +17,7 @@ import { type DueDates, timerName } from './due-dates.js';
 import { reportMigratedEvent } from './past-repairs.js';
 import type { Derivation, SearchedElement } from './searched-element.js';
 
-/** No search shows the time zone of the source's brokers, and this is that of its container images. */
+/** The assumed time zone of the source's brokers. No search shows it, and UTC is the default of Camunda's container images. */
 const ZONE = 'UTC';
 
 type Occurrence = TimerOccurrence | 'none';
@@ -84,7 +84,10 @@ function takeEqual(occurrences: TimerOccurrence[], wanted: Occurrence | undefine
   return index >= 0 && occurrences.splice(index, 1).length > 0;
 }
 
-/** A timer that does not interrupt may have fired already. Each firing has left an instance of its event. */
+/**
+ * Derives a timer's next occurrence from the model. A non-interrupting timer may have fired already; each firing has left an
+ * instance of its event.
+ */
 async function derivedOccurrence(
   { startedMs, keyText }: SearchedElement,
   event: CatchEvent,
@@ -116,7 +119,7 @@ export interface StartTimerContext {
   newKey(partitionOf: Key): Key;
 }
 
-/** Searches show neither when a definition was deployed nor when its timers have fired, so a cycle begins anew. */
+/** Returns a definition's start timers. Searches show neither its deployment time nor past firings, so a cycle starts again. */
 export function startTimersOf(
   definition: ValueOf<'PROCESS'>,
   model: ExecutableProcess,
@@ -180,7 +183,7 @@ function constantTimerOf(event: CatchEvent): Timer | undefined {
   return timer.ok ? timer.value : undefined;
 }
 
-/** A cycle whose repetitions nobody knows goes on until its element ends. */
+/** Returns a timer's remaining repetitions. A cycle with unknown repetitions continues until its element ends. */
 function repetitionsOf(event: CatchEvent, derived: Occurrence | undefined): number {
   if (typeof derived === 'object') return derived.repetitions;
   return definitionOf(event)?.kind === 'cycle' && derived === undefined ? -1 : 1;

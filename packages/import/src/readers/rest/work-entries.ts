@@ -30,7 +30,7 @@ export function addWork(searched: SearchedElement, facts: InstanceFacts, derivat
   for (const job of jobs.filter(isOpen))
     putEntry(running, { type: 'JOB', value: jobEntry(searched, job, facts, derivation) });
   for (const task of userTasks) {
-    // Grevy also finds job-based tasks, under the keys of their jobs.
+    // Grevy's user task search also returns job-based tasks, under the keys of their jobs, so these are skipped.
     if (jobs.some(({ jobKey }) => jobKey === task.userTaskKey)) continue;
     putEntry(running, { type: 'USER_TASK', value: userTaskEntry(searched, task, facts) });
   }
@@ -58,10 +58,10 @@ function jobEntry(
   const incident = incidents.find(({ jobKey }) => jobKey === job.jobKey);
   const deadline = job.deadline ? Date.parse(job.deadline) : -1;
   const hasFailed = job.state === 'FAILED' || job.state === 'ERROR_THROWN';
-  // A job that is wrongly taken for activated only waits for its deadline, whereas the opposite would run it twice.
+  // In doubt, a job counts as activated. It then only waits for its deadline, whereas the opposite mistake would run it twice.
   const isActivated = !hasFailed && deadline > (job.lastUpdateTime ? Date.parse(job.lastUpdateTime) : 0);
   const blocked = incident?.errorType === 'UNHANDLED_ERROR_EVENT' ? 'ERROR_THROWN' : 'FAILED';
-  // An update or a migration hides the state FAILED, but not its message.
+  // An update or a migration replaces the state FAILED, but the job keeps its error message.
   const mayBackOff =
     job.state === 'FAILED' || (/UPDATED|MIGRATED/.test(job.state) && Boolean(job.errorMessage));
   if (incident === undefined && mayBackOff)

@@ -12,7 +12,7 @@ import {
 import type { AnyObjectSchema, Infer } from '@grevy/protocol/schema';
 import { ROUNDED_KEYS } from '../../records/record-source.js';
 
-/** How a part of a row's key is stored: as a number of eight bytes, as one byte, or as a text behind its length. */
+/** How a part of a row's key is stored: as an eight-byte number, as one byte, or as a length-prefixed text. */
 type PartKind = 'long' | 'byte' | 'text';
 
 const KEY_END = '","value":';
@@ -25,10 +25,10 @@ const PART_PATTERNS: Readonly<Record<PartKind, string>> = {
   text: '(.*?)',
 };
 
-/** Every method throws an error that says what it has expected. */
+/** One row of a state dump. On unexpected content, every method throws an error that says what was expected. */
 export class DumpRow {
   readonly #key: string;
-  /** Canonical JSON. zdb prints 0 for a value that is a plain number or text, because those are not MessagePack. */
+  /** The row's value as canonical JSON. zdb prints 0 for a plain number or text, because those are not stored as MessagePack. */
   readonly json: string;
 
   constructor(text: string) {
@@ -39,7 +39,10 @@ export class DumpRow {
     this.json = value;
   }
 
-  /** zdb separates the parts with colons, or prints the bytes if it does not know the column family's format. */
+  /**
+   * Splits the row's key into parts. zdb separates them with colons, or prints raw bytes if it does not know the column family's
+   * format.
+   */
   keyParts(...kinds: readonly PartKind[]): readonly string[] {
     const parts = HEXADECIMAL.test(this.#key)
       ? partsOfBytes(Buffer.from(this.#key.replaceAll(' ', ''), 'hex'), kinds)
@@ -53,7 +56,10 @@ export class DumpRow {
     return keyOfText(this.keyParts('long')[0]);
   }
 
-  /** The row's key is a string, and so survives a tool that rounds the same key in the value. */
+  /**
+   * Checks a key from the row's value against the row's own key. That key is a string, so it survives a tool that rounds large
+   * numbers.
+   */
   checkedKey(key: Key): Key {
     if (/^\d+$/.test(this.#key) && key !== this.entityKey)
       throw new TypeError(`Expected the key ${this.#key} in its value. ${ROUNDED_KEYS}`);
@@ -73,7 +79,10 @@ export class DumpRow {
   }
 }
 
-/** zdb prints the names and correlation keys in a row's key as they are, whereas a tool that has rewritten the dump escapes them. */
+/**
+ * Parses a row's members. zdb does not escape the names and correlation keys in a row's key, whereas a tool that has rewritten
+ * the dump does.
+ */
 function membersOfRow(text: string): Members | undefined {
   const start = /^\{"cf":"\w+","key":"/.exec(text)?.[0].length;
   if (start === undefined) return membersOfObject(text);
@@ -105,7 +114,7 @@ export class Fields {
     return this.members.has(name);
   }
 
-  /** As the value of a record. */
+  /** Parses the fields as a record value of the given schema. */
   as<Schema extends AnyObjectSchema>(schema: Schema): Infer<Schema> {
     const { value, unknownNames } = readForeignValue(schema, this.json, 'stored');
     if (unknownNames.length > 0)
@@ -117,7 +126,10 @@ export class Fields {
     return keyOfText(this.members.get(name));
   }
 
-  /** @param absent for a field that older versions do not have */
+  /**
+   * Reads an integer field.
+   * @param absent the default for a field that older versions do not have
+   */
   integer(name: string, absent?: number): number {
     const number = Number(this.members.get(name) ?? absent);
     if (!Number.isSafeInteger(number)) throw new TypeError(`Expected an integer in the field '${name}'`);

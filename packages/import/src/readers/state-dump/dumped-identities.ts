@@ -4,7 +4,10 @@ import type { BundleItem, Finding } from '../../bundle/bundle-item.js';
 import { listed } from '../../records/listed.js';
 import { finding } from '../findings.js';
 
-/** Recordings show the numbers of tenants and roles. The others follow the order of the types in the API, which is a guess. */
+/**
+ * The type number of tenants. The numbers of tenants and roles were seen in recorded dumps; the others are guessed from the order
+ * of the types in the API.
+ */
 const TENANT = '-126';
 const MEMBER_TYPES: Readonly<Partial<Record<string, OwnerType>>> = {
   '-127': 'USER',
@@ -21,7 +24,7 @@ interface Relation {
   readonly memberId: string;
 }
 
-/** Every partition has a copy of the data. */
+/** Collects the identity data of all dumps. Every partition has a copy, so duplicates are merged. */
 export class DumpedIdentities {
   readonly #entities = new Map<string, IdentityEntity>();
   readonly #relations = new Map<string, Relation>();
@@ -43,7 +46,7 @@ export class DumpedIdentities {
     });
   }
 
-  /** A membership gives rights, so one whose container is in doubt is left out. */
+  /** Yields the identity data. A membership grants rights, so it is omitted if its container is ambiguous. */
   *items(): Generator<BundleItem, readonly Finding[]> {
     const has = (type: string, id: string) => this.#entities.has(qualifiedId(type, id));
     const [guessed, omitted]: [string[], string[]] = [[], []];

@@ -7,13 +7,13 @@ import type { MessageSide } from '../message-sides.js';
 import type { DumpRow } from './dump-row.js';
 import { DumpedIdentities } from './dumped-identities.js';
 
-/** What all dumps together say. */
+/** The global data collected from all dumps. */
 export class DumpedInstallation {
   readonly resources = new DeployedResources();
   readonly identities = new DumpedIdentities();
   readonly messageSides: MessageSide[] = [];
   readonly findings: Finding[] = [];
-  /** These two from Camunda 8.7 on. */
+  /** The number of partitions. Dumps contain this count and `routingPartitionCount` only from Camunda 8.7 on. */
   partitionCount = 0;
   routingPartitionCount: number | undefined;
 }
@@ -23,7 +23,7 @@ export interface DumpedPartition {
   /** Undefined if the partition has never issued a key. */
   highestKey: Key | undefined;
   lastPosition: number | undefined;
-  /** Each partition has its own copy of a definition, and deletes it by itself. */
+  /** The keys of this partition's definitions. Each partition has its own copy of a definition, and deletes it independently. */
   readonly definitionKeys: Set<Key>;
 }
 
@@ -33,7 +33,7 @@ const versionsOf =
   (resourceType: 'PROCESS' | 'FORM' | 'RESOURCE'): Reader =>
   (row, { resources }) => {
     const [tenantId = '', id = ''] = row.keyParts('text', 'text');
-    // Despite its name, the field has the highest version that was given.
+    // Despite its name, `nextValue` contains the highest version assigned so far.
     resources.noteVersion({
       resourceType,
       id,
@@ -59,7 +59,7 @@ const container = (containerType: 'GROUP' | 'ROLE' | 'TENANT', idName: string): 
 
 export const GLOBAL_ROWS: Readonly<Partial<Record<string, Reader>>> = {
   DEFAULT(row, _, partition) {
-    // The positions of backups and the outcome of migrations are kept here too.
+    // This column family also contains backup positions and migration results, which are skipped.
     if (row.json.includes('"lastProcessPosition"'))
       partition.lastPosition = row.find('lastProcessPosition').integer('lastProcessPosition');
   },

@@ -1,6 +1,7 @@
 /**
- * The rows of the instances and messages of one partition. Recordings of Zeebe 8.3 to 8.8 show those of elements, variables,
- * jobs, incidents and messages. The others are found by the fields of their records, and anything unexpected stops the reader.
+ * Parses the rows of the instances and messages of one partition. The formats for elements, variables, jobs, incidents and
+ * messages are known from recorded dumps of Zeebe 8.3 to 8.8. Other rows are recognized by the fields of their records, and
+ * anything unexpected stops the reader.
  */
 import {
   EMPTY_DOCUMENT,
@@ -15,13 +16,13 @@ import type { DeployedResources } from '../deployed-resources.js';
 import { NO_PATHS, type OwnedEntry, RunningInstances } from '../running-instances.js';
 import { type DumpRow, Fields, keyOfText } from './dump-row.js';
 
-/** What an element's row has beyond its entry. */
+/** The data in an element's row that is not part of its bundle entry. */
 export interface ElementCounters {
   readonly activeFlowIds: readonly string[];
   readonly taskListenerIndices: Fields | undefined;
 }
 
-/** Rows may come in any order, so those that refer to others are joined at the end. */
+/** Collects the rows of one partition. They may come in any order, so rows that refer to other rows are joined at the end. */
 export class DumpedInstances {
   readonly instances = new RunningInstances();
   readonly owned: { readonly ownerKey: Key; readonly entry: OwnedEntry }[] = [];
@@ -29,7 +30,7 @@ export class DumpedInstances {
   readonly jobStates = new Map<Key, EntryOf<'JOB'>['state']>();
   readonly taskStates = new Map<Key, EntryOf<'USER_TASK'>['state']>();
   readonly taskChanges = new Map<Key, Partial<EntryOf<'USER_TASK'>>>();
-  /** By the key of the task's element instance. */
+  /** The pending variable updates of user tasks, by the key of the task's element instance. */
   readonly variableUpdates = new Map<Key, Partial<EntryOf<'USER_TASK'>>>();
   readonly tasksWithInitialAssignee = new Set<Key>();
   readonly runtimeInstructions = new Map<Key, readonly string[]>();

@@ -18,7 +18,10 @@ import {
 } from '../running-instances.js';
 import type { DumpedInstances } from './instance-rows.js';
 
-/** These rows do nothing once their element has ended, and Zeebe has left some behind. */
+/**
+ * The entry types that may be orphaned without harm. They have no effect once their element has ended, and Zeebe has left some
+ * behind.
+ */
 const HARMLESS_ORPHANS: readonly OwnedEntry['type'][] = [
   'VARIABLE',
   'WAITING_TOKENS',
@@ -101,7 +104,7 @@ function completed(entry: OwnedEntry, owner: RunningElement, dumped: DumpedInsta
   return { ...entry, value: { ...entry.value, ...change, state } };
 }
 
-/** zdb prints 0 for every number of tokens, so the numbers are taken from the scope's total. */
+/** Derives the tokens on each flow from the scope's total, because zdb prints 0 for every token count. */
 function countTokens(scope: RunningElement, { counters, instances }: DumpedInstances): void {
   const flows = entriesOfType(scope, 'WAITING_TOKENS');
   if (flows.length === 0 || scope.instance === undefined) return;
@@ -111,7 +114,7 @@ function countTokens(scope: RunningElement, { counters, instances }: DumpedInsta
     count > 0 ? count : total === flows.length ? 1 : ids.filter((id) => id === sequenceFlowId).length,
   );
   flows.forEach((flow, index) => {
-    // An interruption sets the total to 0, and leaves the rows.
+    // An interruption sets the total to 0 but leaves the token rows behind, so they are dropped here.
     if (interruptingElementId !== '') deleteEntry(scope, 'WAITING_TOKENS', flow.sequenceFlowId);
     else putEntry(scope, { type: 'WAITING_TOKENS', value: { ...flow, count: counts[index] ?? 0 } });
   });
@@ -156,7 +159,10 @@ function countListeners(running: RunningElement, dumped: DumpedInstances): void 
   }
 }
 
-/** No recording shows whether Zeebe's index counts a listener when its job begins or when it ends, so the job's type decides. */
+/**
+ * Derives the number of started listeners from the job's type. No recorded dump shows whether Zeebe's index counts a listener
+ * when its job begins or when it ends.
+ */
 function startedListeners(
   listeners: readonly JobDefinition[],
   index: number,
@@ -169,7 +175,10 @@ function startedListeners(
   return other === undefined ? count : undefined;
 }
 
-/** The dump has the locked correlation keys of each process, and the instances that hold one, but not which holds which. */
+/**
+ * Assigns correlation key locks to instances. The dump lists each process's locked keys and the instances that hold a lock, but
+ * not which instance holds which key.
+ */
 function assignLocks({ instances, locks, lockHolders }: DumpedInstances): void {
   const holders = [...lockHolders.keys()].flatMap((key) => instances.instance(key) ?? []);
   const locksByProcess = groupBy(locks, ({ bpmnProcessId }) => bpmnProcessId);

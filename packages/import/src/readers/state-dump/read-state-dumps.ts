@@ -25,13 +25,13 @@ const COLUMN_FAMILY = /^\{\s*"cf"\s*:\s*"([A-Z0-9_]+)"/;
 const OTHER_SOURCE =
   'Nothing has been guessed. Check that zdb has the version of Zeebe, or read exported records instead.';
 
-/** Whether a file begins as a state dump. One that cannot be read is none. */
+/** Returns whether a file begins like a state dump. An unreadable file gives false. */
 export async function isStateDump(path: string): Promise<boolean> {
   try {
     if (!(await stat(path)).isFile()) return false;
     for await (const { text } of jsonItemsOf(path)) return COLUMN_FAMILY.test(text);
   } catch {
-    // The reader of records says what is wrong with the file.
+    // The error is ignored, because the reader of records then reports what is wrong with the file.
   }
   return false;
 }
@@ -94,7 +94,7 @@ export async function* readStateDumps(
   };
 }
 
-/** Only the rows that this pass needs are parsed. */
+/** Streams a dump, and parses only the rows for which `readers` has a reader. */
 async function readRows<Reader>(
   path: string,
   readers: Readonly<Partial<Record<string, Reader>>>,
@@ -126,7 +126,10 @@ async function readRows<Reader>(
   }
 }
 
-/** A dump tells its partition by its keys. One without keys has no instances, and is that of any remaining partition with its position. */
+/**
+ * Assigns each dump to its partition by its keys. A dump without keys has no instances, and is assigned to any remaining
+ * partition with the same position.
+ */
 function checkedPartitions(
   dumps: readonly DumpedPartition[],
   routedCount: number,
@@ -175,7 +178,10 @@ function checkedPartitions(
   });
 }
 
-/** Partition 1 takes all deployments, so a definition that only others have is one whose deletion they have not finished. */
+/**
+ * Marks the definitions that partition 1 lacks as being deleted. All deployments go through partition 1, so other partitions have
+ * not finished deleting them.
+ */
 function markDeletions({ resources }: DumpedInstallation, first: DumpedPartition | undefined): void {
   for (const [key, { type }] of resources.data.entries)
     if (type === 'PROCESS' && first?.definitionKeys.has(key) === false) resources.data.deleting.add(key);

@@ -1,4 +1,7 @@
-/** The column families whose rows an import does not need, each with the reason. Any other unknown one stops the reader. */
+/**
+ * The column families that an import skips, each with the reason. A column family that is neither read nor listed here stops the
+ * reader.
+ */
 
 const SKIPPED: readonly (readonly [reason: string, names: readonly string[]])[] = [
   [

@@ -40,7 +40,7 @@ function statusesOf(name: string, text: string): readonly (readonly [number, Par
   try {
     report = JSON.parse(text);
   } catch {
-    // Text that is no JSON is reported as any other unexpected content.
+    // Invalid JSON is reported below, like any other unexpected content.
   }
   const entries =
     typeof report === 'object' && report !== null

@@ -34,7 +34,11 @@ type ProcessTally = Pick<ProcessReport, 'bpmnProcessId' | 'tenantId'> & {
   findings: FindingGroups;
 };
 
-/** @param server without it, the bundle is checked for an empty server with the source's partitions and the default settings */
+/**
+ * Checks a bundle.
+ * @param server the target. If it is undefined, the check assumes an empty server with the source's partitions and default
+ * settings.
+ */
 export async function checkBundle(
   bundle: Bundle,
   server: ServerConnection | undefined,
@@ -72,7 +76,7 @@ class BundleCheck {
   readonly #notes: Note[] = [];
   #processInstances = 0;
 
-  /** @param takenKeys of the server's authorizations, which are the only identity data whose keys the API shows */
+  /** @param takenKeys the keys of the server's authorizations, which are the only identity data whose keys the API shows */
   constructor(
     private readonly bundle: Bundle,
     private readonly options: CheckOptions,
@@ -81,7 +85,8 @@ class BundleCheck {
     clusterVariables: readonly BundleLists['clusterVariables'][],
   ) {
     const { partitions, routingPartitionCount } = bundle.source;
-    // Too few partitions are one finding about the server, and not one for each instance.
+    // A server with too few partitions causes one finding, so the dry run uses the source's count instead of rejecting each
+    // instance.
     const fits = state !== undefined && state.status.partitions.length >= partitions.length;
     this.#dryRun = startImportDryRun({
       ...state?.status,
@@ -136,7 +141,7 @@ class BundleCheck {
       tally.verdicts.skipped++;
       return;
     }
-    // The engine would only report the consequences of what the reader has found.
+    // If the reader has rejected the hierarchy, the engine's check is skipped, because it would report only the consequences.
     const findings = hierarchy.findings.some(isRejection)
       ? hierarchy.findings
       : [
@@ -200,7 +205,9 @@ class BundleCheck {
     return { canBeApplied: allFindingsOf(report).every(({ isAccepted }) => isAccepted), ...report };
   }
 
-  /** A count that is given now replaces the one that the reader was given, or has asked for. */
+  /**
+   * Returns the findings about the source. An instance count given for this check replaces the reader's findings about the count.
+   */
   #sourceFindings(): readonly Finding[] {
     const { findings } = this.bundle.source;
     const { runningInstances } = this.options;
@@ -284,7 +291,10 @@ const REPEATED_HIERARCHY: Finding = {
   remedy: 'Correct the reader that has written the bundle, or skip the key.',
 };
 
-/** An element that waits for something that the source does not show only seems to be under way, and resuming the source is no remedy. */
+/**
+ * Combines both lists of findings. If the source hides some state, `not-at-rest` becomes `incomplete`: the element only seems to
+ * be in progress, so resuming the source would not help.
+ */
 function withCause(missing: readonly Finding[], ofEngine: readonly Finding[]): readonly Finding[] {
   const isUnseen = missing.some(({ kind }) => kind === 'unseen-state' || kind === 'incomplete-source');
   return [

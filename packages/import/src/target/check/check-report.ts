@@ -1,4 +1,4 @@
-/** The result of the dry run (spec 37 §6). Keys are text, so the report is its own JSON. */
+/** The result of the dry run (spec 37 §6). Keys are strings, so the report can be written as JSON unchanged. */
 import { type Key, keyToText } from '@grevy/protocol';
 import type { Finding } from '../../bundle/bundle-item.js';
 import { MAX_REASONS_PER_FINDING } from '../../limits.js';
@@ -8,14 +8,14 @@ import type { ReleaseForecast } from './release-forecast.js';
 
 /** All findings of one kind about the same subject. */
 export interface FindingGroup extends Pick<Finding, 'kind' | 'verdict' | 'remedy'> {
-  /** The first few different ones. */
+  /** The first few distinct reasons. */
   readonly reasons: readonly string[];
-  /** For `--skip`. Findings about the source or the server have none. */
+  /** The affected keys, for use with `--skip`. Findings about the source or the server have no keys. */
   readonly keys: readonly string[];
   readonly isAccepted: boolean;
 }
 
-/** It counts root instances. The instances that they have called share their verdict. */
+/** The verdicts for one process. It counts only root instances, because called instances share their root's verdict. */
 export interface ProcessReport {
   readonly bpmnProcessId: string;
   readonly tenantId: string;
@@ -29,15 +29,15 @@ export interface ProcessReport {
 export interface CheckReport {
   /** Whether everything is exact, accepted or skipped, so that `apply` goes ahead. */
   readonly canBeApplied: boolean;
-  /** Without the skipped ones. */
+  /** The number of items to import, excluding skipped items. */
   readonly counts: ImportCounts;
-  /** Of the whole bundle, including the called ones. */
+  /** The number of process instances in the whole bundle, including called instances. */
   readonly processInstances: number;
   readonly processes: readonly ProcessReport[];
   readonly source: readonly FindingGroup[];
   readonly resources: readonly FindingGroup[];
   readonly messages: readonly FindingGroup[];
-  /** Undefined if the check had no server. */
+  /** The findings about the server, or undefined if the check ran without a server. */
   readonly server: readonly FindingGroup[] | undefined;
   readonly notes: readonly Note[];
   readonly atRelease: ReleaseForecast;

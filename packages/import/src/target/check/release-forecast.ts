@@ -3,18 +3,18 @@ import { type ImportEntry, USER_TASK_JOB_TYPE } from '@grevy/protocol';
 
 export interface JobTypeForecast {
   readonly type: string;
-  /** It includes the activated jobs whose deadline has passed. */
+  /** The number of activatable jobs, including activated jobs whose deadline has passed. */
   readonly activatable: number;
-  /** Their workers can still complete them. */
+  /** The number of activated jobs, which their workers can still complete. */
   readonly activated: number;
 }
 
 export interface ReleaseForecast {
   readonly overdueTimers: number;
-  /** Each starts an instance. */
+  /** The number of overdue start timers. Each of them starts an instance on release. */
   readonly overdueStartTimers: number;
   readonly expiredMessages: number;
-  /** Activated jobs whose deadline has passed. They are handed out again. */
+  /** The number of activated jobs whose deadline has passed. They become activatable again. */
   readonly timedOutJobs: number;
   readonly userTasks: number;
   readonly incidents: number;

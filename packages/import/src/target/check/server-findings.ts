@@ -61,7 +61,10 @@ export function findingsOfState(
   return findings;
 }
 
-/** @param tenantIds other than the default tenant */
+/**
+ * Checks that the server and the caller can use the bundle's tenants.
+ * @param tenantIds the tenants other than the default tenant
+ */
 export async function findingsOfTenants(
   server: ServerConnection,
   bundle: Bundle,

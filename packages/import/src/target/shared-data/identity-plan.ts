@@ -1,6 +1,6 @@
 /**
- * Which identity data of a bundle a server lacks (spec 37 §5, ADR 213). The import only adds. It never changes a user, and
- * takes no membership or permission away, so whoever can administer the server before can do so afterwards.
+ * Determines which identity data of a bundle a server lacks (spec 37 §5, ADR 213). The import only adds data. It never changes a
+ * user or removes a membership or permission, so every administrator of the server remains one.
  */
 import { randomBytes } from 'node:crypto';
 import {
@@ -33,13 +33,13 @@ import { type Addition, noteIfAny, type SharedDataPlan } from './shared-data.js'
 
 export interface IdentityTarget {
   readonly entities: readonly IdentityEntity[];
-  /** False if an OpenID Connect provider has them. */
+  /** Whether the server stores users. It is false if an OpenID Connect provider manages them. */
   readonly storesUsers: boolean;
 }
 
 const KNOWN_PERMISSIONS = new Map<string, readonly string[]>(Object.entries(RESOURCE_PERMISSIONS));
 
-/** What every Grevy server has by itself. */
+/** Returns whether the entity is one of the defaults that every Grevy server has. */
 export function isBuiltIn({ type, value }: IdentityEntity): boolean {
   if (type === 'CONTAINER') return isDefaultContainer(value.containerType, value.id);
   if (type === 'AUTHORIZATION')
@@ -50,8 +50,10 @@ export function isBuiltIn({ type, value }: IdentityEntity): boolean {
 }
 
 /**
- * @param isFromGrevy Camunda stores the authorizations of its default roles like any other, whereas Grevy exports only added ones
- * @param target undefined if no server is known
+ * Plans the identity data to add.
+ * @param isFromGrevy whether the source is Grevy, which exports only added authorizations. Camunda also stores those of its
+ * default roles.
+ * @param target the server's identity data, or undefined if no server is known
  */
 export function planIdentity(
   entities: readonly IdentityEntity[],
@@ -101,7 +103,10 @@ export function planIdentity(
   };
 }
 
-/** The memberships and permissions of such a rule would go to other people, so they are left out with it. */
+/**
+ * Returns a mapping rule's id if the server has a rule of that id with another claim. Its memberships and permissions would go to
+ * other people, so they are omitted with it.
+ */
 function ruleWithOtherClaim(
   { type, value }: IdentityEntity,
   other: IdentityEntity | undefined,
@@ -119,7 +124,7 @@ function isForRule({ type, value }: IdentityEntity, id: string): boolean {
 function creationOf({ type, value }: IdentityEntity): readonly Addition[] {
   switch (type) {
     case 'USER':
-      // The command demands a password. Nobody learns this one.
+      // The command requires a password, so a random one is set and never revealed.
       return [
         creation({ type, id: value.username }, value, { password: randomBytes(32).toString('base64url') }),
       ];
@@ -226,7 +231,10 @@ function formatGrant(value: AuthorizationValue, permissions: readonly string[]):
   return `${permissions.join(', ')} on ${resource} for the ${formatIdentity(value.ownerType, value.ownerId)}`;
 }
 
-/** A request names either all processes, or all chosen scopes of one owner's role. */
+/**
+ * Builds the requests that grant ready roles. Each request covers one owner and role, with either everything or all chosen
+ * scopes.
+ */
 function grantsOf(assignments: readonly RoleAssignment[]): readonly Addition[] {
   const requests = new Map<string, readonly RoleAssignment[]>();
   for (const each of assignments) {

@@ -1,4 +1,7 @@
-/** A bundle has no job policies. Without a finding, a release would start the paused and limited jobs unnoticed. */
+/**
+ * Reports the source's job policies, which a bundle cannot contain. Otherwise a release would silently start the paused and
+ * limited jobs.
+ */
 import type { JobPolicy } from '@grevy/api';
 import { formatPolicy, formatPolicyName } from '@grevy/api/job-policy-words';
 import { DEFAULT_TENANT_ID } from '@grevy/protocol';

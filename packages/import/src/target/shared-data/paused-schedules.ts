@@ -1,4 +1,7 @@
-/** A bundle has no pauses of schedules. Without a finding, a release would start those processes unnoticed. */
+/**
+ * Reports the source's paused schedules, since a bundle cannot contain pauses. Otherwise a release would silently start those
+ * processes.
+ */
 import type { Schedule } from '@grevy/api';
 import { DEFAULT_TENANT_ID } from '@grevy/protocol';
 import type { Finding } from '../../bundle/bundle-item.js';
@@ -9,7 +12,7 @@ interface ScheduleList {
   readonly items?: readonly Schedule[];
 }
 
-/** The statuses of a Grevy before 1.3, and of one whose upgrade is not finished. */
+/** The statuses with which a Grevy before 1.3, or one with an unfinished upgrade, rejects the route of schedules. */
 const WITHOUT_PAUSES = [404, 405, 409];
 
 export async function findingsOfSchedules(

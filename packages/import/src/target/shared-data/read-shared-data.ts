@@ -29,7 +29,7 @@ export function readSecuritySettings(server: ServerConnection): Promise<Security
 }
 
 interface Caller {
-  /** Of a user or a client. */
+  /** The name of the calling user or client. */
   readonly username: string;
   readonly tenants: readonly { readonly tenantId: string }[];
 }
@@ -38,7 +38,7 @@ export function readCaller(server: ServerConnection): Promise<Caller> {
   return server.json('GET', '/authentication/me');
 }
 
-/** It includes the default roles with their authorizations, and the default tenant. */
+/** Reads all identity data of a server, including the default roles with their authorizations, and the default tenant. */
 export async function readIdentity(
   server: ServerConnection,
   { storesUsers }: SecuritySettings,
@@ -63,7 +63,8 @@ export async function readIdentity(
     entities.push({ type: 'AUTHORIZATION', value });
   }
   const { items } = await server.json<Items<HeldReadyRole>>('GET', '/grevy/ready-roles');
-  // Granting an incomplete role again would restore the permissions that were taken from it. Its authorizations are listed above.
+  // Incomplete roles are skipped, because granting them again would restore revoked permissions. Their remaining authorizations
+  // were added above.
   for (const held of items.filter(({ isComplete }) => isComplete))
     for (const scope of held.scopes) entities.push(entityOfAssignment({ ...held, scope }));
   return entities;
@@ -95,7 +96,7 @@ export async function readClusterVariables(
 ): Promise<SharedData['clusterVariables']> {
   const found = await server.search<ClusterVariable>('/cluster-variables/search?truncateValues=false');
   return found.map(({ name, value, scope, tenantId, metadata, kind }) =>
-    // The API returns the text that the engine has stored.
+    // The casts are safe, because the API returns the JSON text that the engine has stored.
     VALUE_TYPES.CLUSTER_VARIABLE.value.create({
       name,
       value: value as JsonText,

@@ -22,7 +22,7 @@ export interface WholePlan extends SharedDataPlan {
   readonly leavesNoAdministrator: boolean;
 }
 
-/** @param server undefined compares with an empty server */
+/** Plans the shared data to add. If `server` is undefined, the bundle is compared with an empty server. */
 export async function planSharedData(
   bundle: Bundle,
   server: ServerConnection | undefined,
@@ -59,7 +59,8 @@ export async function applySharedData(
         await server.send(request);
       } catch (error) {
         if (!(error instanceof ServerError) || ![400, 403, 404, 409, 413].includes(error.status)) throw error;
-        // An attempt whose response was lost has created it.
+        // ALREADY_EXISTS means that an earlier attempt succeeded but its response was lost, unless another rule has the same
+        // claim.
         const isRepeated = error.title === 'ALREADY_EXISTS' && !error.message.includes('same claim');
         if (!isRepeated) rejected.push({ kind, subject, reason: error.message });
       }
@@ -69,7 +70,7 @@ export async function applySharedData(
   return rejected;
 }
 
-/** Such a server takes the entries, but cannot show them. */
+/** Treats a server without a read model as having no entries. It accepts new entries, but cannot list them. */
 function noneWithoutReadModel(error: unknown): readonly never[] {
   if (lacksReadModel(error)) return [];
   throw error;

@@ -1,4 +1,7 @@
-/** What all instances share: identity data, cluster variables and global listeners. They move through the usual commands (spec 37 §5). */
+/**
+ * The data that all instances share: identity data, cluster variables and global listeners. It is imported with ordinary commands
+ * (spec 37 §5).
+ */
 import type { IdentityEntity, ValueOf } from '@grevy/protocol';
 import { type Bundle, readWhole } from '../../bundle/bundle.js';
 import type { TransportRequest } from '../transport.js';
@@ -9,25 +12,25 @@ export interface SharedData {
   readonly globalListeners: readonly ValueOf<'GLOBAL_LISTENER'>[];
 }
 
-/** What `--accept` names in order to go on without the entries that the server does not take. */
+/** The kinds that `--accept` can name in order to continue without the entries that the server rejects. */
 export type SharedKind = 'identity' | 'cluster-variable' | 'global-listener' | 'document';
 
-/** Creates something that the bundle has and the server lacks. */
+/** A request that creates something that the bundle has and the server lacks. */
 export interface Addition {
   readonly kind: SharedKind;
-  /** Such as `user 'demo'`. */
+  /** A description of the entity for messages, such as `user 'demo'`. */
   readonly subject: string;
   readonly request: TransportRequest;
 }
 
-/** Something that the bundle has, and the server has differently or does not take. */
+/** An entity of the bundle that differs on the server, or that the server rejects. */
 export interface Conflict {
   readonly kind: SharedKind;
   readonly subject: string;
   readonly reason: string;
 }
 
-/** Something that the user has to know. It stops nothing. */
+/** A piece of information for the user that does not stop the import. */
 export interface Note {
   readonly kind: string;
   readonly text: string;
@@ -35,7 +38,7 @@ export interface Note {
 }
 
 export interface SharedDataPlan {
-  /** An addition may depend on those of earlier stages. */
+  /** The additions, grouped in stages. An addition may depend on the additions of earlier stages. */
   readonly stages: readonly (readonly Addition[])[];
   readonly conflicts: readonly Conflict[];
   readonly notes: readonly Note[];
