@@ -18,12 +18,18 @@ function canonicalTree(text: string): string | undefined {
     : undefined;
 }
 
-/** The other parts of a tree that have a kind, such as the steps of a chain, pass through `canonical` unchanged. */
+/**
+ * Returns whether a part has a `kind`. This also matches chain steps, which is harmless because `canonical` leaves them
+ * unchanged.
+ */
 function isNode(part: unknown): part is Node {
   return typeof part === 'object' && part !== null && 'kind' in part;
 }
 
-/** The parser drops most parentheses. Those around the start of a chain leave a nested node, which is flattened here. */
+/**
+ * Normalizes a node for comparison. The parser drops most parentheses, but those around the start of a chain leave a nested node,
+ * which is flattened here.
+ */
 function canonical(node: Node): object {
   switch (node.kind) {
     case 'literal':
@@ -46,7 +52,10 @@ function canonical(node: Node): object {
   }
 }
 
-/** Parentheses around a range matter, because they turn an argument into a test. */
+/**
+ * Flattens a chain. Parentheses around a variable are dropped, but those around a range stay, because they turn an argument into
+ * a test.
+ */
 function canonicalChain(node: ChainNode): object {
   const { base, steps } = node;
   if (base.kind === 'chain') return canonicalChain({ ...base, steps: [...base.steps, ...steps] });

@@ -93,7 +93,7 @@ function modulo(dividend: FeelNumber, divisor: FeelNumber): FeelNumber {
   return remainder(add(remainder(dividend, divisor), divisor), divisor);
 }
 
-/** 0 for even numbers, 1 for odd ones, anything else for fractions. */
+/** Returns the absolute remainder of a division by 2: 0 for even numbers, 1 for odd numbers, and another value for fractions. */
 function halvingRest(value: FeelNumber): FeelNumber {
   const rest = remainder(value, 2);
   return isNegative(rest) ? negate(rest) : rest;

@@ -1,4 +1,4 @@
-/** String functions with regular expressions. The dialect is Java's; the engine is bounded. */
+/** The string functions that use regular expressions. Patterns have Java's syntax, and matching is limited in time and memory. */
 import { BYTES, STEPS } from '../costs.js';
 import { LimitExceeded } from '../failures.js';
 import { hold, spend } from '../meter.js';

@@ -47,7 +47,7 @@ function compileOrder(operator: OrderOperator, left: Evaluator, right: Evaluator
   };
 }
 
-/** `value >= low and value <= high`, the value evaluated for each side. */
+/** Compiles `between` as `value >= low and value <= high`. The value is evaluated once for each comparison. */
 export function compileBetween(node: BetweenNode, compile: Compile): Evaluator {
   const value = compile(node.value);
   const atLeast = compileOrder('>=', value, compile(node.low));

@@ -1,4 +1,4 @@
-/** `instance of`. Null is an instance of nothing; an unknown type has no instances. */
+/** Compiles `instance of`. The result is false for null and for an unknown type. */
 import type { InstanceOfNode } from '../ast.js';
 import { isTemporal } from '../temporal/temporal.js';
 import { FeelContext, FeelFunction, type FeelValue, isList, isNumber } from '../values/value.js';

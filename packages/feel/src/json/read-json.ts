@@ -38,7 +38,7 @@ export function readJson(
 const NUMBER = /-?\d+(\.\d+)?([eE][+-]?\d+)?/y;
 
 export class JsonReader {
-  /** The offset behind the value that was read last. */
+  /** The offset just after the value that was read last. */
   end = 0;
   /** The nesting depth of the object or array that was skipped last. */
   #nesting = 0;
@@ -162,7 +162,7 @@ export class JsonReader {
     return items;
   }
 
-  /** Offset behind the object or array that starts here. */
+  /** Returns the offset just after the object or array that starts here. */
   #skipNested(start: number): number {
     let open = 0;
     this.#nesting = 0;

@@ -77,7 +77,7 @@ function write(value: FeelValue, depth: number, options: Format): string {
 /** From this size on, a double cannot be trusted with the cents of an amount. */
 const SMALLEST_COARSE_DOUBLE = 1e13;
 
-/** A calculated fraction of ordinary size, such as `1 / 3`, is rounded to the nearest double. */
+/** Formats a number as JSON. A calculated fraction of ordinary size, such as `1 / 3`, is rounded to the nearest double. */
 export function numberJson(value: FeelNumber, writeDouble: (value: number) => string): string {
   if (typeof value === 'number' || isWhole(value)) return integerText(value) ?? outOfRange('large');
   const double = value.toDouble();

@@ -17,7 +17,7 @@ for (let index = 1; index <= CACHED_POWERS; index++) {
   POWERS_OF_TEN.push((POWERS_OF_TEN[index - 1] ?? 1n) * 10n);
 }
 
-/** 10^exponent; throws LimitExceeded beyond MAX_NUMBER_DIGITS. */
+/** Returns 10^exponent. Throws LimitExceeded if the result would exceed MAX_NUMBER_DIGITS. */
 export function powerOfTen(exponent: number): bigint {
   const cached = POWERS_OF_TEN[exponent];
   if (cached !== undefined) return cached;

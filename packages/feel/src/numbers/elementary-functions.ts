@@ -16,7 +16,7 @@ export function exponential(x: number): number {
   return scaledExponential(toFixed(x));
 }
 
-/** Natural logarithm; -Infinity for 0, NaN below. */
+/** Returns the natural logarithm, which is -Infinity for 0 and NaN for negative numbers. */
 export function logarithm(x: number): number {
   if (!(x > 0) || !Number.isFinite(x) || x === 1) return Math.log(x);
   return toDouble(fixedLogarithm(x), 0);
@@ -33,7 +33,7 @@ interface Binary {
   readonly exponent: number;
 }
 
-/** value = mantissa × 2^exponent, exactly. */
+/** Splits a double exactly into mantissa × 2^exponent. */
 function decompose(value: number): Binary {
   let exponent = 0;
   let mantissa = value;
@@ -57,14 +57,14 @@ function toFixed(value: number): bigint {
   return shift(mantissa, PRECISION + BigInt(exponent));
 }
 
-/** fixed × 2^exponent as a double. */
+/** Converts the fixed-point number `fixed` × 2^exponent to a double. */
 function toDouble(fixed: bigint, exponent: number): number {
   const scale = exponent - Number(PRECISION);
   const half = Math.trunc(scale / 2);
   return Number(fixed) * 2 ** half * 2 ** (scale - half);
 }
 
-/** ln x = ln m + e × ln 2, with m near 1. */
+/** Computes the natural logarithm in fixed point, as ln x = ln m + e × ln 2 with m near 1. */
 function fixedLogarithm(x: number): bigint {
   spend(STEPS.double);
   const { mantissa, exponent } = decompose(x);
@@ -76,7 +76,7 @@ function fixedLogarithm(x: number): bigint {
   return 2n * inverseHyperbolicTangent(quotient) + BigInt(exponent + bits) * LN_2;
 }
 
-/** artanh z = z + z³/3 + z⁵/5 + … */
+/** Computes artanh z with the series z + z³/3 + z⁵/5 + … */
 function inverseHyperbolicTangent(z: bigint): bigint {
   const square = (z * z) >> PRECISION;
   let sum = 0n;
@@ -91,7 +91,7 @@ function inverseHyperbolicTangent(z: bigint): bigint {
 
 const HALVINGS = 8n;
 
-/** e^t = 2^k × e^r with r near 0. */
+/** Computes e^t as 2^k × e^r, with r near 0. */
 function scaledExponential(t: bigint): number {
   spend(2 * STEPS.double);
   const k = (t + LN_2 / 2n) / LN_2 - (t < 0n ? 1n : 0n);

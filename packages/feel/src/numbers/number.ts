@@ -155,7 +155,7 @@ export function wholePart(value: FeelNumber): bigint {
   return value.withScale(0, 'DOWN').unscaled;
 }
 
-/** `wholePart` for positions, lengths, scales and exponents. */
+/** Works like `wholePart`, but returns a JavaScript number for use as a position, length, scale or exponent. */
 export function toPosition(value: FeelNumber): number {
   return typeof value === 'number' ? value : Number(wholePart(value));
 }

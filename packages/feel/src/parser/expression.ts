@@ -125,7 +125,7 @@ function parseBinaryComparison(parser: Parser, left: Node): Node | undefined {
   return right && { kind: 'comparison', operator, left, right };
 }
 
-/** `< 5`: a comparison of the input. */
+/** Parses a unary test that compares the input, such as `< 5`. */
 export function parseInputComparison(parser: Parser): Node | undefined {
   return parser.attempt(() => {
     const operator = ORDERS.find((candidate) => parser.accept(candidate));

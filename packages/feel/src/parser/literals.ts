@@ -11,7 +11,7 @@ import type { Temporal } from '../temporal/temporal.js';
 import { UnparsableText } from '../temporal/unparsable-text.js';
 import type { Parser } from './parser.js';
 
-/** `-? digits ( . digits )?` or `-? . digits`; the minus belongs to the literal. */
+/** Parses a number of the form `-? digits ( . digits )?` or `-? . digits`. The minus sign is part of the literal. */
 export function parseNumber(parser: Parser): Node | undefined {
   return parser.attempt(() => {
     parser.skipBlanks();
@@ -56,7 +56,10 @@ const CONSTRUCTORS: readonly (readonly [string, (text: string) => Temporal | Unp
 const LETTER_D = 0x64;
 const LETTER_T = 0x74;
 
-/** `date("…")`, `time("…")`, `date and time("…")`, `duration("…")` and `@"…"` with a constant text; null if invalid. */
+/**
+ * Parses `date("…")`, `time("…")`, `date and time("…")`, `duration("…")` or `@"…"` with a constant text. An invalid text gives
+ * null.
+ */
 export function parseTemporal(parser: Parser): Node | undefined {
   if (parser.accept('@')) {
     const text = parser.quoted();

@@ -11,23 +11,23 @@ import { Scanner } from './scanner.js';
 
 /** The grammar rules that are called recursively, or that the dialect of forms replaces. grammar.ts supplies them. */
 export interface Rules {
-  /** Any expression. */
+  /** Parses any expression. */
   readonly expression: (parser: Parser) => Node | undefined;
   /** Parses sums and the operators that bind tighter than sums. */
   readonly arithmetic: (parser: Parser) => Node | undefined;
   /** Parses a value followed by paths and filters. */
   readonly chain: (parser: Parser) => Node | undefined;
-  /** One unary test. */
+  /** Parses one unary test. */
   readonly test: (parser: Parser) => Node | undefined;
-  /** `[a..b]` and its open forms. */
+  /** Parses a range, such as `[a..b]` or `(a..b)`. */
   readonly range: (parser: Parser) => Node | undefined;
-  /** An operand of `and`. */
+  /** Parses an operand of `and`. */
   readonly comparison: (parser: Parser) => Node | undefined;
   /** Parses the value at the start of a chain. */
   readonly value: (parser: Parser) => Node | undefined;
   /** Parses the list after the `in` of a loop. */
   readonly iteratedList: (parser: Parser) => Node | undefined;
-  /** A parameter in the definition of a function. */
+  /** Parses a parameter in a function definition. */
   readonly parameter: (parser: Parser) => string | undefined;
   readonly powerOperators: readonly string[];
 }

@@ -69,7 +69,7 @@ export class Matcher {
   }
 
   /**
-   * The first match at or behind `from`.
+   * Returns the first match at or after `from`.
    *
    * @throws RegexBudgetError
    */

@@ -102,7 +102,7 @@ const PROPERTY_OF_POSIX: ReadonlyMap<string, string> = new Map(
   }),
 );
 
-/** The `java.lang.Character` tests. */
+/** The character classes that are named after the methods of `java.lang.Character`. */
 const JAVA_CHARACTER = table({
   javaLowerCase: '\\p{Lowercase}',
   javaUpperCase: '\\p{Uppercase}',
@@ -138,7 +138,7 @@ const HORIZONTAL_SPACE = lazily(() =>
 );
 const VERTICAL_SPACE = lazily(() => unicode('\\n-\\r\\u{85}\\u{2028}\\u{2029}'));
 
-/** `\d \D \w \W \s \S \h \H \v \V`; undefined for any other letter. */
+/** Returns the set of one of the escapes `\d \D \w \W \s \S \h \H \v \V`, or undefined for any other letter. */
 export function shorthandSet(letter: string, flags: PatternFlags): CharSet | undefined {
   switch (letter) {
     case 'd':

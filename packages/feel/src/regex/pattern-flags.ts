@@ -1,16 +1,16 @@
 /** Flags of a pattern, named as in `java.util.regex.Pattern`; the letter is the one of inline flags `(?imsudxU)`. */
 export interface PatternFlags {
-  /** `i`: ASCII letters match in both cases. */
+  /** The flag `i`: ASCII letters match in both cases. */
   readonly caseInsensitive: boolean;
-  /** `m`: `^` and `$` match at line ends. */
+  /** The flag `m`: `^` and `$` match at line ends. */
   readonly multiline: boolean;
-  /** `s`: the dot matches line ends. */
+  /** The flag `s`: the dot matches line ends. */
   readonly dotAll: boolean;
   /** The flag `u`: case-insensitive matching applies to all Unicode letters. */
   readonly unicodeCase: boolean;
-  /** `d`: only `\n` ends a line. */
+  /** The flag `d`: only a line feed ends a line. */
   readonly unixLines: boolean;
-  /** `x`: white space and `#` comments are left out. */
+  /** The flag `x`: white space and `#` comments are ignored. */
   readonly comments: boolean;
   /** The flag `U`: `\w \d \s \b` and the POSIX classes follow Unicode. It implies the flag `u`. */
   readonly unicodeClasses: boolean;
@@ -26,7 +26,7 @@ export const NO_FLAGS: PatternFlags = {
   unicodeClasses: false,
 };
 
-/** The flags argument of `matches` and `replace`: s, m, i and x count, everything else is ignored. */
+/** Parses the flags argument of `matches` and `replace`. Only s, m, i and x are recognized; other characters are ignored. */
 export function flagsOfArgument(text: string): PatternFlags {
   return {
     ...NO_FLAGS,

@@ -16,9 +16,9 @@ const DAYS_TO_EPOCH_FROM_0000_03_01 = 719_468;
 
 export interface YearMonthDay {
   readonly year: number;
-  /** 1…12 */
+  /** The month, from 1 to 12. */
   readonly month: number;
-  /** 1…31 */
+  /** The day of the month, from 1 to 31. */
   readonly day: number;
 }
 
@@ -65,7 +65,7 @@ export function yearMonthDayOf(epochDay: number): YearMonthDay {
   };
 }
 
-/** 1 (Monday) … 7 (Sunday). */
+/** Returns the day of the week, from 1 (Monday) to 7 (Sunday). */
 export function weekdayOf(epochDay: number): number {
   return ((((epochDay + 3) % 7) + 7) % 7) + 1;
 }

@@ -33,13 +33,16 @@ export function twoDigits(value: number): string {
   return value < 10 ? `0${String(value)}` : String(value);
 }
 
-/** FEEL text: seconds always, fraction without trailing zeros (`10:00:00`, `10:00:00.5`). */
+/** Formats a time as FEEL does: always with seconds, and without trailing zeros in the fraction (`10:00:00`, `10:00:00.5`). */
 export function feelClockText(nanoOfDay: number): string {
   const fraction = fractionDigits(nanoOfDay).replace(/0+$/, '');
   return `${hourAndMinute(nanoOfDay)}:${twoDigits(secondOf(nanoOfDay))}${fraction === '' ? '' : `.${fraction}`}`;
 }
 
-/** `java.time` text: seconds left out when zero, the fraction in groups of three digits (`10:00`, `10:00:00.500`). */
+/**
+ * Formats a time as `java.time` does: without zero seconds, and with the fraction in groups of three digits (`10:00`,
+ * `10:00:00.500`).
+ */
 export function isoClockText(nanoOfDay: number): string {
   const digits = fractionDigits(nanoOfDay);
   const second = secondOf(nanoOfDay);

@@ -110,7 +110,7 @@ export class DaysTimeDuration {
     return `${negative ? '-' : ''}P${partText(days, 'D')}${time === '' ? '' : `T${time}`}`;
   }
 
-  /** `java.time` text: hours, minutes and seconds, each with its sign (`PT36H`, `PT-1H-30M`, `PT0S`). */
+  /** Returns the `java.time` text, in which hours, minutes and seconds each have a sign (`PT36H`, `PT-1H-30M`, `PT0S`). */
   isoText(): string {
     if (this.isZero()) return 'PT0S';
     const nanosPerMinute = 60n * NANOS_PER_SECOND_EXACT;

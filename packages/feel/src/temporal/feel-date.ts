@@ -61,7 +61,7 @@ export class FeelDate {
     return new FeelDate(this.epochDay + day - this.day, this.year, this.month, day);
   }
 
-  /** 1 (Monday) … 7 (Sunday). */
+  /** The day of the week, from 1 (Monday) to 7 (Sunday). */
   get weekday(): number {
     return weekdayOf(this.epochDay);
   }
@@ -89,7 +89,10 @@ export class FeelDate {
     return this.epochDay === other.epochDay;
   }
 
-  /** `2024-01-31`, `-0044-03-15`; years above 9999 with a `+`. FEEL and `java.time` write dates alike. */
+  /**
+   * Returns the ISO text, such as `2024-01-31` or `-0044-03-15`. Years above 9999 get a `+`. FEEL and `java.time` write dates
+   * alike.
+   */
   isoText(): string {
     return `${this.year > 9999 ? '+' : ''}${this.feelTextOfDateTime()}`;
   }

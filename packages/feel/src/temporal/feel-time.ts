@@ -58,7 +58,7 @@ export class FeelTime {
     return Math.sign(this.#utcNanoOfDay - other.#utcNanoOfDay);
   }
 
-  /** Same local time, offset and zone; `10:00Z` is not equal to `11:00+01:00`. */
+  /** Returns whether local time, offset and zone are all equal, so `10:00Z` does not equal `11:00+01:00`. */
   equals(other: FeelTime): boolean {
     return (
       this.nanoOfDay === other.nanoOfDay &&
@@ -67,7 +67,7 @@ export class FeelTime {
     );
   }
 
-  /** `java.time.OffsetTime` text; the zone is lost. */
+  /** Returns the text of `java.time.OffsetTime`, which omits the zone. */
   isoText(): string {
     return isoClockText(this.nanoOfDay) + offsetText(this.offsetSeconds);
   }

@@ -23,7 +23,9 @@ export function parseDateTime(text: string): FeelDateTime | FeelLocalDateTime | 
   return dateTimeFrom(text) ?? new UnparsableText(kindOfText(text), text);
 }
 
-/** The value of the constant `date and time("…")`, where a dot may end the seconds of a local time. */
+/**
+ * Parses the constant `date and time("…")`. Unlike `parseDateTime`, it accepts a trailing dot after the seconds of a local time.
+ */
 export function parseDateTimeConstant(text: string): FeelDateTime | FeelLocalDateTime | UnparsableText {
   const parsed = parseDateTime(text);
   if (!(parsed instanceof UnparsableText) || !/:\d\d\.$/.test(text)) return parsed;

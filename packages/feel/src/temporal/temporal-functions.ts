@@ -43,7 +43,10 @@ export function dateFromTemporal(from: FeelDate | AnyDateTime): FeelDate {
   return from.kind === 'date' ? from : from.date;
 }
 
-/** `time(hour, minute, second)` and, with an offset (fractions of a second cut), `time(hour, minute, second, offset)`. */
+/**
+ * Implements `time(hour, minute, second)` and `time(hour, minute, second, offset)`. Fractions of a second in the offset are
+ * dropped.
+ */
 export function timeOf(
   hour: bigint,
   minute: bigint,
@@ -105,7 +108,7 @@ export function todayAt(epochMs: number, zone: ZoneOrOffset): FeelDate {
   return FeelDateTime.ofEpochMs(epochMs, zone).date;
 }
 
-/** `day of year` (1…366) */
+/** Implements the FEEL function `day of year`, which returns 1 to 366. */
 export function dayOfYear(value: FeelDate | AnyDateTime): number {
   return dateFromTemporal(value).dayOfYear;
 }
@@ -115,7 +118,7 @@ export function dayOfWeek(value: FeelDate | AnyDateTime): string {
   return WEEKDAYS[dateFromTemporal(value).weekday - 1] ?? '';
 }
 
-/** `week of year` (ISO 8601, 1…53) */
+/** Implements the FEEL function `week of year`, which returns the ISO 8601 week from 1 to 53. */
 export function weekOfYear(value: FeelDate | AnyDateTime): number {
   return dateFromTemporal(value).weekOfYear;
 }

@@ -3,7 +3,7 @@ import { twoDigits } from './clock.js';
 
 export const MAX_OFFSET_SECONDS = 18 * 3600;
 
-/** `Z`, `+01:00`, `-05:30`, `+00:53:28`. */
+/** Formats an offset, such as `Z`, `+01:00`, `-05:30` or `+00:53:28`. */
 export function offsetText(offsetSeconds: number): string {
   if (offsetSeconds === 0) return 'Z';
   const size = Math.abs(offsetSeconds);
@@ -25,7 +25,7 @@ const OFFSET_PATTERNS: Readonly<Record<OffsetForm, RegExp>> = {
   any: /^([+-])(?:(\d\d?)|(\d\d):?(\d\d)|(\d\d):(\d\d):(\d\d)|(\d\d)(\d\d)(\d\d))$/,
 };
 
-/** Seconds of an offset text, or undefined if it has another form or is beyond ±18:00. */
+/** Parses an offset into seconds. Returns undefined if the text has another form or the offset exceeds ±18:00. */
 export function parseOffset(text: string, form: OffsetForm): number | undefined {
   if (text === 'Z') return 0;
   const match = OFFSET_PATTERNS[form].exec(text);

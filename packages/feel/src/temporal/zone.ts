@@ -20,8 +20,8 @@ export type ZoneOrOffset = Zone | number;
 const zones = new Map<string, Zone>();
 
 /**
- * Reads a zone id. `form` says how offsets may be written: strictly after `@` in texts, freely in
- * `date and time(x, zone)`. Undefined when there is no such zone.
+ * Parses a zone id, or returns undefined if there is no such zone. `form` gives the accepted offset formats, which are strict
+ * after `@` and lenient in `date and time(x, zone)`.
  */
 export function parseZone(text: string, form: OffsetForm): ZoneOrOffset | undefined {
   const offset = parseOffset(text, form);

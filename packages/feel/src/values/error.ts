@@ -9,5 +9,5 @@ export class FeelError {
   }
 }
 
-/** The failure of `assert`: invocations pass it on instead of turning it into null. */
+/** The error of a failed `assert`. Function calls propagate it instead of turning it into null. */
 export class AssertionError extends FeelError {}

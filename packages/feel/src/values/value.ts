@@ -46,7 +46,7 @@ export abstract class FeelContext {
 
   abstract keys(): readonly string[];
 
-  /** Whether an entry is (part of) a variable as it was given, not a value that an expression made. */
+  /** Returns whether an entry comes unchanged from a variable, as opposed to being computed by the expression. */
   isVariable(_key: string): boolean {
     return false;
   }
@@ -71,7 +71,7 @@ export abstract class FeelContext {
   }
 }
 
-/** A function as a value: of the language, a built-in, or one that the host provides. */
+/** A function as a value. It may be defined in FEEL, built in, or provided by the host. */
 export interface FeelFunctionDefinition {
   readonly parameters: readonly string[];
   /** The last parameter takes all further arguments of a positional call as one list. */
@@ -100,7 +100,7 @@ export interface RangeBound {
   readonly closed: boolean;
 }
 
-/** A range of comparable values; exists as a value only as an argument of a function. */
+/** A range of comparable values. It exists as a value only when it is passed to a function. */
 export class FeelRange {
   constructor(
     readonly start: RangeBound,
