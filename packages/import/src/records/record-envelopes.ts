@@ -9,7 +9,7 @@ export interface FoundRecord {
   readonly members: Members;
 }
 
-/** @returns undefined if the text is not a record, nor anything that is known to hold records */
+/** Extracts the records from a text. Returns undefined if the text is neither a record nor a known envelope of records. */
 export function recordsIn(text: string): readonly FoundRecord[] | undefined {
   // Kafka's console consumer can print the key, the offset and more before the value, each followed by a tab.
   const json = objectJson(text) ?? objectJson(text.slice(text.lastIndexOf('\t') + 1));
