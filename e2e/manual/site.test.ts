@@ -75,6 +75,26 @@ describe.skipIf(CHROMIUM === undefined)('the built site', { timeout: 120_000 }, 
     expect(page.url()).toContain(`${BASE}reference/settings.html#`);
   });
 
+  it.each([
+    [
+      'guides/java-go-python',
+      ['Spring Boot', 'Java worker', 'Go worker', 'golang', 'Python worker', 'pyzeebe'],
+    ],
+    ['concepts/high-availability', ['high availability', 'highly available', 'single point of failure']],
+    ['reference/exporter-api', ['exporter API', 'exporter controller']],
+  ])('shows %s first for the words that a user of Zeebe searches for', async (path, queries) => {
+    const page = await browser.openAddress(BASE);
+    await page.getByRole('button', { name: 'Search' }).click();
+    const results = page.locator('a.result');
+
+    for (const query of queries) {
+      await page.getByRole('searchbox').fill('');
+      await results.first().waitFor({ state: 'detached' });
+      await page.getByRole('searchbox').fill(query);
+      expect(await results.first().getAttribute('href'), query).toContain(`${BASE}${path}.html`);
+    }
+  });
+
   it('draws a diagram, and fits a phone', async () => {
     const page = await browser.openAddress(`${BASE}concepts/architecture.html`, NARROW, 'dark');
 
