@@ -80,7 +80,17 @@ describe.skipIf(CHROMIUM === undefined)('the built site', { timeout: 120_000 }, 
       'guides/java-go-python',
       ['Spring Boot', 'Java worker', 'Go worker', 'golang', 'Python worker', 'pyzeebe'],
     ],
-    ['concepts/high-availability', ['high availability', 'highly available', 'single point of failure']],
+    [
+      'concepts/high-availability',
+      [
+        'high availability',
+        'highly available',
+        'single point of failure',
+        'SPOF',
+        'fault tolerance',
+        'quorum',
+      ],
+    ],
     ['reference/exporter-api', ['exporter API', 'exporter controller']],
   ])('shows %s first for the words that a user of Zeebe searches for', async (path, queries) => {
     const page = await browser.openAddress(BASE);
