@@ -177,7 +177,7 @@ describe.skipIf(CHROMIUM === undefined)("a customer's call", { timeout: 120_000 
     await values.getByLabel('payees[2].phone').fill('+49 30 2');
     const preview = dialog.getByRole('region', { name: named('Preview') });
     await preview.getByText('body.phone: "030 2" → "+49 30 2"').waitFor();
-    expect(await preview.getByText('body.iban: "(hidden)" → "(hidden)"').count()).toBe(2);
+    expect(await preview.getByText(/body\.iban.*: the masked value changes/).count()).toBe(2);
     expect(await preview.textContent()).not.toMatch(new RegExp(`${IBAN}|${wrong}|s3cret`));
     expect(await seriousFindings(page)).toEqual([]);
     await page.setViewportSize(NARROW);

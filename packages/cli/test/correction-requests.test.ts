@@ -41,11 +41,11 @@ it.each([
 });
 
 it.each([
-  [{ refresh: ['a'] }, { refresh: ['a'], reportChanges: true }],
-  [{ variables: '{"a":"(hidden)"}' }, { variables: { a: '(hidden)' }, refresh: [], reportChanges: true }],
+  [{ refresh: ['a'] }, { refresh: ['a'], reportResult: true }],
+  [{ variables: '{"a":"(hidden)"}' }, { variables: { a: '(hidden)' }, refresh: [], reportResult: true }],
   [
     { ...VARIABLES, variableScope: 'pay' },
-    { variables: { a: 1 }, scopeId: 'pay', reportChanges: true },
+    { variables: { a: 1 }, scopeId: 'pay', reportResult: true },
   ],
   [
     { ...VARIABLES, variableScope: '7', dryRun: true },
@@ -72,29 +72,29 @@ it('sends as many incidents of a call hierarchy together as a request may have',
   ]);
 });
 
-it('asks an older gateway for no report, and for one incident at a time', async () => {
-  const { apply } = await correctionWith(VARIABLES, without('reportChanges', 'otherIncidentKeys'));
+it('removes no item if the incidents of a case need two requests', async () => {
+  const { correction } = await correctionWith({ unset: ['items[1]'] });
+  await expect(correction.readTypesIn(Array(MAX_CORRECTED_INCIDENTS + 1).fill(TWO[0]))).rejects.toThrow(
+    'Select fewer incidents',
+  );
+});
+
+it('asks an older gateway for no report', async () => {
+  const { apply } = await correctionWith(VARIABLES, without('reportResult'));
   expect((await apply(TWO)).map(([path, body]) => `${path} ${Object.keys(body)}`)).toEqual([
-    '1/correction variables,otherIncidentKeys,reportChanges',
+    '1/correction variables,otherIncidentKeys,reportResult',
     '1/correction variables,otherIncidentKeys',
-    '1/correction variables',
-    '2/correction variables',
   ]);
 });
 
-it.each([
-  ['1', /^No\.$/],
-  ['2', /It has corrected 1 of 2, and none was retried. For incident 2: No\./],
-])('says how far it has got if an older gateway rejects the incident %s', async (key, message) => {
-  const { apply } = await correctionWith(VARIABLES, (path, body) => {
-    without('otherIncidentKeys')(path, body);
-    if (path.includes(key)) throw new RestFailure('No.', 409);
-  });
-  await expect(apply(TWO)).rejects.toThrow(message);
+it('only asks for warnings without a correction, and does without them', async () => {
+  const { apply, correction } = await correctionWith({}, without('otherIncidentKeys'));
+  expect(await apply(TWO)).toEqual([['1/correction/dry-run', { otherIncidentKeys: ['2'] }]]);
+  expect(correction.report()).toEqual({ warnings: [], lines: [], fields: {} });
 });
 
 it.each([
-  [{ refresh: ['a'] }, 'refresh', 'needs Grevy 1.4'],
+  [{ refresh: ['a'] }, 'refresh', 'needs a newer version'],
   [{ ...VARIABLES, force: true }, 'force', 'must run Grevy 1.6 for --force'],
 ])('names the release that %j needs', async (options, property, message) => {
   await expect((await correctionWith(options, without(property))).apply()).rejects.toThrow(message);
@@ -117,12 +117,4 @@ it.each([
   const { correction } = await correctionWith(VARIABLES, respond);
   for (const incident of TWO) await expect(correction.applyTo(incident, TWO)).rejects.toThrow(error.message);
   expect(respond).toHaveBeenCalledTimes(count);
-});
-
-it('does not claim to know how far an older gateway has got if a response is lost', async () => {
-  const { apply } = await correctionWith(VARIABLES, (path, body) => {
-    without('otherIncidentKeys')(path, body);
-    if (path.includes('2')) throw new Error('Lost');
-  });
-  await expect(apply(TWO)).rejects.toThrow(/^Lost$/);
 });

@@ -111,7 +111,7 @@ it(
     const key = await failed('transfer', 'in.body.iban="=customer.iban"', { customer });
     expect(await grevy(`retry ${key} --variables {"iban":"NEW"}`)).toMatchObject({
       exitCode: 1,
-      stderr: expect.stringContaining("Give the whole value of 'customer'"),
+      stderr: expect.stringContaining("Edit 'customer.iban', or give the whole value of 'customer'"),
     });
     const [{ incidentKey }] = (await post('/incidents/search', { filter: { processInstanceKey: key } }))
       .items;
@@ -166,7 +166,7 @@ it('previews edits by path, and applies the same ones', { tags: 'long' }, async 
       'Would replace payee.zip in preview with a string.',
       'Would replace items[2].price in preview with a number.',
       'Would remove coupon in preview.',
-      '* to: "(hidden)" -> "(hidden)"',
+      expect.stringMatching(/^\* to, .*: the masked value changes$/),
       '* zip: "123" -> "12345"',
       '* sum: 30 -> 40',
     ]),
@@ -281,4 +281,79 @@ it('says that a masked value cannot be compared, whatever is expected', { tags: 
   const right = await stderrOf('--set payee.iban=DE03 --expect payee.iban=DE02');
   expect(right).toContain('a masked value cannot be compared');
   expect(await stderrOf('--set payee.iban=DE03 --expect payee.iban=DE99')).toBe(right);
+});
+
+describe('a loop over travellers', () => {
+  const LOOP = 'loop.inputCollection="=travellers" loop.inputElement=traveller loop.sequential=true';
+  const travellers = ['Ann', 'Bo', 'Cy'].map((name) => ({ name, iban: `DE-of-${name}`, country: 'XX' }));
+
+  async function failedAtSecond(id: string) {
+    const key = await failed(id, LOOP, { travellers });
+    await grevy(`retry ${key}`);
+    const activation = { type: id, timeout: 600_000, maxJobsToActivate: 1 };
+    await post(`/jobs/${(await post('/jobs/activation', activation)).jobs[0].jobKey}/completion`, {});
+    await failJobs(id);
+    return key;
+  }
+
+  it('names the failed item, and protects the masked value of a finished one', async () => {
+    const key = await failedAtSecond('visa');
+    expect((await grevy('incidents process:visa')).stdout).toMatch(/ELEMENT +ITEM .*\n.* step +2 /);
+
+    const { stderr } = await grevy(`retry ${key} --set travellers[1].iban=DE02`);
+    expect(stderr).toMatch(/same inputs again.* travellers\[1\].*masked value.*--force/);
+    expect((await grevy(`retry ${key} --set travellers[1].country=GB --dry-run`)).stdout).toMatch(
+      /^The failed item of 'step' gets the same inputs again/,
+    );
+    expect(
+      (await grevy(`retry ${key} --set traveller.iban=DE02 --dry-run`)).stdout.match(
+        /masked value|"\(hidden\)" ->/g,
+      ),
+    ).toHaveLength(1);
+
+    await grevy(`retry ${key} --set traveller.country=GB`);
+    expect(await failJobs('visa')).toMatchObject([
+      { travellers: [{}, { country: 'GB' }, {}], traveller: { country: 'GB' } },
+    ]);
+  });
+
+  it('is not made to skip a row without force', { tags: 'long' }, async () => {
+    const key = await failedAtSecond('tour');
+    const removal = `set-variables ${key} --unset travellers[1] --expect travellers[1].name=Ann`;
+    expect((await grevy(removal)).stderr).toMatch(/would skip travellers\[3\].*--force/);
+    expect((await grevy(`${removal} --force`)).stdout).toMatch(/^The loop 'step' will skip travellers\[3\]/);
+    expect((await grevy(`${removal} --force`)).stderr).toContain('no longer has the expected value');
+  });
+});
+
+it('does not write an expected value', async () => {
+  const key = await failed('expect', '', { total: 10 });
+  expect((await grevy(`set-variables ${key} --set note=b --expect total=10.0 --json`)).stdout).not.toContain(
+    'total',
+  );
+});
+
+it('names an old copy in a retry without a correction, and in its preview', async () => {
+  const key = await failed('old', 'in.to="=city"', { city: 'Ulm' });
+  await grevy(`set-variables ${key} --set city=Rome`);
+  for (const line of [
+    `set-variables ${key} --set city=Rome --refresh-copies`,
+    `retry ${key} --dry-run`,
+    `retry ${key}`,
+  ])
+    expect((await grevy(line)).stdout).toMatch(/^'step' keeps the old value in its copy 'to'/);
+});
+
+it('removes one row if a search finds a caller and its called instance', async () => {
+  const model = `process outer\n start: startEvent\n call: callActivity calls=inner\n f: start -> call
+    process inner\n begin: startEvent\n step: serviceTask type=inner\n g: begin -> step`;
+  await deployed(server, modelToXml(model));
+  await post('/process-instances', { processDefinitionId: 'outer', variables: { rows: [1, 2, 3] } });
+  await failJobs('inner');
+
+  const { stdout } = await grevy('set-variables process:outer,inner --unset rows[1] --refresh-copies --yes');
+
+  expect(stdout).toContain('Updated 2 process instances');
+  const { items } = await post('/variables/search', { filter: { name: 'rows' } });
+  expect(items.map(({ value }) => value)).toEqual(['[2,3]', '[2,3]']);
 });

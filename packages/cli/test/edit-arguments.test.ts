@@ -29,7 +29,12 @@ it.each([
 });
 
 it.each([
-  ['a=30,5', ['number'], `'a' is a number, and "30,5" is not. Write --set 'a="30,5"' for a string`],
+  [
+    'a=30,5',
+    ['number'],
+    `'a' is a number, and "30,5" is not. Write a number such as 1234.5, or --set 'a="30,5"' for a string`,
+  ],
+  ['a=True', ['boolean'], `Write true or false, or --set 'a="True"' for a string`],
   ['a=', ['number'], 'is a number'],
   ['a=true', ['string'], `Write --set 'a="true"' for a string, or --set a:=true for a boolean`],
   ['a=null', ['string'], 'a:=null for null'],
@@ -58,7 +63,6 @@ it.each([
   [{ set: ['a=1', 'a=2'] }, 'Change each value once'],
   [{ set: ['a.b=1'], unset: ['a'] }, "'a.b' and 'a' overlap"],
   [{ set: ['a=1'], unset: ['a.b'] }, "'a' and 'a.b' overlap"],
-  [{ unset: ['a[2]'], expect: ['a[2].id=7'] }, 'the whole value'],
   [{ expect: ['a=1'] }, 'needs --set or --unset'],
 ])('rejects %j', async (options, message) => {
   await expect(typed(options)).rejects.toThrow(message);

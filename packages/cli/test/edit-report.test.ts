@@ -87,3 +87,26 @@ it.each([
 it('says that more values are kept than it lists', () => {
   expect(formatKept([], true, true)).toEqual([containing('More may keep an old value')]);
 });
+
+it('shows equal steps once, and a masked change once', () => {
+  const inputs = ['a', 'b'].map((path) => ({
+    path,
+    before: '"(hidden)"',
+    after: '"(hidden)"',
+    isChanged: true,
+  }));
+  expect(linesOf({ steps: [step({ inputs }), step({ inputs })] }).slice(1)).toEqual([
+    'Inputs of pay (key 7 and 1 more):',
+    '* a, b: the masked value changes',
+  ]);
+});
+
+it('puts the gravest warning first, counts equal ones, and gives uncertain results one line', () => {
+  const result = (name) => ({ kind: 'RESULT', name, elementId: name, count: 1, isUncertain: true });
+  const rows = { problem: 'SAME_INPUTS', names: ['items[1]'], count: 1 };
+  const kept = [result('a'), result('b'), { kind: 'LOOP', name: 'items', elementId: 'pay', count: 1, rows }];
+  expect(reportOf(Array(2).fill({ changes: [], kept }), [], false).warnings).toEqual([
+    "The failed item of 'pay' (2 instances) gets the same inputs again, because the correction changes only items[1], which the loop has finished.",
+    "These results may depend on the old value, and are not computed again: 'a', 'b'.",
+  ]);
+});

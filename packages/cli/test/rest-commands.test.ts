@@ -152,14 +152,14 @@ describe('grevy resolve', () => {
     [rejected(404), 'POST /process-instances/7/incidents/search', {}],
   ])('sets variables and retries first, for the key of %j', async (entity, search, filter) => {
     const changes = [
-      ['POST /grevy/incidents/2/correction', { variables: { a: 1 }, reportChanges: true }],
+      ['POST /grevy/incidents/2/correction', { variables: { a: 1 }, reportResult: true }],
       ['PATCH /jobs/3', { changeset: { retries: 1 } }],
       ['POST /incidents/2/resolution'],
     ];
     const { requests, lines } = await grevy('resolve 7 --variables {"a":1}', {
       'GET /grevy/entities/7': entity,
       [search]: pageOf([INCIDENT]),
-      ...Object.fromEntries(changes.map(([route]) => [route, {}])),
+      ...Object.fromEntries(changes.map(([route]) => [route, { changes: [] }])),
     });
     expect(requests.slice(1)).toEqual([
       [
@@ -168,43 +168,30 @@ describe('grevy resolve', () => {
       ],
       ...changes,
     ]);
-    expect(lines).toEqual(['Resolved 1 incident.']);
+    expect(lines).toEqual(['Resolved 1 incident.', 'The variables had these values already.']);
   });
 
   it.each([
     [409, "Nothing was changed: 'iban'", "'iban'"],
-    [409, 'Finish the upgrade of the cluster', 'needs Grevy 1.4'],
-    [404, 'There is no endpoint at /v2/grevy/incidents/2/correction', 'needs Grevy 1.4'],
+    [409, 'Finish the upgrade of the cluster', 'needs a newer version'],
+    [404, 'There is no endpoint at /v2/grevy/incidents/2/correction', 'needs a newer version'],
   ])('retries nothing if the correction gets %i %s', async (status, detail, text) => {
     const { requests, exitCode, stderr } = await grevy('resolve process:order --yes --variables {"a":1}', {
       'POST /incidents/search': pageOf([INCIDENT]),
       'POST /grevy/incidents/2/correction': rejected(status, detail),
     });
-    expect([exitCode, requests.length, stderr]).toEqual([1, 2, expect.stringContaining(text)]);
-  });
-
-  it.each([
-    [400, 'Request property [otherIncidentKeys] is unknown'],
-    [409, 'Finish the upgrade of the cluster'],
-  ])('corrects one by one during an upgrade (%i), and retries all or none', async (status, detail) => {
-    const { requests, stderr } = await grevy('resolve process:order --yes --variables {"a":1}', {
-      'POST /incidents/search': pageOf([INCIDENT, { ...INCIDENT, incidentKey: '4' }]),
-      'POST /grevy/incidents/2/correction': inTurn(rejected(status, detail), {}),
-      'POST /grevy/incidents/4/correction': rejected(409),
-    });
-    expect(requests.slice(1).map(([, body]) => body.otherIncidentKeys)).toEqual([
-      ['4'],
-      undefined,
-      undefined,
+    expect([exitCode, requests.at(-1)[0], stderr]).toEqual([
+      1,
+      'POST /grevy/incidents/2/correction',
+      expect.stringContaining(text),
     ]);
-    expect(stderr).toContain('corrected 1 of 2, and none was retried');
   });
 
-  it('does without the report of changes at a gateway of 1.4', async () => {
+  it('does without the report at a gateway of 1.5', async () => {
     const { requests, lines } = await grevy('resolve process:order --yes --variables {"a":1}', {
       'POST /incidents/search': pageOf([INCIDENT]),
       'POST /grevy/incidents/2/correction': inTurn(
-        rejected(400, 'Request property [reportChanges] is unknown'),
+        rejected(400, 'Request property [reportResult] is unknown'),
         {},
       ),
       'PATCH /jobs/3': {},
@@ -249,7 +236,7 @@ describe('grevy resolve', () => {
     expect([result.exitCode, result.lines, result.requests.length]).toEqual([
       1,
       ['Resolved 2 incidents.'],
-      9,
+      10,
     ]);
     expect(result.stderr).toMatch(
       /^grevy: 3 incidents could not be changed:\n +2, such as [12]: Gone.*\n +1, such as 0: No \(CODE\)\n$/,
@@ -264,7 +251,10 @@ describe('grevy resolve', () => {
         pageOf([INCIDENT], { endCursor: 'b' }),
       ),
     });
-    expect(requests.map(([, { page }]) => page.after)).toEqual([undefined, 'a']);
+    expect(bodiesOf({ requests }, 'POST /incidents/search').map(({ page }) => page.after)).toEqual([
+      undefined,
+      'a',
+    ]);
     expect(lines.slice(101)).toEqual(['… and 9,901 incidents more', 'This would resolve 10,001 incidents.']);
   });
 });

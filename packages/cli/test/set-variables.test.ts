@@ -151,14 +151,14 @@ describe('the report', () => {
       { changes: [change()] },
     ];
 
-    const { lines, fields } = reportOf(results, [], true);
+    const { warnings, fields } = reportOf(results, [], true);
 
     expect(fields).toEqual({
       variables: [change({ count: 3 })],
       kept: [{ ...copy('2', true), count: 2 }, copy('4', false)],
       hasMoreKept: true,
     });
-    expect(lines.slice(-2)).toEqual([containing('More may keep'), containing('Add --refresh-copies')]);
+    expect(warnings.slice(-2)).toEqual([containing('More may keep'), containing('Add --refresh-copies')]);
     expect(reportOf(results.slice(2), [], true).fields).toEqual({ variables: [change()] });
   });
 

@@ -360,8 +360,8 @@ export const TOKEN_CONFLICT_REPORT = { conflicts: 100, repeatedSteps: 5 } as con
  */
 export const MAX_TOKEN_GRAPH_ENTRIES = 500_000;
 
-/** To find a moved item of a loop, a correction compares it with so many of the items that share its rarest values. */
-export const MAX_COMPARED_LOOP_ITEMS = 32;
+/** A rejection or a warning of a correction names so many rows of a loop, and counts the others. */
+export const MAX_NAMED_ROWS = 10;
 
 /** The response to a correction names so many changed variables, and for each so many fields that it has lost. */
 export const MAX_REPORTED_CHANGES = 1_000;

@@ -207,11 +207,11 @@ describe('a running loop', () => {
   const MORE = { items: [...CASE.items, { price: 30 }] };
 
   it.each([
-    ['a row that it has finished', LOOP, { 'items[1].price': 1 }, ['RESULT paid pay']],
+    ['a row that it has finished', LOOP, { 'items[1].price': 1 }, ['LOOP items pay', 'RESULT paid pay']],
     ['a row that is running', LOOP, { 'items[2].price': 1 }, []],
     ['a row that it has not reached', `${LOOP} loop.sequential=true`, { 'items[3].price': 1 }, []],
     ['an input of all items', `${LOOP} ${IBAN}`, NEW, ['RESULT paid pay']],
-    ['a list of another length', LOOP, { items: [] }, ['RESULT paid pay', 'LOOP items pay']],
+    ['a longer list', LOOP, { items: [...MORE.items, { price: 40 }] }, ['LOOP items pay']],
   ])('reports an edit of %s', (_, attributes, edits, kept) => {
     const scene = new Scene(task(`${attributes} ${OUTPUT}`), { ...CASE, ...MORE }).finish();
     expect(ofLoop(scene.edit(edits, { refreshesCopies: true }))).toEqual(kept);
@@ -219,12 +219,14 @@ describe('a running loop', () => {
 
   tableTest([
     ['a row that it has not reached', { 'items[3]': UNSET }, []],
-    ['the running row', { 'items[2]': UNSET }, ['LOOP items pay']],
-    ['a finished row', { 'items[1]': UNSET }, ['LOOP items pay']],
-    ['the whole list', { items: UNSET }, ['LOOP items pay']],
-  ])('that reads its list at each step reports the removal of %s', (_, edits, kept) => {
+    ['the running row', { 'items[2]': UNSET }, ['REMOVED', 'SKIPPED']],
+    ['a finished row', { 'items[1]': UNSET }, ['SKIPPED']],
+    ['the whole list', { items: UNSET }, ['REMOVED']],
+  ])('that reads its list at each step reports the forced removal of %s', (_, edits, kept) => {
     const scene = new Scene(task(`${LOOP} loop.sequential=true`), MORE, '8.3.0').finish();
-    expect(ofLoop(scene.edit(edits))).toEqual(kept);
+    expect(scene.edit(edits, { isForced: true }).kept.flatMap(({ rows }) => rows?.problem ?? [])).toEqual(
+      kept,
+    );
   });
 
   it('keeps nothing if it has not read its list, or if its list is no longer read there', () => {

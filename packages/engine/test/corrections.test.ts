@@ -99,6 +99,7 @@ describe('a failed job', () => {
       { ...NEW, iban: 'new' },
       { to: 'new' },
     ],
+    ['what a caller has computed', called(`${IBAN} propagateAllParentVariables=false`), NEW, { iban: 'new' }],
     [
       'the neighbour of a secret',
       task('in.to.key="=camunda.secrets.KEY" in.to.iban="=payee.iban"'),
@@ -114,15 +115,7 @@ describe('a failed job', () => {
     ['a string with a secret', task('in.url="=payee.iban + camunda.secrets.KEY"'), NEW, "'url' of 'pay'"],
     ['a mapping that would fail', task(`in.iban=${ASSERTED}`), { payee: {} }, "'iban' of 'pay'"],
     ['the variable of a path', task(IBAN), { 'payee.iban': 'new' }, "the whole value of 'payee'"],
-    [
-      'what a caller has computed',
-      called(`${IBAN} propagateAllParentVariables=false`),
-      NEW,
-      "'iban' of 'child'",
-    ],
-    ['the loop item of a caller', called(LOOP), payees('x', 'b'), "'payee' of 'child'"],
-    ['the item of a shortened list', task(LOOP), payees('b'), "'payee' of 'pay'"],
-    ['the item of a reordered list', task(LOOP), payees('b', 'a'), "'payee' of 'pay'"],
+    ['the row that a shortened list has lost', task(LOOP), payees('b'), 'still process payees[1]'],
     [
       'the source of its type',
       task().replace('type=pay', 'type="=payee.iban"'),
@@ -142,7 +135,7 @@ describe('a failed job', () => {
   it('never loses the progress that its worker has stored in a copy', () => {
     const scene = new Scene(task(`${IBAN} in.left="=payee.parts"`)).fail({ left: 1 });
     expect(scene.refusalOf({ payee: { parts: 5 } })).toContain("'left' of 'pay'");
-    expect(scene.refusalOf(NEW)).toContain("'left' of 'pay'");
+    expect(scene.correct(NEW).reason).toBeUndefined();
     expect(scene.retry({ ...NEW, left: 1 }).inputs).toMatchObject([{ iban: 'new', left: 1 }]);
   });
 
@@ -242,9 +235,9 @@ describe('namesakes', () => {
     ]);
   });
 
-  it('need a scope once a copy has diverged', () => {
+  it('do not overwrite a copy that has diverged', () => {
     expect(new Scene(task('in.amount="=amount"')).fail({ amount: 2 }).refusalOf({ amount: 5 })).toContain(
-      'ambiguous',
+      "'amount' of 'pay'",
     );
   });
 
@@ -338,7 +331,7 @@ it('asks about a copy whose source was set earlier, and computes it again on req
   expect(scene.correct({}).reason).toBeUndefined();
   const [{ processInstanceKey: scopeKey }] = scene.rows('jobs');
   scene.send('VARIABLE_DOCUMENT', 'UPDATE', -1, { scopeKey, variables: JSON.stringify(NEW) });
-  for (const variables of [{}, NEW, { payee: { iban: 'new', country: 'DE' } }])
+  for (const variables of [{}, NEW])
     expect(scene.reasonOf(variables).copies).toContainEqual(
       expect.objectContaining({ name: 'iban', isRefreshable: true }),
     );
@@ -365,7 +358,10 @@ describe.each(['8.3.0', '8.9.0'])('a loop of %s', (platform) => {
 
   it('repeats a failed input mapping with the corrected list', () => {
     const scene = new Scene(task(`${LOOP} in.iban=${ASSERTED}`), payees(null, null), platform);
-    expect(scene.refusalOf(NEW)).toContain("'payee' again. Correct its source instead: 'payees'");
+    const [{ elementInstanceKey: scopeKey }] = scene.rows('incidents');
+    expect(scene.refusalOf({}, { localVariables: [{ scopeKey, variables: JSON.stringify(NEW) }] })).toContain(
+      "'payee' again. Correct its source instead: 'payees'",
+    );
     expect(scene.retry(payees('x', 'y')).inputs).toMatchObject([{ iban: 'x' }, { iban: 'y' }]);
   });
 });
@@ -417,7 +413,7 @@ it.each(['8.3.0', '8.9.0'])(
   'does not give a failed item the value of a completed one that has moved (%s)',
   (platform) => {
     const scene = new Scene(task(`${LOOP} ${IBAN}`), payees('paid', 'wrong'), platform).finish().fail();
-    expect(scene.refusalOf(payees('right', 'paid'))).toContain("'payee'");
+    expect(scene.refusalOf(payees('right', 'paid'))).toContain('still process payees[2]');
     expect(scene.retry(payees('paid', 'right')).inputs).toMatchObject([{ iban: 'right' }]);
   },
 );
@@ -445,24 +441,16 @@ describe.each(['8.3.0', '8.9.0'])('the edited rows of a loop of %s', (platform) 
         { n: 'Ada', i: 'DE11' },
       ],
     ],
-    ['has replaced the failed one', [ADA, BOB], [paid(BOB), { name: 'Cy' }]],
     ['is new, and has displaced the failed one', [ADA, BOB], [{ name: 'Cy' }, FIXED]],
-    [
-      'matches two rows equally',
-      [
-        { a: 1, b: 2 },
-        { a: 3, b: 4 },
-      ],
-      [
-        { a: 1, b: 4 },
-        { a: 3, b: 2 },
-      ],
-    ],
+  ])('are followed if a moved row %s', (_name, before, after) => {
+    expect(failedFirst(before).retry({ payees: after }).inputs).toMatchObject([{ payee: after[1] }]);
+  });
+
+  it.each([
+    ['has replaced the failed one', [ADA, BOB], [paid(BOB), { name: 'Cy' }]],
     ['is a plain value in another spelling', ['wrong', 'de22'], ['DE22', 'DE11']],
   ])('are rejected if a moved row %s', (_name, before, after) => {
-    expect(failedFirst(before).refusalOf({ payees: after })).toContain(
-      "Keep the length and the order of the list, or add 'payee' itself to the correction",
-    );
+    expect(failedFirst(before).refusalOf({ payees: after })).toContain('still process payees[1]');
   });
 
   it.each([
@@ -493,27 +481,31 @@ describe.each(['8.3.0', '8.9.0'])('the edited rows of a loop of %s', (platform) 
     const scene = new Scene(task(`${LOOP} loop.sequential=true`), { payees: [BOB, ADA, cy, di] }, platform)
       .finish()
       .fail();
-    expect(scene.refusalOf({ payees: [cy, FIXED, paid(BOB), di] })).toContain('reordering');
-    expect(scene.refusalOf({ payees: [BOB, cy, FIXED, di], payee: FIXED })).toContain('reordering');
+    expect(scene.refusalOf({ payees: [cy, FIXED, paid(BOB), di] })).toContain('process payees[1] twice');
+    expect(scene.refusalOf({ payees: [BOB, cy, FIXED, di], payee: FIXED })).toContain(
+      'process payees[2] twice',
+    );
     expect(scene.retry({ payees: [paid(BOB), FIXED, di, cy] }).finish().inputs).toMatchObject([
       { payee: di },
     ]);
   });
 
-  it('are rejected if they were moved before the correction', () => {
+  it('are found if they were moved before the correction', () => {
     const scene = failedFirst([ADA, BOB]);
     const moved = { payees: [paid(BOB), FIXED] };
     const [{ processInstanceKey: scopeKey }] = scene.rows('jobs');
     scene.send('VARIABLE_DOCUMENT', 'UPDATE', -1, { scopeKey, variables: JSON.stringify(moved) });
-    expect(scene.refusalOf(moved)).toContain("'payee'");
-    expect(scene.refusalOf({}, { refresh: ['payee'] })).toContain("'payee'");
+    expect(scene.retry({}, { refresh: ['payee'] }).inputs).toMatchObject([{ payee: FIXED }]);
   });
 
-  it('are rejected if a failed input mapping would be repeated with another row', () => {
+  it('never repeat a failed input mapping with another row', () => {
     const rows = { payees: [{ ...ADA, iban: null }, BOB] };
     const scene = new Scene(task(`${LOOP} in.iban=${ASSERTED}`), rows, platform).finish();
-    expect(scene.refusalOf({ payees: [paid(BOB), FIXED] })).toContain('reordering');
-    expect(scene.retry({ payees: [FIXED, paid(BOB)] }).inputs).toMatchObject([{ iban: 'DE11' }]);
+    const moved = { payees: [paid(BOB), FIXED] };
+    if (platform === '8.3.0') expect(scene.refusalOf(moved)).toContain('process payees[2] twice');
+    expect(scene.retry(platform === '8.3.0' ? { payees: [FIXED, paid(BOB)] } : moved).inputs).toMatchObject([
+      { iban: 'DE11' },
+    ]);
   });
 });
 
@@ -529,7 +521,7 @@ describe('a dropped field', () => {
   ])('is rejected if %s would become null', (_name, body, correction) => {
     expect(new Scene(body).fail().reasonOf(correction)).toMatchObject({
       kind: 'DROPPED_FIELD',
-      variable: 'payee',
+      variable: Object.keys(correction)[0],
     });
   });
 

@@ -18,8 +18,8 @@ describe('the items of failed jobs', () => {
     ['a list within an object', 'v.rows', { rows: [1, 2] }, { 'v.rows[2]': 5 }, [1, 5]],
     ['equal rows', 'v', [1, 1], { 'v[2]': 5 }, [1, 5]],
     ['a sorted list', 'sort(v, function(a, b) a < b)', [2, 1], { 'v[1]': 5 }, [1, 5]],
-    ['a filter with the word "for"', `v[item != 0 or kind = "for"]`, [1, 1.5], { 'v[1]': 0 }, [0, 1.5]],
-    ['a filter with the word "return"', `v[item != 0 or kind = "return"]`, [1, 1.5], { 'v[1]': 0 }, [0, 1.5]],
+    ['a filter with the word "for"', `v[item != 0 or kind = "for"]`, [1, 1.5], { 'v[1]': 2 }, [2, 1.5]],
+    ['a filter with the word "return"', `v[item != 0 or kind = "return"]`, [1, 1.5], { 'v[1]': 2 }, [2, 1.5]],
     ['two lists', 'concatenate(v.a, v.b)', { a: [1], b: [2] }, { 'v.b[1]': 5 }, [1, 5]],
     ['a list that the model has', '[v.a, v.b]', { a: 1, b: 2 }, { 'v.b': 5 }, [1, 5]],
     ['computed values', 'for n in v return n * 10', [1, 2], { 'v[2]': 5 }, [10, 50]],
@@ -63,10 +63,10 @@ describe('the items of failed jobs', () => {
     expect(itemsIn(scene.retry({ 'v[2]': 9 }))).toEqual([9, 2, 3]);
   });
 
-  it('keep their rows only with force if one row takes the place of another', { tags: 'long' }, () => {
-    const scene = new Scene(task(DUE), { items: [row('a'), row('b'), row('c', { due: false })] }).fail();
-    const edits = { 'items[1].due': false, 'items[3].due': true };
-    expect(scene.correct(edits).reason.kind).toBe('OUTDATED_COPIES');
+  it('keep their rows only with force if one leaves the filter', { tags: 'long' }, () => {
+    const scene = new Scene(task(DUE), { items: [row('a'), row('b')] }).fail();
+    const edits = { 'items[1].due': false };
+    expect(scene.correct(edits).reason).toMatchObject(KEPT_ITEM);
     expect(itemsIn(scene.retry(edits, { isForced: true }))).toEqual([row('a', { due: false }), row('b')]);
   });
 
@@ -95,13 +95,9 @@ describe('the items of failed jobs', () => {
     ['a slice moves', 'sublist(v.rows, v.at, 2)', { rows: [1, 2, 3], at: 1 }, { 'v.at': 2 }, [2, 3]],
     ['a sorted list is replaced', 'sort(v, function(a, b) a < b)', [2, 1], { v: [1, 5] }, [1, 5]],
     ['an appended value equals a row', 'append(v.rows, v.x)', { rows: [2], x: 2 }, { 'v.x': 5 }, [2, 5]],
-  ])('take the value at their position only with force if %s', (_, collection, v, edits, items) => {
+  ])('take the value at their position if %s', (_, collection, v, edits, items) => {
     const scene = new Scene(task(over(collection)), { v }).fail();
-    expect(scene.correct(edits).reason).toMatchObject({
-      kind: 'OUTDATED_COPIES',
-      copies: [{ name: 'item', isMovedItem: true, isRefreshable: false }],
-    });
-    expect(itemsIn(scene.retry(edits, { isForced: true }))).toEqual(items);
+    expect(itemsIn(scene.retry(edits))).toEqual(items);
   });
 
   tableTest([
@@ -111,7 +107,7 @@ describe('the items of failed jobs', () => {
   ])('stay if %s is no list after the forced edit %o', (collection, edits) => {
     const scene = new Scene(task(over(collection)), { v: [1] }).fail();
     const items = itemsIn(scene);
-    expect(scene.correct(edits).reason.kind).toBe('OUTDATED_COPIES');
+    expect(scene.correct(edits).reason).toMatchObject(KEPT_ITEM);
     expect(keptIn(scene.correct(edits, { isForced: true }))).toEqual(['LOOP v pay', 'COPY item pay']);
     expect(itemsIn(scene)).toEqual(items);
   });
@@ -141,46 +137,32 @@ describe.each(['8.3.0', '8.9.0'])('a failed input mapping in a loop of %s', (pla
     ['an earlier row is removed', LOOP, { ...PRICED, 'items[1]': UNSET }],
     ['its own row is removed', LOOP, { 'items[2]': UNSET }],
     ['an earlier row leaves the filter', DUE, { ...PRICED, 'items[1].due': false }],
-    ['its own row leaves the filter', DUE, { 'items[2].due': false, 'items[3].due': true }],
+    ['its own row leaves the filter', DUE, { 'items[2].due': false }],
     [
       'a computed list gets shorter',
       over('for each in items return {price: each.price}'),
       { 'items[1]': UNSET },
     ],
   ])('is not repeated with another row if %s', (_, loop, edits) => {
-    expect(failed(loop).correct(edits).reason).toEqual(KEPT_ITEM);
+    expect(failed(loop).correct(edits).reason).toMatchObject(KEPT_ITEM);
   });
 
-  tableTest([
-    ['a later row is removed', LOOP, { 'items[3]': UNSET }],
-    ['a later row enters the filter', DUE, { 'items[3].due': true }],
-  ])('gets its edited row if %s, unless the loop keeps its stored items', (_, loop, edits) => {
-    const scene = failed(loop);
-    if (platform === '8.9.0') expect(scene.correct({ ...PRICED, ...edits }).reason).toEqual(KEPT_ITEM);
-    else expect(itemsIn(scene.retry({ ...PRICED, ...edits })).at(-1)).toEqual(row('b', { price: 5 }));
-  });
-
-  it('is not repeated with another row if an earlier edit has removed a row', { tags: 'long' }, () => {
-    const scene = failed(LOOP);
-    scene.edit({ 'items[1]': UNSET });
-    expect(scene.correct({ 'items[1].price': 5 }).reason).toEqual(KEPT_ITEM);
-  });
-
-  it('keeps its stored item if only an earlier row is removed', { tags: 'long' }, () => {
-    const scene = new Scene(
-      task(`${DUE} in.ok="=assert(1, item.price != null or isFree)"`),
-      { items: ROWS },
-      platform,
+  it('gets its edited row if a later row enters the filter', () => {
+    expect(itemsIn(failed(DUE).retry({ ...PRICED, 'items[3].due': true })).at(-1)).toEqual(
+      row('b', { price: 5 }),
     );
-    const edits = { 'items[1]': UNSET, isFree: true };
-    if (platform === '8.3.0') expect(scene.correct(edits).reason).toEqual(KEPT_ITEM);
-    else expect(itemsIn(scene.retry(edits))).toEqual(ROWS.slice(0, 2));
   });
 
-  it('shows the item that a forced retry gets', { tags: 'long' }, () => {
-    const scene = failed(DUE, [row('a'), row('b', { price: null }), row('c', { due: false })]);
-    const edits = { ...PRICED, 'items[1].due': false, 'items[3].due': true };
-    const { variables } = scene.correct(edits, { isForced: true });
+  it('is not repeated with another row if an earlier change has removed a row', { tags: 'long' }, () => {
+    const scene = failed(LOOP);
+    scene.edit({ 'items[1]': UNSET }, { isForced: true });
+    if (platform === '8.3.0') expect(scene.correct({ 'items[1].price': 5 }).reason).toMatchObject(KEPT_ITEM);
+    else expect(itemsIn(scene.retry({ 'items[1].price': 5 }))).toContainEqual(row('b', { price: 5 }));
+  });
+
+  it('shows the item that its retry gets', { tags: 'long' }, () => {
+    const scene = failed(DUE);
+    const { variables } = scene.correct({ 'items[2].due': false, 'items[3].due': true });
     expect(JSON.parse(variables.find(({ name }) => name === 'item').after)).toEqual(row('c'));
     expect(itemsIn(scene.retry({}, { isForced: true })).at(-1)).toEqual(row('c'));
   });
@@ -196,13 +178,13 @@ describe('a sequential loop that filters its list at each step', () => {
     ['repeat a row', [LATER, A, B, C], { 'items[1].due': true }],
     ['repeat its last row', [LATER, A, B], { 'items[1].due': true }],
   ])('rejects an edit that would make it %s', (_, items, edits) => {
-    expect(failedAtB(items).correct(edits).reason).toEqual(KEPT_ITEM);
+    expect(failedAtB(items).correct(edits).reason).toMatchObject(KEPT_ITEM);
   });
 
   it('rejects an edit that would reorder computed items', { tags: 'long' }, () => {
     const loop = `${over('for each in items return {id: each.id}')} ${SEQUENTIAL}`;
     const scene = new Scene(task(loop), { items: [A, B, C] }, '8.3.0').finish().fail();
-    expect(scene.correct({ items: [C, B, A] }).reason).toEqual(KEPT_ITEM);
+    expect(scene.correct({ items: [C, B, A] }).reason).toMatchObject(KEPT_ITEM);
   });
 
   it('accepts edits that give a later row the former value of its own', { tags: 'long' }, () => {
@@ -219,11 +201,7 @@ describe('a sequential loop that filters its list at each step', () => {
     const loop = `${over('sort(items, function(a, b) a.price < b.price)')} ${SEQUENTIAL}`;
     const items = [A, B, C].map((each, index) => ({ ...each, price: index + 1 }));
     const scene = new Scene(task(loop), { items }, '8.3.0').finish().fail();
-    expect(scene.correct({ 'items[1].price': 9, 'items[3].price': 0 }).reason).toEqual(KEPT_ITEM);
-  });
-
-  it('ends with its last row, even if that leaves the filter', () => {
-    failedAtB([A, B]).retry({ 'items[2].due': false }).finish().assertNothingIsLeft();
+    expect(scene.correct({ 'items[1].price': 9, 'items[3].price': 0 }).reason).toMatchObject(KEPT_ITEM);
   });
 
   it('goes on with a later row that enters the filter', () => {
@@ -239,13 +217,14 @@ describe('a sequential loop that has stored its items', () => {
 
   tableTest([
     ['a slice', 'sublist(v, 1, 2)', [1, 2, 3], { 'v[1]': UNSET }],
-    ['a sorted list that is replaced', SORTED, [3, 1, 2], { v: [1, 2, 4] }],
-  ])('does not skip a row of %s', (_, collection, v, edits) => {
-    expect(failedAtSecond(collection, v).correct(edits).reason).toEqual(KEPT_ITEM);
+    ['a sorted list that is replaced', `sublist(${SORTED}, 1, 2)`, [3, 1, 2], { v: [3, 2] }],
+  ])('names the row of %s that it will not take', (_, collection, v, edits) => {
+    const { kept } = failedAtSecond(collection, v).correct(edits);
+    expect(kept).toMatchObject([{ rows: { problem: 'NOT_TAKEN', count: 1 } }]);
   });
 
-  it('keeps its own row if it is forced', { tags: 'long' }, () => {
-    const scene = failedAtSecond(SORTED, [1, 2, 3]).retry({ 'v[2]': 9 }, { isForced: true });
+  it('keeps its order if an edit moves its row', { tags: 'long' }, () => {
+    const scene = failedAtSecond(SORTED, [1, 2, 3]).retry({ 'v[2]': 9 });
     expect(itemsIn(scene)).toEqual([9]);
   });
 

@@ -184,8 +184,8 @@ describe('the variable of an edit', () => {
       'AMBIGUOUS_NAME',
     ],
     [
-      'is ambiguous if two elements have an equal one',
-      `${task('in.code="=1"')}\n ship: serviceTask type=ship in.code="=1"\n g: start -> ship`,
+      'is ambiguous if two elements have computed an equal one in different ways',
+      `${task('in.code="=1"')}\n ship: serviceTask type=ship in.code="=2 - 1"\n g: start -> ship`,
       { code: 2 },
       'AMBIGUOUS_NAME',
     ],
@@ -259,7 +259,10 @@ describe('the variable of an edit', () => {
 describe('the copies of a running step', () => {
   const refreshed = (body: string, edits: object, variables: object = CASE) => {
     const scene = new Scene(body, variables);
-    return { kept: keptIn(scene.edit(edits, { refreshesCopies: true })), inputs: scene.inputs };
+    return {
+      kept: keptIn(scene.edit(edits, { refreshesCopies: true, isForced: true })),
+      inputs: scene.inputs,
+    };
   };
 
   it.each([
@@ -420,8 +423,8 @@ it.each([task(), 'start: startEvent\n pay: userTask native=true\n f: start -> pa
 );
 
 it('rejects a whole list that would make a sequential loop around the step repeat an item', () => {
-  const scene = new Scene(inSubProcess(`${LOOP} loop.sequential=true`), CASE, '8.3.0').fail();
-  const reordered = { variables: JSON.stringify({ items: CASE.items.toReversed() }) };
+  const scene = new Scene(inSubProcess(`${LOOP} loop.sequential=true`), CASE, '8.3.0').finish().fail();
+  const reordered = { variables: JSON.stringify({ items: [{ price: 30 }, ...CASE.items] }) };
 
   expect(scene.correct({}, reordered).reason).toMatchObject({ kind: 'KEPT_LOOP_ITEM', name: 'item' });
 });

@@ -107,13 +107,13 @@ class Sheet {
       this.steps.set(scope, { visible, process, around: around.filter((cell) => this.isStored(cell)) });
       return `${text} type=work`;
     }
-    // A called process owns the values that it has received.
+    // A called process gets copies of the variables that its call activity sees.
     const called = `${scope}/${id}_called`;
     this.#process(
       `${id}_called`,
       called,
       inner,
-      [...visible.values()].map((cell) => this.#cell(called, cell.name, [], valueOf(cell))),
+      [...visible.values()].map((cell) => this.#cell(called, cell.name, [cell], '', true)),
     );
     return `${text} calls=${id}_called`;
   }

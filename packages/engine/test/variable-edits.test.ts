@@ -216,8 +216,7 @@ describe.each(['8.3.0', '8.9.0'])('the rows of a loop of %s', (platform) => {
     const failed = () => new Scene(task(PRICE), CASE, platform).fail();
     expect(prices(failed().retry({ 'items[1].price': 20, 'items[2].price': 30 }))).toEqual([20, 30]);
     const whole = { variables: '{"items":[{"price":20},{"price":30}]}' };
-    expect(failed().correct({}, whole).reason.kind).toBe('OUTDATED_COPIES');
-    expect(prices(failed().retry({}, { ...whole, isForced: true }))).toEqual([20, 30]);
+    expect(prices(failed().retry({}, whole))).toEqual([20, 30]);
   });
 
   it('keep their own item if a whole list without an earlier row is forced', () => {
@@ -237,24 +236,17 @@ describe.each(['8.3.0', '8.9.0'])('the rows of a loop of %s', (platform) => {
 
   it('are followed when another one is removed', () => {
     const scene = new Scene(task(PRICE), CASE, platform).finish().fail();
-    expect(scene.correct({ 'items[2]': UNSET }).reason.copies[0]).toMatchObject({
-      name: 'item',
-      isMovedItem: true,
-    });
-    expect(keptIn(scene.correct({ 'items[1]': UNSET, 'items[2].price': 30 }))).toEqual(['LOOP items pay']);
+    expect(scene.correct({ 'items[2]': UNSET }).reason.kind).toBe('KEPT_LOOP_ITEM');
+    expect(keptIn(scene.correct({ 'items[1]': UNSET, 'items[2].price': 30 }))).toEqual([]);
     expect(fieldsIn(scene.correct({}, { isForced: true }))).toEqual(['p items[1].price']);
     expect(prices(scene.retry({ 'items[1].price': 40 }))).toEqual([40]);
   });
 
-  it('reach the later items of a sequential loop, and none is skipped', () => {
+  it('reach the later items of a sequential loop', () => {
     const items = [...CASE.items, { price: 30 }];
     const failed = () =>
       new Scene(task(`${PRICE} loop.sequential=true`), { items }, platform).finish().fail();
     expect(prices(failed().retry({ 'items[3].price': 5 }).finish())).toEqual([5]);
-    const removal = failed().correct({ 'items[1]': UNSET });
-    expect(removal.reason?.kind ?? keptIn(removal)[0]).toBe(
-      platform === '8.3.0' ? 'KEPT_LOOP_ITEM' : 'LOOP items pay',
-    );
   });
 });
 

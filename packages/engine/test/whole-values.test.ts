@@ -1,5 +1,4 @@
 // A correction with whole values tells copies from a worker's own variables, and never lets a retry use an old value (spec 13 §9.7).
-import { keyToText } from '@grevy/protocol';
 import { tableTest } from '@grevy/test-support/cases/quick-and-long';
 import { describe, expect, it } from 'vitest';
 import { CASE, IBAN, inSubProcess, keptIn, LOOP, Scene, task } from './support/edit-scene.js';
@@ -12,15 +11,8 @@ describe('a worker’s variable that hides the corrected one', () => {
   it('may be a copy if the two were equal', () => {
     const scene = new Scene(task()).fail({ coupon: 'A' });
     expect(scene.correct({}, whole({ coupon: 'A' }, IN_PROCESS)).reason).toBeUndefined();
-    expect(scene.correct({}, whole({ coupon: 'B' }, IN_PROCESS)).reason).toEqual({
-      kind: 'OUTDATED_COPIES',
-      stepId: 'pay',
-      copies: [
-        { name: 'coupon', elementId: 'pay', scopeKey: keyToText(scene.keyOf('pay')), isRefreshable: false },
-      ],
-    });
-    const forced = scene.correct({}, whole({ coupon: 'B' }, { ...IN_PROCESS, isForced: true }));
-    expect([keptIn(forced), scene.inputs[0].coupon, scene.case.coupon]).toEqual([
+    const report = scene.correct({}, whole({ coupon: 'B' }, IN_PROCESS));
+    expect([keptIn(report), scene.inputs[0].coupon, scene.case.coupon]).toEqual([
       ['COPY coupon pay'],
       'A',
       'B',
@@ -97,11 +89,9 @@ describe('a list that was changed before an item failed', () => {
 });
 
 describe('a loop item', () => {
-  it('is outdated if its list becomes another kind of value, and stays with force', () => {
+  it('loses its row if its list becomes another kind of value, and stays with force', () => {
     const scene = new Scene(task(LOOP), { items: [1] }).fail();
-    expect(scene.correct({}, whole({ items: 1 })).reason.copies).toMatchObject([
-      { name: 'item', isMovedItem: true },
-    ]);
+    expect(scene.correct({}, whole({ items: 1 })).reason.kind).toBe('KEPT_LOOP_ITEM');
     expect(scene.retry({}, whole({ items: 1 }, { isForced: true })).inputs).toMatchObject([{ item: 1 }]);
   });
 });
@@ -117,7 +107,7 @@ describe('a field that the rows of a list lose', () => {
     ['is missed in a longer list', { items: [{}, { price: 20 }, { price: 30 }] }, DROPPED],
     ['is missed although another source is corrected too', { items: [{}, {}], fee: 2 }, DROPPED],
     ['is not missed in a new row', { items: [...CASE.items, {}] }, undefined],
-    ['is not missed in a shortened list', { items: [{}] }, undefined],
+    ['is not missed in a shortened list', { items: [{ price: 20 }] }, undefined],
     ['is not missed if null is written', { items: [{ price: null }, { price: 20 }] }, undefined],
     ['is not missed if another source is set to null', { fee: null }, undefined],
   ])('%s', (_, values, reason) => {

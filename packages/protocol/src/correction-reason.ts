@@ -9,7 +9,7 @@ export interface OutdatedCopy extends CorrectionScope {
   readonly name: string;
   /** Whether the sender can have the copy computed again. */
   readonly isRefreshable: boolean;
-  /** Only for a loop item whose list may have another length or order. */
+  /** Only for a loop item whose row is no longer in its list. */
   readonly isMovedItem?: boolean;
 }
 
@@ -27,6 +27,24 @@ export const KEPT_VALUE_KINDS = [
 ] as const;
 export type KeptValueKind = (typeof KEPT_VALUE_KINDS)[number];
 
+/**
+ * What a change does to rows of a running loop. The first three problems reject it unless it is forced.
+ * - TWICE, SKIPPED: the loop would process the rows twice, or not at all
+ * - REMOVED: the loop would process the rows although the change removes them
+ * - NOT_TAKEN: the rows are new, and the loop will not take them
+ * - FINISHED: the loop has processed the rows with their old values
+ * - SAME_INPUTS: as FINISHED, and nothing else changes, so the failed item gets the same inputs again
+ */
+export const ROW_PROBLEMS = ['TWICE', 'SKIPPED', 'REMOVED', 'NOT_TAKEN', 'FINISHED', 'SAME_INPUTS'] as const;
+export type RowProblem = (typeof ROW_PROBLEMS)[number];
+
+export interface NamedRows {
+  readonly problem: RowProblem;
+  /** The paths of the first rows, such as `items[2]`, or `item 2` if the collection computes its items. */
+  readonly names: readonly string[];
+  readonly count: number;
+}
+
 /** Why a placeholder cannot stand for a stored value. */
 export type PlaceholderProblem = 'NO_STORED_VALUE' | 'MOVED_ROWS' | 'UNRECOGNIZED_ROW' | 'TOO_LARGE';
 
@@ -35,9 +53,11 @@ export type CorrectionObstacle = { readonly stepId: string } & (
   | { readonly kind: 'OUTDATED_COPIES'; readonly copies: readonly OutdatedCopy[] }
   | { readonly kind: 'DROPPED_FIELD'; readonly name: string; readonly variable: string }
   | { readonly kind: 'RECOMPUTED_COPY'; readonly name: string; readonly sources: readonly string[] }
+  // A leader of 1.6 names no rows.
+  | { readonly kind: 'KEPT_LOOP_ITEM'; readonly name: string; readonly rows?: readonly NamedRows[] }
+  | { readonly kind: 'MASKED_ROW'; readonly rows: NamedRows }
   | {
-      readonly kind:
-        'KEPT_LOOP_ITEM' | 'RESTORED_RESULT' | 'APPLIED_OUTPUT' | 'KEPT_JOB_TYPE' | 'SUBMITTED_VARIABLE';
+      readonly kind: 'RESTORED_RESULT' | 'APPLIED_OUTPUT' | 'KEPT_JOB_TYPE' | 'SUBMITTED_VARIABLE';
       readonly name: string;
     }
 );
@@ -69,6 +89,8 @@ export type CorrectionReason =
       readonly name: string;
       /** The variable that has the field. */
       readonly variable: string;
+      /** The path of the field, unless the way there may be masked. */
+      readonly path?: string | undefined;
       /** The variables from which a mapping or a loop computes `variable`. */
       readonly sources: readonly string[];
       /** The process in which the sender may still create the variable, because no mapping shows what the worker reads. */

@@ -2,7 +2,7 @@
  * The engine's report on a correction or on edits of variables (spec 13 §9.7). It travels as JSON in the response, and is never
  * stored. It has unmasked values, and tells whether a given value equals a stored one, so a gateway must filter it for its caller.
  */
-import type { KeptValueKind } from './correction-reason.js';
+import type { KeptValueKind, NamedRows } from './correction-reason.js';
 import type { JsonText } from './json-text.js';
 import type { Key } from './key.js';
 import type { VariableChange } from './values/variable-document.js';
@@ -28,6 +28,8 @@ export interface ReportedKeptValue extends Reach {
   readonly scopeKey: Key;
   readonly changedScopeKey?: Key | undefined;
   readonly isRefreshable: boolean;
+  readonly rows?: NamedRows | undefined;
+  readonly isUncertain?: boolean | undefined;
 }
 
 export interface ReportedVariable {

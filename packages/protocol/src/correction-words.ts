@@ -4,6 +4,7 @@ import type {
   CorrectionReason,
   CorrectionScope,
   KeptValueKind,
+  NamedRows,
   PathProblem,
   PlaceholderProblem,
 } from './correction-reason.js';
@@ -22,11 +23,18 @@ const PATH_PROBLEMS: Readonly<Record<PathProblem, string>> = {
   BEYOND_LIST: 'is beyond the end of its list. To add an item, give the whole list',
 };
 
-/** These rejections guess that the sender meant something else, so `force` overrides them. */
+const OVERRIDABLE_KINDS: ReadonlySet<CorrectionReason['kind']> = new Set([
+  'OTHER_CASE',
+  'FIELD_OF_INPUT',
+  'DROPPED_FIELD',
+  'KEPT_LOOP_ITEM',
+  'MASKED_ROW',
+  'OUTDATED_COPIES',
+]);
+
+/** These rejections say that the result looks like a mistake, so `force` overrides them. */
 export function isOverridable({ kind }: CorrectionReason): boolean {
-  return ['OTHER_CASE', 'FIELD_OF_INPUT', 'DROPPED_FIELD', 'KEPT_LOOP_ITEM', 'OUTDATED_COPIES'].includes(
-    kind,
-  );
+  return OVERRIDABLE_KINDS.has(kind);
 }
 
 const PLACEHOLDER_PROBLEMS: Readonly<Record<PlaceholderProblem, string>> = {
@@ -77,7 +85,7 @@ function explain(reason: CorrectionReason, syntax: OptionSyntax | undefined, may
       return `The name '${name}' is ambiguous, because the variables ${places} are not copies of each other. ${advice} ${how}`;
     }
     case 'FIELD_OF_INPUT': {
-      const { stepId, name, variable, sources, scopeId } = reason;
+      const { stepId, name, variable, path, sources, scopeId } = reason;
       const origin = sources.length === 0 ? '' : `, or of its source ${quoted(sources)}`;
       const creation =
         scopeId === undefined
@@ -85,13 +93,23 @@ function explain(reason: CorrectionReason, syntax: OptionSyntax | undefined, may
           : `name its scope${syntax === undefined ? '' : ` with ${syntax.scope(scopeId)}`}`;
       return (
         `'${name}' would be a new variable, but '${stepId}' gets it as a field of '${variable}', which would keep its old value. ` +
-        `Give the whole value of '${variable}'${origin}. If you do need a new variable, ${creation}`
+        `${path === undefined ? 'Give' : `Edit '${path}', or give`} the whole value of '${variable}'${origin}. If you do need a new variable, ${creation}`
       );
     }
     case 'OTHER_CASE':
       return (
         `'${reason.name}' would be a new variable, but '${reason.stepId}' sees '${reason.variable}', which would keep its old value. ` +
         `Names are case-sensitive, so write '${reason.variable}'. If you do need a new variable, set it before the retry`
+      );
+    case 'KEPT_LOOP_ITEM': {
+      const faults =
+        reason.rows?.map(formatRows).join(', and would ') ?? 'take its items from other positions';
+      return `The loop '${reason.stepId}' would ${faults}. Keep the rows that it has started in their places, and remove none that it will still take`;
+    }
+    case 'MASKED_ROW':
+      return (
+        `The failed item of '${reason.stepId}' would get the same inputs again, because the correction changes only ${listed(reason.rows)}, which the loop has finished. ` +
+        'It would overwrite a masked value there, which cannot be restored. Positions count from 1'
       );
     case 'PATH_AS_NAME':
       return `No variable has the name '${reason.name}'. To correct a field, edit it by its path, or give the whole value of '${reason.variable}'`;
@@ -130,7 +148,7 @@ function explain(reason: CorrectionReason, syntax: OptionSyntax | undefined, may
 }
 
 function explainObstacle(
-  obstacle: CorrectionObstacle,
+  obstacle: Exclude<CorrectionObstacle, { kind: 'KEPT_LOOP_ITEM' | 'MASKED_ROW' }>,
   syntax: OptionSyntax | undefined,
   mayModify: boolean,
 ): string {
@@ -145,7 +163,9 @@ function explainObstacle(
           `Keep the length and the order of the list, or add '${item.name}' itself to the correction`
         );
       const copies = obstacle.copies.map((copy) => `'${copy.name}' of ${formatScope(copy)}`);
-      const names = obstacle.copies.flatMap(({ name, isRefreshable }) => (isRefreshable ? name : []));
+      const names = [
+        ...new Set(obstacle.copies.flatMap(({ name, isRefreshable }) => (isRefreshable ? name : []))),
+      ];
       const refresh = syntax
         ? `compute them again with ${syntax.refresh(names)}`
         : `ask to refresh ${quoted(names)}`;
@@ -161,8 +181,6 @@ function explainObstacle(
       );
     case 'RECOMPUTED_COPY':
       return `the retry would compute '${obstacle.name}' again. Correct its source instead: ${quoted(obstacle.sources) || 'the model'}`;
-    case 'KEPT_LOOP_ITEM':
-      return `the loop over '${obstacle.name}' takes its items by position, and they may have moved. Correct the collection without adding, removing or reordering items`;
     case 'RESTORED_RESULT':
       return `the retry would compute '${obstacle.name}' again from the stored result. ${mayModify ? 'Restart the element with a modification' : 'Ask an operator to restart the element'}`;
     case 'APPLIED_OUTPUT':
@@ -174,24 +192,72 @@ function explainObstacle(
   }
 }
 
+function listed({ names, count }: NamedRows): string {
+  return `${names.join(', ')}${count > names.length ? ` and ${count - names.length} more` : ''}`;
+}
+
+function formatRows(rows: NamedRows): string {
+  const [names, them] = [listed(rows), rows.count === 1 ? 'it' : 'them'];
+  switch (rows.problem) {
+    case 'TWICE':
+      return `process ${names} twice`;
+    case 'SKIPPED':
+      return `skip ${names}`;
+    case 'REMOVED':
+      return `still process ${names}, although the change removes ${them}`;
+    case 'NOT_TAKEN':
+      return `not take ${names} of the changed list, because it has already chosen its items`;
+    case 'FINISHED':
+    case 'SAME_INPUTS':
+      return `not process ${names} again, because it has finished ${them}`;
+  }
+}
+
 interface KeptValue {
   readonly kind: KeptValueKind;
   readonly name: string;
   readonly elementId: string;
   readonly count: number;
+  readonly rows?: NamedRows | undefined;
+  readonly isUncertain?: boolean | undefined;
+}
+
+/** One warning for each value, the gravest first. The results that only may have read a changed value share the last one. */
+export function formatKeptValues(values: readonly KeptValue[], mayModify = true): readonly string[] {
+  const isDoubtful = ({ kind, isUncertain }: KeptValue) => kind === 'RESULT' && isUncertain === true;
+  const rankOf = ({ kind, rows }: KeptValue) =>
+    rows?.problem === 'SAME_INPUTS' ? 0 : rows ? 1 : kind === 'RESULT' ? 3 : 2;
+  const certain = values
+    .filter((value) => !isDoubtful(value))
+    .sort((one, other) => rankOf(one) - rankOf(other));
+  const results = [...new Set(values.filter(isDoubtful).map(({ name }) => name))];
+  return [
+    ...certain.map((value) => formatKeptValue(value, mayModify)),
+    ...(results.length > 0
+      ? [`These results may depend on the old value, and are not computed again: ${quoted(results)}`]
+      : []),
+  ];
 }
 
 /** Says what keeps an old value. The client adds its own option for a copy that can be refreshed. */
-export function formatKeptValue({ kind, name, elementId, count }: KeptValue, mayModify = true): string {
+export function formatKeptValue(
+  { kind, name, elementId, count, rows, isUncertain }: KeptValue,
+  mayModify = true,
+): string {
   const renewal = (step: string) =>
     mayModify
       ? `A modification that restarts ${step} renews it`
       : `To renew it, ask an operator to restart ${step}`;
   const element = `'${elementId}'${count > 1 ? ` (${count} instances)` : ''}`;
+  if (rows?.problem === 'SAME_INPUTS')
+    return `The failed item of ${element} gets the same inputs again, because the correction changes only ${listed(rows)}, which the loop has finished`;
+  if (rows !== undefined) return `The loop ${element} will ${formatRows(rows)}`;
   switch (kind) {
     case 'COPY':
       return `${element} keeps the old value in its copy '${name}'`;
     case 'CALLED_PROCESS':
+      if (isUncertain === true)
+        return `The called process ${element} has another value in '${name}' than its caller, which may be an old one`;
       return `The called process ${element} keeps the old value in '${name}', and may write it back when it ends`;
     case 'SOURCE':
       return `${element} keeps the old value in '${name}', of which only a copy is changed`;
@@ -208,6 +274,24 @@ export function formatKeptValue({ kind, name, elementId, count }: KeptValue, may
     case 'RESULT':
       return `${element} may have computed '${name}' from the old value, and does not compute it again`;
   }
+}
+
+interface StepInput {
+  readonly path: string;
+  readonly before: string | null;
+  readonly after: string | null;
+  readonly isChanged: boolean;
+}
+
+export const MASKED_CHANGE = 'the masked value changes';
+
+/** A masked value looks the same before and after its change, so the inputs that have one become a single entry with all their paths. */
+export function withMaskedChangeOnce(inputs: readonly StepInput[]): readonly StepInput[] {
+  const masked = inputs.filter(({ before, after, isChanged }) => isChanged && before === after);
+  const path = masked.map((input) => input.path).join(', ');
+  return inputs.flatMap((input) =>
+    input === masked[0] ? { ...input, path } : masked.includes(input) ? [] : input,
+  );
 }
 
 function formatScope({ elementId, scopeKey }: CorrectionScope): string {

@@ -111,7 +111,10 @@ describe('an expected value', () => {
   it('needs no dry run for a caller who sees all values', async () => {
     const [edits, dryRun] = [[{ path: 'payee', value: '1', expected: STORED }], vi.fn()];
     const call = { access: { permissions: ALL_PERMISSIONS, maskedVariables: [] } };
-    expect([await editsForEngine(edits, 'UPDATE', call, dryRun), dryRun.mock.calls]).toEqual([edits, []]);
+    expect([await editsForEngine(edits, 'UPDATE', call, dryRun), dryRun.mock.calls]).toMatchObject([
+      edits,
+      [],
+    ]);
   });
 });
 

@@ -58,11 +58,6 @@ const EXPECTED_FAILURES: readonly ExpectedFailure[] = [
     test: `Search among all tags: ${line}`,
     fault: 'No index finds a tag, so the complete search reads the tags of all instances.',
   })),
-  {
-    file: 'packages/engine/test/corrections.test.ts',
-    test: 'changes nothing more when it is repeated, although a worker’s variable hides a diverged copy',
-    fault: 'A correction that repeats the present value also gives that value to a diverged copy.',
-  },
 ];
 
 beforeEach(({ task }) => {

@@ -19,7 +19,7 @@ export const correctionRequest = object(
     refresh: optional(listOf(text, MAX_REFRESHED_COPIES)),
     /** Also computes the copies of running steps and called processes again, unless they were changed since. */
     refreshCopies: optional(flag),
-    /** Overrides the rejections that guess an intention (`isOverridable` of `@grevy/protocol/correction-words`). */
+    /** Overrides the rejections of a result that looks like a mistake (`isOverridable` of `@grevy/protocol/correction-words`). */
     force: optional(flag),
     /** Responds with the `changes` alone, as servers since 1.5 can. */
     reportChanges: optional(flag),

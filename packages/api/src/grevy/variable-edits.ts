@@ -1,6 +1,6 @@
 /** Edits of variables by path, and the report of their effects (spec 13 §9.7). Corrections use both too. */
 import { MAX_VARIABLE_EDITS } from '@grevy/protocol';
-import { KEPT_VALUE_KINDS } from '@grevy/protocol/correction-reason';
+import { KEPT_VALUE_KINDS, ROW_PROBLEMS } from '@grevy/protocol/correction-reason';
 import { parseVariablePath } from '@grevy/protocol/variable-path';
 import { listOf, object } from '../schema/composites.js';
 import type { Result } from '../schema/result.js';
@@ -18,7 +18,10 @@ const editFields = object(
     value: jsonOrAbsent,
     /** Removes the variable, field or item. The positions in all edits refer to the lists before the request. */
     unset: optional(flag),
-    /** The request is rejected unless the path has this value as the caller sees it, so a masked one is "(hidden)". */
+    /**
+     * The request is rejected unless the path has this value as the caller sees it, so a masked one is "(hidden)". Without another
+     * value and without `unset`, the edit only compares, and its path may lie within that of another edit.
+     */
     expected: jsonOrAbsent,
     /**
      * The scope that has the variable: the element of the request, or one around it. By default, a correction edits the case's own
@@ -36,7 +39,9 @@ const variableEdit: Schema<Read<typeof editFields>> = {
     if (edit?.path === undefined) return undefined;
     const parsed = parseVariablePath(edit.path);
     if (!parsed.ok) return place.invalid(parsed.message);
-    return (edit.value === undefined) === (edit.unset === true)
+    const isComplete =
+      edit.unset === true ? edit.value === undefined : (edit.value ?? edit.expected) !== undefined;
+    return isComplete
       ? edit
       : place.invalid(`The edit at [${place.path}] needs either a value or "unset": true`);
   },
@@ -56,6 +61,8 @@ export const variableEditsRequest = object(
     ifMissing: optional(flag),
     /** Also computes the copies of running steps and called processes again, unless they were changed since. */
     refreshCopies: optional(flag),
+    /** Applies the edits although a running loop would process a row twice, skip one, or process a removed one. */
+    force: optional(flag),
     operationReference: optional(int64),
   },
   'refused',
@@ -100,6 +107,10 @@ export const keptValue = object({
   count: integer,
   /** Whether `refreshCopies` would give it the new value. */
   isRefreshable: flag,
+  /** Only for a LOOP: what happens to which of its rows. `NamedRows` of `@grevy/protocol/correction-reason` explains the fields. */
+  rows: optional(object({ problem: choice(...ROW_PROBLEMS), names: listOf(text), count: integer })),
+  /** Whether a RESULT only may have read the changed field, or a CALLED_PROCESS may have changed the value itself. */
+  isUncertain: optional(flag),
 });
 
 export type KeptValue = Result<typeof keptValue>;

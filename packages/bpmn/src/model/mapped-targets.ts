@@ -32,6 +32,8 @@ export interface MappedRead {
   readonly rest: readonly string[];
   /** In a filter, the name may be a field of the item, and then nothing is read. */
   readonly isInFilter: boolean;
+  /** Only if nothing but the number of the value's items is read. */
+  readonly isCounted?: true;
 }
 
 type Entries = VariableMapping['targets'];
@@ -167,9 +169,10 @@ function fieldsIn(node: Node): readonly { readonly key: string; readonly value: 
 
 function readsIn(node: Node, scope: Scope): readonly MappedRead[] {
   const { paths, functions } = readsOf(node);
-  const variables = paths.map(({ path, isInFilter }): MappedRead => {
+  const variables = paths.map((read): MappedRead => {
+    const { path } = read;
     const earlier = find(scope, 'values', path[0] ?? '');
-    return { path, isInFilter, ...innermost(earlier, earlier === undefined ? path : path.slice(1)) };
+    return { ...read, ...innermost(earlier, earlier === undefined ? path : path.slice(1)) };
   });
   const calls = functions.flatMap((name): readonly MappedRead[] => {
     const target = find(scope, 'functions', name);

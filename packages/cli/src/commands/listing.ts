@@ -25,11 +25,13 @@ export interface Listing<Row> {
   readonly columns: readonly Column<Row>[];
   /** Prints the rows in place of the table. */
   readonly format?: (rows: readonly Row[]) => string;
+  /** Reads more about the rows that are printed for people. */
+  readonly prepare?: (rows: readonly Row[]) => Promise<void>;
 }
 
 export async function printListing<Row>(
   rest: RestClient,
-  { path, bounds, filter, sort, plural, columns, format }: Listing<Row>,
+  { path, bounds, filter, sort, plural, columns, format, prepare }: Listing<Row>,
   options: ListingOptions,
 ): Promise<void> {
   const page = { limit: limitOf(options.limit) };
@@ -38,6 +40,7 @@ export async function printListing<Row>(
     if (bounds !== undefined && error instanceof RestFailure && error.status === 400) return search();
     throw error;
   });
+  if (options.json !== true) await prepare?.(found.items);
   printRows(found, plural, columns, options, format);
   if (found.items.length === 0 && options.json !== true) await noteProcessSpelling(rest, filter);
 }

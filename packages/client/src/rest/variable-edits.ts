@@ -7,15 +7,17 @@ import type { JsonMapper } from '../json-mapper.js';
 export type VariableEdit = {
   /** As in FEEL: `customer.iban`, or `items[1].price` for the first item. */
   readonly path: string;
-  /** The request is rejected unless the path has this value. A masked value is `"(hidden)"`. */
+  /** The request is rejected unless the path has this value. A masked value is `"(hidden)"`. By itself, it only compares. */
   readonly expected?: unknown;
   /** The process or element instance that has the variable. By default the path refers to the case's own variable. */
   readonly scopeKey?: Int64Input;
-} & ({ readonly value: unknown } | { readonly unset: true });
+} & ({ readonly value: unknown } | { readonly unset: true } | { readonly expected: unknown });
 
 interface EditOptions {
   /** Also computes the copies of running steps and called processes again. */
   readonly refreshCopies?: boolean;
+  /** Applies a change that was rejected as a likely mistake. */
+  readonly force?: boolean;
   /** Changes nothing, and responds as the request would. */
   readonly dryRun?: boolean;
 }
@@ -29,8 +31,6 @@ export interface CorrectIncidentRequest extends EditOptions {
   readonly scopeId?: string;
   /** The names of copies to compute again, whatever they hold. */
   readonly refresh?: readonly string[];
-  /** Applies a correction that was rejected as a likely mistake. */
-  readonly force?: boolean;
 }
 
 export interface EditVariablesRequest extends EditOptions {
@@ -63,6 +63,10 @@ export interface KeptValue {
   readonly count: number;
   /** Whether `refreshCopies` would give it the new value. */
   readonly isRefreshable: boolean;
+  /** Only for a loop: what happens to which of its rows. */
+  readonly rows?: { readonly problem: string; readonly names: readonly string[]; readonly count: number };
+  /** Whether the value only may be an old one. */
+  readonly isUncertain?: boolean;
 }
 
 interface EditReport {

@@ -1,13 +1,6 @@
 /** The variables that an element instance has computed from others: its loop item and the targets of its mappings. */
 import { type MappedTarget, mappedTargetsOf, type VariableMapping } from '@grevy/bpmn';
-import {
-  CAMUNDA_VARIABLE,
-  contextOf,
-  type FeelExpression,
-  type FeelValue,
-  isList,
-  type Lookup,
-} from '@grevy/feel';
+import { CAMUNDA_VARIABLE, contextOf, type FeelExpression, type FeelValue, type Lookup } from '@grevy/feel';
 import { readExpression, readsOf } from '@grevy/feel/syntax';
 import { documentFromEntries, type JsonText, memoize, secretReferenceOf, stringAt } from '@grevy/protocol';
 import { camundaOfScope } from '../behaviours/variables/camunda-variable.js';
@@ -18,36 +11,31 @@ import { isFlowNode } from '../elements/transitions.js';
 import { isFailure } from '../failure.js';
 import { variableOf } from '../state/variable-scopes.js';
 import { type Link, linksOfExpression, linksOfTarget } from './links.js';
-import { MovedItems } from './moved-items.js';
-import { parsed, parsedVariablesOf, treeOf } from './parsed-variables.js';
+import { treeOf } from './parsed-variables.js';
 
-export interface Copy {
+interface Computed {
   readonly name: string;
-  readonly isLoopItem: boolean;
-  /** The FEEL text of the mapping's source, or the ID of the loop. */
+  /** The FEEL text of the mapping's source, or of the loop's collection. */
   readonly expression: string;
   /** The names of the variables from which the copy is computed. */
   readonly sources: readonly string[];
   readonly links: readonly Link[];
+}
+
+/** A loop item gets its value from its row, which only the whole loop can tell (`loops/loop-rows.ts`). */
+export interface LoopItem extends Computed {
+  readonly isLoopItem: true;
+}
+
+export interface MappedCopy extends Computed {
+  readonly isLoopItem: false;
   /** Whether its expression reads the clock or random numbers. */
   readonly isVolatile: boolean;
   /** Undefined if these variables give no value. */
   readonly compute: (variables: Lookup) => FeelValue | undefined;
-  /** Returns the value at a loop item's position, even if that value may belong to another instance of the loop. */
-  readonly atPosition?: (variables: Lookup) => FeelValue | undefined;
-  /** Like `atPosition`, except that an unchanged item of a longer or shorter list stays. */
-  readonly whenForced?: (variables: Lookup) => FeelValue | undefined;
-  /** Whether these variables give a list with as many items as the loop had at its start. Only loop items have this function. */
-  readonly keepsLength?: (variables: Lookup) => boolean;
-  /** Whether these variables give a list that has this item at any position. Only loop items have this function. */
-  readonly isListed?: (variables: Lookup, item: FeelValue) => boolean;
-  /** The items that these variables give up to the position of this one. Only loop items have this function. */
-  readonly itemsSoFar?: (variables: Lookup) => readonly FeelValue[];
-  /** Whether these variables may have another item at the position of this loop item. */
-  readonly hasMoved?: (variables: Lookup) => boolean;
-  /** Whether a sequential loop may reach an item again that it has already started. Only loop items have this function. */
-  readonly mayRepeatItems?: (variables: Lookup) => boolean;
 }
+
+export type Copy = LoopItem | MappedCopy;
 
 /** In the order in which an activation computes them, so each may read the earlier ones. */
 export function inputCopiesOf(scope: ElementContext): readonly Copy[] {
@@ -67,7 +55,10 @@ const functionsOf = memoize(({ source }: MappedTarget): readonly string[] => {
   return tree.ok ? readsOf(tree.node).functions : [];
 });
 
-export function targetsOf(scope: ElementContext, mapping: VariableMapping | undefined): readonly Copy[] {
+export function targetsOf(
+  scope: ElementContext,
+  mapping: VariableMapping | undefined,
+): readonly MappedCopy[] {
   if (mapping === undefined) return [];
   const { state } = scope.processing;
   const secrets = mapping.secretNames.map((name) => [name, secretReferenceOf(name)] as const);
@@ -92,121 +83,12 @@ export function targetsOf(scope: ElementContext, mapping: VariableMapping | unde
   }));
 }
 
-interface Collection {
-  readonly list: FeelValue | undefined;
-  comparison?: Comparison;
-}
-
-/** A corrected list, compared with the stored one. */
-interface Comparison {
-  readonly storedTexts: readonly (JsonText | undefined)[];
-  readonly texts: ReadonlySet<JsonText | undefined>;
-  /** The stored items whose positions hold other values in the corrected list. */
-  readonly displaced: ReadonlySet<JsonText | undefined>;
-  readonly moved: MovedItems;
-}
-
-/** The items of a loop share the lookups of its body, so a correction evaluates the collection once for all of them. */
-const COLLECTIONS = new WeakMap<Lookup, Collection>();
-
-function loopItemOf(scope: ElementContext): readonly Copy[] {
+function loopItemOf(scope: ElementContext): readonly LoopItem[] {
   if (!isFlowNode(scope) || scope.element.flowScope.elementType !== 'MULTI_INSTANCE_BODY') return [];
-  const { inputElement: name, inputCollection, isSequential } = scope.element.flowScope.loop;
-  if (name === undefined || inputCollection.kind !== 'feel') return [];
-  const { state } = scope.processing;
-  const current = state.localVariable(scope.key, name)?.value;
-  const isReplaced = scope.element.inputMappings?.targets.some((target) => target.name === name) === true;
-  const index = state.instanceOf(scope.key).loopCounter - 1;
-  const collectionIn = (variables: Lookup): Collection => {
-    const collection = COLLECTIONS.get(variables) ?? {
-      list: valueOf(scope, inputCollection.compiled, variables),
-    };
-    COLLECTIONS.set(variables, collection);
-    return collection;
-  };
-  const comparisonOf = (collection: Collection): Comparison =>
-    (collection.comparison ??= compareWithStored(scope, inputCollection.compiled, collection.list));
-  const hasMoved = (variables: Lookup): boolean => {
-    const { moved, storedTexts } = comparisonOf(collectionIn(variables));
-    if (moved.hasMoved(index)) return true;
-    if (current === undefined || isReplaced || current === storedTexts[index]) return false;
-    return moved.fitsBetterElsewhere(parsed(scope.processing, current), index);
-  };
-  const mayRepeatItems = (variables: Lookup): boolean => {
-    if (!isSequential) return false;
-    const { moved, storedTexts } = comparisonOf(collectionIn(variables));
-    return index + 1 < storedTexts.length && storedTexts.some((_, at) => at <= index && moved.hasMoved(at));
-  };
-  const atPosition = (variables: Lookup): FeelValue | undefined => {
-    const { list } = collectionIn(variables);
-    return list !== undefined && isList(list) ? list[index] : undefined;
-  };
-  const keepsLength = (variables: Lookup): boolean => {
-    const { list } = collectionIn(variables);
-    const { loopCardinality } = state.instanceOf(scope.value.flowScopeKey);
-    return list !== undefined && isList(list) && list.length === loopCardinality;
-  };
-  const whenForced = (variables: Lookup): FeelValue | undefined => {
-    const stays =
-      !keepsLength(variables) &&
-      current !== undefined &&
-      comparisonOf(collectionIn(variables)).texts.has(current);
-    return stays ? parsed(scope.processing, current) : atPosition(variables);
-  };
-  const compute = (variables: Lookup): FeelValue | undefined => {
-    const collection = collectionIn(variables);
-    const { list } = collection;
-    if (list === undefined || !isList(list)) return undefined;
-    const item = list[index];
-    if (textOf(scope, item) === current) return item;
-    const { texts, displaced } = comparisonOf(collection);
-    // After items were removed or reordered, the position may hold the item of another instance, which would be processed twice.
-    const mayHaveMoved =
-      !keepsLength(variables) ||
-      texts.has(current) ||
-      displaced.has(textOf(scope, item)) ||
-      hasMoved(variables);
-    return mayHaveMoved ? undefined : item;
-  };
-  return [
-    {
-      name,
-      isLoopItem: true,
-      expression: scope.element.id,
-      sources: inputCollection.compiled.freeNames,
-      links: linksOfExpression(inputCollection),
-      isVolatile: false,
-      compute,
-      atPosition,
-      whenForced,
-      keepsLength,
-      isListed: (variables, item) => comparisonOf(collectionIn(variables)).texts.has(textOf(scope, item)),
-      itemsSoFar(variables) {
-        const { list } = collectionIn(variables);
-        return list !== undefined && isList(list) ? list.slice(0, index + 1) : [];
-      },
-      hasMoved,
-      mayRepeatItems,
-    },
-  ];
-}
-
-function compareWithStored(
-  scope: ElementContext,
-  collection: FeelExpression,
-  list: FeelValue | undefined,
-): Comparison {
-  const itemsOf = (value: FeelValue | undefined) => (value !== undefined && isList(value) ? value : []);
-  const jsonOf = (value: FeelValue) => textOf(scope, value);
-  const variables = parsedVariablesOf(scope.processing, scope.value.flowScopeKey);
-  const [stored, corrected] = [itemsOf(valueOf(scope, collection, variables)), itemsOf(list)];
-  const [storedTexts, texts] = [stored.map(jsonOf), corrected.map(jsonOf)];
-  return {
-    storedTexts,
-    texts: new Set(texts),
-    displaced: new Set(storedTexts.filter((text, index) => text !== texts[index])),
-    moved: new MovedItems(stored, corrected, jsonOf),
-  };
+  const { inputElement: name, inputCollection: collection } = scope.element.flowScope.loop;
+  if (name === undefined || collection.kind !== 'feel') return [];
+  const [sources, links] = [collection.compiled.freeNames, linksOfExpression(collection)];
+  return [{ name, isLoopItem: true, expression: collection.text, sources, links }];
 }
 
 export function valueOf(
@@ -226,12 +108,13 @@ export function textOf(scope: ElementContext, value: FeelValue | undefined): Jso
 /** Whether a part that comes from other variables differs from its expression. A worker's own fields and generated IDs do not count. */
 export function isOutdated(
   { processing }: ElementContext,
-  { links, isVolatile, isLoopItem }: Copy,
+  copy: Copy,
   stored: JsonText | undefined,
   computed: JsonText | undefined,
 ): boolean {
   if (computed === undefined || stored === computed) return false;
-  if (isLoopItem) return true;
+  if (copy.isLoopItem) return true;
+  const { links, isVolatile } = copy;
   const [one, other] = [treeOf(processing, stored), treeOf(processing, computed)];
   return links.some(({ at, passes }) => (passes || !isVolatile) && one?.at(at)?.text !== other?.at(at)?.text);
 }

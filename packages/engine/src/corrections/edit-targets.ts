@@ -1,154 +1,176 @@
 /** Decides which variables the edits of a correction refer to (spec 13 §9.7). */
-import { documentEntries, type JsonText, type Key, keyToText, NO_KEY, type ValueOf } from '@grevy/protocol';
-import { isWithin, type VariablePath } from '@grevy/protocol/variable-path';
+import { JSON_NULL, type JsonText, type Key, keyToText, NO_KEY, type ValueOf } from '@grevy/protocol';
+import type { VariablePath } from '@grevy/protocol/variable-path';
 import { passesVariable } from '../behaviours/activities/called-processes.js';
+import { keepMaskedValues, masksAt } from '../behaviours/variables/masked-values.js';
 import type { ElementContext } from '../elements/element.js';
 import { Rejection } from '../kernel/rejection.js';
 import { forbidden, onProcess } from '../permissions/guarded.js';
 import { variableOf } from '../state/variable-scopes.js';
-import { inputCopiesOf, readsOuter } from './copies.js';
-import { localValue } from './corrected-scope.js';
+import { readsOuter } from './copies.js';
 import {
   applyEdits,
-  type Edit,
-  type EditedVariable,
-  type GivenVariable,
+  type Edits,
   readEdits,
   type ScopedEdit,
+  type TargetedEdit,
   valueAt,
 } from './edited-values.js';
-import { type FailedStep, mayUpdate, scopeOf } from './failed-step.js';
-import { sourceThrough } from './links.js';
-import { isSharedResult, type Namesake, namesakesIn } from './namesakes.js';
+import { type FailedStep, mayUpdate, scopeOf, scopesAround } from './failed-step.js';
+import { withEditsOfRows } from './loops/item-edits.js';
+import { isLinked, type Namesake, namesakesIn, passesUnchanged } from './namesakes.js';
+import { localValue } from './parsed-variables.js';
 import { CorrectionRejection } from './rejection.js';
-import { ambiguous, wholeValue } from './targets.js';
 
 type Correction = ValueOf<'VARIABLE_DOCUMENT'>;
 
-/** Whole values that come with edits are edits of their variables. */
-export function findEditedVariables(
-  steps: readonly FailedStep[],
-  correction: Correction,
-): readonly GivenVariable[] | Rejection {
-  const byPath = readEdits(correction.edits);
-  if (byPath instanceof Rejection) return byPath;
-  const whole = [{ scopeKey: NO_KEY, variables: correction.variables }, ...correction.localVariables].flatMap(
-    ({ scopeKey, variables }) =>
-      documentEntries(variables).map(([name, value]): ScopedEdit => ({ path: [name], value, scopeKey })),
-  );
-  const variables = new Map<string, EditedVariable & { readonly edits: Edit[] }>();
-  const finder = new TargetFinder(steps, correction.scopeId);
-  for (const edit of [...byPath, ...whole]) {
-    const [name] = edit.path;
+export function findEditedVariables(steps: readonly FailedStep[], correction: Correction): Edits | Rejection {
+  const edits = readEdits(correction);
+  if (edits instanceof Rejection) return edits;
+  const finder = new TargetFinder(steps, correction.scopeId, edits);
+  const targeted: TargetedEdit[] = [];
+  for (const edit of edits) {
     const targets = finder.find(edit);
     if (targets instanceof Rejection) return targets;
     for (const target of targets) {
-      const isWhole = edit.index === undefined && edit.value !== undefined;
-      const value = isWhole ? wholeValue(correction, target, name, edit.value) : edit.value;
-      if (value instanceof Rejection) return value;
-      const id = `${target.scope.key} ${name}`;
-      const variable = variables.get(id) ?? { scope: target.scope, name, previous: target.value, edits: [] };
-      variable.edits.push({ ...edit, value });
-      variables.set(id, variable);
+      const resolved = edit.index === undefined ? withStoredValues(correction, target, edit) : edit;
+      if (resolved instanceof Rejection) return resolved;
+      targeted.push({ scope: target.scope, previous: target.value, edit: resolved });
     }
   }
-  return finder.stepWithoutEdit() ?? applyEdits(variables.values());
+  // A step outside all edited scopes would be retried without any of the values.
+  const keys = new Set(edits.flatMap(({ scopeKey, comparesOnly }) => (comparesOnly ? [] : scopeKey)));
+  const isEdited = ({ callers, scopes }: FailedStep) =>
+    [...callers, ...scopes].some(({ key }) => keys.has(key));
+  const outside = keys.size === 0 || keys.has(NO_KEY) ? undefined : steps.find((step) => !isEdited(step));
+  if (outside !== undefined) return outsideScope(outside);
+  return applyEdits(withEditsOfRows(targeted, ({ processing, key }) => scopesAround(processing, key)));
 }
 
+/** Replaces the placeholders of masked values in a whole value. */
+function withStoredValues(
+  correction: Correction,
+  target: Namesake,
+  edit: ScopedEdit,
+): ScopedEdit | Rejection {
+  const { processing, key } = target.scope;
+  const {
+    path: [name],
+    value: sent = JSON_NULL,
+  } = edit;
+  const stored = target.value ?? variableOf(processing.state, key, name);
+  const [, variable] = /^([^.[]+)[.[]/.exec(name) ?? [];
+  if (stored === undefined && variable !== undefined)
+    return new CorrectionRejection({ kind: 'PATH_AS_NAME', name, variable });
+  if (!correction.keepsMaskedValues) return edit;
+  const value = keepMaskedValues(name, sent, stored, masksAt(processing.state, key, correction));
+  return value instanceof Rejection ? value : { ...edit, value, sent };
+}
+
+type Namesakes = readonly [Namesake, ...Namesake[]];
+
 class TargetFinder {
-  /** Each scope around a step, with one of the steps in it. */
-  readonly #scopes = new Map<Key, readonly [ElementContext, FailedStep]>();
-  readonly #editedKeys = new Set<Key>();
-  #hasEditForAll = false;
-  /** By the name of a variable: one step for each different list of namesakes, which the items of a loop mostly share. */
-  readonly #cases = new Map<string, readonly (readonly [FailedStep, readonly Namesake[]])[]>();
+  /** The steps in each scope. */
+  readonly #steps = new Map<Key, FailedStep[]>();
+  /** The variables to which an edit gives a whole value by naming their scope, each as the key of the scope and the name. */
+  readonly #ownValues: ReadonlySet<string>;
+  /** By scope and name: one step for each different list of namesakes, which the items of a loop mostly share. */
+  readonly #cases = new Map<string, readonly (readonly [FailedStep, Namesakes])[] | Rejection>();
 
   constructor(
-    private readonly steps: readonly FailedStep[],
+    steps: readonly FailedStep[],
     private readonly scopeId: string,
+    edits: readonly ScopedEdit[],
   ) {
     for (const step of steps)
-      for (const scope of [...step.callers, ...step.scopes]) this.#scopes.set(scope.key, [scope, step]);
+      for (const key of [NO_KEY, ...[...step.callers, ...step.scopes].map((scope) => scope.key)])
+        if (this.#steps.get(key)?.push(step) === undefined) this.#steps.set(key, [step]);
+    const whole = edits.filter(({ path, comparesOnly }) => path.length === 1 && !comparesOnly);
+    this.#ownValues = new Set(whole.map(({ scopeKey, path }) => `${scopeKey} ${path[0]}`));
   }
 
-  find({ path, scopeKey }: ScopedEdit): readonly Namesake[] | Rejection {
-    const [name] = path;
-    if (scopeKey !== NO_KEY) {
-      this.#editedKeys.add(scopeKey);
-      const [scope, step] = this.#scopes.get(scopeKey) ?? [];
-      return scope === undefined || step === undefined
-        ? new CorrectionRejection({ kind: 'SCOPE_WITHOUT_INCIDENT', scopeKey: keyToText(scopeKey) })
-        : chosen(scope, step, name);
-    }
-    this.#hasEditForAll = true;
+  find(edit: ScopedEdit): readonly Namesake[] | Rejection {
+    const { path, scopeKey } = edit;
+    const id = `${scopeKey} ${path[0]}`;
+    const cases = this.#cases.get(id) ?? this.#casesOf(edit);
+    this.#cases.set(id, cases);
+    if (cases instanceof Rejection) return cases;
     const targets = new Map<Key, Namesake>();
     let first: Namesake | undefined;
-    for (const [step, namesakes] of this.#casesOf(name)) {
-      const found = this.scopeId === '' ? ownVariable(step, namesakes, path) : this.#inScope(step, name);
+    for (const [step, namesakes] of cases) {
+      const start = this.#chosenScope(step, scopeKey);
+      const found = targetsAmong(namesakes, step, edit, start);
       if (found instanceof Rejection) return found;
       for (const target of found) targets.set(target.scope.key, target);
       const [own] = found;
       first ??= own;
-      if (this.scopeId === '' && own !== undefined && first !== undefined && !areAlike(first, own, path))
-        return ambiguous(name, [first, own], { isAcrossIncidents: true });
+      if (own.scope.key !== start?.key && !areAlike(first, own, path))
+        return ambiguous(path[0], [first, own], true);
     }
     return [...targets.values()];
   }
 
-  /** A step outside all edited scopes would be retried without any of the values. */
-  stepWithoutEdit(): Rejection | undefined {
-    if (this.#hasEditForAll) return undefined;
-    const outside = this.steps.find(
-      ({ callers, scopes }) => ![...callers, ...scopes].some(({ key }) => this.#editedKeys.has(key)),
+  #chosenScope({ callers, scopes }: FailedStep, scopeKey: Key): ElementContext | undefined {
+    return [...callers, ...scopes].findLast(({ key, element }) =>
+      scopeKey === NO_KEY ? element.id === this.scopeId : key === scopeKey,
     );
-    return outside && outsideScope(outside);
   }
 
-  #casesOf(name: string): readonly (readonly [FailedStep, readonly Namesake[]])[] {
-    const known = this.#cases.get(name);
-    if (known !== undefined) return known;
-    const cases = new Map<string, readonly [FailedStep, readonly Namesake[]]>();
-    for (const step of this.steps) {
-      const [process = step.context, ...inner] = step.scopes;
-      const namesakes = namesakesIn(process, inner, name, step);
-      const isOwnCase = this.scopeId !== '' || namesakes[0].value === undefined;
-      const id = isOwnCase ? String(step.context.key) : namesakes.map(({ scope }) => scope.key).join();
-      cases.set(id, [step, namesakes]);
+  #casesOf({
+    path: [name],
+    scopeKey,
+  }: ScopedEdit): readonly (readonly [FailedStep, Namesakes])[] | Rejection {
+    const steps = this.#steps.get(scopeKey);
+    if (steps === undefined)
+      return new CorrectionRejection({ kind: 'SCOPE_WITHOUT_INCIDENT', scopeKey: keyToText(scopeKey) });
+    const cases = new Map<string, readonly [FailedStep, Namesakes]>();
+    for (const step of steps) {
+      const chosen = this.#chosenScope(step, scopeKey);
+      if (chosen === undefined && this.scopeId !== '') return outsideScope(step);
+      if (chosen !== undefined && !mayUpdate(chosen))
+        return forbidden(onProcess('UPDATE_PROCESS_INSTANCE', chosen.value));
+      const start = chosen ?? step.scopes[0] ?? step.context;
+      const inner = step.scopes.includes(start) ? step.scopes.slice(step.scopes.indexOf(start) + 1) : [];
+      // A value applies down to the next scope that is given its own.
+      const end = inner.findIndex(({ key }) => this.#ownValues.has(`${key} ${name}`));
+      const namesakes = namesakesIn(start, end < 0 ? inner : inner.slice(0, end), name, step);
+      const isOwnCase = namesakes[0].value === undefined || this.scopeId !== '';
+      cases.set(isOwnCase ? String(step.context.key) : namesakes.map(({ scope }) => scope.key).join(), [
+        step,
+        namesakes,
+      ]);
     }
-    this.#cases.set(name, [...cases.values()]);
     return [...cases.values()];
   }
-
-  #inScope(step: FailedStep, name: string): readonly Namesake[] | Rejection {
-    const scope = [...step.callers, ...step.scopes].findLast(({ element }) => element.id === this.scopeId);
-    return scope === undefined ? outsideScope(step) : chosen(scope, step, name);
-  }
 }
 
-function chosen(scope: ElementContext, step: FailedStep, name: string): readonly Namesake[] | Rejection {
-  if (!mayUpdate(scope)) return forbidden(onProcess('UPDATE_PROCESS_INSTANCE', scope.value));
-  const result = scope.key === step.context.key ? step.result.get(name) : undefined;
-  return [{ scope, value: localValue(scope, name) ?? result }];
-}
-
-/** The variable from which the step's own one has got its value unchanged. A result that was merged outwards is edited in both places. */
-function ownVariable(
+/**
+ * The outermost variable of the name, from which the others have got their values unchanged.
+ * @param chosen the scope that the sender has named
+ */
+function targetsAmong(
+  namesakes: Namesakes,
   step: FailedStep,
-  namesakes: readonly Namesake[],
-  path: VariablePath,
-): readonly Namesake[] | Rejection {
+  edit: ScopedEdit,
+  chosen: ElementContext | undefined,
+): Namesakes | Rejection {
+  const { path, value } = edit;
   const [name] = path;
-  const isLinked = (inner: Namesake, outer: Namesake | undefined): boolean =>
-    outer === undefined ||
-    (inner.isResult === true ? isSharedResult(outer, inner, name) : passesUnchanged(inner.scope, path));
   const [outermost, ...inner] = namesakes;
-  if (outermost === undefined || !namesakes.every((each, at) => isLinked(each, namesakes[at - 1])))
-    return ambiguous(name, namesakes, { isAcrossIncidents: false });
-  const isInProcess = outermost.scope.element.elementType === 'PROCESS';
-  return [
-    isInProcess ? inCallers(step, outermost, path) : outermost,
-    ...inner.filter(({ isResult }) => isResult),
-  ];
+  const isWholeValue = path.length === 1 && value !== undefined;
+  // A field is edited in the very scope that the sender has named.
+  if (chosen !== undefined && !isWholeValue) {
+    const result = chosen.key === step.context.key ? step.result.get(name) : undefined;
+    return [{ scope: chosen, value: localValue(chosen, name) ?? result }];
+  }
+  const areLinked = inner.every((each, at) => isLinked(namesakes[at] ?? outermost, each, edit));
+  if (!areLinked)
+    return outermost.scope.key === chosen?.key ? [outermost] : ambiguous(name, namesakes, false);
+  // The other copies follow their source. They could not if it has the value already, or has never had one.
+  const isSet = isWholeValue && [value, JSON_NULL].includes(outermost.value ?? value);
+  const linked = inner.filter((each) => each.isResult === true || (isSet && each.value !== undefined));
+  const isInProcess = chosen === undefined && outermost.scope.element.elementType === 'PROCESS';
+  return [isInProcess ? inCallers(step, outermost, path) : outermost, ...linked];
 }
 
 /** Goes up the call hierarchy as long as the value was passed unchanged, or the name is known only to a caller. */
@@ -193,19 +215,16 @@ function isSameAt(
   );
 }
 
-/** Whether an input mapping gives the path the value that it has outside the scope. */
-function passesUnchanged(scope: ElementContext, [name, ...steps]: VariablePath): boolean {
-  const [copy, ...others] = inputCopiesOf(scope).filter((each) => each.name === name);
-  if (copy === undefined || copy.isLoopItem || others.length > 0) return false;
-  return copy.links.some((link) => {
-    const source = link.passes && isWithin(steps, link.at) ? sourceThrough(link, steps) : undefined;
-    return source?.length === steps.length + 1 && isWithin(source, [name, ...steps]);
-  });
-}
-
 function areAlike(one: Namesake, other: Namesake, path: VariablePath): boolean {
   const [first, second] = [one, other].map(({ scope, value }) => valueAt({ scope, previous: value }, path));
-  return one.scope.element === other.scope.element && first === second;
+  const haveOneSource =
+    one.scope.element === other.scope.element || one.copy?.expression === other.copy?.expression;
+  return haveOneSource && first === second;
+}
+
+function ambiguous(name: string, namesakes: readonly Namesake[], isAcrossIncidents: boolean): Rejection {
+  const scopes = namesakes.map(({ scope }) => scopeOf(scope));
+  return new CorrectionRejection({ kind: 'AMBIGUOUS_NAME', name, scopes, isAcrossIncidents });
 }
 
 function outsideScope({ context, scopes }: FailedStep): Rejection {

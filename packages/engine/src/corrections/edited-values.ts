@@ -1,6 +1,14 @@
 /** Applies edits by path to the stored values of variables (spec 13 §9.7). */
 import { fromJson, same } from '@grevy/feel';
-import { type JsonText, type Key, MAX_PATH_STEPS, NO_JSON, type VariableEdit } from '@grevy/protocol';
+import {
+  documentEntries,
+  type JsonText,
+  type Key,
+  MAX_PATH_STEPS,
+  NO_JSON,
+  NO_KEY,
+  type ValueOf,
+} from '@grevy/protocol';
 import type { CorrectionReason, PathProblem } from '@grevy/protocol/correction-reason';
 import { groupBy } from '@grevy/protocol/group-by';
 import { JsonTree } from '@grevy/protocol/json-tree';
@@ -22,6 +30,12 @@ export interface Edit {
   readonly expected?: JsonText | undefined;
   /** In the command's `edits`; undefined for a whole variable. */
   readonly index?: number | undefined;
+  /** Whether this is only an expectation, whose `value` is not written. */
+  readonly comparesOnly?: boolean;
+  /** The value as it was sent, if that had placeholders of masked values. */
+  readonly sent?: JsonText | undefined;
+  /** `NO_KEY` if the sender has named no scope. */
+  readonly scopeKey?: Key;
 }
 
 /** A variable with the edits that refer to it. */
@@ -38,19 +52,58 @@ export interface GivenVariable extends EditedVariable {
 }
 
 export interface ScopedEdit extends Edit {
-  /** `NO_KEY` if the sender has named no scope. */
   readonly scopeKey: Key;
 }
 
-export function readEdits(edits: readonly VariableEdit[]): readonly ScopedEdit[] | Rejection {
+/** The variables that a request changes, and those that it only compares. */
+export interface Edits {
+  readonly given: readonly GivenVariable[];
+  readonly compared: readonly TargetedEdit[];
+}
+
+/** A whole value is an edit of a top-level path. */
+export function readEdits(request: ValueOf<'VARIABLE_DOCUMENT'>): readonly ScopedEdit[] | Rejection {
   const read: ScopedEdit[] = [];
   const textOf = (json: JsonText) => (json === NO_JSON ? undefined : json);
-  for (const [index, { path, value, expected, scopeKey }] of edits.entries()) {
-    const parsed = parseVariablePath(path);
+  for (const [index, edit] of request.edits.entries()) {
+    const parsed = parseVariablePath(edit.path);
     if (!parsed.ok) return new Rejection('INVALID_ARGUMENT', parsed.message);
-    read.push({ path: parsed.path, value: textOf(value), expected: textOf(expected), index, scopeKey });
+    read.push({
+      ...edit,
+      path: parsed.path,
+      value: textOf(edit.value),
+      expected: textOf(edit.expected),
+      index,
+    });
   }
+  for (const { scopeKey, variables } of [{ ...request, scopeKey: NO_KEY }, ...request.localVariables])
+    for (const [name, value] of documentEntries(variables)) read.push({ path: [name], value, scopeKey });
   return read;
+}
+
+/** An edit with the variable that it refers to. */
+export interface TargetedEdit extends Pick<EditedVariable, 'scope' | 'previous'> {
+  readonly edit: ScopedEdit;
+}
+
+/** Compares the expected values, and applies the edits to copies of the stored values. */
+export function applyEdits(all: readonly TargetedEdit[]): Edits | CorrectionRejection {
+  for (const { scope, previous, edit } of all) {
+    const stored = treeOf(scope.processing, previous)?.at(edit.path.slice(1));
+    if (edit.expected !== undefined && !areEqual(stored, new JsonTree(edit.expected)))
+      return new CorrectionRejection({ kind: 'UNEXPECTED_VALUE', path: formatVariablePath(edit.path) });
+  }
+  const changing = all.filter(({ edit }) => edit.comparesOnly !== true);
+  const given: GivenVariable[] = [];
+  for (const group of groupBy(changing, ({ scope, edit }) => `${scope.key} ${edit.path[0]}`).values()) {
+    for (const { scope, previous, edit } of group.slice(0, 1)) {
+      const variable = { scope, name: edit.path[0], previous, edits: group.map((each) => each.edit) };
+      const value = editedValue(variable);
+      if (typeof value === 'object') return new CorrectionRejection(value);
+      given.push({ ...variable, value });
+    }
+  }
+  return { given, compared: all.filter(({ edit }) => edit.comparesOnly === true) };
 }
 
 export function valueAt(
@@ -60,24 +113,13 @@ export function valueAt(
   return treeOf(scope.processing, previous)?.at(path.slice(1))?.text;
 }
 
-export function applyEdits(
-  variables: Iterable<EditedVariable>,
-): readonly GivenVariable[] | CorrectionRejection {
-  const given: GivenVariable[] = [];
-  for (const variable of variables) {
-    const { scope, previous, edits } = variable;
-    const tree = treeOf(scope.processing, previous);
-    const outdated = edits.find(
-      ({ path, expected }) =>
-        expected !== undefined && !areEqual(tree?.at(path.slice(1)), new JsonTree(expected)),
-    );
-    if (outdated !== undefined)
-      return new CorrectionRejection({ kind: 'UNEXPECTED_VALUE', path: formatVariablePath(outdated.path) });
-    const value = edited(tree, edits, 1);
-    if (typeof value === 'object') return new CorrectionRejection(value);
-    given.push({ ...variable, value });
-  }
-  return given;
+/** Undefined if the variable is removed. */
+export function editedValue({
+  scope,
+  previous,
+  edits,
+}: Omit<EditedVariable, 'name'>): JsonText | undefined | CorrectionReason {
+  return edited(treeOf(scope.processing, previous), edits, 1);
 }
 
 /** @param depth the number of steps that all paths share, and that lead to `tree` */

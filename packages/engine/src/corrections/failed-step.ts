@@ -12,7 +12,7 @@ import type { ElementContext } from '../elements/element.js';
 import { ELEMENTS } from '../elements/registry.js';
 import { contextOf } from '../elements/transitions.js';
 import type { Processing } from '../kernel/processing.js';
-import { MAX_VISITED_CORRECTION_SCOPES } from '../limits.js';
+import type { ElementInstance } from '../state/element-instance.js';
 import type { EngineState } from '../state/engine-state.js';
 import { ownEventTrigger } from '../state/stored-triggers.js';
 
@@ -67,19 +67,31 @@ export function failedStepOf(
   };
 }
 
-/** The failed steps inside these scopes that have yet to use their inputs. Called instances are not searched. */
-export function* failedStepsIn(processing: Processing, scopeKeys: readonly Key[]): Generator<FailedStep> {
+/** The element instances inside a scope, or the process instance that a call activity has started. */
+export function innerInstancesOf(state: EngineState, key: Key): readonly ElementInstance[] {
+  const called = state.elementInstances.get(state.instanceOf(key).calledChildInstanceKey);
+  const inner = called === undefined ? [...state.childrenOf(key)] : [called];
+  return inner.filter(({ value }) => !state.hasLostDefinition(value));
+}
+
+export function containsFailedStep(state: EngineState, key: Key): boolean {
+  return (
+    incidentBeforeCompletion(state, key) !== undefined ||
+    innerInstancesOf(state, key).some((inner) => containsFailedStep(state, inner.key))
+  );
+}
+
+/** Whether no step in the scope has finished, and no worker has one of its jobs, so the scope has not used its inputs yet. */
+export function hasOnlyBegun(processing: Processing, key: Key): boolean {
   const { state } = processing;
-  const visited = new Set(scopeKeys);
-  for (const scopeKey of visited) {
-    for (const child of state.childrenOf(scopeKey)) {
-      if (visited.add(child.key).size > MAX_VISITED_CORRECTION_SCOPES) return;
-      const key = incidentBeforeCompletion(state, child.key);
-      const step =
-        key === undefined ? undefined : failedStepOf(processing, key, state.incidents.getOrThrow(key).value);
-      if (step !== undefined) yield step;
-    }
-  }
+  const { jobKey, state: phase } = state.instanceOf(key);
+  if (phase === 'ELEMENT_COMPLETING' || state.jobs.get(jobKey)?.state === 'ACTIVATED') return false;
+  return innerInstancesOf(state, key).every((inner) => {
+    const { element } = contextOf(processing, ELEMENTS, inner.key, inner.value);
+    const incoming = 'incoming' in element ? element.incoming : [];
+    const isFirst = incoming.every(({ source }) => source.elementType === 'START_EVENT');
+    return isFirst && element.elementType !== 'MULTI_INSTANCE_BODY' && hasOnlyBegun(processing, inner.key);
+  });
 }
 
 /** The key of the incident of an element instance that has yet to use its inputs. */
@@ -90,7 +102,10 @@ export function incidentBeforeCompletion(state: EngineState, key: Key): Key | un
 }
 
 /** Whether the scope has an incident whose resolution computes the loop item and the input mappings again. */
-export function repeatsActivation({ processing: { state }, key }: ElementContext): boolean {
+export function repeatsActivation({
+  processing: { state },
+  key,
+}: Pick<ElementContext, 'processing' | 'key'>): boolean {
   return state.instanceOf(key).state === 'ELEMENT_ACTIVATING' && state.incidentOfElement(key) !== undefined;
 }
 

@@ -12,6 +12,8 @@ export interface Link {
   readonly passes: boolean;
   /** In a filter, the name may be a field of the item, and then no variable is read. */
   readonly isInFilter: boolean;
+  /** Whether only the number of the source's items is read. */
+  readonly isCounted?: boolean | undefined;
 }
 
 /** A part of a variable that a request reaches. */
@@ -19,6 +21,8 @@ export interface Part {
   readonly path: readonly PathStep[];
   /** The position of an item that is removed, if the part is a list. */
   readonly removedItem?: number | undefined;
+  /** Whether the request gives a value of its own for one that its sender cannot see. */
+  readonly overwritesMask?: boolean;
 }
 
 export const WHOLE: Part = { path: [] };
@@ -31,7 +35,8 @@ export const linksOfTarget = memoize((target: MappedTarget): readonly Link[] => 
     for (const read of leaf.reads) {
       const [name = '', ...fields] = [...(read.target?.path ?? []), ...read.rest];
       if (read.target === undefined || name !== target.name) {
-        add({ at, source: [name, ...fields], passes: leaf.passes === read, isInFilter: read.isInFilter });
+        const { isInFilter, isCounted } = read;
+        add({ at, source: [name, ...fields], passes: leaf.passes === read, isInFilter, isCounted });
         continue;
       }
       // One field of a context may read another.
@@ -53,7 +58,8 @@ export function overlap(one: readonly PathStep[], other: readonly PathStep[]): b
 }
 
 /** The part of a copy that a link computes from a part of its source's variable. Undefined if the link does not read that part. */
-export function partThrough({ at, source, passes }: Link, { path, removedItem }: Part): Part | undefined {
+export function partThrough({ at, source, passes, isCounted }: Link, part: Part): Part | undefined {
+  const { path } = part;
   // In FEEL, a field of a list is the list of that field in all items.
   const positions: PathStep[] = [];
   let next = 0;
@@ -64,7 +70,10 @@ export function partThrough({ at, source, passes }: Link, { path, removedItem }:
     if (path[next] !== field) return undefined;
     next += 1;
   }
-  return passes ? { path: [...at, ...positions, ...path.slice(next)], removedItem } : { path: at };
+  if (passes) return { ...part, path: [...at, ...positions, ...path.slice(next)] };
+  return isCounted === true && typeof path[next] === 'number'
+    ? undefined
+    : { ...part, path: at, removedItem: undefined };
 }
 
 /** The parts of variables from which a link computes a part of its copy. */

@@ -1,9 +1,12 @@
 /** The variables of one name in the scopes around a failed step, and whether they are copies of each other (spec 13 §9.7). */
-import { JSON_NULL, type JsonText } from '@grevy/protocol';
+import type { JsonText } from '@grevy/protocol';
+import { isWithin, type VariablePath } from '@grevy/protocol/variable-path';
 import type { ElementContext } from '../elements/element.js';
 import { isFlowNode } from '../elements/transitions.js';
 import { type Copy, inputCopiesOf, readsOuter, textOf } from './copies.js';
+import type { Edit } from './edited-values.js';
 import type { FailedStep } from './failed-step.js';
+import { sourceThrough } from './links.js';
 import { parsed } from './parsed-variables.js';
 
 export interface Namesake {
@@ -43,22 +46,38 @@ function namesakeAt(scope: ElementContext, name: string, step: FailedStep): Name
   return exists ? { scope, value, copy, isResult: result !== undefined } : undefined;
 }
 
-/** Whether the model passes the value unchanged between the two variables. Equal values alone may be a coincidence. */
-export function areCopies(outer: Namesake, inner: Namesake, name: string, given: JsonText): boolean {
+/** Whether a variable has got the value at a path unchanged from the outer one. Equal values alone may be a coincidence. */
+export function isLinked(outer: Namesake, inner: Namesake, { path, value }: Edit): boolean {
+  const [name] = path;
   const { scope, copy } = inner;
-  if (copy === undefined) return inner.isResult === true && isSharedResult(outer, inner, name);
-  const hasItem = inputCopiesOf(scope).some((each) => each.isLoopItem && each.name === name);
-  if (hasItem || !copy.sources.includes(name) || copy.sources.length > 1) return false;
-  const copied = (text: JsonText) => textOf(scope, parsed(scope.processing, text));
-  const mapped = copy.compute(() => parsed(scope.processing, given));
-  if (textOf(scope, mapped) !== copied(given)) return false;
-  // Once the two have diverged, one value for both would overwrite a change.
-  const { value = JSON_NULL } = outer;
-  return [JSON_NULL, given, inner.value].includes(value) || copied(value) === inner.value;
+  if (inner.isResult === true) return isSharedResult(outer, inner, name);
+  if (passesUnchanged(scope, path)) return true;
+  // A mapping such as `get or else(amount, 0)` passes some values unchanged.
+  const readsOnlyItsName = inputCopiesOf(scope).every(
+    (each) => each.name !== name || (!each.isLoopItem && String(each.sources) === name),
+  );
+  if (copy?.isLoopItem !== false || !readsOnlyItsName || path.length > 1 || value === undefined) return false;
+  const given = parsed(scope.processing, value);
+  return (
+    textOf(
+      scope,
+      copy.compute(() => given),
+    ) === textOf(scope, given)
+  );
+}
+
+/** Whether an input mapping gives the path the value that it has outside the scope. */
+export function passesUnchanged(scope: ElementContext, [name, ...steps]: VariablePath): boolean {
+  const [copy, ...others] = inputCopiesOf(scope).filter((each) => each.name === name);
+  if (copy === undefined || copy.isLoopItem || others.length > 0) return false;
+  return copy.links.some((link) => {
+    const source = link.passes && isWithin(steps, link.at) ? sourceThrough(link, steps) : undefined;
+    return source?.length === steps.length + 1 && isWithin(source, [name, ...steps]);
+  });
 }
 
 /** A result without output mappings has been merged into the outer variable, and a called process returns the variables that it got. */
-export function isSharedResult(outer: Namesake, { scope, value }: Namesake, name: string): boolean {
+function isSharedResult(outer: Namesake, { scope, value }: Namesake, name: string): boolean {
   const { element, processing, key } = scope;
   if (isFlowNode(scope) && scope.element.outputMappings === undefined)
     return value === outer.value || processing.state.localVariable(key, name) === undefined;

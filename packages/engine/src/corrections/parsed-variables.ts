@@ -6,6 +6,7 @@ import { type FeelValue, fromJson, type Lookup } from '@grevy/feel';
 import type { JsonText, Key } from '@grevy/protocol';
 import { JsonTree } from '@grevy/protocol/json-tree';
 import { variablesOf } from '../behaviours/variables/expressions.js';
+import type { ElementContext } from '../elements/element.js';
 import type { Processing } from '../kernel/processing.js';
 import { variableOf } from '../state/variable-scopes.js';
 
@@ -33,4 +34,8 @@ export function treeOf(processing: Processing, text: JsonText | undefined): Json
   const tree = trees.get(text) ?? new JsonTree(text);
   TREES.set(processing, trees.set(text, tree));
   return tree;
+}
+
+export function localValue({ processing, key }: ElementContext, name: string): JsonText | undefined {
+  return processing.state.localVariable(key, name)?.value;
 }

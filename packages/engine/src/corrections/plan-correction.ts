@@ -1,124 +1,71 @@
-/** Plans all writes of a correction with whole values before the first one, so that a rejection changes nothing (spec 13 §9.7, ADR 312). */
-import type { MultiInstanceBody } from '@grevy/bpmn';
-import { EMPTY_DOCUMENT, type Key, type ValueOf } from '@grevy/protocol';
-import type { ElementContext } from '../elements/element.js';
+/** Plans a correction on copies of the variables, and then checks the result. A rejection changes nothing (spec 13 §9.7, ADR 312). */
+import type { Key, ValueOf } from '@grevy/protocol';
+import type { CorrectionReason } from '@grevy/protocol/correction-reason';
 import type { Processing } from '../kernel/processing.js';
-import type { Rejection } from '../kernel/rejection.js';
-import { MAX_UNSELECTED_CORRECTION_SHARE } from '../limits.js';
-import { ChangePlan, type Writes } from './plan/change-plan.js';
-import { estimatedBytesOf, type Write } from './changes.js';
-import { type FailedStep, failedStepsIn } from './failed-step.js';
-import type { KeptValue } from './report/kept-values.js';
-import { type CorrectedScope, Propagation } from './propagation.js';
+import { Rejection } from '../kernel/rejection.js';
+import { findDroppedField } from './checks/dropped-fields.js';
+import { findLoopFault, findOverwrittenMask } from './checks/loop-faults.js';
+import { findFixedObstacle, findOutdatedCopies } from './checks/obstacles.js';
+import { findStrayVariable } from './checks/stray-variables.js';
+import { inputCopiesOf } from './copies.js';
+import type { GivenVariable } from './edited-values.js';
+import type { FailedStep } from './failed-step.js';
+import { ChangePlan } from './plan/change-plan.js';
 import { CorrectionRejection } from './rejection.js';
-import { Targets } from './targets.js';
 
-export class CorrectionPlan implements Writes {
-  readonly writes = new Map<Key, Map<string, Write>>();
-  readonly loops = new Map<Key, ElementContext<MultiInstanceBody>>();
-  readonly changedScopes = new Set<Key>();
-  /** The scopes around the steps that the plan covers. */
-  readonly scopeKeys = new Set<Key>();
-  /** The stale copies that a forced correction leaves as they are. */
-  readonly kept: KeptValue[] = [];
-  #estimatedBytes = 0;
-
-  /** @returns false if the plan would exceed `maxBytes`; nothing is added then */
-  add(path: readonly CorrectedScope[], maxBytes = Infinity): boolean {
-    const writes = path.flatMap(({ scope: { key }, corrected }) =>
-      [...corrected].flatMap(([name, { scope, value, previous, isGiven }]) => {
-        const isNew = scope.key === key && this.writes.get(key)?.has(name) !== true;
-        return isNew && value !== undefined && (isGiven || value !== previous)
-          ? { scope, name, value, previous, isGiven }
-          : [];
-      }),
-    );
-    const bytes = this.#estimatedBytes + estimatedBytesOf(writes);
-    if (bytes > maxBytes) return false;
-    this.#estimatedBytes = bytes;
-    for (const write of writes) {
-      const {
-        scope: { key },
-        name,
-        value,
-        previous,
-      } = write;
-      this.writes.set(key, (this.writes.get(key) ?? new Map<string, Write>()).set(name, write));
-      if (value !== previous) this.changedScopes.add(key);
-    }
-    for (const { scope, corrected } of path) {
-      const { element, key: scopeKey } = scope;
-      if (this.scopeKeys.has(scopeKey)) continue;
-      this.scopeKeys.add(scopeKey);
-      const kind = element.elementType === 'PROCESS' ? 'CALLED_PROCESS' : 'COPY';
-      for (const [name, { value, scope: owner }] of corrected)
-        if (value === undefined && owner.key === scopeKey)
-          this.kept.push({ kind, name, elementId: element.id, scopeKey, isChanged: true });
-      if (element.elementType !== 'MULTI_INSTANCE_BODY') continue;
-      const collection = element.loop.inputCollection;
-      if (collection.kind === 'feel' && collection.compiled.freeNames.some((name) => corrected.has(name)))
-        this.loops.set(scope.key, { ...scope, element });
-    }
-    return true;
-  }
-}
+type Correction = ValueOf<'VARIABLE_DOCUMENT'>;
 
 export function planCorrection(
   processing: Processing,
   steps: readonly FailedStep[],
-  correction: ValueOf<'VARIABLE_DOCUMENT'>,
-): CorrectionPlan | CorrectionRejection {
-  const { expressionBudget } = processing;
-  const targets = Targets.find(steps, correction);
-  // Without a budget every evaluation fails, which would look like an ambiguous name or a stale copy.
-  if (expressionBudget.isSpent) return new CorrectionRejection({ kind: 'BUDGET_SPENT' });
-  if (targets instanceof CorrectionRejection) return targets;
-
-  const { variables, localVariables, refresh } = correction;
-  const isEmpty = variables === EMPTY_DOCUMENT && localVariables.length + refresh.length === 0;
-  const propagation = new Propagation(targets, isEmpty, correction.isForced);
-  const plan = new CorrectionPlan();
-  for (const step of steps) {
-    const path = propagation.follow(step, true);
-    if (processing.expressionBudget.isSpent) return new CorrectionRejection({ kind: 'BUDGET_SPENT' });
-    if ('kind' in path) return new CorrectionRejection(path);
-    plan.add(path);
-  }
-  expressionBudget.withShare(2, () => addUnselectedSteps(processing, steps, propagation, plan));
-  return plan;
-}
-
-/** Follows the writes into the scopes that the plan does not cover, to report their copies or to refresh them. */
-export function planFurtherCopies(
-  processing: Processing,
-  steps: readonly FailedStep[],
-  { refreshesCopies, isForced }: ValueOf<'VARIABLE_DOCUMENT'>,
-  settled: CorrectionPlan,
+  given: readonly GivenVariable[],
+  correction: Correction,
 ): ChangePlan | Rejection {
-  const given = [...settled.writes.values()]
-    .flatMap((writes) => [...writes.values()])
-    .filter(({ isGiven }) => isGiven)
-    .map((write) => ({ ...write, edits: [{ path: [write.name] as const, value: write.value }] }));
-  const refreshes = refreshesCopies ? 'ALL' : 'NONE';
-  const isNamed = (key: Key, name: string) => settled.writes.get(key)?.has(name) === true;
-  const plan = ChangePlan.of(processing, { given, steps, refreshes, isForced, isNamed, settled });
-  if (plan instanceof ChangePlan) plan.kept.add(settled.kept);
-  return plan;
+  const { refresh, refreshesCopies, maskedVariables } = correction;
+  const seen = new Set(steps.flatMap((step) => namedCopies(step, refresh)));
+  const around = new Set(
+    steps.flatMap(({ callers, scopes }) => [...callers, ...scopes].map(({ key }) => key)),
+  );
+  const unused = new Set(refresh);
+  // A copy that the step does not see is meant only if an edit reaches it.
+  const isNamed = (key: Key, name: string, isReached: boolean): boolean => {
+    const isMeant = seen.has(`${key} ${name}`) || (isReached && around.has(key) && refresh.includes(name));
+    if (isMeant) unused.delete(name);
+    return isMeant;
+  };
+  const refreshes = refreshesCopies ? 'ALL' : 'FAILED_STEPS';
+  const plan = ChangePlan.of(processing, { given, steps, refreshes, maskedVariables, isNamed });
+  if (plan instanceof Rejection) return plan;
+  const [unknown] = unused;
+  if (unknown !== undefined) return new CorrectionRejection({ kind: 'UNKNOWN_COPY', name: unknown });
+  processing.expressionBudget.renew();
+  const reason = (correction.isForced ? undefined : findMistake(plan, correction)) ?? findFixedObstacle(plan);
+  // Without a budget every evaluation fails, so the checks would mean nothing.
+  if (processing.expressionBudget.isSpent) return new CorrectionRejection({ kind: 'BUDGET_SPENT' });
+  return reason === undefined ? plan : new CorrectionRejection(reason);
 }
 
-/** Once a source has changed, a later correction could no longer tell the copies of other failed steps from a worker's changes. */
-function addUnselectedSteps(
-  processing: Processing,
-  selected: readonly FailedStep[],
-  propagation: Propagation,
-  plan: CorrectionPlan,
-): void {
-  const selectedKeys = new Set(selected.map(({ context }) => context.key));
-  const maxBytes = processing.environment.limits.maxBatchBytes * MAX_UNSELECTED_CORRECTION_SHARE;
-  for (const step of failedStepsIn(processing, [...plan.changedScopes])) {
-    if (selectedKeys.has(step.context.key)) continue;
-    const path = propagation.follow(step, false);
-    if (processing.expressionBudget.isSpent) return;
-    if (!('kind' in path) && !plan.add(path, maxBytes)) return;
+/** The sender can override these checks with `force`. */
+function findMistake(plan: ChangePlan, { scopeId, refresh }: Correction): CorrectionReason | undefined {
+  return (
+    findStrayVariable(plan, scopeId !== '') ??
+    findLoopFault(plan) ??
+    findOverwrittenMask(plan) ??
+    findOutdatedCopies(plan, plan.request.given.length + refresh.length === 0) ??
+    findDroppedField(plan)
+  );
+}
+
+/** A name refers to the copy that the step sees. A hidden namesake counts only if a named copy reads it. */
+function namedCopies({ scopes }: FailedStep, names: readonly string[]): readonly string[] {
+  const named: string[] = [];
+  const wanted = new Set(names);
+  for (const scope of scopes.toReversed()) {
+    for (const { name, sources } of inputCopiesOf(scope).toReversed()) {
+      if (!wanted.delete(name)) continue;
+      named.push(`${scope.key} ${name}`);
+      for (const source of sources) if (names.includes(source)) wanted.add(source);
+    }
   }
+  return named;
 }

@@ -79,6 +79,7 @@ export class Scene extends InstanceScene {
   /** Sends a dry run first, which must change nothing and have the same outcome. */
   #change(intent, key, byPath: object, fields: object) {
     const edits = Object.entries(byPath).map(([path, value]) => ({
+      comparesOnly: false,
       path,
       expected: '',
       scopeKey: -1,
@@ -122,6 +123,7 @@ export const editOf = (path: string, value: string, fields = {}) => ({
   value,
   expected: '',
   scopeKey: -1,
+  comparesOnly: false,
   ...fields,
 });
 

@@ -21,6 +21,8 @@ export interface FreePath {
   readonly path: readonly string[];
   /** Whether the path occurs in a filter, where its first name may be a field of the item instead of a variable. */
   readonly isInFilter: boolean;
+  /** Only for a path that is the whole argument of `count`, which reads none of its items. */
+  readonly isCounted?: true;
 }
 
 /**
@@ -120,8 +122,19 @@ function collect(node: Node, bound: ReadonlySet<string>, free: Free): void {
       return collectArguments(node.arguments, visit);
     case 'call':
       if (!bound.has(node.name)) free.calls.push(node);
-      return collectArguments(node.arguments, visit);
+      collectArguments(node.arguments, visit);
+      if (countsVariable(node, bound)) free.paths?.push(...free.paths.splice(-1).map(asCounted));
   }
+}
+
+function countsVariable({ name, arguments: args }: CallNode, bound: ReadonlySet<string>): boolean {
+  const [list] = args.kind === 'positional' && name === 'count' && !bound.has(name) ? args.values : [];
+  const base = list?.kind === 'chain' && list.steps.every(({ kind }) => kind === 'path') ? list.base : list;
+  return base?.kind === 'variable' && !bound.has(base.name);
+}
+
+function asCounted(path: FreePath): FreePath {
+  return { ...path, isCounted: true };
 }
 
 function withNames(bound: ReadonlySet<string>, names: readonly string[]): ReadonlySet<string> {

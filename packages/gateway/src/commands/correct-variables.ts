@@ -13,11 +13,12 @@ import type { Caller } from '../caller.js';
 import type { CommandServices, Referenced, UnaryCommand } from '../command.js';
 import { UpgradeNotFinishedError } from '../errors.js';
 import type { GivenKey } from '../given-key.js';
-import { hasMaskedValues, masksForEngine, parseVariables } from '../variables.js';
+import { hasMaskedValues, parseVariables } from '../variables.js';
 import {
   checkUpgraded,
   editsOf,
   type ExactChange,
+  masksOfSender,
   possibleKey,
   readReport,
   withTypedReason,
@@ -33,9 +34,7 @@ export interface CorrectVariables extends Referenced {
   readonly localVariables: readonly { readonly scopeKey: GivenKey; readonly variables: string }[];
 }
 
-export interface CorrectWithReport extends CorrectVariables, ExactChange {
-  readonly isForced: boolean;
-}
+export type CorrectWithReport = CorrectVariables & ExactChange;
 
 const permission = perResource('PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE');
 
@@ -62,7 +61,7 @@ export const correctWithReport: UnaryCommand<CorrectWithReport, CorrectionReport
   permission,
   execute: async (request, caller, services) => {
     const { isForced, refreshesCopies, isDryRun } = request;
-    const edits = editsOf(request.edits, caller.access, services.settings);
+    const edits = editsOf(request.edits, caller.access, services);
     checkUpgraded(services);
     const fields = { edits, isForced, refreshesCopies, reportsOutcome: true, reportsResult: true };
     return readReport((await send(isDryRun ? 'QUERY' : 'CORRECT', request, fields, caller, services)).report);
@@ -74,8 +73,9 @@ async function send(
   request: CorrectVariables,
   fields: Partial<InputOf<'VARIABLE_DOCUMENT'>>,
   caller: Caller,
-  { commands, settings }: CommandServices,
+  services: CommandServices,
 ): Promise<ValueOf<'VARIABLE_DOCUMENT'>> {
+  const { commands, settings } = services;
   const variables = parseVariables(request.variables);
   const localVariables = request.localVariables.map((local) => ({
     scopeKey: possibleKey(local.scopeKey, 'scope'),
@@ -89,10 +89,10 @@ async function send(
     otherIncidentKeys: request.otherIncidentKeys.map((key) => possibleKey(key, 'incident')),
     scopeId: request.scopeId,
     refresh: request.refresh,
-    maskedVariables: masksForEngine(
+    maskedVariables: masksOfSender(
       [variables, ...localVariables.map((each) => each.variables)],
       caller.access,
-      settings,
+      services,
     ),
     keepsMaskedValues: [{ variables }, ...localVariables].some((each) =>
       hasMaskedValues(each.variables, caller.access, settings),

@@ -2,6 +2,7 @@
 import {
   type Access,
   FEATURE_LEVELS,
+  type JsonDocument,
   type JsonText,
   type Key,
   NO_JSON,
@@ -19,7 +20,6 @@ import { formatCorrectionReason } from '@grevy/protocol/correction-words';
 import type { CommandServices, Referenced, UnaryCommand } from '../command.js';
 import { invalidArgument, RejectionError, UpgradeNotFinishedError } from '../errors.js';
 import type { GivenKey } from '../given-key.js';
-import type { GatewaySettings } from '../settings.js';
 import { hasMaskedValues, masksForEngine, parseVariables } from '../variables.js';
 
 export interface GivenEdit {
@@ -29,6 +29,8 @@ export interface GivenEdit {
   /** The engine compares this JSON text with the unmasked value, so the caller must be allowed to see that. */
   readonly expected: string | undefined;
   readonly scopeKey: GivenKey | undefined;
+  /** Whether `value` only repeats the expected one, and is not to be written. */
+  readonly comparesOnly: boolean;
 }
 
 export interface ExactChange extends Referenced {
@@ -36,6 +38,7 @@ export interface ExactChange extends Referenced {
   readonly edits: readonly GivenEdit[];
   readonly refreshesCopies: boolean;
   readonly isDryRun: boolean;
+  readonly isForced: boolean;
 }
 
 export interface EditVariables extends ExactChange {
@@ -59,7 +62,7 @@ export const editVariables: UnaryCommand<EditVariables, CorrectionReport> = {
   execute: async (request, caller, services) => {
     const { commands, settings } = services;
     const variables = parseVariables(request.variables);
-    const edits = editsOf(request.edits, caller.access, settings);
+    const edits = editsOf(request.edits, caller.access, services);
     checkUpgraded(services);
     const { value } = await commands
       .sendByKey(
@@ -74,8 +77,9 @@ export const editVariables: UnaryCommand<EditVariables, CorrectionReport> = {
               updateSemantics: request.local ? 'LOCAL' : 'PROPAGATE',
               variables,
               keepsMaskedValues: hasMaskedValues(variables, caller.access, settings),
-              maskedVariables: masksForEngine([variables], caller.access, settings),
+              maskedVariables: masksOfSender([variables], caller.access, services),
               edits,
+              isForced: request.isForced,
               ifMissing: request.ifMissing,
               refreshesCopies: request.refreshesCopies,
               reportsOutcome: true,
@@ -99,9 +103,12 @@ export const editVariables: UnaryCommand<EditVariables, CorrectionReport> = {
 export function editsOf(
   edits: readonly GivenEdit[],
   access: Access,
-  settings: GatewaySettings,
+  services: CommandServices,
 ): readonly VariableEdit[] {
-  return edits.map(({ path, value, expected, scopeKey }) => {
+  const { settings } = services;
+  // Until all brokers run 1.7, an expectation writes the value that it has just found.
+  const mayCompare = hasLevel(services, FEATURE_LEVELS.GREVY_1_7);
+  return edits.map(({ path, value, expected, scopeKey, comparesOnly }) => {
     const text = canonical(value, path);
     if (value !== undefined && hasMaskedValues(parseVariables(`{"":${text}}`), access, settings))
       throw invalidArgument(
@@ -109,7 +116,13 @@ export function editsOf(
       );
     if (scopeKey === NO_KEY) throw invalidArgument(`No scope has the key '${NO_KEY}'`);
     const key = scopeKey === undefined ? NO_KEY : possibleKey(scopeKey, 'scope');
-    return { path, value: text, expected: canonical(expected, path), scopeKey: key };
+    return {
+      path,
+      value: text,
+      expected: canonical(expected, path),
+      scopeKey: key,
+      comparesOnly: comparesOnly && mayCompare,
+    };
   });
 }
 
@@ -121,9 +134,23 @@ function canonical(json: string | undefined, path: string): JsonText {
   return result.text;
 }
 
+/** The engine needs the masks to tell whether a request overwrites a value that its sender cannot see. */
+export function masksOfSender(
+  documents: readonly JsonDocument[],
+  access: Access,
+  services: CommandServices,
+): readonly string[] {
+  const isKnown = access.maskedVariables.length > 0 && hasLevel(services, FEATURE_LEVELS.GREVY_1_6);
+  return isKnown ? access.maskedVariables : masksForEngine(documents, access, services.settings);
+}
+
+function hasLevel({ bus }: CommandServices, level: number): boolean {
+  return (bus.topology()?.lowerFeatureLevel ?? Infinity) >= level;
+}
+
 /** A dry run does not pass the check of the log, and a leader of 1.5 could not read it. */
-export function checkUpgraded({ bus }: CommandServices): void {
-  if ((bus.topology()?.lowerFeatureLevel ?? Infinity) < FEATURE_LEVELS.GREVY_1_6)
+export function checkUpgraded(services: CommandServices): void {
+  if (!hasLevel(services, FEATURE_LEVELS.GREVY_1_6))
     throw new UpgradeNotFinishedError(
       upgradeNotFinishedMessage('Editing variables by path, with force or with a preview'),
     );

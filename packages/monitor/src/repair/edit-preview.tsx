@@ -1,6 +1,6 @@
 /** Shows the dry run of edits: what changes, what each failed step gets, and what keeps an old value. */
 import type { CorrectedStep, CorrectedVariable, KeptValue } from '@grevy/api';
-import { formatKeptValue } from '@grevy/protocol/correction-words';
+import { formatKeptValues, MASKED_CHANGE, withMaskedChangeOnce } from '@grevy/protocol/correction-words';
 import type { ComponentChildren } from 'preact';
 import { useContext, useEffect } from 'preact/hooks';
 import { labelOf } from '@grevy/api/unknown-kind';
@@ -85,13 +85,14 @@ export function EditPreview({
   }, [outcome]);
   if (outcome === undefined) return null;
   const { result, error } = outcome;
+  const kept = (result?.kept ?? []).map((each) => ({ ...each, elementId: nameOf(each.elementId) }));
   return (
     <section class="edit-preview" aria-label="Preview" aria-busy={!isCurrent} aria-live="polite" tabIndex={0}>
       <h3>Preview</h3>
       {result === undefined && <p class="red">{formatRejection(error, mayModify)}</p>}
-      {result?.kept.map((each, index) => (
+      {formatKeptValues(kept, mayModify).map((warning, index) => (
         <p key={index} class="warning">
-          {formatKeptValue({ ...each, elementId: nameOf(each.elementId) }, mayModify)}.
+          {warning}.
         </p>
       ))}
       {result?.hasMoreKept === true && <p class="warning">More may keep an old value than can be listed.</p>}
@@ -136,7 +137,7 @@ function Effects({ dryRun, nameOf }: { dryRun: DryRun; nameOf: EditPreviewProps[
 }
 
 function StepInputs({ step: { inputs, isIncomplete }, name }: { step: CorrectedStep; name: string }) {
-  const changed = inputs.filter(({ isChanged }) => isChanged);
+  const changed = withMaskedChangeOnce(inputs).filter(({ isChanged }) => isChanged);
   const same = inputs.filter(({ isChanged }) => !isChanged);
   return (
     <div>
@@ -165,9 +166,12 @@ function Inputs({ inputs }: Pick<CorrectedStep, 'inputs'>) {
     <ul class="step-inputs">
       {inputs.map(({ path, before, after, isChanged }) => (
         <li key={path}>
-          <bdi>{path}</bdi>: <bdi class={isChanged ? 'soft' : ''}>{before ?? 'missing'}</bdi>
-          {isChanged && ' → '}
-          {isChanged && <bdi class="after">{after ?? 'missing'}</bdi>}
+          <bdi>{path}</bdi>:{' '}
+          {!(isChanged && before === after) && (
+            <bdi class={isChanged ? 'soft' : ''}>{before ?? 'missing'}</bdi>
+          )}
+          {isChanged && before !== after && ' → '}
+          {isChanged && <bdi class="after">{before === after ? MASKED_CHANGE : (after ?? 'missing')}</bdi>}
         </li>
       ))}
     </ul>

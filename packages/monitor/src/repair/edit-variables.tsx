@@ -14,7 +14,14 @@ import { hasHiddenPart } from '../server/masks.js';
 import { post } from '../server/request.js';
 import { never, useQuery } from '../server/use-query.js';
 import { NEEDS } from '../sign-in/needs.js';
-import { type DryRun, EditPreview, hasUnseenWarning, isRejectedInPreview, reasonOf } from './edit-preview.js';
+import {
+  Choice,
+  type DryRun,
+  EditPreview,
+  hasUnseenWarning,
+  isRejectedInPreview,
+  reasonOf,
+} from './edit-preview.js';
 import { editCommandOf } from './fix-requests.js';
 import { NewVariableRows, useNewVariables } from './new-variable.js';
 import { usePreview } from './use-preview.js';
@@ -45,6 +52,7 @@ export function EditVariables({
   );
   const [wholes, setWholes] = useState<readonly string[]>([]);
   const [refreshCopies, setRefreshCopies] = useState(false);
+  const [forced, setForced] = useState<string>();
   const [fields, owners] = useMemo(() => {
     const pairs = (loaded.value ?? []).flatMap((variable) =>
       fieldsOf(variable, wholes.includes(variable.variableKey)).map((field) => [field, variable] as const),
@@ -58,7 +66,10 @@ export function EditVariables({
   // One request can edit an element and the scopes around it.
   const edited = [...scopes.keys()].filter((key) => edits.some(({ scopeKey }) => scopeKey === key));
   const path = `/grevy/element-instances/${edited.at(-1) ?? processInstanceKey}/variable-edits`;
-  const body = { edits, ...(refreshCopies && { refreshCopies }) };
+  // An override applies only to the request whose rejection the person has read.
+  const content = jsonOf([edits, refreshCopies]);
+  const force = forced === content;
+  const body = { edits, ...(refreshCopies && { refreshCopies }), ...(force && { force }) };
   const preview = usePreview<DryRun>(path, isComplete ? body : undefined);
   const submit = async () => {
     if (await hasUnseenWarning(preview)) return undefined;
@@ -115,7 +126,10 @@ export function EditVariables({
       {!isAdding && loaded.value?.length === 0 && <p class="soft">This instance has no variables.</p>}
       <NewVariableRows variables={added} scopes={scopes} />
       {isComplete && (
-        <SameAs command={editCommandOf(edits, refreshCopies)} call={callText('POST', path, jsonOf(body))} />
+        <SameAs
+          command={editCommandOf(edits, refreshCopies, force)}
+          call={callText('POST', path, jsonOf(body))}
+        />
       )}
       <EditPreview
         processId={processId}
@@ -128,6 +142,11 @@ export function EditVariables({
           loaded.reload();
         }}
       >
+        {(force || (preview.isCurrent && reasonOf(preview.outcome)?.kind === 'KEPT_LOOP_ITEM')) && (
+          <Choice isOn={force} onChange={(isOn) => setForced(isOn ? content : undefined)}>
+            Force the correction as it is
+          </Choice>
+        )}
         {edited.length > 1 &&
           preview.outcome?.error !== undefined &&
           reasonOf(preview.outcome) === undefined && (

@@ -69,10 +69,20 @@ export function retryCommandOf(
 }
 
 /** Undefined for edits in several scopes. */
-export function editCommandOf(edits: readonly Edit[], refreshCopies: boolean): string | undefined {
+export function editCommandOf(
+  edits: readonly Edit[],
+  refreshCopies: boolean,
+  force = false,
+): string | undefined {
   const [scopeKey, other] = new Set(edits.map((edit) => edit.scopeKey));
   if (scopeKey === undefined || other !== undefined) return undefined;
-  return commandLine('set-variables', scopeKey, '--local', ...editFlagsOf(edits, refreshCopies));
+  return commandLine(
+    'set-variables',
+    scopeKey,
+    '--local',
+    ...editFlagsOf(edits, refreshCopies),
+    ...(force ? ['--force'] : []),
+  );
 }
 
 function editFlagsOf(edits: readonly Edit[], refreshCopies: boolean): readonly string[] {

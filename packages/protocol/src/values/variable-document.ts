@@ -11,6 +11,7 @@ import {
   STORED_ONLY_SINCE_1_4,
   STORED_ONLY_SINCE_1_5,
   STORED_ONLY_SINCE_1_6,
+  STORED_ONLY_SINCE_1_7,
 } from '../schema/since.js';
 
 const scopeVariables = object((field) => ({
@@ -26,6 +27,8 @@ const variableEdit = object((field) => ({
   /** `NO_JSON` if any value may be stored. */
   expected: field.jsonText(NO_JSON),
   scopeKey: field.key(NO_KEY),
+  /** Whether the edit only compares `expected`. Its `value` is the same text, which a leader of 1.6 would write. */
+  comparesOnly: field.boolean(false, STORED_ONLY_SINCE_1_7),
 }));
 export type VariableEdit = Infer<typeof variableEdit>;
 
@@ -65,11 +68,11 @@ export const variableDocument = object(
     reportsOutcome: field.boolean(false, STORED_ONLY_SINCE_1_5),
     /** Only in the response to such a command. */
     changes: field.listOf(variableChange, STORED_ONLY_SINCE_1_5),
-    /** Only with `keepsMaskedValues`, and only if a placeholder stands for a repetition: the masks of the sender. */
+    /** The masks of the sender. A gateway of 1.6 sends them only if a placeholder stands for a repetition. */
     maskedVariables: field.identifiers(STORED_ONLY_SINCE_1_6),
     /** Only in commands, as are the next four fields. In UPDATE, they all need `reportsResult`. */
     edits: field.listOf(variableEdit, STORED_ONLY_SINCE_1_6),
-    /** Only in CORRECT: whether to override the rejections that guess an intention. */
+    /** Whether to apply the plan although its result looks like a mistake. */
     isForced: field.boolean(false, STORED_ONLY_SINCE_1_6),
     /** Only in UPDATE: whether to skip the variables and paths that have a value. */
     ifMissing: field.boolean(false, STORED_ONLY_SINCE_1_6),

@@ -22,12 +22,16 @@ export async function editsForEngine(
   call: Call,
   dryRun: (edits: readonly GivenEdit[]) => Promise<CorrectionReport>,
 ): Promise<readonly GivenEdit[]> {
-  const edits = requested.map(({ path, value, expected, scopeKey }) => ({
-    path,
-    value,
-    expected,
-    scopeKey: scopeKey === undefined ? undefined : givenKey(scopeKey),
-  }));
+  const edits = requested.map(
+    ({ path, unset, expected, value = unset === true ? undefined : expected, scopeKey }) => ({
+      path,
+      value,
+      // A server of 1.6 has no expectation without a value, so clients also write one as an edit that repeats the expected value.
+      comparesOnly: expected !== undefined && value === expected,
+      expected,
+      scopeKey: scopeKey === undefined ? undefined : givenKey(scopeKey),
+    }),
+  );
   if (edits.every(({ expected }) => expected === undefined) || seesAllValues(call)) return edits;
   const report = await dryRun(edits.map((edit) => ({ ...edit, expected: undefined })));
   const variables = await shownVariables(report.variables, {}, call);

@@ -36,6 +36,8 @@ export async function shownReport(
       hidesEquality || changedCount > 0
         ? {
             ...value,
+            rows: value.rows,
+            isUncertain: hidesEquality && value.kind === 'RESULT' ? true : value.isUncertain,
             scopeKey: keyToText(hidesEquality ? scopeKey : changedScopeKey),
             count: hidesEquality ? count : changedCount,
           }

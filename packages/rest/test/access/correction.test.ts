@@ -55,11 +55,10 @@ it(
 
 it('evaluates nothing in a calling process that the sender may not change', async () => {
   const correct = await failed('claim');
-  expect(await correct(OPERATOR)).toMatchObject({
-    status: 409,
-    body: { detail: expect.stringContaining("'name' of 'payout'") },
-  });
-  expect((await correct(ADMIN)).status).toBe(204);
+  const request = { variables: { payee: { iban: 'new' } }, reportResult: true };
+  expect((await correct(OPERATOR, request)).body.kept).toMatchObject([
+    { kind: 'CALLER', name: 'payee', elementId: 'payout' },
+  ]);
 });
 
 it('names the lost fields only to a caller who may read them', async () => {

@@ -9,7 +9,8 @@ import { jsonObjectArgument } from '../../terminal/json-argument.js';
 import { isInt64 } from '../../terminal/key-argument.js';
 import { type Edit, EditArguments, type EditOptions, editsMember } from '../variables/edit-arguments.js';
 import { isFromOlderServer, newFlagsIn, upgradeAdvice, withFlags } from '../variables/edit-rejections.js';
-import { type EditResult, type Report, reportOf } from '../variables/edit-report.js';
+import type { Report } from '../instances/batch-operation.js';
+import { type EditResult, reportOf } from '../variables/edit-report.js';
 import { storedTypesAt } from '../variables/stored-types.js';
 
 export interface CorrectionOptions extends EditOptions {
@@ -32,8 +33,8 @@ const UNCHECKED_NOTE =
   'Until its upgrade to Grevy 1.6, the server does not check a correction in a dry run. The real run may still reject it.';
 
 const UPGRADE_ADVICE =
-  'This correction needs Grevy 1.4 on every broker and gateway. Until the upgrade has finished, set the real values of the ' +
-  'variables and their local copies with "grevy set variables --local", and run this command without a correction.';
+  'This correction needs a newer version of Grevy on every broker and gateway. Until the upgrade has finished, set the real values ' +
+  'of the variables and their local copies with "grevy set variables --local", and run this command without a correction.';
 
 export function asksForCorrection(options: CorrectionOptions): boolean {
   return (
@@ -45,8 +46,6 @@ export function asksForCorrection(options: CorrectionOptions): boolean {
 export class Correction {
   #edits: readonly Edit[] = [];
   readonly #results: EditResult[] = [];
-  /** A gateway of 1.4 rejects the request for a report. */
-  #asksForChanges = true;
   #isUnchecked = false;
   /** By the key of each incident. */
   #groups: ReadonlyMap<string, Group> | undefined;
@@ -59,14 +58,13 @@ export class Correction {
     private readonly variables: string | undefined,
   ) {}
 
-  /** Undefined if the options ask for no correction. */
-  static async of(options: CorrectionOptions, rest: RestClient): Promise<Correction | undefined> {
-    if (!asksForCorrection(options)) return undefined;
+  /** If the options ask for no correction, this one only finds the outdated copies that the steps will get. */
+  static async of(options: CorrectionOptions, rest: RestClient): Promise<Correction> {
     const { variableScope: scope, variables } = options;
     const edits = new EditArguments(options);
     if (scope === '')
       throw new UsageFailure('--variable-scope needs the ID or the key of a process or an element');
-    if (variables === undefined && edits.paths.length === 0) {
+    if (variables === undefined && edits.paths.length === 0 && asksForCorrection(options)) {
       if (scope !== undefined) throw new UsageFailure('--variable-scope needs --variables, --set or --unset');
       if (options.refresh === undefined)
         throw new UsageFailure(
@@ -79,10 +77,14 @@ export class Correction {
 
   /** Gives the values of the edits their types, before any incident is corrected. */
   async readTypesIn(incidents: readonly Incident[]): Promise<void> {
-    const keys = incidents.flatMap((each) => [
-      each.processInstanceKey,
-      each.rootProcessInstanceKey ?? each.processInstanceKey,
-    ]);
+    const isSentTwice = [...groupBy(incidents, rootOf).values()].some(
+      ({ length }) => length > MAX_CORRECTED_INCIDENTS,
+    );
+    if (isSentTwice && this.editArguments.removesItems)
+      throw new UsageFailure(
+        `Nothing was changed. One correction covers ${MAX_CORRECTED_INCIDENTS} incidents of a case (MAX_CORRECTED_INCIDENTS), and a second one would remove another item. Select fewer incidents`,
+      );
+    const keys = incidents.flatMap((each) => [each.processInstanceKey, rootOf(each)]);
     this.#edits = await this.editArguments.typed((path) => storedTypesAt(path, keys, this.rest));
   }
 
@@ -100,40 +102,40 @@ export class Correction {
   /** Empty if no correction was accepted, or if the server does not report changes. */
   report(): Report {
     if (this.#isUnchecked) return { lines: [UNCHECKED_NOTE], fields: { note: UNCHECKED_NOTE } };
-    return reportOf(this.#results, this.#edits, this.options.dryRun === true);
+    const report = reportOf(this.#results, this.#edits, this.options.dryRun === true);
+    if (asksForCorrection(this.options)) return report;
+    const { warnings = [] } = report;
+    return {
+      warnings,
+      lines: [],
+      fields: warnings.length > 0 ? { kept: this.#results.flatMap(({ kept = [] }) => kept) } : {},
+    };
   }
 
-  async #send(incidentKeys: readonly string[]): Promise<void> {
-    const [first = '', ...others] = incidentKeys;
-    const isDryRun = this.options.dryRun === true;
+  async #send([first = '', ...others]: readonly string[]): Promise<void> {
+    const corrects = asksForCorrection(this.options);
+    const isDryRun = this.options.dryRun === true || !corrects;
     const path = `/grevy/incidents/${first}/correction${isDryRun ? '/dry-run' : ''}`;
-    const needsNewServer = newFlagsIn(this.options).length > 0;
-    const asksForChanges = this.#asksForChanges && !needsNewServer && !isDryRun;
     const members = this.#members();
     if (others.length > 0) members.push(`"otherIncidentKeys":${JSON.stringify(others)}`);
-    if (needsNewServer) members.push('"reportResult":true');
-    if (asksForChanges) members.push('"reportChanges":true');
+    const send = (all: readonly string[]) =>
+      this.rest.sendText<EditResult>('POST', path, `{${all.join(',')}}`);
     try {
-      const result = await this.rest.sendText<Partial<EditResult> | undefined>(
-        'POST',
-        path,
-        `{${members.join(',')}}`,
-      );
-      if (result?.changes !== undefined) this.#results.push({ ...result, changes: result.changes });
+      this.#results.push(await send(isDryRun ? members : [...members, '"reportResult":true']));
     } catch (error) {
       if (!(error instanceof RestFailure)) throw error;
+      // A retry without a correction does not depend on its warnings.
+      if (!corrects) return;
       if (!isFromOlderServer(error, path)) throw withFlags(error);
-      if (needsNewServer) throw upgradeAdvice(this.options, error);
-      if (isDryRun) {
-        this.#isUnchecked = true;
-        return;
-      }
-      if (asksForChanges && error.message.includes('[reportChanges]')) {
-        this.#asksForChanges = false;
-        return this.#send(incidentKeys);
-      }
-      if (others.length === 0) throw new RestFailure(UPGRADE_ADVICE, error.status, error.code);
-      await this.#sendOneByOne(incidentKeys);
+      if (newFlagsIn(this.options).length > 0) throw upgradeAdvice(this.options, error);
+      this.#isUnchecked = isDryRun;
+      if (isDryRun) return;
+      await send(members).catch((plain: unknown) => {
+        if (!(plain instanceof RestFailure)) throw plain;
+        throw isFromOlderServer(plain, path)
+          ? new RestFailure(UPGRADE_ADVICE, plain.status, plain.code)
+          : plain;
+      });
     }
   }
 
@@ -157,29 +159,15 @@ export class Correction {
     if (force === true) members.push('"force":true');
     return members;
   }
+}
 
-  /** Grevy 1.3 corrects one incident at a time. No incident is retried unless all were corrected. */
-  async #sendOneByOne(incidentKeys: readonly string[]): Promise<void> {
-    for (const [index, key] of incidentKeys.entries()) {
-      await this.#send([key]).catch((error: unknown) => {
-        if (index === 0 || !(error instanceof RestFailure)) throw error;
-        const progress = `Until its upgrade, the server corrects incidents one by one. It has corrected ${index} of ${incidentKeys.length}`;
-        throw new RestFailure(
-          `${progress}, and none was retried. For incident ${key}: ${error.message}`,
-          error.status,
-          error.code,
-        );
-      });
-    }
-  }
+function rootOf({ rootProcessInstanceKey, processInstanceKey }: Incident): string {
+  return rootProcessInstanceKey ?? processInstanceKey;
 }
 
 function groupsOf(incidents: readonly Incident[]): ReadonlyMap<string, Group> {
   const groups = new Map<string, Group>();
-  for (const all of groupBy(
-    incidents,
-    (each) => each.rootProcessInstanceKey ?? each.processInstanceKey,
-  ).values()) {
+  for (const all of groupBy(incidents, rootOf).values()) {
     for (let from = 0; from < all.length; from += MAX_CORRECTED_INCIDENTS) {
       const group = {
         incidentKeys: all.slice(from, from + MAX_CORRECTED_INCIDENTS).map((each) => each.incidentKey),

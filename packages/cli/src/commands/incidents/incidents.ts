@@ -7,6 +7,7 @@ import { formatError } from '../../rest/wait-state.js';
 import { formatDate } from '../../terminal/format-date.js';
 import type { Column } from '../../terminal/table.js';
 import { printCauses } from './incident-causes.js';
+import { itemNumbersOf } from './item-numbers.js';
 import { printListing, type ListingOptions } from '../listing.js';
 import { TENANT_COLUMN } from '../tenant-column.js';
 
@@ -31,6 +32,9 @@ export function incidents(
   options: IncidentsOptions,
 ): Promise<void> {
   if (options.byCause === true) return printCauses(words, rest, options);
+  let numbers: ReadonlyMap<string, string> = new Map();
+  const itemOf = ({ incidentKey }: Incident) => numbers.get(incidentKey) ?? '';
+  const afterElement = INCIDENT_COLUMNS.findIndex(({ title }) => title === 'ELEMENT') + 1;
   return printListing<Incident>(
     rest,
     {
@@ -38,19 +42,22 @@ export function incidents(
       filter: activeIncidents(words),
       sort: [{ field: 'creationTime', order: 'DESC' }],
       plural: 'incidents',
-      columns: INCIDENT_COLUMNS,
-      ...(options.trace === true && { format: (rows) => rows.map(formatWithTrace).join('\n\n') }),
+      columns: INCIDENT_COLUMNS.toSpliced(afterElement, 0, { title: 'ITEM', cell: itemOf }),
+      prepare: async (rows) => void (numbers = await itemNumbersOf(rows, rest)),
+      ...(options.trace === true && {
+        format: (rows) => rows.map((row) => formatWithTrace(row, itemOf(row))).join('\n\n'),
+      }),
     },
     options,
   );
 }
 
-function formatWithTrace(incident: Incident): string {
+function formatWithTrace(incident: Incident, item: string): string {
   const { incidentKey, processInstanceKey, processDefinitionId, elementId, errorType, creationTime } =
     incident;
   return [
     `Incident ${incidentKey} of instance ${processInstanceKey}`,
-    `${errorType} at ${elementId} of ${processDefinitionId} since ${formatDate(creationTime)}`,
+    `${errorType} at ${elementId}${item && ` (item ${item})`} of ${processDefinitionId} since ${formatDate(creationTime)}`,
     ...linesOf(incident.errorMessage).map(({ text }) => `  ${text}`),
   ].join('\n');
 }

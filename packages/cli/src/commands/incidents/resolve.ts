@@ -72,22 +72,24 @@ async function again(
       noun: 'incident',
       isCertain: isOneKey(words),
       prepare: endBackoffs,
-      report: () =>
-        endedBackoffs > 0
-          ? { lines: [formatEndedBackoffs(endedBackoffs)], fields: { endedBackoffs } }
-          : { lines: [], fields: {} },
-      ...(correction !== undefined && {
-        report: () => correction.report(),
-        concerned: async (found) => {
-          await correction.readTypesIn(found);
-          return found;
-        },
-        dryRun: (incident, selected) => correction.applyTo(incident, selected),
-      }),
+      report: () => {
+        const report = correction.report();
+        if (endedBackoffs === 0) return report;
+        return {
+          ...report,
+          lines: [formatEndedBackoffs(endedBackoffs)],
+          fields: { ...report.fields, endedBackoffs },
+        };
+      },
+      concerned: async (found) => {
+        await correction.readTypesIn(found);
+        return found;
+      },
+      dryRun: (incident, selected) => correction.applyTo(incident, selected),
       verify: (resolved) => returnedIncidents(resolved, rest),
       apply: async (incident, selected) => {
         const { incidentKey, errorType, jobKey } = incident;
-        await correction?.applyTo(incident, selected);
+        await correction.applyTo(incident, selected);
         if (isOutOfRetries(errorType) && jobKey !== null) {
           await rest.send('PATCH', `/jobs/${jobKey}`, { changeset: { retries } });
         }

@@ -6,6 +6,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { SearchPage } from '@grevy/api';
 import type { Filter } from '@grevy/api/search';
+import { groupBy } from '@grevy/protocol/group-by';
 import { RestFailure, type RestClient } from '../../rest/rest-client.js';
 import {
   BUSY_PAUSE_MS,
@@ -66,7 +67,16 @@ export interface Change<Row> {
   /** Runs after the confirmation, before the first row is changed. */
   readonly prepare?: (rows: readonly Row[]) => Promise<void>;
   /** Adds to the counts of the result: lines for people, and fields for JSON. */
-  readonly report?: () => { readonly lines: readonly string[]; readonly fields: object };
+  readonly report?: () => Report;
+  /** The rows of one group are changed one after the other, in their order. */
+  readonly groupOf?: ((row: Row) => string) | undefined;
+}
+
+export interface Report {
+  /** These lines come before everything else. */
+  readonly warnings?: readonly string[];
+  readonly lines: readonly string[];
+  readonly fields: object;
 }
 
 export interface Narrowed<Row> {
@@ -103,7 +113,7 @@ export async function runBatchOperation<Row extends object>(
     await confirm(question, isForPeople, 'Confirm with --yes, or preview with --dry-run');
   }
   await change.prepare?.(rows);
-  const outcome = await sendAll(rows, change.apply, change.keyField, options);
+  const outcome = await sendAll(rows, change.apply, change.keyField, options, change.groupOf);
   const rejected = [...leftOut, ...outcome.failed];
   const rejectedKeys = new Set(rejected.map(({ key }) => key));
   const ineffective =
@@ -111,9 +121,9 @@ export async function runBatchOperation<Row extends object>(
   const failed = [...rejected, ...ineffective];
   const count = rows.length + leftOut.length;
   const result = { selected: count, changed: count - failed.length - outcome.unchanged, failed };
-  const { lines = [], fields = {} } = change.report?.() ?? {};
+  const { warnings = [], lines = [], fields = {} } = change.report?.() ?? {};
   const summary = `${done} ${formatObject(result.changed, change)}.`;
-  printResult(options, joinLines([summary, ...lines]), { ...result, ...fields });
+  printResult(options, joinLines([...warnings, summary, ...lines]), { ...result, ...fields });
   const failures = [
     ...reasons(rejected, noun, 'could not be changed'),
     ...reasons(ineffective, noun, 'did not get the intended result'),
@@ -129,14 +139,16 @@ async function printDryRun<Row extends object>(
   const { verb, noun, columns, keyField, dryRun } = change;
   const { failed, unchanged } =
     dryRun === undefined ? { failed: [], unchanged: 0 } : await sendAll(rows, dryRun, keyField, options);
-  const { lines = [], fields = {} } = (dryRun && change.report?.()) ?? {};
+  const { warnings = [], lines = [], fields = {} } = (dryRun && change.report?.()) ?? {};
   const shown = rows.slice(0, DEFAULT_LISTED_ROWS);
   const more = rows.length > shown.length ? `\n… and ${counted(rows.length - shown.length, noun)} more` : '';
   const table = rows.length === 0 ? '' : `${tableText(columns, shown, lineWidth())}${more}\n`;
   const summary = `This would ${verb.toLowerCase()} ${formatObject(rows.length - failed.length - unchanged, change)}.`;
   printResult(
     options,
-    table + joinLines([summary, ...lines, ...reasons(leftOut, noun, 'would be left out')]),
+    warnings.map((line) => `${joinLines([line])}\n`).join('') +
+      table +
+      joinLines([summary, ...lines, ...reasons(leftOut, noun, 'would be left out')]),
     {
       items: rows,
       ...(leftOut.length > 0 && { leftOut }),
@@ -179,21 +191,23 @@ export async function sendAll<Row extends object>(
   send: Send<Row>,
   keyField: keyof Row,
   options: OutputOptions,
+  groupOf = (row: Row) => String(row[keyField]),
 ): Promise<{ readonly failed: readonly Failed[]; readonly unchanged: number }> {
   const progress = new ProgressLine(options.json !== true);
   const failed: Failed[] = [];
-  const waiting = rows.values();
+  const waiting = groupBy(rows, groupOf).values();
   let ended = 0;
   let unchanged = 0;
   const work = async (): Promise<void> => {
-    // All workers take from the same rows.
-    for (const row of waiting) {
-      const outcome = await outcomeOf(() => send(row, rows));
-      if (outcome instanceof RestFailure)
-        failed.push({ key: String(row[keyField]), message: outcome.message });
-      if (outcome === UNCHANGED) unchanged++;
-      progress.show(`${++ended} of ${rows.length}, ${failed.length} failed`);
-    }
+    // All workers take from the same groups.
+    for (const group of waiting)
+      for (const row of group) {
+        const outcome = await outcomeOf(() => send(row, rows));
+        if (outcome instanceof RestFailure)
+          failed.push({ key: String(row[keyField]), message: outcome.message });
+        if (outcome === UNCHANGED) unchanged++;
+        progress.show(`${++ended} of ${rows.length}, ${failed.length} failed`);
+      }
   };
   await Promise.all(Array.from({ length: CHANGES_IN_FLIGHT }, work)).finally(() => progress.clear());
   return { failed, unchanged };

@@ -54,15 +54,16 @@ export class EditArguments {
     const expected = this.#expectations.map(({ path }) => path);
     rejectOverlaps(expected, 'Expect each value once');
     rejectOverlaps(this.paths, 'Change each value once');
-    rejectOverlaps(
-      [...this.paths, ...expected.filter((path) => !this.#isEdited(path))],
-      'Give --expect the whole value that is changed, or a value beside it',
-    );
   }
 
   /** The paths that are set or removed. */
   get paths(): readonly VariablePath[] {
     return [...this.#sets.map(({ path }) => path), ...this.#unsets];
+  }
+
+  /** Whether a repetition of the edits would remove the next item of a list. */
+  get removesItems(): boolean {
+    return this.#unsets.some((path) => typeof path.at(-1) === 'number');
   }
 
   /** @throws UsageFailure if a text does not fit the type of its field, or has two meanings, or if a masked value is only expected */
@@ -84,7 +85,7 @@ export class EditArguments {
     const values = await valuesOf(this.#sets);
     const expected = await valuesOf(this.#expectations);
     const edited = this.paths.map(formatVariablePath);
-    // The API checks only edited paths, so the expectation of another path becomes an edit that changes nothing.
+    // An edit whose value is the expected one only compares. Unlike an edit without a value, a server of 1.6 accepts it too.
     const checks = [...expected].filter(([path]) => !edited.includes(path));
     return [
       ...edited.map((path) => ({ path, value: values.get(path), expected: expected.get(path) })),
@@ -141,6 +142,14 @@ function rejectOverlaps(paths: readonly VariablePath[], advice: string): void {
   }
 }
 
+/** How to write a value of the field's own type. The advice for a string follows in any case. */
+const OWN_SYNTAX: Readonly<Partial<Record<StoredType, string>>> = {
+  boolean: 'true or false',
+  number: 'a number such as 1234.5',
+  list: 'a JSON list such as ["a","b"]',
+  object: 'a JSON object such as {"name":"a"}',
+};
+
 /** A field keeps its type. A new or null field takes the text as JSON, or else as a string. */
 function jsonFor(assignment: Assignment, stored: ReadonlySet<StoredType>): string {
   const { option, path, text } = assignment;
@@ -150,7 +159,10 @@ function jsonFor(assignment: Assignment, stored: ReadonlySet<StoredType>): strin
   const unclear = (problem: string): UsageFailure => {
     const asJson =
       type === undefined ? '' : `, or ${option} ${shellWord(`${name}:=${text}`)} for ${withArticle(type)}`;
-    return new UsageFailure(`Nothing was changed. ${problem}. Write ${asString(assignment)}${asJson}`);
+    const own = [...stored].flatMap((each) => OWN_SYNTAX[each] ?? []).map((syntax) => `${syntax}, or `);
+    return new UsageFailure(
+      `Nothing was changed. ${problem}. Write ${own.join('')}${asString(assignment)}${asJson}`,
+    );
   };
   if (type === undefined) {
     const other = [...stored].find((each) => each !== 'string' && each !== 'masked');

@@ -1,11 +1,12 @@
 /** Adds up and describes what the requests of one command have changed or would change, and what keeps an old value. */
 import type { CorrectedStep, CorrectedVariable, KeptValue } from '@grevy/api';
-import { formatKeptValue } from '@grevy/protocol/correction-words';
+import { formatKeptValues, MASKED_CHANGE, withMaskedChangeOnce } from '@grevy/protocol/correction-words';
 import { groupBy } from '@grevy/protocol/group-by';
 import { entryOf } from '@grevy/api/unknown-kind';
 import { MAX_PREVIEWED_STEPS } from '../../limits.js';
 import { counted } from '../../terminal/counted.js';
 import { formatText } from '../../terminal/format-text.js';
+import type { Report } from '../instances/batch-operation.js';
 import { type Edit, withArticle } from './edit-arguments.js';
 import { typeOfJson } from './stored-types.js';
 
@@ -16,11 +17,6 @@ export interface EditResult {
   readonly hasMoreKept?: boolean | undefined;
   readonly steps?: readonly CorrectedStep[] | undefined;
   readonly hasMoreSteps?: boolean | undefined;
-}
-
-export interface Report {
-  readonly lines: readonly string[];
-  readonly fields: object;
 }
 
 const VERBS: Readonly<Record<CorrectedVariable['kind'], readonly [done: string, planned: string]>> = {
@@ -49,13 +45,17 @@ export function reportOf(results: readonly EditResult[], edits: readonly Edit[],
   const lines = [
     ...changes.map((change) => formatChange(change, edits, isDryRun)),
     ...(changes.length === 0 ? [`The variables ${isDryRun ? 'have' : 'had'} these values already.`] : []),
-    ...steps.flatMap(formatStep),
+    ...[
+      ...groupBy(steps, ({ elementId, inputs, isIncomplete }) =>
+        JSON.stringify([elementId, inputs, isIncomplete]),
+      ).values(),
+    ].flatMap(formatSteps),
     ...(hasMoreSteps ? ['The inputs of further steps are not shown.'] : []),
-    ...formatKept(kept, hasMoreKept, isDryRun),
   ];
   return {
     // Names and values come from the data of an instance, and may have line breaks.
     lines: lines.map(formatText),
+    warnings: formatKept(kept, hasMoreKept, isDryRun).map(formatText),
     fields: {
       variables: changes,
       ...(results.some((result) => result.kept !== undefined) && { kept, hasMoreKept }),
@@ -69,10 +69,12 @@ export function formatKept(
   hasMore: boolean,
   isDryRun: boolean,
 ): readonly string[] {
+  const isRefreshable = kept.some((each) => each.isRefreshable);
+  const hasCopies = isRefreshable || kept.some(({ kind }) => kind === 'COPY');
   return [
-    ...kept.map((each) => `${formatKeptValue(each)}.`),
+    ...formatKeptValues(kept).map((warning) => `${warning}.`),
     ...(hasMore ? ['More may keep an old value than can be listed.'] : []),
-    ...(kept.some((each) => each.isRefreshable) ? [isDryRun ? REFRESH_ADVICE : LATE_REFRESH_ADVICE] : []),
+    ...(hasCopies ? [isDryRun && isRefreshable ? REFRESH_ADVICE : LATE_REFRESH_ADVICE] : []),
   ];
 }
 
@@ -97,18 +99,17 @@ function formatChange(change: CorrectedVariable, edits: readonly Edit[], isDryRu
   return `${lost} the ${noun} ${lostFields.join(', ')}${hasMoreLostFields ? ' and more' : ''}.`;
 }
 
-function formatStep({
-  elementId,
-  elementInstanceKey,
-  inputs,
-  isIncomplete,
-}: CorrectedStep): readonly string[] {
+/** Steps with equal inputs are shown once. */
+function formatSteps([step, ...others]: readonly CorrectedStep[]): readonly string[] {
+  if (step === undefined) return [];
+  const { elementId, elementInstanceKey, inputs, isIncomplete } = step;
+  const more = others.length === 0 ? '' : ` and ${others.length} more`;
   const isReached = isIncomplete || inputs.some((input) => input.isChanged);
   return [
-    `Inputs of ${elementId} (key ${elementInstanceKey})${isReached ? '' : ', of which none changes'}:`,
-    ...inputs.map(({ path, before, after, isChanged }) =>
+    `Inputs of ${elementId} (key ${elementInstanceKey}${more})${isReached ? '' : ', of which none changes'}:`,
+    ...withMaskedChangeOnce(inputs).map(({ path, before, after, isChanged }) =>
       isChanged
-        ? `* ${path}: ${before ?? '(missing)'} -> ${after ?? '(missing)'}`
+        ? `* ${path}: ${before === after ? MASKED_CHANGE : `${before ?? '(missing)'} -> ${after ?? '(missing)'}`}`
         : `  ${path}: ${before ?? '(missing)'}`,
     ),
     ...(isIncomplete ? ['  Some inputs are not shown.'] : []),

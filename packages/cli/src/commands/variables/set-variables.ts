@@ -13,13 +13,14 @@ import { entityOf } from '../entity.js';
 import {
   type BatchOptions,
   type Change,
+  type Report,
   runBatchOperation,
   UNCHANGED,
 } from '../instances/batch-operation.js';
 import { selectInstances } from '../instances/instance-selection.js';
 import { INSTANCE_COLUMNS } from '../instances/instances.js';
 import { type Edit, EditArguments, type EditOptions, editsMember } from './edit-arguments.js';
-import { type Report, reportOf } from './edit-report.js';
+import { reportOf } from './edit-report.js';
 import { isFromOlderServer, upgradeAdvice, withFlags } from './edit-rejections.js';
 import { instancesWith, storedTypesAt } from './stored-types.js';
 
@@ -30,6 +31,7 @@ export interface SetVariablesOptions extends BatchOptions, EditOptions {
   /** A variable or a field that exists keeps its value, even if that is null. */
   readonly ifMissing?: boolean;
   readonly refreshCopies?: boolean;
+  readonly force?: boolean;
 }
 
 type Selection<Row> = Pick<Change<Row>, 'path' | 'filter' | 'keyField' | 'columns' | 'noun'>;
@@ -55,7 +57,12 @@ export async function setVariables(
     throw new UsageFailure('--if-missing cannot be combined with --unset or --expect.');
   const update = new VariableUpdate(rest, variables, options);
 
-  const run = <Row extends { readonly processInstanceKey: string }>(selection: Selection<Row>) => {
+  // A refreshing edit of a caller reaches its called instances, which must not get it twice. So those go first, and the caller then
+  // finds their copies up to date. A called instance always has a higher key than its caller.
+  const isOrdered = options.refreshCopies === true;
+  const run = <Row extends Pick<ProcessInstance, 'processInstanceKey' | 'rootProcessInstanceKey'>>(
+    selection: Selection<Row>,
+  ) => {
     const send = (row: Row) => update.sendTo(String(row[selection.keyField]));
     const concerned = async (found: readonly Row[]) => {
       if (key !== undefined && found.length === 0)
@@ -72,7 +79,8 @@ export async function setVariables(
       rest,
       {
         ...selection,
-        concerned,
+        concerned: (found) => concerned(isOrdered ? found.toReversed() : found),
+        groupOf: isOrdered ? (row) => row.rootProcessInstanceKey ?? row.processInstanceKey : undefined,
         verb: 'Update',
         done: 'Updated',
         destination: `with ${paths.map((path) => `'${path}'`).join(', ')}`,
@@ -119,7 +127,7 @@ class VariableUpdate {
 
   async sendTo(scopeKey: string): Promise<typeof UNCHANGED | undefined> {
     const { rest, edits } = this;
-    const { local, ifMissing, refreshCopies, dryRun } = this.options;
+    const { local, ifMissing, refreshCopies, force, dryRun } = this.options;
     const released = [`"variables":${this.variables}`, ...(local === true ? ['"local":true'] : [])];
     const added = [
       ...(edits.length > 0 ? [editsMember(edits)] : []),
@@ -128,11 +136,14 @@ class VariableUpdate {
     ];
     const path = `/grevy/element-instances/${scopeKey}/variable-edits${dryRun === true ? '/dry-run' : ''}`;
     try {
-      const result = await rest.sendText<VariableEditsResult>(
-        'POST',
-        path,
-        `{${[...released, ...added].join(',')}}`,
-      );
+      const send = (...more: string[]) =>
+        rest.sendText<VariableEditsResult>('POST', path, `{${[...released, ...added, ...more].join(',')}}`);
+      // A server of 1.6 neither knows "force" here nor rejects anything that needs it.
+      const result = await send().catch((error: unknown) => {
+        if (force === true && error instanceof RestFailure && error.reason?.kind === 'KEPT_LOOP_ITEM')
+          return send('"force":true');
+        throw error;
+      });
       this.#results.push(result);
       return result.changes.length === 0 && result.skipped.length > 0 ? UNCHANGED : undefined;
     } catch (error) {
@@ -151,13 +162,14 @@ class VariableUpdate {
     const results = this.#results.filter(
       ({ changes, skipped }) => changes.length > 0 || skipped.length === 0,
     );
-    const { lines, fields } = reportOf(results, this.edits, isDryRun);
+    const { warnings = [], lines, fields } = reportOf(results, this.edits, isDryRun);
     const byPath = groupBy(
       this.#results.flatMap((result) => result.skipped),
       (path) => path,
     );
     const skipped = [...byPath].map(([path, { length: count }]) => ({ path, count }));
     return {
+      warnings,
       lines: [
         ...lines,
         ...skipped.map(

@@ -10,7 +10,17 @@ import type { SetVariablesOptions } from './set-variables.js';
 
 type OnRest = (command: Command, use: (rest: RestClient) => Promise<void>) => Promise<void>;
 
-const ADDED_OPTIONS = ['set', 'unset', 'expect', 'refreshCopies', 'ifMissing', 'dryRun', 'yes', 'json'];
+const ADDED_OPTIONS = [
+  'set',
+  'unset',
+  'expect',
+  'refreshCopies',
+  'ifMissing',
+  'force',
+  'dryRun',
+  'yes',
+  'json',
+];
 
 export function addEditOptions(command: Command): Command {
   const repeated = (value: string, earlier: readonly string[] = []) => [...earlier, value];
@@ -64,6 +74,7 @@ export function extendZbctlCommand(command: Command, onRest: OnRest): void {
 function addOptions(command: Command): Command {
   return addEditOptions(command)
     .option('--if-missing', 'set each variable or field only where it does not exist')
+    .option('--force', 'apply a change that would make a running loop repeat, skip or keep a row')
     .option('--dry-run', 'only show what would change, and what would keep an old value')
     .option('--yes', 'do not ask for confirmation')
     .option('--json', 'print JSON');

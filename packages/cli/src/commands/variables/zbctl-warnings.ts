@@ -1,5 +1,6 @@
 /** Lets `grevy set variables` warn of what keeps an old value, which its gRPC call cannot report. */
 import type { VariableEditsResult } from '@grevy/api';
+import { formatKeptValue } from '@grevy/protocol/correction-words';
 import { REST_PROBE_TIMEOUT_MS } from '../../limits.js';
 import { RestFailure } from '../../rest/rest-client.js';
 import { restClientOf } from '../../rest/with-rest.js';
@@ -29,7 +30,12 @@ export const setVariablesWithWarnings: ZbctlCommand = {
 function withoutWarnings(error: unknown): readonly string[] {
   if (error instanceof RestFailure && error.reason?.kind === 'UNRESOLVED_PLACEHOLDER')
     throw new ZbctlFailure(error.message);
-  return [];
+  const loop =
+    error instanceof RestFailure && error.reason?.kind === 'KEPT_LOOP_ITEM' ? error.reason : undefined;
+  return (loop?.rows ?? []).map(
+    (rows) =>
+      `${formatKeptValue({ kind: 'LOOP', name: '', elementId: loop?.stepId ?? '', count: 1, rows })}.`,
+  );
 }
 
 async function warningsFor(

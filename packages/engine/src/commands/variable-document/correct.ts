@@ -1,11 +1,10 @@
 /** VARIABLE_DOCUMENT CORRECT: sets variables so that the steps with incidents read them when they are retried (spec 13 §9.7). */
-import { type IncidentValue, type Key, keyToText, type ValueOf } from '@grevy/protocol';
-import { ChangePlan, type Writes } from '../../corrections/plan/change-plan.js';
-import { changesOf } from '../../corrections/changes.js';
+import { type IncidentValue, type Key, keyToText } from '@grevy/protocol';
+import { findEditedVariables } from '../../corrections/edit-targets.js';
 import { type FailedStep, failedStepOf } from '../../corrections/failed-step.js';
-import { planCorrection, planFurtherCopies } from '../../corrections/plan-correction.js';
-import { planEdits } from '../../corrections/plan-edits.js';
+import { planCorrection } from '../../corrections/plan-correction.js';
 import { CorrectionRejection } from '../../corrections/rejection.js';
+import { changesOf } from '../../corrections/report/changes.js';
 import { reportOn } from '../../corrections/report/report.js';
 import { allWritesOf, finishWrites, updateOf, writeVariables } from '../../corrections/plan/write-plan.js';
 import type { Processing } from '../../kernel/processing.js';
@@ -31,17 +30,19 @@ export const correctVariables = guarded<'VARIABLE_DOCUMENT', ReadonlyMap<Key, In
   process(processing, incidents, { value }) {
     const steps = failedStepsOf(processing, incidents);
     if (steps instanceof Rejection) return reject(processing, value, steps);
-    const plan = planOf(processing, steps, value);
+    const edits = findEditedVariables(steps, value);
+    if (edits instanceof Rejection) return reject(processing, value, edits);
+    const plan = planCorrection(processing, steps, edits.given, value);
     if (plan instanceof Rejection) return reject(processing, value, plan);
     const redirection = redirectionIn(processing, allWritesOf(plan));
     if (redirection !== undefined) return reject(processing, value, redirection);
     // Neither the report, nor the conditions and the loops that read the new values, must pay for the plan.
     processing.expressionBudget.renew();
-    const report = value.reportsResult && plan instanceof ChangePlan ? reportOn(processing, plan, steps) : '';
+    const report = value.reportsResult ? reportOn(processing, plan, edits.compared) : '';
     processing.expressionBudget.renew();
     const updates = writeVariables(processing, plan.writes);
     finishWrites(processing, plan);
-    const changes = value.reportsOutcome && !value.reportsResult ? changesOf(allWritesOf(plan)) : [];
+    const changes = value.reportsOutcome && !value.reportsResult ? changesOf(plan.applied) : [];
     // An empty correction needs an event too.
     const empty = steps.slice(0, 1).map(({ incident }) => updateOf(incident.processInstanceKey, []));
     for (const [index, update] of (updates.length > 0 ? updates : empty).entries()) {
@@ -73,16 +74,4 @@ function failedStepsOf(
     steps.push(step);
   }
   return steps;
-}
-
-function planOf(
-  processing: Processing,
-  steps: readonly FailedStep[],
-  correction: ValueOf<'VARIABLE_DOCUMENT'>,
-): Writes | Rejection {
-  if (correction.edits.length > 0) return planEdits(processing, steps, correction);
-  const plan = planCorrection(processing, steps, correction);
-  if (plan instanceof Rejection || !(correction.reportsResult || correction.refreshesCopies)) return plan;
-  processing.expressionBudget.renew();
-  return planFurtherCopies(processing, steps, correction, plan);
 }

@@ -1,19 +1,19 @@
 /** VARIABLE_DOCUMENT UPDATE with `reportsResult`: edits the variables of a scope, and reports what keeps an old value (spec 13 §9.7). */
-import { documentEntries, type Key, keyToText, NO_KEY, type ValueOf } from '@grevy/protocol';
+import { documentEntries, type JsonText, type Key, keyToText, NO_KEY, type ValueOf } from '@grevy/protocol';
 import { formatVariablePath } from '@grevy/protocol/variable-path';
 import { mergeDocument } from '../../behaviours/variables/variables.js';
-import { ChangePlan } from '../../corrections/plan/change-plan.js';
-import type { Write } from '../../corrections/changes.js';
-import { localValue } from '../../corrections/corrected-scope.js';
+import { findLoopFault } from '../../corrections/checks/loop-faults.js';
 import {
   applyEdits,
-  type Edit,
-  type EditedVariable,
-  type GivenVariable,
+  type Edits,
   readEdits,
   type ScopedEdit,
+  type TargetedEdit,
   valueAt,
 } from '../../corrections/edited-values.js';
+import { withEditsOfRows } from '../../corrections/loops/item-edits.js';
+import { localValue } from '../../corrections/parsed-variables.js';
+import { ChangePlan, type Write } from '../../corrections/plan/change-plan.js';
 import { scopesAround } from '../../corrections/failed-step.js';
 import { CorrectionRejection } from '../../corrections/rejection.js';
 import { reportOn } from '../../corrections/report/report.js';
@@ -47,15 +47,23 @@ export function editVariables(
       request,
       new CorrectionRejection({ kind: 'MISSING_STEP', stepId: owner.elementId }),
     );
-  const found = findVariables(scope, scopes, { ...request, variables });
+  const found = findVariables(scope, scopes, request, new Map(documentEntries(variables)));
   if (found instanceof Rejection) return reject(processing, request, found);
   const refreshes = request.refreshesCopies ? 'ALL' : 'NONE';
-  const plan = ChangePlan.of(processing, { given: found.given, steps: [], refreshes, isForced: false });
+  const plan = ChangePlan.of(processing, {
+    given: found.given,
+    steps: [],
+    refreshes,
+    maskedVariables: request.maskedVariables,
+  });
   if (plan instanceof Rejection) return reject(processing, request, plan);
+  const fault = request.isForced ? undefined : findLoopFault(plan);
+  if (fault !== undefined) return reject(processing, request, new CorrectionRejection(fault));
   const all = allWritesOf(plan);
   const redirection = redirectionIn(processing, all);
   if (redirection !== undefined) return reject(processing, request, redirection);
-  const report = reportOn(processing, plan, [], found.skipped);
+  processing.expressionBudget.renew();
+  const report = reportOn(processing, plan, found.compared, found.skipped);
   processing.expressionBudget.renew();
 
   // The given variables are one ordinary update, so conditional events and task listeners see them together.
@@ -73,7 +81,11 @@ export function editVariables(
   const task = all.length === 0 ? undefined : taskToUpdate(processing, key);
   if (task !== undefined && !checkUnchanging(processing, task.value, 'update the variables of')) return;
   if (task !== undefined && hasUpdatingListeners(scope)) {
-    if (request.ifMissing || others.size + plan.loops.size > 0 || all.some(({ isRemoved }) => isRemoved))
+    if (
+      request.ifMissing ||
+      others.size + plan.storedItems.length > 0 ||
+      all.some(({ isRemoved }) => isRemoved)
+    )
       return reject(
         processing,
         request,
@@ -97,17 +109,13 @@ function findVariables(
   scope: ElementContext,
   scopes: readonly ElementContext[],
   request: Request,
-): { readonly given: readonly GivenVariable[]; readonly skipped: readonly string[] } | Rejection {
-  const byPath = readEdits(request.edits);
-  if (byPath instanceof Rejection) return byPath;
-  const whole = documentEntries(request.variables).map(([name, value]): ScopedEdit => ({
-    path: [name],
-    value,
-    scopeKey: NO_KEY,
-  }));
-  const variables = new Map<string, EditedVariable & { readonly edits: Edit[] }>();
+  wholeValues: ReadonlyMap<string, JsonText>,
+): (Edits & { readonly skipped: readonly string[] }) | Rejection {
+  const edits = readEdits({ ...request, localVariables: [] });
+  if (edits instanceof Rejection) return edits;
+  const targeted: TargetedEdit[] = [];
   const skipped: string[] = [];
-  for (const edit of [...byPath, ...whole]) {
+  for (const edit of edits) {
     const { path, scopeKey } = edit;
     const [name] = path;
     const owner =
@@ -116,22 +124,17 @@ function findVariables(
         : scopes.find(({ key }) => key === scopeKey);
     if (owner === undefined) return foreignScope(scopeKey, scope.key);
     if (isAmbiguousRemoval(edit, scopes, request)) return ambiguousRemoval(name);
-    const id = `${owner.key} ${name}`;
-    const variable = variables.get(id) ?? {
-      scope: owner,
-      name,
-      previous: localValue(owner, name),
-      edits: [],
-    };
-    if (request.ifMissing && valueAt(variable, path) !== undefined) {
+    const variable = { scope: owner, previous: localValue(owner, name) };
+    const whole = edit.index === undefined && { value: wholeValues.get(name), sent: edit.value };
+    if (request.ifMissing && edit.comparesOnly !== true && valueAt(variable, path) !== undefined)
       skipped.push(edit.index === undefined ? name : formatVariablePath(path));
-    } else {
-      variable.edits.push(edit);
-      variables.set(id, variable);
-    }
+    else targeted.push({ ...variable, edit: { ...edit, ...whole } });
   }
-  const given = applyEdits(variables.values());
-  return given instanceof Rejection ? given : { given, skipped };
+  const scopesOf = (item: ElementContext) => scopes.slice(0, scopes.indexOf(item) + 1);
+  const found = applyEdits(
+    request.updateSemantics === 'LOCAL' ? targeted : withEditsOfRows(targeted, scopesOf),
+  );
+  return found instanceof Rejection ? found : { ...found, skipped };
 }
 
 /** As in an ordinary update: the innermost scope that has the variable, or else the process instance. */

@@ -1,9 +1,8 @@
 /**
- * Follows changed variables down through the running scopes and the called processes. Each copy that they reach is either refreshed
- * or reported as keeping its old value (spec 13 §9.7, ADR 312). Corrections and edits without an incident share this plan.
+ * Follows changed variables down through the running scopes and the called processes, and plans the writes of the copies that they
+ * reach. Nothing is written here. Corrections and edits without an incident share this one plan (spec 13 §9.7, ADR 312).
  */
-import type { MultiInstanceBody } from '@grevy/bpmn';
-import { JSON_NULL, type Key } from '@grevy/protocol';
+import { JSON_NULL, type JsonText, type Key, patternOfMaskedNames } from '@grevy/protocol';
 import type { ElementContext } from '../../elements/element.js';
 import { ELEMENTS } from '../../elements/registry.js';
 import { contextOf } from '../../elements/transitions.js';
@@ -11,22 +10,21 @@ import type { Processing } from '../../kernel/processing.js';
 import type { Rejection } from '../../kernel/rejection.js';
 import { MAX_UNSELECTED_CORRECTION_SHARE, MAX_VISITED_CORRECTION_SCOPES } from '../../limits.js';
 import { forbidden, onProcess } from '../../permissions/guarded.js';
-import { type ChangedScope, changeScope } from './changed-scope.js';
-import { estimatedBytesOf, type Write } from '../changes.js';
 import type { GivenVariable } from '../edited-values.js';
-import { type FailedStep, incidentBeforeCompletion, mayUpdate, scopesAround } from '../failed-step.js';
-import { KeptValues } from '../report/kept-values.js';
-import { type ChangedView, influenceOn, type ReachedVariable } from './reached-variables.js';
+import {
+  containsFailedStep,
+  type FailedStep,
+  incidentBeforeCompletion,
+  innerInstancesOf,
+  mayUpdate,
+  scopesAround,
+} from '../failed-step.js';
 import { linksOfExpression } from '../links.js';
+import type { Body } from '../loops/loop-rows.js';
 import { CorrectionRejection } from '../rejection.js';
-
-/** The writes of one command. */
-export interface Writes {
-  /** By the key of the scope. A scope comes before the scopes inside it. */
-  readonly writes: ReadonlyMap<Key, ReadonlyMap<string, Write>>;
-  /** The loops whose input collection reads a changed variable. */
-  readonly loops: ReadonlyMap<Key, ElementContext<MultiInstanceBody>>;
-}
+import { ChangedLoop } from './changed-loop.js';
+import { type ChangedScope, changeScope, once } from './changed-scope.js';
+import { type ChangedView, influenceOn, type ReachedVariable } from './reached-variables.js';
 
 export interface ChangeRequest {
   readonly given: readonly GivenVariable[];
@@ -34,70 +32,91 @@ export interface ChangeRequest {
   readonly steps: readonly FailedStep[];
   /** Whose copies are refreshed besides. */
   readonly refreshes: 'NONE' | 'FAILED_STEPS' | 'ALL';
-  readonly isForced: boolean;
+  readonly maskedVariables: readonly string[];
+  /** Whether the sender wants a copy computed again, whatever it holds. */
   readonly isNamed?: (scopeKey: Key, name: string, isReached: boolean) => boolean;
-  /** A correction with whole values has already run its guards on the scopes around the failed steps, and these are their writes. */
-  readonly settled?: Writes & { readonly scopeKeys: ReadonlySet<Key> };
 }
 
-interface PlannedScope extends ChangedScope {
+export interface Write {
+  readonly scope: ElementContext;
+  readonly name: string;
+  readonly value: JsonText;
+  /** False for a copy that was computed again. */
+  readonly isGiven: boolean;
+  /** The variable is deleted once it has taken `value`. */
+  readonly isRemoved: boolean;
+}
+
+export interface PlannedScope extends ChangedScope {
+  /** The view of the parent scope, or of the call activity of a process. */
+  readonly around: ChangedView;
   readonly isRefreshed: boolean;
+  /** Only for the body of a loop. */
+  readonly loop: (() => ChangedLoop) | undefined;
 }
 
 const NOTHING: ChangedView = { reached: new Map(), before: () => undefined, after: () => undefined };
 
-export class ChangePlan implements Writes {
+/** An estimate of the two records that write a variable, without its value. */
+const BYTES_PER_WRITE = 300;
+
+export class ChangePlan {
+  /** By the key of the scope. A scope comes before the scopes inside it. */
+  readonly scopes = new Map<Key, PlannedScope>();
   readonly writes = new Map<Key, ReadonlyMap<string, Write>>();
-  readonly loops: Map<Key, ElementContext<MultiInstanceBody>>;
   /** The given variables and the refreshed copies, also those whose values stay. */
   readonly applied: ReachedVariable[] = [];
-  readonly kept = new KeptValues();
-  readonly #scopes = new Map<Key, PlannedScope>();
+  /** The running loops whose collections read a variable that the plan writes, by the keys of their bodies. */
+  readonly loops = new Map<Key, ChangedLoop>();
+  /** Whether the limit of scopes or the budget of expressions has ended the search for copies. */
+  hasUnvisitedScopes = false;
+  readonly #maskedNames: RegExp | undefined;
   readonly #given = new Map<Key, Map<string, GivenVariable>>();
   readonly #steps: ReadonlyMap<Key, FailedStep>;
   #estimatedBytes = 0;
 
-  private constructor(
+  /** Plans only the scopes around the selected steps and the given variables. */
+  constructor(
     private readonly processing: Processing,
-    private readonly request: ChangeRequest,
+    readonly request: ChangeRequest,
   ) {
-    this.loops = new Map(request.settled?.loops);
-    this.#steps = new Map(request.steps.map((step) => [step.context.key, step]));
-    for (const each of request.given) {
+    const { steps, given, maskedVariables, refreshes } = request;
+    this.#steps = new Map(steps.map((step) => [step.context.key, step]));
+    this.#maskedNames = maskedVariables.length === 0 ? undefined : patternOfMaskedNames(maskedVariables);
+    for (const each of given) {
       const ofScope = this.#given.get(each.scope.key) ?? new Map<string, GivenVariable>();
       this.#given.set(each.scope.key, ofScope.set(each.name, each));
     }
+    for (const { context } of steps) this.#visit(context.key, true);
+    for (const key of this.#given.keys()) this.#visit(key, refreshes === 'ALL');
   }
 
+  /** Also plans all other scopes that the request reaches. */
   static of(processing: Processing, request: ChangeRequest): ChangePlan | Rejection {
     const { expressionBudget } = processing;
     const plan = new ChangePlan(processing, request);
-    const refreshesAll = request.refreshes === 'ALL';
-    for (const { context } of request.steps) plan.#visit(context.key, true);
-    for (const key of request.settled?.scopeKeys ?? []) plan.#visit(key, true);
-    for (const key of plan.#given.keys()) plan.#visit(key, refreshesAll);
     if (expressionBudget.isSpent) return new CorrectionRejection({ kind: 'BUDGET_SPENT' });
-    plan.kept.addSources(request.given);
-    if (!refreshesAll) {
+    if (request.refreshes !== 'ALL') {
       expressionBudget.withShare(2, () => plan.#visitOthers());
       return plan;
     }
     plan.#visitOthers();
     const denial = plan.#missingPermission();
-    if (denial !== undefined) return denial;
-    if (!plan.kept.hasUnvisitedScopes) return plan;
+    if (denial !== undefined || !plan.hasUnvisitedScopes) return denial ?? plan;
     return new CorrectionRejection({ kind: expressionBudget.isSpent ? 'BUDGET_SPENT' : 'TOO_MANY_SCOPES' });
   }
 
-  /** Only the scopes around the selected steps and the given variables have an entry. */
-  scopeAt(key: Key): ChangedScope | undefined {
-    return this.#scopes.get(key);
+  /** The loops that get other items in place of those that they have stored. */
+  get storedItems(): readonly (readonly [Body, readonly JsonText[]])[] {
+    return [...this.loops.values()].flatMap(({ body, itemsToStore }) =>
+      itemsToStore ? [[body, itemsToStore]] : [],
+    );
   }
 
   /** A request to refresh all copies must not leave out those of a called process. The report would name that process too. */
   #missingPermission(): Rejection | undefined {
     const permittedIds = this.processing.permittedProcessIds('UPDATE_PROCESS_INSTANCE');
-    const denied = [...this.#scopes.values()].find(
+    const denied = [...this.scopes.values()].find(
       ({ scope, own }) => own.length > 0 && permittedIds?.includes(scope.value.bpmnProcessId) === false,
     );
     return denied && forbidden(onProcess('UPDATE_PROCESS_INSTANCE', denied.scope.value));
@@ -107,15 +126,13 @@ export class ChangePlan implements Writes {
   #visitOthers(): void {
     const { state, environment } = this.processing;
     const { refreshes } = this.request;
-    const keys = new Set([...this.#scopes].flatMap(([key, { own }]) => (own.length > 0 ? key : [])));
+    const keys = new Set([...this.scopes].flatMap(([key, { own }]) => (own.length > 0 ? key : [])));
     search: for (const key of keys) {
-      const { value, calledChildInstanceKey } = state.instanceOf(key);
-      if (!mayUpdate({ processing: this.processing, value })) continue;
-      const called = state.elementInstances.get(calledChildInstanceKey);
-      for (const child of called === undefined ? state.childrenOf(key) : [called]) {
-        this.kept.hasUnvisitedScopes = keys.size >= MAX_VISITED_CORRECTION_SCOPES;
-        if (this.kept.hasUnvisitedScopes) break search;
-        if (!state.hasLostDefinition(child.value)) keys.add(child.key);
+      if (!mayUpdate({ processing: this.processing, value: state.instanceOf(key).value })) continue;
+      for (const inner of innerInstancesOf(state, key)) {
+        this.hasUnvisitedScopes = keys.size >= MAX_VISITED_CORRECTION_SCOPES;
+        if (this.hasUnvisitedScopes) break search;
+        keys.add(inner.key);
       }
     }
     const maxBytes = environment.limits.maxBatchBytes * MAX_UNSELECTED_CORRECTION_SHARE;
@@ -128,73 +145,80 @@ export class ChangePlan implements Writes {
   /** Plans the scope and those around it, each once. */
   #visit(key: Key, refreshes: boolean, maxBytes = Infinity): void {
     const { processing, request } = this;
-    if (this.#scopes.has(key)) return;
+    if (this.scopes.has(key)) return;
     const instance = processing.state.instanceOf(key);
     const parentKey = processing.state.parentScopeOf(key) ?? instance.value.parentElementInstanceKey;
-    const scopes = this.#scopes.has(parentKey)
+    let around = this.scopes.get(parentKey);
+    const scopes = around
       ? [contextOf(processing, ELEMENTS, key, instance.value)]
       : scopesAround(processing, key);
-    let around = this.#scopes.get(parentKey);
     for (const scope of scopes) {
-      const known = this.#scopes.get(scope.key);
+      const known = this.scopes.get(scope.key);
       if (known !== undefined) {
         around = known;
         continue;
       }
-      const isSettled = request.settled?.scopeKeys.has(scope.key) === true;
       const changed = changeScope(scope, around ?? NOTHING, {
         given: this.#given.get(scope.key) ?? new Map(),
         isNamed: (name, isReached) => request.isNamed?.(scope.key, name, isReached) === true,
-        settled: isSettled ? (request.settled.writes.get(scope.key) ?? new Map()) : undefined,
+        loop: around?.loop,
+        maskedNames: this.#maskedNames,
         result: this.#steps.get(scope.key)?.result ?? new Map(),
-        isForced: request.isForced,
         refreshes,
         listsInputs: this.#steps.has(scope.key),
-        findsOutdated: this.#steps.has(key) && !isSettled,
+        findsOutdated: this.#steps.has(key),
       });
-      const bytes = this.#estimatedBytes + estimatedBytesOf(changed.own.flatMap(writeOf));
+      const bytes = changed.own
+        .flatMap(writeOf)
+        .reduce((sum, { value }) => sum + BYTES_PER_WRITE + 2 * value.length, this.#estimatedBytes);
       const followsParent = around === undefined || around.isRefreshed || around.reached.size === 0;
-      const isRefreshed = isSettled || (refreshes && followsParent && bytes <= maxBytes);
-      const kept = KeptValues.ofScope(changed, around ?? NOTHING, isRefreshed);
-      // Without a budget every evaluation fails, which would look like a stale copy.
-      if (processing.expressionBudget.isSpent) return void (this.kept.hasUnvisitedScopes = true);
+      const isRefreshed = refreshes && followsParent && bytes <= maxBytes;
+      const loop = this.#loopOf(changed, isRefreshed);
+      const changedLoop = this.#changesCollection(changed) ? loop?.() : undefined;
+      // Without a budget every evaluation fails, which would look like a stale copy or an empty list.
+      if (processing.expressionBudget.isSpent) return void (this.hasUnvisitedScopes = true);
       if (isRefreshed) this.#estimatedBytes = bytes;
-      this.kept.add(kept);
-      around = { ...changed, isRefreshed };
-      this.#add(around, isSettled);
+      if (changedLoop !== undefined) this.loops.set(scope.key, changedLoop);
+      around = { ...changed, around: around ?? NOTHING, isRefreshed, loop };
+      this.#add(around);
     }
   }
 
-  #add(planned: PlannedScope, isSettled: boolean): void {
-    const { scope, own, reached, isRefreshed } = planned;
-    const { key, element } = scope;
-    this.#scopes.set(key, planned);
+  #loopOf(changed: ChangedScope, isRefreshed: boolean): PlannedScope['loop'] {
+    const { processing, element, key: bodyKey } = changed.scope;
+    if (element.elementType !== 'MULTI_INSTANCE_BODY' || !mayUpdate(changed.scope)) return undefined;
+    if (processing.state.instanceOf(bodyKey).state !== 'ELEMENT_ACTIVATED') return undefined;
+    const refreshes = (key: Key) =>
+      isRefreshed &&
+      (key === bodyKey || this.request.refreshes === 'ALL' || containsFailedStep(processing.state, key));
+    const givenItem = (key: Key) => this.#given.get(key)?.get(element.loop.inputElement ?? '')?.value;
+    return once(() => new ChangedLoop({ ...changed.scope, element }, changed, { refreshes, givenItem }));
+  }
+
+  /** A view also has the new values of the copies that are not refreshed, which change no loop. */
+  #changesCollection({ scope: { element }, reached }: ChangedScope): boolean {
+    if (element.elementType !== 'MULTI_INSTANCE_BODY') return false;
+    const written = [...reached].filter(
+      ([, { scope, edits }]) => edits !== undefined || this.scopes.get(scope.key)?.isRefreshed === true,
+    );
+    return influenceOn(linksOfExpression(element.loop.inputCollection), new Map(written)) !== undefined;
+  }
+
+  #add(planned: PlannedScope): void {
+    const { scope, own, isRefreshed } = planned;
+    this.scopes.set(scope.key, planned);
     const applied = own.filter(
       ({ edits, stale, value, previous }) =>
         edits !== undefined || (isRefreshed && (stale === undefined || value !== previous)),
     );
     this.applied.push(...applied);
-    const writes = isSettled
-      ? this.request.settled?.writes.get(key)
-      : new Map(applied.flatMap(writeOf).map((write) => [write.name, write]));
-    if (writes !== undefined && writes.size > 0) this.writes.set(key, writes);
-    if (isSettled || !isRefreshed || element.elementType !== 'MULTI_INSTANCE_BODY') return;
-    if (influenceOn(linksOfExpression(element.loop.inputCollection), reached) !== undefined)
-      this.loops.set(key, { ...scope, element });
+    const writes = new Map(applied.flatMap(writeOf).map((write) => [write.name, write]));
+    if (writes.size > 0) this.writes.set(scope.key, writes);
   }
 }
 
 function writeOf({ scope, name, previous, value, uncovered, edits }: ReachedVariable): readonly Write[] {
   const isGiven = edits !== undefined;
   if (!isGiven && value === previous) return [];
-  return [
-    {
-      scope,
-      name,
-      previous,
-      value: value ?? uncovered ?? JSON_NULL,
-      isGiven,
-      isRemoved: value === undefined,
-    },
-  ];
+  return [{ scope, name, value: value ?? uncovered ?? JSON_NULL, isGiven, isRemoved: value === undefined }];
 }

@@ -1,20 +1,20 @@
 /** Computes the local variables that one scope would have if it had been activated with the changed values (spec 13 §9.7). */
 import type { FeelValue, Lookup } from '@grevy/feel';
-import { JSON_NULL, type JsonText } from '@grevy/protocol';
-import { isWithin } from '@grevy/protocol/variable-path';
+import { JSON_NULL, type JsonText, MAX_PATH_STEPS } from '@grevy/protocol';
+import type { JsonTree } from '@grevy/protocol/json-tree';
+import { mayHaveHiddenPart } from '@grevy/protocol/masked-placeholder';
+import { isWithin, type PathStep } from '@grevy/protocol/variable-path';
 import { passesVariable } from '../../behaviours/activities/called-processes.js';
 import { LOOP_COUNTER } from '../../behaviours/activities/loop-input.js';
 import type { ElementContext } from '../../elements/element.js';
 import { variableOf } from '../../state/variable-scopes.js';
-import { changedItem } from './changed-item.js';
-import type { Write } from '../changes.js';
+import type { ChangedLoop } from './changed-loop.js';
 import { type Copy, inputCopiesOf, isOutdated, keepsSecrets, readsOuter, textOf } from '../copies.js';
-import { localValue } from '../corrected-scope.js';
-import { applyEdits, type GivenVariable, valueAt } from '../edited-values.js';
+import { editedValue, type GivenVariable, valueAt } from '../edited-values.js';
 import { mayUpdate, repeatsActivation } from '../failed-step.js';
 import { type Part, WHOLE } from '../links.js';
 import { CONFLICT, mergedCopy } from './merged-copy.js';
-import { parsed, parsedVariablesOf, treeOf } from '../parsed-variables.js';
+import { localValue, parsed, parsedVariablesOf, treeOf } from '../parsed-variables.js';
 import {
   type ChangedView,
   type Influence,
@@ -22,17 +22,17 @@ import {
   type ReachedVariable,
   viewWith,
 } from './reached-variables.js';
-import { CorrectionRejection } from '../rejection.js';
 
 export interface ScopeRequest {
   readonly given: ReadonlyMap<string, GivenVariable>;
   /** Whether the sender wants a copy computed again, whatever it holds. */
   isNamed(name: string, isReached: boolean): boolean;
-  /** The writes that the guards for whole values have planned for the scope, if they have covered it. */
-  readonly settled: ReadonlyMap<string, Write> | undefined;
+  /** The loop of which the scope is an instance. */
+  readonly loop: (() => ChangedLoop) | undefined;
+  /** The names of the variables and fields that the sender cannot see. */
+  readonly maskedNames: RegExp | undefined;
   /** The variables with which a failed step was completed. They are no copies, even if a mapping has their name. */
   readonly result: ReadonlyMap<string, JsonText>;
-  readonly isForced: boolean;
   /** Whether the copies of the scope are to follow their sources. */
   readonly refreshes: boolean;
   /** Whether to compute all inputs that a failed step gets when its activation is repeated. */
@@ -51,12 +51,10 @@ export interface ChangedScope extends ChangedView {
   readonly hiding: readonly string[];
   /** The copies that still differ from their sources after the request, in parts that it does not reach. */
   readonly outdated: readonly string[];
-  /** The loop item, if its loop would skip or repeat a row. */
-  readonly misplacedItem: string | undefined;
 }
 
 /** The results of a copy's expression without and with the change. Each is evaluated when it is first needed. */
-export interface Computed {
+interface Computed {
   before(): FeelValue | undefined;
   after(): FeelValue | undefined;
 }
@@ -68,14 +66,20 @@ export function changeScope(
   request: ScopeRequest,
 ): ChangedScope {
   const isProcess = scope.element.elementType === 'PROCESS';
-  const given = new Map([...request.given].map(([name, each]) => [name, reachedByEdits(each, around)]));
+  const given = new Map(
+    [...request.given].map(([name, each]) => [name, reachedByEdits(each, around, request)]),
+  );
   const reached = new Map(isProcess ? receivedBy(scope, around, request, given) : around.reached);
   // A mapping may have missed a variable that is created now, and a repeated one reads all local variables.
   for (const [name, variable] of given)
     if (variable.previous === undefined || repeatsActivation(scope)) reached.set(name, variable);
   const copies = new CopyChanges(scope, around, request, reached, given);
-  for (const [name, variable] of given)
-    if (reached.get(name)?.edits !== variable.edits) reached.set(name, variable);
+  for (const [name, variable] of given) {
+    // The report lists the given variables in the order of the request.
+    const followed = reached.get(name);
+    reached.delete(name);
+    reached.set(name, followed !== undefined && followed.edits === variable.edits ? followed : variable);
+  }
 
   const hiding: string[] = [];
   for (const [name, outer] of reached) {
@@ -85,17 +89,26 @@ export function changeScope(
     reached.delete(name);
   }
   const own = [...reached.values()].filter((variable) => variable.scope.key === scope.key);
-  const { repeatedInputs, outdated, misplacedItem } = copies;
-  return { ...viewWith(scope, reached), scope, own, repeatedInputs, hiding, outdated, misplacedItem };
+  const { repeatedInputs, outdated } = copies;
+  return { ...viewWith(scope, reached), scope, own, repeatedInputs, hiding, outdated };
 }
 
-function reachedByEdits(given: GivenVariable, around: ChangedView): ReachedVariable {
+function reachedByEdits(
+  given: GivenVariable,
+  around: ChangedView,
+  { maskedNames }: ScopeRequest,
+): ReachedVariable {
   const { scope, name, previous, value, edits } = given;
-  const parts = edits.map(({ path: [, ...path], value: edited }): Part => {
+  const parts = edits.flatMap(({ path, value: edited, sent = edited }): readonly Part[] => {
     const last = path.at(-1);
-    return edited === undefined && typeof last === 'number'
-      ? { path: path.slice(0, -1), removedItem: last }
-      : { path };
+    if (edited === undefined && typeof last === 'number')
+      return [{ path: path.slice(1, -1), removedItem: last }];
+    const [stored, own] = [
+      treeOf(scope.processing, previous)?.at(path.slice(1)),
+      treeOf(scope.processing, sent),
+    ];
+    const masked = maskedNames === undefined ? [] : overwrittenMasks(stored, own, path, maskedNames);
+    return [{ path: path.slice(1) }, ...masked];
   });
   const isRepeated = edits.some((edit) => edit.value === valueAt(given, edit.path));
   const parentKey = scope.processing.state.parentScopeOf(scope.key);
@@ -104,6 +117,21 @@ function reachedByEdits(given: GivenVariable, around: ChangedView): ReachedVaria
       ? (around.reached.get(name)?.value ?? variableOf(scope.processing.state, parentKey, name))
       : undefined;
   return { scope, name, previous, value, uncovered, parts, isRepeated, edits };
+}
+
+/** The masked values that a value does not keep with a placeholder. A right guess counts too, or a dry run would confirm it. */
+function overwrittenMasks(
+  stored: JsonTree | undefined,
+  sent: JsonTree | undefined,
+  path: readonly PathStep[],
+  names: RegExp,
+): readonly Part[] {
+  if (stored === undefined || path.length > MAX_PATH_STEPS) return [];
+  if (path.some((step) => typeof step === 'string' && names.test(step)))
+    return mayHaveHiddenPart(sent?.text ?? '') ? [] : [{ path: path.slice(1), overwritesMask: true }];
+  return [...stored.children].flatMap(([step, child]) =>
+    overwrittenMasks(child, sent?.children.get(step), [...path, step], names),
+  );
 }
 
 /** A called process has got copies of the variables that its call activity passes. */
@@ -121,7 +149,7 @@ function receivedBy(
       const before = variableOf(scope.processing.state, call.key, name);
       const texts = () => ({ before, after: passed.value ?? passed.uncovered });
       const follow = (influence: Influence) =>
-        settled(merged(scope, name, influence, request, localValue(scope, name), texts), request);
+        merged(scope, name, influence, request, localValue(scope, name), texts);
       const edited = given.get(name);
       return [name, edited === undefined ? follow(passed) : withInherited(edited, passed, request, follow)];
     });
@@ -166,28 +194,16 @@ function withInherited(
   const followed = follow({ ...influence, parts });
   // The positions of the edits refer to the stored lists.
   const canFollow = refreshes && parts.every(({ removedItem }) => removedItem === undefined);
-  const unchecked = edits.map((edit) => ({ ...edit, expected: undefined }));
-  const result = canFollow
-    ? applyEdits([{ ...given, previous: followed.value, edits: unchecked }])
-    : undefined;
-  const [both] = result instanceof CorrectionRejection ? [] : (result ?? []);
-  if (both === undefined) return { ...given, stale: { isRefreshable: false } };
+  const value = canFollow ? editedValue({ ...given, previous: followed.value, edits }) : undefined;
+  if (!canFollow || typeof value === 'object') return { ...given, stale: { isRefreshable: false } };
   const isRepeated = given.isRepeated || followed.isRepeated;
   return {
     ...given,
-    value: both.value,
+    value,
     parts: [...given.parts, ...followed.parts],
     isRepeated,
     stale: followed.stale,
   };
-}
-
-function settled(variable: ReachedVariable, request: ScopeRequest): ReachedVariable {
-  const { name, value, previous } = variable;
-  const write = request.settled?.get(name);
-  if (write !== undefined) return { ...variable, value: write.value, stale: undefined };
-  if (request.settled === undefined || value === previous) return variable;
-  return { ...variable, value: previous, stale: { isRefreshable: true } };
 }
 
 /** Goes through the copies of a scope in the order of its activation, and puts those that the request reaches into `reached`. */
@@ -195,7 +211,6 @@ class CopyChanges {
   readonly names = new Set<string>();
   readonly repeatedInputs: ReachedVariable[] = [];
   readonly outdated: string[] = [];
-  misplacedItem: string | undefined;
   #before: Lookup;
   #after: Lookup;
 
@@ -234,29 +249,36 @@ class CopyChanges {
     const { scope, request, reached } = this;
     const { name } = copy;
     const [before, after] = [this.#before, this.#after];
-    const item = copy.isLoopItem ? changedItem(scope, copy, this.around, request.isForced) : undefined;
-    if (item?.isMisplaced === true) this.misplacedItem = name;
-    const computed: Computed = {
-      before: once(() => (item === undefined ? copy.compute(before) : item.before())),
-      after: once(() => (item === undefined ? copy.compute(after) : item.after())),
-    };
     const stored = localValue(scope, name);
+    const item = once(() => request.loop?.().itemOf(scope.key));
+    const rowOf = (text: JsonText | undefined) =>
+      text === undefined ? undefined : parsed(scope.processing, text);
+    const computed: Computed = {
+      before: once(() =>
+        copy.isLoopItem
+          ? rowOf(item()?.isOtherRow === true && !isComputedAnew ? stored : item()?.before)
+          : copy.compute(before),
+      ),
+      after: once(() => (copy.isLoopItem ? rowOf(item()?.after) : copy.compute(after))),
+    };
     // A migration may have added the mapping.
     if (stored === undefined && !isComputedAnew) return;
     const current = once(() => (isComputedAnew ? textOf(scope, computed.before()) : stored));
+    const ofSources = influenceOn(copy.links, copy.isLoopItem ? this.around.reached : reached);
     const influence =
-      (item === undefined ? influenceOn(copy.links, reached) : item.influence) ??
+      (copy.isLoopItem ? ofSources && item()?.influence : ofSources) ??
       (request.isNamed(name, false) ? { parts: [WHOLE], isRepeated: false } : undefined);
     const follow = (inherited: Influence): ReachedVariable => {
       const followed = merged(scope, name, inherited, request, current(), () => {
         const texts = { before: textOf(scope, computed.before()), after: textOf(scope, computed.after()) };
         return texts.after === undefined && (!isComputedAnew || copy.isLoopItem) ? undefined : texts;
       });
-      const hasLostRow = item !== undefined && followed.stale !== undefined && computed.after() === undefined;
-      const result = hasLostRow
-        ? { ...followed, stale: { isRefreshable: false, isMovedItem: true } }
-        : followed;
-      return isComputedAnew ? result : settled(result, request);
+      if (!copy.isLoopItem || followed.stale === undefined || !mayUpdate(scope)) return followed;
+      const row = item()?.after;
+      if (row === undefined) return { ...followed, stale: { isRefreshable: false, isMovedItem: true } };
+      // If the sender repeats the present list, it was corrected before this item failed.
+      const isBehind = inherited.isRepeated && inherited.stale === undefined && row === item()?.before;
+      return isBehind && runsOnlyItsJob(scope) ? { ...followed, value: row, stale: undefined } : followed;
     };
     const given = isComputedAnew ? undefined : this.given.get(name);
     const inherited = request.result.has(name) ? undefined : influence;
@@ -266,10 +288,8 @@ class CopyChanges {
     else reached.set(name, variable);
     const isExplained = given !== undefined || variable?.stale !== undefined || request.result.has(name);
     if (request.findsOutdated && !isComputedAnew && !isExplained && mayUpdate(scope)) {
-      // Only `compute` notices that another row may have taken the position of a loop item.
-      const expected = item === undefined ? computed.after() : copy.compute(this.around.after);
-      if (isOutdated(scope, copy, variable?.value ?? stored, textOf(scope, expected)))
-        this.outdated.push(name);
+      const expected = textOf(scope, computed.after());
+      if (isOutdated(scope, copy, variable?.value ?? stored, expected)) this.outdated.push(name);
     }
     if (request.listsInputs && repeatsActivation(scope)) {
       const [previous, parts] = [current(), []];
@@ -294,7 +314,18 @@ function isOverwritten(item: Copy, copies: readonly Copy[]): boolean {
   return copies.some((other) => other !== item && other.name === item.name);
 }
 
-function once<Value>(compute: () => Value): () => Value {
+/** Whether the step's own job has failed, and no listener or inner element can have written its local variables. */
+function runsOnlyItsJob({ processing: { state }, element, key }: ElementContext): boolean {
+  const { jobKey } = state.instanceOf(key);
+  const hasFailed = state.incidentOfJob(jobKey) !== undefined;
+  return (
+    hasFailed &&
+    state.jobs.get(jobKey)?.value.jobKind === 'BPMN_ELEMENT' &&
+    element.listeners.start.length === 0
+  );
+}
+
+export function once<Value>(compute: () => Value): () => Value {
   let known: { readonly value: Value } | undefined;
   return () => (known ??= { value: compute() }).value;
 }

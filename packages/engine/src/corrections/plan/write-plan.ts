@@ -1,13 +1,11 @@
 /** Writes the variables of a plan (spec 13 §9.7). */
-import type { MultiInstanceBody } from '@grevy/bpmn';
-import { documentFromEntries, type Key, VALUE_TYPES, type ValueOf } from '@grevy/protocol';
+import { documentFromEntries, type JsonText, type Key, VALUE_TYPES, type ValueOf } from '@grevy/protocol';
 import { evaluateInputCollection } from '../../behaviours/activities/loop-input.js';
 import { deleteVariable, mergeDocument } from '../../behaviours/variables/variables.js';
-import type { ElementContext } from '../../elements/element.js';
 import { isFailure } from '../../failure.js';
 import type { Processing } from '../../kernel/processing.js';
-import type { Writes } from './change-plan.js';
-import type { Write } from '../changes.js';
+import type { Body } from '../loops/loop-rows.js';
+import type { ChangePlan, Write } from './change-plan.js';
 
 type Update = ValueOf<'VARIABLE_DOCUMENT'>;
 
@@ -16,7 +14,7 @@ export class BudgetSpentError extends Error {
   override readonly name = 'BudgetSpentError';
 }
 
-export function allWritesOf({ writes }: Writes): readonly Write[] {
+export function allWritesOf({ writes }: ChangePlan): readonly Write[] {
   return [...writes.values()].flatMap((ofScope) => [...ofScope.values()]);
 }
 
@@ -29,7 +27,7 @@ export function updateOf(scopeKey: Key, writes: Iterable<Write>): Update {
  * Returns the ordinary updates that have the same effect. The caller writes their events last, for exporters and replays. These know
  * no deleted variables, so a removed one first takes the value that its scope sees from now on.
  */
-export function writeVariables(processing: Processing, writes: Writes['writes']): readonly Update[] {
+export function writeVariables(processing: Processing, writes: ChangePlan['writes']): readonly Update[] {
   return [...writes].map(([scopeKey, ofScope]) => {
     const owner = processing.state.instanceOf(scopeKey).value;
     const update = updateOf(scopeKey, ofScope.values());
@@ -39,22 +37,26 @@ export function writeVariables(processing: Processing, writes: Writes['writes'])
 }
 
 /** Follows the writes of all variables. */
-export function finishWrites(processing: Processing, { writes, loops }: Writes): void {
+export function finishWrites(processing: Processing, { writes, storedItems }: ChangePlan): void {
   for (const [scopeKey, ofScope] of writes) {
     for (const { name, isRemoved } of ofScope.values())
-      if (isRemoved === true)
-        deleteVariable(processing, scopeKey, processing.state.instanceOf(scopeKey).value, name);
+      if (isRemoved) deleteVariable(processing, scopeKey, processing.state.instanceOf(scopeKey).value, name);
   }
-  for (const body of loops.values()) refreshStoredItems(body);
+  for (const [body, items] of storedItems) storeItems(body, items);
 }
 
 /** A loop that reads its collection once would give the old items to a repeated activation and to later instances. */
-function refreshStoredItems(body: ElementContext<MultiInstanceBody>): void {
-  const { processing, key } = body;
-  if (!processing.state.inputCollections.has(key)) return;
-  const collection = evaluateInputCollection(body, { stores: true });
+function storeItems(body: Body, inputCollection: readonly JsonText[]): void {
+  const { processing, key, value } = body;
+  const { processInstanceKey, tenantId } = value;
+  const collection = processing.state.inputCollections.getOrThrow(key).isTooLarge
+    ? evaluateInputCollection(body, { stores: true })
+    : {
+        length: inputCollection.length,
+        event: { processInstanceKey, tenantId, inputCollection, isTooLarge: false, sourceVariables: [] },
+      };
   if (processing.expressionBudget.isSpent) throw new BudgetSpentError();
-  if (isFailure(collection) || collection.event === undefined) return;
-  if (collection.length === processing.state.instanceOf(key).loopCardinality)
-    processing.event('MULTI_INSTANCE', 'INPUT_COLLECTION_EVALUATED', key, collection.event);
+  if (isFailure(collection) || collection.event === undefined || collection.length !== inputCollection.length)
+    return;
+  processing.event('MULTI_INSTANCE', 'INPUT_COLLECTION_EVALUATED', key, collection.event);
 }

@@ -5,18 +5,27 @@ import type { ElementContext } from '../../elements/element.js';
 import type { Processing } from '../../kernel/processing.js';
 import { MAX_SEARCHED_DECISION_BYTES } from '../../limits.js';
 import { tenantScoped } from '../../state/process-definition.js';
+import type { Part } from '../links.js';
 
 type Words = ReadonlySet<string> | undefined;
 
 const wordsByDecision = memoize((_processing: Processing) => new Map<string, Words>());
 
-/** False only if the name occurs in no deployed file of the decision. A file may spell a name that is no plain word in several ways. */
-export function mayReadVariable(scope: ElementContext, decisionId: Expression, name: string): boolean {
+/** False only if no deployed file of the decision has the name, except to count rows that stay. A file may spell a name that is no plain word in several ways. */
+export function mayReadVariable(
+  scope: ElementContext,
+  decisionId: Expression,
+  name: string,
+  parts: readonly Part[],
+): boolean {
+  if (parts.length === 0) return false;
   if (decisionId.kind !== 'static' || !/^\w+$/.test(name)) return true;
   const id = tenantScoped(scope.value.tenantId, decisionId.text);
   const known = wordsByDecision(scope.processing);
   if (!known.has(id)) known.set(id, wordsOf(scope.processing, id));
-  return known.get(id)?.has(name) ?? true;
+  const words = known.get(id);
+  const mayChangeCount = parts.some(({ path }) => path.length === 0);
+  return words === undefined || words.has(name) || (mayChangeCount && words.has(`count(${name})`));
 }
 
 /** Undefined if they are not all known. */
@@ -32,7 +41,7 @@ function wordsOf({ state }: Processing, id: string): Words {
     const text = file === undefined || bytes > MAX_SEARCHED_DECISION_BYTES ? undefined : decodeUtf8(file);
     // A null character means UTF-16, and a gap in the numbers is a deleted version.
     if (text === undefined || text.includes('\0') || version !== index + 1) return undefined;
-    for (const word of text.match(/\w+/g) ?? []) words.add(word);
+    for (const word of text.match(/count\(\w+\)|\w+/g) ?? []) words.add(word);
   }
   return words;
 }

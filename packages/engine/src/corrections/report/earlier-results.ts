@@ -4,71 +4,116 @@ import { memoize } from '@grevy/protocol';
 import type { ElementContext } from '../../elements/element.js';
 import type { Processing } from '../../kernel/processing.js';
 import type { ChangedScope } from '../plan/changed-scope.js';
-import { localValue } from '../corrected-scope.js';
+import { differencesOf } from '../differences.js';
+import { localValue, treeOf } from '../parsed-variables.js';
+import type { ChangedLoop } from '../plan/changed-loop.js';
 import { mayReadVariable } from './decision-inputs.js';
 import { type Link, linksOfExpression, linksOfTarget, WHOLE } from '../links.js';
-import { type Influence, influenceOn } from '../plan/reached-variables.js';
+import { type Influence, influenceOn, type ReachedVariable } from '../plan/reached-variables.js';
 
 export interface EarlierResult {
   readonly name: string;
   /** The element that computes the variable. */
   readonly elementId: string;
+  /** False if the request reaches the result only through parts whose values stay. */
+  readonly isChanged: boolean;
+  /** False if the element's own expression names a changed part. Otherwise only a worker, a decision or a function may have read one. */
+  readonly isUncertain: boolean;
 }
+
+type Influences = ReadonlyMap<string, Influence>;
 
 const COMPUTED: Influence = { parts: [WHOLE], isRepeated: false };
 
-/** The local variables of the scope that an element inside it computes from the scope's changed ones, also through other results. */
-export function earlierResultsIn({ scope, reached }: ChangedScope): readonly EarlierResult[] {
-  const known = resultsByChange(scope.processing);
-  const { processDefinitionKey } = scope.value;
-  const id = JSON.stringify([
-    processDefinitionKey,
-    scope.element.elementIndex,
-    [...reached].map(([name, { parts }]) => [name, parts]),
-  ]);
-  const results = known.get(id) ?? possibleResultsIn(scope, reached);
-  known.set(id, results);
-  return results.filter(({ name }) => localValue(scope, name) !== undefined);
+/** A whole value reaches all its fields, but changes only some of them. */
+const changeOf = memoize(({ scope, previous, value, parts, stale }: ReachedVariable): Influence => {
+  const differences = differencesOf(treeOf(scope.processing, previous), treeOf(scope.processing, value));
+  return { parts: stale ? parts : Array.from(differences, ({ path }) => ({ path })), isRepeated: false };
+});
+
+function changesIn({ reached }: ChangedScope): Influences {
+  return new Map([...reached].map(([name, variable]) => [name, changeOf(variable)]));
 }
 
-/** The items of a loop mostly share their change, so the model is searched once for all of them. */
-const resultsByChange = memoize((_processing: Processing) => new Map<string, readonly EarlierResult[]>());
+/** The local variables of the scope that an element inside it computes from the scope's changed ones, also through other results. */
+export function earlierResultsIn(changed: ChangedScope): readonly EarlierResult[] {
+  const { scope, reached } = changed;
+  if (!('startEvents' in scope.element || scope.element.elementType === 'AD_HOC_SUB_PROCESS')) return [];
+  const changes = changesIn(changed);
+  const [all = [], ofChanges = []] = [reached, changes].map((influences) => {
+    const parts = [...influences].map(([name, influence]) => [name, idOf(influence)]);
+    const id = JSON.stringify([scope.value.processDefinitionKey, scope.element.elementIndex, parts]);
+    const known = resultsByChange(scope.processing);
+    const results = known.get(id) ?? possibleResultsIn(scope, influences);
+    known.set(id, results);
+    return results;
+  });
+  return all
+    .filter(([name]) => localValue(scope, name) !== undefined)
+    .map(([name, node]) => ({
+      name,
+      elementId: node.id,
+      isChanged: ofChanges.some(([each]) => each === name),
+      isUncertain: !namesChangedPart(node, changes),
+    }));
+}
 
-function possibleResultsIn(
-  scope: ElementContext,
-  reached: ReadonlyMap<string, Influence>,
+/** The output collection of a running loop has the results of its finished items. */
+export function finishedItemsResult(
+  changed: ChangedScope,
+  loop: ChangedLoop | undefined,
 ): readonly EarlierResult[] {
+  const { processing, element, key, value } = changed.scope;
+  if (element.elementType !== 'MULTI_INSTANCE_BODY' || element.loop.output === undefined) return [];
+  if (processing.state.instanceOf(key).completedChildren === 0) return [];
+  const { innerActivity } = element;
+  const inputs = processing.state
+    .modelOf(value)
+    .elements.flatMap((each) =>
+      'incoming' in each && (each === innerActivity || isInside(each, innerActivity)) ? inputsOf(each) : [],
+    );
+  const hasEditedRow = loop?.editedRows.some((row) => loop.finished.has(row)) === true;
+  if (!hasEditedRow && influenceOn(inputs, changed.reached) === undefined) return [];
+  const isChanged = hasEditedRow || influenceOn(inputs, changesIn(changed)) !== undefined;
+  return [{ name: element.loop.output.collection, elementId: element.id, isChanged, isUncertain: true }];
+}
+
+function namesChangedPart(node: FlowNode, changes: Influences): boolean {
+  const script = 'script' in node ? linksOfExpression(node.script.expression) : [];
+  const mapped = [node.outputMappings, 'script' in node ? node.inputMappings : undefined].flatMap(
+    mappedTargetsOf,
+  );
+  return [...script, ...mapped.flatMap(linksOfTarget)].some((link) =>
+    influenceOn([{ ...link, at: [], passes: true }], changes)?.parts.some(
+      ({ path }) => link.passes || path.every((step) => typeof step === 'number'),
+    ),
+  );
+}
+
+type Results = readonly (readonly [name: string, node: FlowNode])[];
+
+/** The items of a loop mostly share their change, so the model is searched once for all of them. */
+const resultsByChange = memoize((_processing: Processing) => new Map<string, Results>());
+const idOf = memoize(({ parts }: Influence) => JSON.stringify(parts));
+
+function possibleResultsIn(scope: ElementContext, reached: Influences): Results {
   const { elements } = scope.processing.state.modelOf(scope.value);
   const nodes = elements.filter(
     (each): each is FlowNode => 'incoming' in each && isInside(each, scope.element),
   );
   const influenced = new Map<string, Influence>(reached);
-  const results: EarlierResult[] = [];
+  const results: Results[number][] = [];
   for (let known = 0; known < influenced.size;) {
     known = influenced.size;
     for (const node of nodes) {
       for (const name of resultsOf(scope, node, influenced)) {
         if (influenced.has(name)) continue;
         influenced.set(name, COMPUTED);
-        results.push({ name, elementId: node.id });
+        results.push([name, node]);
       }
     }
   }
   return results;
-}
-
-/** Whether the inputs of an element, or of one inside it, read an influenced variable. */
-export function hasInfluencedInput(
-  container: FlowNode,
-  elements: readonly ProcessElement[],
-  influenced: ReadonlyMap<string, Influence>,
-): boolean {
-  return elements.some(
-    (each) =>
-      'incoming' in each &&
-      (each === container || isInside(each, container)) &&
-      influenceOn(inputsOf(each), influenced) !== undefined,
-  );
 }
 
 function resultsOf(
@@ -82,7 +127,9 @@ function resultsOf(
   const isInfluenced =
     around.some((each) => reads(inputsOf(each))) ||
     ('calledDecision' in node &&
-      [...influenced.keys()].some((name) => mayReadVariable(scope, node.calledDecision.decisionId, name)));
+      [...influenced].some(([name, { parts }]) =>
+        mayReadVariable(scope, node.calledDecision.decisionId, name, parts),
+      ));
   const outputs = mappedTargetsOf(node.outputMappings).filter(
     (each) => isInfluenced || reads(linksOfTarget(each)),
   );

@@ -1,41 +1,51 @@
 /** Lists what keeps an old value although the request changes its source (spec 13 §9.7). */
-import type { CatchEvent, Expression, MultiInstanceBody } from '@grevy/bpmn';
-import { isList } from '@grevy/feel';
-import type { Key } from '@grevy/protocol';
-import type { KeptValueKind } from '@grevy/protocol/correction-reason';
+import type { CatchEvent, Expression } from '@grevy/bpmn';
+import type { KeptValueKind, NamedRows } from '@grevy/protocol/correction-reason';
 import type { ReportedKeptValue } from '@grevy/protocol/correction-report';
 import { groupBy } from '@grevy/protocol/group-by';
 import type { ElementContext } from '../../elements/element.js';
 import { isFlowNode } from '../../elements/transitions.js';
 import { MAX_REPORTED_CHANGES } from '../../limits.js';
-import type { ChangedScope } from '../plan/changed-scope.js';
+import { missesFailedItems } from '../checks/loop-faults.js';
 import { textOf, valueOf } from '../copies.js';
-import { localValue } from '../corrected-scope.js';
-import { earlierResultsIn, hasInfluencedInput } from './earlier-results.js';
 import { type GivenVariable, valueAt } from '../edited-values.js';
-import { propertiesOf, subscriptionOf } from './evaluated-expressions.js';
 import { mayUpdate, scopesAround } from '../failed-step.js';
 import { linksOfExpression } from '../links.js';
-import { originsOf } from './origins.js';
+import { type Origin, originsOf } from '../origins.js';
+import { localValue } from '../parsed-variables.js';
+import type { ChangePlan, PlannedScope } from '../plan/change-plan.js';
+import { type ChangedLoop, namedFaults, namedRows } from '../plan/changed-loop.js';
+import type { ChangedScope } from '../plan/changed-scope.js';
 import { type ChangedView, influenceOn, type ReachedVariable } from '../plan/reached-variables.js';
+import { earlierResultsIn, finishedItemsResult } from './earlier-results.js';
+import { propertiesOf, subscriptionOf } from './evaluated-expressions.js';
 
-export interface KeptValue {
+interface KeptValue extends Pick<ReportedKeptValue, 'name' | 'elementId' | 'scopeKey' | 'isUncertain'> {
   readonly kind: KeptValueKind;
-  readonly name: string;
-  readonly elementId: string;
-  readonly scopeKey: Key;
   /** False if the request reaches it, but would give it the value that it has. */
   readonly isChanged: boolean;
   readonly isRefreshable?: boolean;
+  readonly rows?: NamedRows;
 }
 
 export class KeptValues {
-  /** Whether the limit of scopes or the budget of expressions has ended the search. */
-  hasUnvisitedScopes = false;
+  #isIncomplete: boolean;
   readonly #values = new Map<string, KeptValue>();
 
-  static ofScope(changed: ChangedScope, around: ChangedView, isRefreshed: boolean): readonly KeptValue[] {
-    const { scope, own, reached, hiding } = changed;
+  constructor(private readonly plan: ChangePlan) {
+    this.#isIncomplete = plan.hasUnvisitedScopes;
+    for (const loop of plan.loops.values()) this.#add(keptRows(plan, loop));
+    for (const planned of plan.scopes.values()) {
+      const values = this.#ofScope(planned);
+      // Without a budget every evaluation fails, which would look like a changed result.
+      if (planned.scope.processing.expressionBudget.isSpent) this.#isIncomplete = true;
+      else this.#add(values);
+    }
+    this.#addSources(plan.request.given);
+  }
+
+  #ofScope(changed: PlannedScope): readonly KeptValue[] {
+    const { scope, own, reached, hiding, around, isRefreshed } = changed;
     const isProcess = scope.element.elementType === 'PROCESS';
     const at = placeOf(scope);
     const copies = own
@@ -60,7 +70,10 @@ export class KeptValues {
     });
     const subscriptions = keptSubscriptions(changed, around);
     if (reached.size === 0) return [...outdated, ...hidden, ...subscriptions];
-    const { element } = scope;
+    const results = [
+      ...finishedItemsResult(changed, this.plan.loops.get(scope.key)),
+      ...earlierResultsIn(changed),
+    ];
     return [
       ...copies,
       ...outdated,
@@ -68,30 +81,40 @@ export class KeptValues {
       ...subscriptions,
       ...keptProperties(changed),
       ...activatedJob(changed, isRefreshed),
-      ...(element.elementType === 'MULTI_INSTANCE_BODY' ? keptItems(changed, element, isRefreshed) : []),
-      ...earlierResults(changed),
+      ...results.map((result): KeptValue => ({ ...at, ...result, kind: 'RESULT' })),
     ];
   }
 
-  add(values: readonly KeptValue[]): void {
+  /** A step in a called process reads that process's copy of a variable, even if its caller has another value by now. */
+  addDiverged(origins: readonly Origin[]): void {
+    for (const {
+      scope,
+      path: [name],
+      end,
+    } of origins)
+      if (end === 'diverged' && this.plan.scopes.get(scope.key)?.reached.has(name) !== true)
+        this.#add([{ ...placeOf(scope), kind: 'CALLED_PROCESS', name, isChanged: true, isUncertain: true }]);
+  }
+
+  #add(values: readonly KeptValue[]): void {
     for (const value of values) {
-      const id = JSON.stringify([value.kind, value.name, value.elementId, value.scopeKey]);
+      const id = JSON.stringify([value.kind, value.name, value.elementId, value.scopeKey, value.rows]);
       if (this.#values.get(id)?.isChanged !== true) this.#values.set(id, value);
     }
   }
 
   /** A given variable may itself be a copy. */
-  addSources(given: readonly GivenVariable[]): void {
+  #addSources(given: readonly GivenVariable[]): void {
     const ids = new Set(given.map(({ scope, name }) => `${scope.key} ${name}`));
     for (const variable of given) {
       const scopes = scopesAround(variable.scope.processing, variable.scope.key);
       for (const edit of variable.edits) {
         const isChanged = edit.value !== valueAt(variable, edit.path);
-        for (const { scope, path, isFromCaller } of originsOf(scopes, edit.path)) {
+        for (const { scope, path, end } of originsOf(scopes, edit.path)) {
           const [name] = path;
-          if (isFromCaller) this.add([{ ...placeOf(scope), kind: 'CALLER', name, isChanged }]);
+          if (end === 'caller') this.#add([{ ...placeOf(scope), kind: 'CALLER', name, isChanged }]);
           if (!ids.has(`${scope.key} ${name}`) && localValue(scope, name) !== undefined)
-            this.add([{ ...placeOf(scope), kind: 'SOURCE', name, isChanged }]);
+            this.#add([{ ...placeOf(scope), kind: 'SOURCE', name, isChanged }]);
         }
       }
     }
@@ -99,23 +122,20 @@ export class KeptValues {
 
   /** The instances of an element share one entry. */
   report(): { readonly kept: readonly ReportedKeptValue[]; readonly hasMoreKept: boolean } {
-    const groups = groupBy(this.#values.values(), ({ kind, name, elementId, isRefreshable = false }) =>
-      JSON.stringify([kind, name, elementId, isRefreshable]),
+    const groups = groupBy(this.#values.values(), ({ kind, name, elementId, isRefreshable = false, rows }) =>
+      JSON.stringify([kind, name, elementId, isRefreshable, rows]),
     );
     const kept = [...groups.values()].slice(0, MAX_REPORTED_CHANGES).flatMap((group) => {
       const changed = group.filter((each) => each.isChanged);
-      return group.slice(0, 1).map(({ kind, name, elementId, scopeKey, isRefreshable = false }) => ({
-        kind,
-        name,
-        elementId,
-        scopeKey,
+      return group.slice(0, 1).map(({ isChanged: _, isRefreshable = false, ...first }) => ({
+        ...first,
         isRefreshable,
         changedScopeKey: changed[0]?.scopeKey,
         count: group.length,
         changedCount: changed.length,
       }));
     });
-    return { kept, hasMoreKept: this.hasUnvisitedScopes || groups.size > kept.length };
+    return { kept, hasMoreKept: this.#isIncomplete || groups.size > kept.length };
   }
 }
 
@@ -190,61 +210,25 @@ function activatedJob({ scope, own, reached }: ChangedScope, isRefreshed: boolea
     .map((each) => ({ ...placeOf(scope), kind: 'JOB', name: each.name, isChanged: isChanged(each) }));
 }
 
-function keptItems(
-  changed: ChangedScope,
-  { loop, innerActivity }: MultiInstanceBody,
-  isRefreshed: boolean,
-): readonly KeptValue[] {
-  const { scope, reached, after } = changed;
-  const { state } = scope.processing;
-  const { loopCardinality, loopCounter, completedChildren, state: phase } = state.instanceOf(scope.key);
-  if (phase === 'ELEMENT_ACTIVATING' || loop.inputCollection.kind === 'static') return [];
-  const links = linksOfExpression(loop.inputCollection);
-  const parts = influenceOn(links, reached)?.parts ?? [];
-  const isChanged = changes(scope, changed, loop.inputCollection) === true;
-  const kept: KeptValue[] = [];
-
-  const running = new Set([...state.childrenOf(scope.key)].map((child) => child.loopCounter));
-  const isFinishedRow = parts.some(({ path: [row], removedItem }) =>
-    typeof row === 'number' ? row <= loopCounter && !running.has(row) : removedItem === undefined,
-  );
-  const { elements } = state.modelOf(scope.value);
-  if (completedChildren > 0 && loop.output !== undefined) {
-    const isRead = hasInfluencedInput(innerActivity, elements, reached);
-    if (isRead || isFinishedRow)
-      kept.push({
-        ...placeOf(scope),
-        kind: 'RESULT',
-        name: loop.output.collection,
-        isChanged: isRead || isChanged,
-      });
-  }
-
-  const name = links.find(({ source }) => reached.has(source[0]))?.source[0];
-  if (name === undefined || parts.length === 0) return kept;
-  const list = valueOf(scope, loop.inputCollection.compiled, after);
-  const isStored = state.inputCollections.has(scope.key);
-  // A sequential loop that reads its list at each step follows it, unless a row is removed that it has passed.
-  const followsList =
-    loop.isSequential &&
-    !isStored &&
-    parts.every(({ path, removedItem = 0 }) => path.length > 0 || removedItem > loopCounter);
-  if (!followsList && !(list !== undefined && isList(list) && list.length === loopCardinality))
-    kept.push({ ...placeOf(scope), kind: 'LOOP', name, isChanged });
-  else if (isStored && !isRefreshed && loopCounter < loopCardinality)
-    kept.push({ ...placeOf(scope), kind: 'LOOP', name, isChanged, isRefreshable: true });
-  return kept;
-}
-
-function earlierResults(changed: ChangedScope): readonly KeptValue[] {
-  const { scope, reached } = changed;
-  const isContainer = 'startEvents' in scope.element || scope.element.elementType === 'AD_HOC_SUB_PROCESS';
-  if (!isContainer) return [];
-  const hasChanged = [...reached.values()].some(isChanged);
-  return earlierResultsIn(changed).map((result) => ({
-    ...result,
-    kind: 'RESULT',
-    scopeKey: scope.key,
-    isChanged: hasChanged,
-  }));
+/** The faults are listed only for a forced request, because they reject any other. */
+function keptRows(plan: ChangePlan, loop: ChangedLoop): readonly KeptValue[] {
+  const { body, course, editedRows, finished, storedRows } = loop;
+  const { reached } = plan.scopes.get(body.key) ?? {};
+  const links = linksOfExpression(body.element.loop.inputCollection);
+  const name = links.find(({ source }) => reached?.has(source[0]))?.source[0] ?? '';
+  const kept = { ...placeOf(body), kind: 'LOOP', name, isChanged: true } as const;
+  const edited = editedRows.filter((row) => finished.has(row) && row.after !== undefined);
+  const problems = [
+    namedRows(missesFailedItems(plan, loop) ? 'SAME_INPUTS' : 'FINISHED', edited),
+    ...namedFaults(loop),
+    namedRows('NOT_TAKEN', course.untaken),
+  ];
+  const outdated = storedRows.filter(({ row }) => row.parts.length > 0 && row.after !== undefined);
+  const isChanged = outdated.some(({ row, text }) => row.after?.text !== text);
+  return [
+    ...problems.flatMap((rows) => (rows.count > 0 ? { ...kept, rows } : [])),
+    ...(outdated.length > 0
+      ? [{ ...kept, isChanged, isRefreshable: !plan.scopes.get(body.key)?.isRefreshed }]
+      : []),
+  ];
 }

@@ -15,13 +15,15 @@ import { isFlowNode } from '../../elements/transitions.js';
 import type { Processing } from '../../kernel/processing.js';
 import { CORRECTION_REPORT } from '../../limits.js';
 import type { ChangePlan } from '../plan/change-plan.js';
-import { reportedChanges } from '../changes.js';
+import { reportedChanges } from './changes.js';
 import { inputCopiesOf } from '../copies.js';
-import { localValue } from '../corrected-scope.js';
+import { localValue } from '../parsed-variables.js';
 import { expressionsOf } from './evaluated-expressions.js';
 import type { FailedStep } from '../failed-step.js';
 import { linksOfExpression, linksOfTarget } from '../links.js';
-import { originsOf } from './origins.js';
+import { originsOf } from '../origins.js';
+import type { TargetedEdit } from '../edited-values.js';
+import { KeptValues } from './kept-values.js';
 import type { ReachedVariable } from '../plan/reached-variables.js';
 
 /** Estimates of the JSON around the values and the paths. */
@@ -31,20 +33,23 @@ const CHARACTERS_PER_PART = 50;
 export function reportOn(
   processing: Processing,
   plan: ChangePlan,
-  steps: readonly FailedStep[],
+  compared: readonly TargetedEdit[],
   skipped: readonly string[] = [],
 ): string {
+  const { steps } = plan.request;
   const variables = new ReportedVariables(processing, plan);
-  const edits = plan.applied.flatMap(({ scope, name, edits: given = [] }) =>
-    given.map(({ index, path }) => ({
-      edit: index,
-      part: variables.partOf(scope, [name, ...path.slice(1)]),
-    })),
-  );
-  const shown = steps.slice(0, CORRECTION_REPORT.steps).map((step) => reportedStep(step, plan, variables));
+  const kept = new KeptValues(plan);
+  const given = plan.applied.flatMap(({ scope, edits = [] }) => edits.map((edit) => ({ scope, edit })));
+  const edits = [...given, ...compared].map(({ scope, edit }) => ({
+    edit: edit.index,
+    part: variables.partOf(scope, edit.path),
+  }));
+  const shown = steps
+    .slice(0, CORRECTION_REPORT.steps)
+    .map((step) => reportedStep(step, plan, variables, kept));
   const report: CorrectionReport = {
     changes: reportedChanges(plan.applied),
-    ...plan.kept.report(),
+    ...kept.report(),
     skipped,
     variables: variables.all,
     edits,
@@ -81,7 +86,7 @@ class ReportedVariables {
     if (this.#freeCharacters < 0) return undefined;
     const known = this.#indexes.get(id);
     if (known !== undefined) return { variable: known, path };
-    const reached = computed ?? this.plan.scopeAt(scope.key)?.own.find((each) => each.name === name);
+    const reached = computed ?? this.plan.scopes.get(scope.key)?.own.find((each) => each.name === name);
     const before = (reached === undefined ? localValue(scope, name) : reached.previous) ?? null;
     const after = reached === undefined ? before : (reached.value ?? reached.uncovered ?? null);
     const paths = reached?.stale === undefined ? (reached?.parts.map((part) => part.path) ?? []) : [];
@@ -109,10 +114,15 @@ class ReportedVariables {
   }
 }
 
-function reportedStep(step: FailedStep, plan: ChangePlan, variables: ReportedVariables): ReportedStep {
+function reportedStep(
+  step: FailedStep,
+  plan: ChangePlan,
+  variables: ReportedVariables,
+  kept: KeptValues,
+): ReportedStep {
   const { incident, context, scopes, callers } = step;
   const { state } = context.processing;
-  const changed = plan.scopeAt(context.key);
+  const changed = plan.scopes.get(context.key);
   let isIncomplete = false;
   const limited = <Item, Part>(
     items: readonly Item[],
@@ -139,6 +149,7 @@ function reportedStep(step: FailedStep, plan: ChangePlan, variables: ReportedVar
       )
       .map((origin) => ({ ...origin, input: isMapped ? path : [] })),
   );
+  kept.addDiverged(origins);
   const ownCopies = inputCopiesOf(context).map(({ name }): VariablePath => [name]);
   const reached = [...(changed?.reached.values() ?? [])].flatMap(({ name, parts }) =>
     parts.map(({ path }): VariablePath => [name, ...path]),

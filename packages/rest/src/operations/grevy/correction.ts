@@ -123,6 +123,7 @@ async function edit(
       ifMissing: body.ifMissing === true,
       refreshesCopies: body.refreshCopies === true,
       isDryRun: isOnlyTried,
+      isForced: body.force === true,
       operationReference: body.operationReference,
     });
   const edits = await editsForEngine(body.edits ?? [], 'UPDATE', call, (tried) => send(tried, true));

@@ -2,17 +2,16 @@
 import { MAX_PATH_STEPS } from '@grevy/protocol';
 import type { JsonTree } from '@grevy/protocol/json-tree';
 import type { VariablePath } from '@grevy/protocol/variable-path';
-import { passesVariable } from '../../behaviours/activities/called-processes.js';
-import { LOOP_COUNTER } from '../../behaviours/activities/loop-input.js';
-import type { ElementContext } from '../../elements/element.js';
-import { MAX_TRACED_PATHS } from '../../limits.js';
-import { variableOf } from '../../state/variable-scopes.js';
-import { type Copy, inputCopiesOf } from '../copies.js';
-import { localValue } from '../corrected-scope.js';
-import { mayUpdate, repeatsActivation } from '../failed-step.js';
-import { type Link, sourceThrough } from '../links.js';
-import { rowOf } from '../loop-rows.js';
-import { parsedVariablesOf, treeOf } from '../parsed-variables.js';
+import { passesVariable } from '../behaviours/activities/called-processes.js';
+import { LOOP_COUNTER } from '../behaviours/activities/loop-input.js';
+import type { ElementContext } from '../elements/element.js';
+import { MAX_TRACED_PATHS } from '../limits.js';
+import { variableOf } from '../state/variable-scopes.js';
+import { type Copy, inputCopiesOf } from './copies.js';
+import { mayUpdate, repeatsActivation } from './failed-step.js';
+import { type Link, sourceThrough } from './links.js';
+import { rowPathOf } from './loops/loop-rows.js';
+import { localValue, treeOf } from './parsed-variables.js';
 
 export interface Origin {
   readonly scope: ElementContext;
@@ -20,9 +19,14 @@ export interface Origin {
   readonly path: VariablePath;
   /** The number of steps at the end of the path that come from the data, and not from the model. */
   readonly dataSteps: number;
-  /** Whether the value comes from a caller that the sender may not update. */
-  readonly isFromCaller: boolean;
+  readonly end: End;
 }
+
+/**
+ * Why the trace ends: the scope has the value, the value comes from a caller that the sender may not update, or a called process has
+ * another value than its caller now passes.
+ */
+type End = 'here' | 'caller' | 'diverged';
 
 interface Read {
   /** An index in the scopes. */
@@ -47,7 +51,7 @@ export function originsOf(scopes: readonly ElementContext[], path: VariablePath)
     const next = sourcesOf(scope, scopes[read.level - 1], read);
     if (typeof next === 'object') for (const source of next.toReversed()) pending.push(source);
     else if (read.isInFilter !== true || localValue(scope, read.path[0]) !== undefined)
-      origins.push({ scope, path: read.path, dataSteps: read.dataSteps, isFromCaller: next === 'caller' });
+      origins.push({ scope, path: read.path, dataSteps: read.dataSteps, end: next });
   }
   return origins;
 }
@@ -56,7 +60,7 @@ function sourcesOf(
   scope: ElementContext,
   outer: ElementContext | undefined,
   read: Read,
-): readonly Read[] | 'here' | 'caller' {
+): readonly Read[] | End {
   const { level, earlierCopies, dataSteps } = read;
   const [name, ...steps] = read.path;
   if (scope.element.elementType === 'PROCESS') return sourcesInCaller(scope, outer, read);
@@ -68,7 +72,7 @@ function sourcesOf(
     const { earlierCopies: _, ...outside } = read;
     return isLocal && earlierCopies === undefined ? 'here' : [{ ...outside, level: level - 1 }];
   }
-  return linksIn(scope, copy).flatMap((link) => {
+  return linksIn(scope, outer, copy).flatMap((link) => {
     const path = sourceThrough(link, steps);
     if (path === undefined) return [];
     const inherited = Math.min(dataSteps, path.length - link.source.length);
@@ -77,12 +81,12 @@ function sourcesOf(
 }
 
 /** A loop item comes from one row of its list. */
-function linksIn(scope: ElementContext, copy: Copy): readonly Link[] {
+function linksIn(scope: ElementContext, body: ElementContext | undefined, copy: Copy): readonly Link[] {
   if (!copy.isLoopItem) return copy.links;
-  const row = rowOf(scope, parsedVariablesOf(scope.processing, scope.value.flowScopeKey));
-  return row === undefined
+  const source = rowPathOf(body, scope.key);
+  return source === undefined
     ? copy.links.map((link) => ({ ...link, at: [], passes: false }))
-    : [{ ...row.link, source: [...row.link.source, row.position], passes: true }];
+    : [{ at: [], source, passes: true, isInFilter: false }];
 }
 
 /** A value that the called process has changed is its own. */
@@ -90,7 +94,7 @@ function sourcesInCaller(
   scope: ElementContext,
   call: ElementContext | undefined,
   read: Read,
-): readonly Read[] | 'here' | 'caller' {
+): readonly Read[] | End {
   const { processing } = scope;
   const [name, ...steps] = read.path;
   if (call?.element.elementType !== 'CALL_ACTIVITY') return 'here';
@@ -105,12 +109,12 @@ function sourcesInCaller(
   for (const step of steps) {
     if (inner?.children.has(step) !== true) {
       if (inner?.isObject === true && outer?.isObject === true && !outer.children.has(step)) outer = inner;
-      return inner?.text === outer?.text ? [{ ...read, level: read.level - 1 }] : 'here';
+      return inner?.text === outer?.text ? [{ ...read, level: read.level - 1 }] : 'diverged';
     }
     [inner, outer] = [inner.children.get(step), outer?.children.get(step)];
   }
   if (inner?.text === outer?.text) return [{ ...read, level: read.level - 1 }];
-  if (!haveSameSteps(inner, outer) || read.path.length === MAX_PATH_STEPS) return 'here';
+  if (!haveSameSteps(inner, outer) || read.path.length === MAX_PATH_STEPS) return 'diverged';
   return [...(inner?.children.keys() ?? [])].map((step) => ({
     ...read,
     path: [...read.path, step],

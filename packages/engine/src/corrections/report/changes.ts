@@ -1,41 +1,25 @@
 /** Tells the sender which variables a correction has changed (spec 13 §9.7). The report has names, but no values. */
-import { FeelContext, type FeelValue, fromJson, isList, LimitExceeded } from '@grevy/feel';
 import type { JsonText, VariableChange } from '@grevy/protocol';
 import type { ReportedChange } from '@grevy/protocol/correction-report';
 import { groupBy } from '@grevy/protocol/group-by';
 import type { VariablePath } from '@grevy/protocol/variable-path';
-import type { ElementContext } from '../elements/element.js';
-import { MAX_REPORTED_CHANGES, MAX_REPORTED_LOST_FIELDS } from '../limits.js';
-import { valueAt } from './edited-values.js';
-import type { ReachedVariable } from './plan/reached-variables.js';
-
-export interface Write {
-  readonly scope: ElementContext;
-  readonly name: string;
-  readonly value: JsonText;
-  readonly previous: JsonText | undefined;
-  /** False for a copy that was computed again. */
-  readonly isGiven: boolean;
-  /** The variable is deleted once it has taken `value`. */
-  readonly isRemoved?: boolean;
-}
-
-/** An estimate of the two records that write a variable, without its value. */
-const BYTES_PER_WRITE = 300;
-
-export function estimatedBytesOf(writes: readonly Write[]): number {
-  return writes.reduce((sum, { value }) => sum + BYTES_PER_WRITE + 2 * value.length, 0);
-}
+import { MAX_REPORTED_CHANGES, MAX_REPORTED_LOST_FIELDS } from '../../limits.js';
+import { differencesOf } from '../differences.js';
+import { valueAt } from '../edited-values.js';
+import { treeOf } from '../parsed-variables.js';
+import type { ReachedVariable } from '../plan/reached-variables.js';
 
 /** A variable, or the path of an edit, with its values. Undefined stands for no value. */
-interface Change extends Omit<Write, 'value'> {
+interface Change extends Pick<ReachedVariable, 'scope' | 'name'> {
+  readonly previous: JsonText | undefined;
   readonly value: JsonText | undefined;
+  readonly isGiven: boolean;
   readonly path?: VariablePath | undefined;
 }
 
 /** Lists the changes in the form for a gateway that asks for no report. */
-export function changesOf(writes: readonly Write[]): readonly VariableChange[] {
-  return grouped(writes.filter(({ value, previous }) => value !== previous)).flatMap(
+export function changesOf(variables: readonly ReachedVariable[]): readonly VariableChange[] {
+  return reportedChanges(variables.filter(({ value, previous }) => value !== previous)).flatMap(
     ({ kind, path: _path, changedCount: _count, ...change }) =>
       kind === 'REMOVED' ? [] : { kind, ...change },
   );
@@ -50,7 +34,7 @@ export function reportedChanges(variables: readonly ReachedVariable[]): readonly
           value,
           previous: valueAt(variable, path),
           isGiven: true,
-          path: index === undefined ? undefined : path,
+          path: index === undefined && path.length === 1 ? undefined : path,
         })) ?? [{ ...variable, isGiven: false }],
     ),
   );
@@ -95,28 +79,23 @@ function kindOf({ previous, value, isGiven }: Change): ReportedChange['kind'] {
 /** A path leaves out the indexes of lists, as a path in FEEL does, so a field that many items have lost is named once. */
 function lostFieldsOf(changes: readonly Change[]): readonly (readonly string[])[] {
   const lost = new Map<string, readonly string[]>();
-  const compare = (before: FeelValue, after: FeelValue, path: readonly string[]): void => {
-    if (isList(before) && isList(after)) {
-      // Once a row is removed, the positions no longer say which rows belong together.
-      if (after.length < before.length) return;
-      for (const [index, item] of after.entries()) compare(before[index] ?? null, item, path);
-    } else if (before instanceof FeelContext) {
-      for (const name of before.keys()) {
-        if (lost.size > MAX_REPORTED_LOST_FIELDS) return;
-        const [kept, inner] = [after instanceof FeelContext ? after.get(name) : undefined, [...path, name]];
-        if (kept === undefined) lost.set(JSON.stringify(inner), inner);
-        else compare(before.get(name) ?? null, kept, inner);
-      }
+  for (const { scope, previous, value, path: start = [] } of changes) {
+    const [old, next] = [previous, value].map((text) => treeOf(scope.processing, text));
+    for (const { path, before, after } of value === undefined
+      ? []
+      : differencesOf(old, next, start.slice(1))) {
+      if (lost.size > MAX_REPORTED_LOST_FIELDS) break;
+      const names = path.filter((step) => typeof step === 'string');
+      // An object that is replaced by another row or another kind of value differs as a whole.
+      const fields =
+        before?.isObject === true
+          ? [...before.children.keys()]
+              .filter((name) => !after?.children.has(name))
+              .map((name) => [String(name)])
+          : [];
+      for (const field of after === undefined ? [[]] : fields)
+        lost.set(String([...names, ...field]), [...names, ...field]);
     }
-  };
-  try {
-    for (const { previous, value, path } of changes) {
-      const names = path?.slice(1).filter((step) => typeof step === 'string') ?? [];
-      if (previous !== undefined && value !== undefined) compare(fromJson(previous), fromJson(value), names);
-    }
-  } catch (error) {
-    // FEEL does not read beyond a certain depth.
-    if (!(error instanceof LimitExceeded)) throw error;
   }
   return [...lost.values()];
 }

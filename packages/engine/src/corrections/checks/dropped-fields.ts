@@ -1,0 +1,62 @@
+/** Finds an input that would become null only because a replaced object no longer has a field (spec 13 §9.7). */
+import { JSON_NULL, type Key, MAX_PATH_STEPS } from '@grevy/protocol';
+import type { CorrectionReason } from '@grevy/protocol/correction-reason';
+import type { JsonTree } from '@grevy/protocol/json-tree';
+import { differencesOf } from '../differences.js';
+import { editedValue, type GivenVariable } from '../edited-values.js';
+import { treeOf } from '../parsed-variables.js';
+import { ChangePlan } from '../plan/change-plan.js';
+
+/** Plans the request again with the dropped fields restored, and compares the copies around the steps in the two plans. */
+export function findDroppedField(plan: ChangePlan): CorrectionReason | undefined {
+  const { request } = plan;
+  const given = request.given.map(withDroppedFields);
+  const variable = given.find((each, index) => each !== request.given[index]);
+  if (variable === undefined) return undefined;
+  const { processing } = variable.scope;
+  const restored = new ChangePlan(processing, { ...request, given });
+  const copiesIn = ({ scopes }: ChangePlan, key: Key) => {
+    const { reached = [], repeatedInputs = [] } = scopes.get(key) ?? {};
+    return new Map([...reached, ...repeatedInputs.map((input) => [input.name, input] as const)]);
+  };
+  for (const { context } of request.steps) {
+    const others = copiesIn(restored, context.key);
+    for (const [name, { previous, value, edits }] of copiesIn(plan, context.key)) {
+      const other = others.get(name)?.value;
+      if (edits !== undefined || value === other) continue;
+      const [before, after, whole] = [previous, value, other].map((text) => treeOf(processing, text));
+      if (becomesNull(before, after, whole))
+        return { kind: 'DROPPED_FIELD', stepId: context.element.id, name, variable: variable.name };
+    }
+  }
+  return undefined;
+}
+
+/** A field that an edit removes by its name is not dropped, and neither is one whose value is given as null. */
+function withDroppedFields(variable: GivenVariable): GivenVariable {
+  const { scope, name, previous, value, edits } = variable;
+  const tree = treeOf(scope.processing, previous);
+  const restored = edits.map((edit) => {
+    const [before, after] = [tree?.at(edit.path.slice(1)), treeOf(scope.processing, edit.value)];
+    const dropped = [...differencesOf(before, after)].flatMap(({ path, before: old, after: next }) =>
+      next === undefined && path.length > 0 ? { path: [name, ...path] as const, value: old?.text } : [],
+    );
+    const whole =
+      dropped.length === 0 ? edit.value : editedValue({ scope, previous: edit.value, edits: dropped });
+    return typeof whole === 'object' ? edit : { ...edit, value: whole };
+  });
+  const whole = editedValue({ ...variable, edits: restored });
+  return whole === value || typeof whole === 'object'
+    ? variable
+    : { ...variable, value: whole, edits: restored };
+}
+
+/** Whether `after` has null in a place where both other values have something else. */
+function becomesNull(before?: JsonTree, after?: JsonTree, restored?: JsonTree, depth = 0): boolean {
+  if (before === undefined || after === undefined || restored === undefined || depth > MAX_PATH_STEPS)
+    return false;
+  if (after.text === JSON_NULL) return before.text !== JSON_NULL && restored.text !== JSON_NULL;
+  return [...after.children].some(([step, child]) =>
+    becomesNull(before.children.get(step), child, restored.children.get(step), depth + 1),
+  );
+}

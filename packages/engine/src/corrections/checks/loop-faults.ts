@@ -1,0 +1,60 @@
+/** Rejects a plan for what it would do to the rows of a running loop (spec 13 §9.7). */
+import type { CorrectionReason } from '@grevy/protocol/correction-reason';
+import { isWithin } from '@grevy/protocol/variable-path';
+import { differencesOf } from '../differences.js';
+import { scopesAround } from '../failed-step.js';
+import { originsOf } from '../origins.js';
+import { treeOf } from '../parsed-variables.js';
+import type { ChangePlan } from '../plan/change-plan.js';
+import { type ChangedLoop, namedFaults, namedRows } from '../plan/changed-loop.js';
+
+export function findLoopFault({ loops }: ChangePlan): CorrectionReason | undefined {
+  const loop = [...loops.values()].find(({ course }) => course.faults.size > 0);
+  if (loop === undefined) return undefined;
+  const { id, loop: characteristics } = loop.body.element;
+  return {
+    kind: 'KEPT_LOOP_ITEM',
+    stepId: id,
+    name: characteristics.inputElement ?? id,
+    rows: namedFaults(loop),
+  };
+}
+
+/** Editing a finished row instead of the failed one is harmless, unless it destroys a value that the sender cannot enter again. */
+export function findOverwrittenMask(plan: ChangePlan): CorrectionReason | undefined {
+  for (const loop of plan.loops.values()) {
+    const rows = loop.editedRows.filter(({ parts }) => parts.some(({ overwritesMask }) => overwritesMask));
+    if (rows.length > 0 && missesFailedItems(plan, loop))
+      return { kind: 'MASKED_ROW', stepId: loop.body.element.id, rows: namedRows('FINISHED', rows) };
+  }
+  return undefined;
+}
+
+/** Whether a correction changes only finished rows of the loop, so that its failed items get the same inputs again. */
+export function missesFailedItems(plan: ChangePlan, { body, editedRows, finished }: ChangedLoop): boolean {
+  const { list, position = 0 } = editedRows[0]?.before ?? {};
+  if (editedRows.length === 0 || !editedRows.every((row) => finished.has(row) && row.after !== undefined))
+    return false;
+  const inside = plan.request.steps.flatMap(({ callers, scopes }) => {
+    const all = [...callers, ...scopes];
+    const at = all.findIndex(({ key }) => key === body.key);
+    return at < 0 ? [] : all.slice(at + 1).flatMap(({ key }) => plan.scopes.get(key) ?? []);
+  });
+  // A variable that a call passes on as a whole is no input that the model shows.
+  const inputs = inside.flatMap(({ scope, own, repeatedInputs }) =>
+    scope.element.elementType === 'PROCESS' ? [] : [...own, ...repeatedInputs],
+  );
+  const changesInput = inputs.some(
+    ({ previous, value, parts }) => value !== previous || parts.some(({ overwritesMask }) => overwritesMask),
+  );
+  if (inside.length === 0 || changesInput) return false;
+  // The items of a computed collection have no path, so any of the edits may belong to them.
+  if (list === undefined) return plan.request.given.length === 1;
+  const [origin] = originsOf(scopesAround(body.processing, body.key), [...list, position]);
+  const ofList = typeof origin?.path.at(-1) === 'number' ? origin.path.slice(0, -1) : (origin?.path ?? list);
+  return plan.request.given.every(({ name, previous, value }) =>
+    [...differencesOf(treeOf(body.processing, previous), treeOf(body.processing, value), [name])].every(
+      ({ path }) => isWithin(path, ofList),
+    ),
+  );
+}

@@ -1,0 +1,52 @@
+/** An edit of a loop item also changes its row in the list, so that later steps get the same value (spec 13 §9.7). */
+import { NO_KEY } from '@grevy/protocol';
+import type { ElementContext } from '../../elements/element.js';
+import { inputCopiesOf, textOf } from '../copies.js';
+import { type TargetedEdit, valueAt } from '../edited-values.js';
+import { overlap } from '../links.js';
+import { originsOf } from '../origins.js';
+import { localValue, parsed } from '../parsed-variables.js';
+import { rowPathOf } from './loop-rows.js';
+
+/**
+ * An edit that names the key of its scope stays there, and so does one whose row the request edits itself.
+ * @param scopesOf the scopes in which a row may be edited, from the outermost one down to the item's own
+ */
+export function withEditsOfRows(
+  edits: readonly TargetedEdit[],
+  scopesOf: (item: ElementContext) => readonly ElementContext[],
+): readonly TargetedEdit[] {
+  const changing = edits.filter(({ edit }) => edit.comparesOnly !== true);
+  const ofRows = new Map<string, TargetedEdit>();
+  for (const each of changing) {
+    const { scopeKey, path, value } = each.edit;
+    const removesItem = value === undefined && path.length === 1;
+    const ofRow = scopeKey === NO_KEY && !removesItem ? editOfRow(each, scopesOf) : undefined;
+    if (ofRow === undefined) continue;
+    const { key } = ofRow.scope;
+    if (!changing.some(({ scope, edit }) => scope.key === key && overlap(edit.path, ofRow.edit.path)))
+      ofRows.set(JSON.stringify([key, ofRow.edit.path]), ofRow);
+  }
+  return [...edits, ...ofRows.values()];
+}
+
+/** Undefined unless the variable is a loop item that equals its row. */
+function editOfRow(
+  { scope: item, previous, edit }: TargetedEdit,
+  scopesOf: (item: ElementContext) => readonly ElementContext[],
+): TargetedEdit | undefined {
+  const [name, ...steps] = edit.path;
+  if (inputCopiesOf(item).findLast((copy) => copy.name === name)?.isLoopItem !== true) return undefined;
+  const scopes = scopesOf(item).slice(0, -1);
+  const path = rowPathOf(scopes.at(-1), item.key);
+  if (path === undefined) return undefined;
+  // The list may itself be a copy. If a mapping has computed it, the row exists only there.
+  const owner = scopes.findLast((scope) => localValue(scope, path[0]) !== undefined) ?? item;
+  for (const { scope, path: at } of [...originsOf(scopes, path), { scope: owner, path }]) {
+    const variable = { scope, previous: localValue(scope, at[0]) };
+    const row = valueAt(variable, at);
+    if (row !== undefined && (row === previous || textOf(item, parsed(item.processing, row)) === previous))
+      return { ...variable, edit: { ...edit, path: [...at, ...steps], expected: undefined } };
+  }
+  return undefined;
+}

@@ -1,0 +1,168 @@
+/** Lists the rows that a loop has finished, is running and will still take (spec 13 §9.7). */
+import type { LoopCharacteristics, MultiInstanceBody } from '@grevy/bpmn';
+import { FeelContext, type FeelValue, isList, type Lookup } from '@grevy/feel';
+import { type Node, readExpression } from '@grevy/feel/syntax';
+import { JSON_NULL, type JsonText, type Key, memoize } from '@grevy/protocol';
+import { groupBy } from '@grevy/protocol/group-by';
+import type { VariablePath } from '@grevy/protocol/variable-path';
+import { itemsOf } from '../../behaviours/activities/loop-input.js';
+import type { ElementContext } from '../../elements/element.js';
+import { isFailure } from '../../failure.js';
+import type { Processing } from '../../kernel/processing.js';
+import { textOf, valueOf } from '../copies.js';
+import { parsedVariablesOf } from '../parsed-variables.js';
+import { successorsOf } from './row-identity.js';
+
+export type Body = ElementContext<MultiInstanceBody>;
+
+export interface Row {
+  readonly text: JsonText;
+  /** The list in a variable that has the row. Undefined for an item that the collection computes, or that its list has lost. */
+  readonly list: VariablePath | undefined;
+  /** In that list, or else in the collection, counted from 1. */
+  readonly position: number;
+}
+
+export interface Listing {
+  /** The rows of each list from which the collection selects. The last entry has the items that the collection computes. */
+  readonly lists: readonly (readonly Row[])[];
+  /** The rows that the collection selects, in its order. */
+  readonly selected: readonly Row[];
+}
+
+/** The item that a loop reads at one position. In a stored collection, its text may be older than that of its row. */
+export interface Item<OfRow = Row> {
+  readonly row: OfRow;
+  readonly text: JsonText;
+}
+
+export interface LoopRows extends Listing {
+  readonly items: readonly Item[];
+  /** By the key of each instance that has not ended. */
+  readonly instances: ReadonlyMap<Key, Row>;
+  readonly finished: readonly Row[];
+  /** The rows of instances and stored items that no list has any more. */
+  readonly lost: ReadonlySet<Row>;
+}
+
+/** These functions return unchanged rows of their first argument. */
+const SELECTING_FUNCTIONS = new Set(['assert', 'distinct values', 'remove', 'reverse', 'sort', 'sublist']);
+/** These functions return unchanged rows of all their arguments. */
+const JOINING_FUNCTIONS = new Set(['concatenate', 'get or else', 'union']);
+
+/** The lists whose rows an expression selects. Any other expression computes its items, which may equal a row by chance. */
+function listsIn(node: Node): readonly (VariablePath | undefined)[] {
+  if (node.kind === 'variable') return [[node.name]];
+  if (node.kind === 'list' && node.items.length === 0) return [];
+  if (node.kind === 'if') return [node.consequence, node.alternative].flatMap(listsIn);
+  if (node.kind === 'chain') {
+    const fields = node.steps.flatMap((step) => (step.kind === 'path' ? step.name : []));
+    if (fields.length === 0) return listsIn(node.base);
+    const endsWithFilters = node.steps.slice(fields.length).every(({ kind }) => kind === 'filter');
+    return [node.base.kind === 'variable' && endsWithFilters ? [node.base.name, ...fields] : undefined];
+  }
+  if (node.kind !== 'call' || node.arguments.kind !== 'positional') return [undefined];
+  const { values } = node.arguments;
+  if (JOINING_FUNCTIONS.has(node.name)) return values.flatMap(listsIn);
+  return SELECTING_FUNCTIONS.has(node.name) ? values.slice(0, 1).flatMap(listsIn) : [undefined];
+}
+
+export const listPathsOf = memoize(({ inputCollection }: LoopCharacteristics): readonly VariablePath[] => {
+  const tree = readExpression(inputCollection.text);
+  const paths = tree.ok ? listsIn(tree.node) : [];
+  if (!paths.every((path) => path !== undefined)) return [];
+  return [...new Map(paths.map((path) => [JSON.stringify(path), path])).values()];
+});
+
+export function listingOf(body: Body, variables: Lookup): Listing {
+  const { loop } = body.element;
+  const rowsOf = (value: FeelValue | undefined, list?: VariablePath): readonly Row[] =>
+    (value !== undefined && isList(value) ? value : []).map((row, index) => ({
+      text: textOf(body, row) ?? JSON_NULL,
+      list,
+      position: index + 1,
+    }));
+  const fieldOf = (value: FeelValue | undefined, field: string | number) =>
+    value instanceof FeelContext ? value.get(String(field)) : undefined;
+  const lists = listPathsOf(loop).map((path) =>
+    rowsOf(path.slice(1).reduce(fieldOf, variables(path[0])), path),
+  );
+  const unselected = groupBy(lists.flat().reverse(), ({ text }) => text);
+  const { inputCollection: collection } = loop;
+  const items = rowsOf(collection.kind === 'feel' ? valueOf(body, collection.compiled, variables) : null);
+  const selected = items.map((item) => unselected.get(item.text)?.pop() ?? item);
+  return { lists: [...lists, selected.filter(({ list }) => list === undefined)], selected };
+}
+
+/** All items of a loop share its rows, which a command therefore lists once, before it writes anything. */
+const rowsByBody = memoize((_processing: Processing) => new Map<Key, LoopRows>());
+
+export function loopRowsOf(body: Body): LoopRows {
+  const known = rowsByBody(body.processing);
+  const rows = known.get(body.key) ?? listRows(body);
+  known.set(body.key, rows);
+  return rows;
+}
+
+/** The variables may have changed since an item was taken from them, so each item is looked for among the present rows. */
+function listRows(body: Body): LoopRows {
+  const { processing, element, key } = body;
+  const { state } = processing;
+  const { loopCounter, loopCardinality } = state.instanceOf(key);
+  const { inputElement, isSequential } = element.loop;
+  const listing = listingOf(body, parsedVariablesOf(processing, key));
+  const { selected } = listing;
+  const stored = storedItemsOf(body);
+  const children = [...state.childrenOf(key)];
+  const isOverwritten = element.innerActivity.inputMappings?.targets.some(
+    ({ name }) => name === inputElement,
+  );
+  const texts: (JsonText | undefined)[] = stored?.slice() ?? Array.from({ length: loopCounter });
+  for (const { key: childKey, loopCounter: position } of children) {
+    const own = isOverwritten === true ? undefined : state.localVariable(childKey, inputElement ?? '')?.value;
+    texts[position - 1] = own ?? stored?.[position - 1] ?? selected[position - 1]?.text;
+  }
+
+  const all = [...new Set([...selected, ...listing.lists.flat()])];
+  const pairsByPosition = selected.length === loopCardinality;
+  const successors = successorsOf(
+    all.map(({ text }) => text),
+    texts,
+    { pairsByPosition },
+  );
+  const found = new Map(all.map((row, index) => [successors[index]?.index, row]));
+  const lost = new Set<Row>();
+  const rowAt = (index: number): Row => {
+    const row = found.get(index) ?? { text: texts[index] ?? JSON_NULL, list: undefined, position: index + 1 };
+    if (!found.has(index)) lost.add(row);
+    found.set(index, row);
+    return row;
+  };
+  const items =
+    stored?.map((text, index) => ({ row: rowAt(index), text })) ??
+    selected.map((row) => ({ row, text: row.text }));
+  const instances = new Map(children.map((child) => [child.key, rowAt(child.loopCounter - 1)]));
+  const running = new Set(
+    children.flatMap((child) => (child.state === 'ELEMENT_COMPLETING' ? [] : instances.get(child.key))),
+  );
+  // If an earlier change has moved the running row of a sequential loop forward, the rows behind that row have not run.
+  const current = isSequential ? items.findIndex(({ row }) => running.has(row)) : -1;
+  const passed = items.slice(0, current < 0 ? loopCounter : Math.min(current, loopCounter - 1));
+  const finished = passed.map(({ row }) => row).filter((row) => !running.has(row));
+  return { ...listing, items, instances, finished, lost };
+}
+
+/** Undefined for a loop that evaluates its collection at each step (spec 30 §14). */
+function storedItemsOf(body: Body): readonly JsonText[] | undefined {
+  const items = body.processing.state.inputCollections.has(body.key) ? itemsOf(body, body.key) : undefined;
+  if (items === undefined || isFailure(items)) return undefined;
+  const texts = Array.from({ length: items.length }, (_, index) => items.textAt(index));
+  return texts.map((text) => (isFailure(text) ? JSON_NULL : text));
+}
+
+/** Where the variables of the loop's body have the row of one of its instances. */
+export function rowPathOf(body: ElementContext | undefined, key: Key): VariablePath | undefined {
+  if (body?.element.elementType !== 'MULTI_INSTANCE_BODY') return undefined;
+  const row = loopRowsOf({ ...body, element: body.element }).instances.get(key);
+  return row?.list && [...row.list, row.position];
+}

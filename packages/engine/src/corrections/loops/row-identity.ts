@@ -1,0 +1,104 @@
+/** Says which row of a changed list is which row of the list before the change (spec 13 §9.7). JSON gives a row no identity. */
+import { type JsonText, MAX_PATH_STEPS } from '@grevy/protocol';
+import { groupBy } from '@grevy/protocol/group-by';
+import { JsonTree } from '@grevy/protocol/json-tree';
+
+export interface Successor {
+  /** In the changed list, counted from 0. */
+  readonly index: number;
+  /** Whether the row has lost all of several values that told it from the others, so that another row has taken its place. */
+  readonly isReplaced?: boolean;
+  /** Whether the row seems to have moved, although the row at its old position has kept one of its values. */
+  readonly isUnclear?: boolean;
+}
+
+interface Options {
+  /** The rows whose successors the request has named. Undefined stands for a removed row. */
+  readonly known?: ReadonlyMap<number, number | undefined> | undefined;
+  /** Whether two rows that have nothing in common are the same if they have the same position. */
+  readonly pairsByPosition?: boolean;
+}
+
+/** Of two rows that share equally many values with a third, the one with more strings wins, because IDs and names are strings. */
+const WEIGHT_OF_STRING = 1.001;
+
+/**
+ * Pairs equal rows first, then the rows that share most of the values which only one old row has, and the rest by position.
+ * @returns the successor of each old row, or undefined if the changed list lacks that row
+ */
+export function successorsOf(
+  before: readonly JsonText[],
+  after: readonly (JsonText | undefined)[],
+  { known = new Map(), pairsByPosition = true }: Options = {},
+): readonly (Successor | undefined)[] {
+  const pairs = new Map(known);
+  const paired = new Set(known.values());
+  const pair = (from: number, to: number): void => {
+    if (pairs.has(from) || paired.has(to) || after[to] === undefined) return;
+    pairs.set(from, to);
+    paired.add(to);
+  };
+  for (const [index, text] of before.entries()) if (text === after[index]) pair(index, index);
+  const equalRows = groupBy(
+    [...after.keys()].filter((index) => !paired.has(index)).reverse(),
+    (index) => after[index],
+  );
+  for (const [index, text] of before.entries())
+    if (!pairs.has(index)) pair(index, equalRows.get(text)?.pop() ?? -1);
+
+  const unchanged = new Set([...pairs].flatMap(([from, to = -1]) => (before[from] === after[to] ? to : [])));
+  const changed = [...after.keys()].filter((index) => !unchanged.has(index));
+  const owners = changed.length === 0 ? new Map<string, number>() : ownersOfValues(before);
+  const likeness = new Map(changed.map((index) => [index, likenessOf(after[index], owners)]));
+  const candidates = [...likeness]
+    .flatMap(([to, scores]) => [...scores].map(([from, score]) => ({ from, to, score })))
+    .sort((a, b) => b.score - a.score || Math.abs(a.from - a.to) - Math.abs(b.from - b.to));
+  for (const { from, to } of candidates) pair(from, to);
+  if (pairsByPosition) for (const index of before.keys()) pair(index, index);
+
+  const ownValues = groupBy(owners.values(), (owner) => owner);
+  return before.map((_, from) => {
+    const index = pairs.get(from);
+    if (index === undefined || unchanged.has(index)) return index === undefined ? undefined : { index };
+    const resembles = (to: number) => likeness.get(to)?.has(from) === true;
+    // Each value is counted twice, with and without the name of its field.
+    const isReplaced = !resembles(index) && (ownValues.get(from)?.length ?? 0) > 2;
+    const hasMoved = index !== from && !known.has(from) && before.length === after.length;
+    return { index, isReplaced, isUnclear: hasMoved && resembles(from) };
+  });
+}
+
+/** Maps each value that only one row has to the index of that row. */
+function ownersOfValues(rows: readonly JsonText[]): ReadonlyMap<string, number> {
+  const owners = new Map<string, number>();
+  const shared = new Set<string>();
+  for (const [index, text] of rows.entries()) {
+    for (const value of valuesOf(new JsonTree(text)).keys()) {
+      if (owners.delete(value)) shared.add(value);
+      if (!shared.has(value)) owners.set(value, index);
+    }
+  }
+  return owners;
+}
+
+function likenessOf(text: JsonText | undefined, owners: ReadonlyMap<string, number>): Map<number, number> {
+  const scores = new Map<number, number>();
+  for (const [value, weight] of text === undefined ? [] : valuesOf(new JsonTree(text))) {
+    const owner = owners.get(value);
+    if (owner !== undefined) scores.set(owner, (scores.get(owner) ?? 0) + weight);
+  }
+  return scores;
+}
+
+/** The scalars of a row with their weights. Without its name, case and quotes, a scalar is also found in a row that was rewritten. */
+function valuesOf(tree: JsonTree, name = '', depth = 0, values = new Map<string, number>()): typeof values {
+  if ((tree.isObject || tree.isList) && depth < MAX_PATH_STEPS) {
+    for (const [step, child] of tree.children)
+      valuesOf(child, typeof step === 'string' ? step : name, depth + 1, values);
+    return values;
+  }
+  const isString = tree.text.startsWith('"');
+  const text = (isString ? tree.text.slice(1, -1) : tree.text).trim().toLowerCase();
+  const weight = isString ? WEIGHT_OF_STRING : 1;
+  return values.set(`${name}=${text}`, weight).set(`"${text}`, weight);
+}

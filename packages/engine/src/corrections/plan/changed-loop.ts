@@ -1,0 +1,232 @@
+/**
+ * The rule for loops (spec 13 §9.7): lists the rows that a loop has finished, is running and will still take after a change, and
+ * finds those that would run twice, be skipped, or run although they were removed.
+ */
+import type { JsonText, Key } from '@grevy/protocol';
+import type { NamedRows, RowProblem } from '@grevy/protocol/correction-reason';
+import { groupBy } from '@grevy/protocol/group-by';
+import { formatVariablePath } from '@grevy/protocol/variable-path';
+import { MAX_NAMED_ROWS } from '../../limits.js';
+import { hasOnlyBegun, repeatsActivation } from '../failed-step.js';
+import { linksOfExpression, WHOLE } from '../links.js';
+import { type Body, type Item, listingOf, loopRowsOf, type Row } from '../loops/loop-rows.js';
+import { type ChangedRow, changedRows } from './changed-rows.js';
+import { type ChangedView, type Influence, influenceOn } from './reached-variables.js';
+
+export interface LoopRequest {
+  /** Whether the command refreshes the stored items of the loop, or the copies of one of its instances. */
+  refreshes(key: Key): boolean;
+  /** The value that the request itself gives to the item of an instance. */
+  givenItem(key: Key): JsonText | undefined;
+}
+
+export interface ChangedItem {
+  /** Undefined if the change concerns only other rows. */
+  readonly influence: Influence | undefined;
+  readonly before: JsonText | undefined;
+  /** Undefined if the list no longer has the row. */
+  readonly after: JsonText | undefined;
+  /** Whether the instance gets another row, so that nothing of its present item may stay. */
+  readonly isOtherRow?: boolean;
+}
+
+type Items = readonly Item<ChangedRow>[];
+
+/** One way in which the loop can go on. */
+interface Course {
+  readonly items: Items;
+  readonly instances: ReadonlyMap<Key, ChangedRow | undefined>;
+  /** The problems that need `force`. */
+  readonly faults: ReadonlyMap<ChangedRow, RowProblem>;
+  /** The rows of the list that the loop will not take, and that it would not have taken without the change either. */
+  readonly untaken: readonly ChangedRow[];
+}
+
+export class ChangedLoop {
+  /** Undefined if the request does not reach the collection. */
+  readonly influence: Influence | undefined;
+  readonly editedRows: readonly ChangedRow[];
+  readonly finished: ReadonlySet<ChangedRow>;
+  readonly course: Course;
+  readonly #present: Items;
+  readonly #collection: Items;
+  readonly #instances: ReadonlyMap<Key, ChangedRow>;
+  readonly #selectedBefore: readonly ChangedRow[];
+
+  constructor(
+    readonly body: Body,
+    view: ChangedView,
+    private readonly request: LoopRequest,
+  ) {
+    const before = loopRowsOf(body);
+    this.influence = influenceOn(linksOfExpression(body.element.loop.inputCollection), view.reached);
+    const after = this.influence === undefined ? before : listingOf(body, view.after);
+    const changes = after === before ? new Map<Row, ChangedRow>() : changedRows(body, view, before, after);
+    const changeOf = (row: Row): ChangedRow => {
+      const change = changes.get(row) ?? { before: row, after: row, parts: [], isEdited: false };
+      changes.set(row, change);
+      return change;
+    };
+    this.editedRows = [...new Set(changes.values())].filter(({ isEdited }) => isEdited);
+    this.finished = new Set(before.finished.map(changeOf));
+    this.#present = before.items.map(({ row, text }) => ({ row: changeOf(row), text }));
+    this.#collection = after.selected.map((row) => ({ row: changeOf(row), text: row.text }));
+    this.#instances = new Map([...before.instances].map(([key, row]) => [key, changeOf(row)]));
+    this.#selectedBefore = before.selected.map(changeOf);
+    this.course = this.#bestCourse();
+  }
+
+  /** The items that the loop has to store in place of its present ones. Their number never changes. */
+  get itemsToStore(): readonly JsonText[] | undefined {
+    const { items, instances } = this.course;
+    if (this.#stored === undefined || items === this.#present) return undefined;
+    // The started positions keep the rows that were processed there, because a later change looks them up.
+    const started = this.#present
+      .slice(0, this.#positionOf(this.body.key))
+      .map(({ row, text }) => row.after?.text ?? text);
+    for (const [key, row] of instances) if (row?.after) started[this.#positionOf(key) - 1] = row.after.text;
+    const texts = items.map(({ text }, index) => started[index] ?? text);
+    return this.#present.some(({ text }, index) => text !== texts[index]) ? texts : undefined;
+  }
+
+  /** The rows that the loop will still take from a collection that it has stored and does not refresh. */
+  get storedRows(): Items {
+    return this.course.items === this.#present && this.#stored ? this.#future(this.#present) : [];
+  }
+
+  itemOf(key: Key): ChangedItem {
+    const { influence, course, body } = this;
+    const [own, next] = [this.#instances.get(key), course.instances.get(key)];
+    const isLost = own?.before !== undefined && loopRowsOf(body).lost.has(own.before);
+    const parts = next === own && !isLost ? (own?.parts ?? []) : [WHOLE];
+    const reached = influence && parts.length > 0 ? { ...influence, parts } : undefined;
+    if (!repeatsActivation({ ...body, key }))
+      return {
+        influence: reached,
+        before: own?.before?.text,
+        after: isLost ? undefined : next?.after?.text,
+        isOtherRow: next !== own || own?.isReplaced === true,
+      };
+    const index = this.#positionOf(key) - 1;
+    const [before, after] = [this.#present[index]?.text, course.items[index]?.text];
+    return {
+      influence: influence && before !== after ? { ...influence, parts: [WHOLE] } : reached,
+      before,
+      after,
+    };
+  }
+
+  get #stored() {
+    return this.body.processing.state.inputCollections.get(this.body.key);
+  }
+
+  #positionOf(key: Key): number {
+    return this.body.processing.state.instanceOf(key).loopCounter;
+  }
+
+  #future(items: Items): Items {
+    const { loopCounter, loopCardinality } = this.body.processing.state.instanceOf(this.body.key);
+    return items.slice(loopCounter, this.body.element.loop.isSequential ? Infinity : loopCardinality);
+  }
+
+  /** Each instance keeps its row. Only if that has a fault, and the list keeps its length, may it take the row at its position. */
+  #bestCourse(): Course {
+    const { body, request, influence } = this;
+    const [present, collection, stored] = [this.#present, this.#collection, this.#stored];
+    if (influence === undefined)
+      return { items: present, instances: this.#instances, faults: new Map(), untaken: [] };
+    const isRefreshed = request.refreshes(body.key);
+    const keepsLength = collection.length === present.length;
+    const [first = present, ...others] =
+      stored === undefined ? [collection] : isRefreshed ? this.#storable() : [];
+    const courses = [first, ...others].map((items) => this.#course(items, false));
+    const isSound = ({ faults }: Course) => faults.size === 0;
+    if (!courses.some(isSound) && keepsLength && isRefreshed) courses.push(this.#course(collection, true));
+    return courses.find(isSound) ?? this.#course(first, false);
+  }
+
+  /**
+   * A stored collection keeps its order, because evaluating it again would also apply what workers have changed since. It takes a
+   * new order only from the request itself.
+   */
+  #storable(): readonly Items[] {
+    const [present, collection] = [this.#present, this.#collection];
+    const { isSequential, inputCollection } = this.body.element.loop;
+    const keepsLength = collection.length === present.length;
+    // Such a loop has stored the variables of its collection instead of the items (ADR 271).
+    if (this.#stored?.isTooLarge === true) return [keepsLength ? collection : present];
+    const inPlace = present.map(({ row, text }) => ({ row, text: row.after?.text ?? text }));
+    const isReordered = collection.some(({ row }, index) => row !== this.#selectedBefore[index]);
+    if (!keepsLength || !isReordered) return [inPlace];
+    if (!isSequential) return [inPlace, collection];
+    const isOrderGiven = linksOfExpression(inputCollection).every(({ passes }) => passes);
+    return isOrderGiven ? [collection] : [collection, inPlace];
+  }
+
+  #course(items: Items, goesByPosition: boolean): Course {
+    const { body, request, finished } = this;
+    const { state } = body.processing;
+    const selected = new Set(this.#collection.map(({ row }) => row));
+    const faults = new Map<ChangedRow, RowProblem>();
+    const instances = new Map<Key, ChangedRow | undefined>();
+    const pending = this.#future(items).map(({ row }) => row);
+    // An item that is not refreshed still holds the row that another one has replaced.
+    for (const row of pending)
+      if (row.isReplaced === true && items === this.#present) faults.set(row, 'REMOVED');
+    for (const [key, own] of this.#instances) {
+      const source = this.#itemsReadBy(key, items, goesByPosition);
+      const given = selected.has(own) ? undefined : request.givenItem(key);
+      let row: ChangedRow | undefined = own;
+      if (source !== undefined)
+        row = source[this.#positionOf(key) - 1]?.row ?? (selected.has(own) ? undefined : own);
+      else if (given !== undefined) row = this.#collection.find(({ text }) => text === given)?.row;
+      else if (own.isUnclear === true) faults.set(own, 'TWICE');
+      else if (own.isReplaced === true && !request.refreshes(key)) faults.set(own, 'REMOVED');
+      instances.set(key, row);
+      if (row !== undefined && state.instanceOf(key).state !== 'ELEMENT_COMPLETING') pending.push(row);
+    }
+
+    const wasSelected = new Set(this.#selectedBefore);
+    const wasPending = new Set([
+      ...this.#instances.values(),
+      ...this.#future(this.#present).map(({ row }) => row),
+    ]);
+    const runs = groupBy([...finished, ...pending], (row) => row);
+    for (const row of pending)
+      if (!selected.has(row) && (wasSelected.has(row) || row.after === undefined)) faults.set(row, 'REMOVED');
+    for (const [row, { length }] of runs)
+      if (length > 1 || (finished.has(row) && row.isUnclear === true)) faults.set(row, 'TWICE');
+    const left = [...selected].filter((row) => !runs.has(row));
+    for (const row of left) if (wasPending.has(row)) faults.set(row, 'SKIPPED');
+    return { items, instances, faults, untaken: left.filter((row) => !wasPending.has(row)) };
+  }
+
+  /** The items from which an instance takes the one at its position. Undefined if the instance keeps its row. */
+  #itemsReadBy(key: Key, items: Items, goesByPosition: boolean): Items | undefined {
+    const { body, request } = this;
+    // Without an item, an instance can only find its row in the list by its loop counter.
+    if (body.element.loop.inputElement === undefined) return this.#collection;
+    const startsOver =
+      goesByPosition &&
+      request.refreshes(key) &&
+      request.givenItem(key) === undefined &&
+      hasOnlyBegun(body.processing, key);
+    return startsOver || repeatsActivation({ ...body, key }) ? items : undefined;
+  }
+}
+
+/** Names rows by their positions before the change, and never by their values, which may be masked. */
+export function namedRows(problem: RowProblem, rows: readonly ChangedRow[]): NamedRows {
+  const names = rows
+    .flatMap(({ before, after }) => before ?? after ?? [])
+    .sort((one, other) => one.position - other.position)
+    .slice(0, MAX_NAMED_ROWS)
+    .map(({ list, position }) => (list ? formatVariablePath([...list, position]) : `item ${position}`));
+  return { problem, names, count: rows.length };
+}
+
+export function namedFaults({ course }: ChangedLoop): readonly NamedRows[] {
+  return [...groupBy(course.faults.keys(), (row) => course.faults.get(row))].map(
+    ([problem = 'TWICE', rows]) => namedRows(problem, rows),
+  );
+}
