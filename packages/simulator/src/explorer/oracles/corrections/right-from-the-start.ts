@@ -10,9 +10,11 @@ import { ADMINISTRATOR, type Json, type Product, type RestRequest } from '../../
 import { startProduct } from '../../product/start-product.js';
 import { isList, type Item, itemIn, itemsIn, textIn } from '../searches/item.js';
 import { CASE_VARIABLES, type DrawnCase, drawCase, JOB_TYPE, RESULT_NAME } from './drawn-case.js';
+import { checkCorrectedLoop } from './each-row-once.js';
 import { checkPreview, previewOf } from './previews.js';
 
 const CASES_PER_SCENARIO = 3;
+const LOOPS_PER_SCENARIO = 2;
 /** The step that fails is one of the first so many. */
 const LATEST_FAILURE = 5;
 const PATHS = [
@@ -42,6 +44,8 @@ export async function checkCorrectedCases(dice: Dice): Promise<void> {
   try {
     for (let number = 1; number <= CASES_PER_SCENARIO; number++)
       await new CorrectedCase(product, dice, `case${number}`).check();
+    for (let number = 1; number <= LOOPS_PER_SCENARIO; number++)
+      await checkCorrectedLoop(product, dice, `loop${number}`);
   } finally {
     await product.close();
   }
@@ -136,7 +140,7 @@ class CorrectedCase {
       dice.times(1, 3, () => (dice.chance(0.7) ? dice.anyOf(read) : undefined) ?? dice.oneOf(PATHS)),
     );
     return [...paths].map((path) => {
-      // A price may take that of the other row, which the guards for whole values take for a moved row.
+      // A price may take that of the other row, which must not look like a moved row.
       const value = path.endsWith('price') ? dice.oneOf([10, 20, 30]) : dice.oneOf(['right', '030', 'Ulm']);
       const isRemoved = path !== 'customer.bic' && !path.endsWith('price') && dice.chance(0.15);
       const hasScope = !read.includes(path) || dice.chance(0.5);
