@@ -1,4 +1,4 @@
-/** `Map.groupBy`, which Node.js 20 lacks. This package may not import the one of `protocol`. */
+/** A replacement for `Map.groupBy`, which Node.js 20 lacks. This package may not import the same helper from `protocol`. */
 
 export function groupBy<Item, Key>(items: Iterable<Item>, keyOf: (item: Item) => Key): Map<Key, Item[]> {
   const groups = new Map<Key, Item[]>();

@@ -1,16 +1,19 @@
 /** Every limit of the BPMN package, with the message that is reported when it is reached. */
 
 export const BPMN_LIMITS = {
-  /** Warnings skip an expression with more characters, and one that takes more steps for each of its characters. */
+  /**
+   * The longest expression that warnings evaluate as a constant. The next limit bounds the evaluation steps for each of its
+   * characters.
+   */
   maxJudgedConstantLength: 1_000,
   constantStepsPerCharacter: 100,
-  /** Longest FEEL text that the mappings of one element may add up to: nested output targets double it per level. */
+  /** The longest FEEL text that the mappings of one element may generate. Nested output targets double the text at each level. */
   maxMappingLength: 1_000_000,
-  /** Most names in the target of a mapping, such as the three of `a.b.c`. */
+  /** The most names in the target of a mapping. For example, `a.b.c` has three. */
   maxTargetDepth: 100,
-  /** Largest number of years in a timer's period, and of the equivalent in its other parts. */
+  /** The most years in a timer's period. The period's other parts are limited to the equivalent length. */
   maxTimerYears: 50_000,
-  /** How far a cron timer looks ahead for its next execution. */
+  /** The number of years that a cron timer looks ahead for its next execution. */
   maxCronYears: 100,
   /** Longest cron expression. */
   maxCronLength: 1_000,
@@ -18,17 +21,17 @@ export const BPMN_LIMITS = {
   maxStaticNumberLength: 1_000,
   /** Longest path of the straight-through loop check, in elements. */
   maxPathLength: 5_000,
-  /** The lookups of a `ReadMeter` that the same check counts for each element that it visits. */
+  /** The lookups that the straight-through loop check charges to a `ReadMeter` for each element that it visits. */
   lookupsPerVisit: 50,
-  /** The evaluation steps of a `ReadMeter` that a built-in function or a calculation with decimals takes. */
+  /** The evaluation steps that a call of a built-in function or a decimal calculation charges to a `ReadMeter`. */
   evaluationSurcharge: 100,
-  /** Characters of a cron expression for which each day that is searched counts as one evaluation step. */
+  /** Each searched day of a cron expression costs one evaluation step per this many characters of the expression. */
   cronCharactersPerStep: 16,
-  /** The warning about an incomplete diagram counts the elements beyond these. */
+  /** The most elements that the warning about an incomplete diagram names. Further elements are only counted. */
   maxNamedUndrawnElements: 5,
   /** Most elements with an id in a file whose diagram is completed. */
   maxLayoutElements: 10_000,
-  /** Comparisons of a route with an obstacle, for all edges of a diagram. Beyond them, edges ignore obstacles. */
+  /** The most comparisons of routes with obstacles in one diagram. After that, the remaining edges ignore obstacles. */
   maxLayoutComparisons: 10_000_000,
 } as const;
 
@@ -39,36 +42,44 @@ export const BPMN_LIMIT_MESSAGES = {
   cronLength: `Cron expression is longer than ${BPMN_LIMITS.maxCronLength} characters`,
 } as const;
 
-/** Characters of a business id; a model or a command with a longer one is rejected (spec 30 §7.2). */
+/** The most characters in a business id. A model or a command with a longer one is rejected (spec 30 §7.2). */
 export const MAX_BUSINESS_ID_CHARACTERS = 256;
 
 /** Limits of the data-flow analysis. Beyond them, a type is unknown and no mistake is reported. */
 export const DATA_FLOW_LIMITS = {
-  /** For all files together. A step is one node of an expression or one field of a type; a stored read or write takes more. */
+  /**
+   * The most steps for all files together. A step is one node of an expression or one field of a type. A stored read or write
+   * costs more.
+   */
   maxSteps: 5_000_000,
-  /** Nested expressions, counted through the variables that are computed from each other. */
+  /** The deepest nesting of expressions, including those of variables that are computed from each other. */
   maxInferenceDepth: 300,
-  /** Call activities through which a variable is followed. */
+  /** The longest chain of call activities through which a variable is followed. */
   maxCallDepth: 100,
-  /** Elements of a path, and options of a variable, that a message lists. */
+  /** The most elements of a path, or possible values of a variable, that a message lists. */
   maxListedNames: 12,
-  /** Fields and strings of one type, and its levels. */
+  /** The most fields and strings in one type. The next limit bounds the type's depth. */
   maxShapeSize: 10_000,
   maxShapeDepth: 20,
-  /** Characters of a name for which similar names are searched, and the names under one key of their index. */
+  /** The longest name for which similar names are searched. The next limit bounds the names under one key of the search index. */
   maxComparedNameLength: 64,
   maxNamesPerKey: 8,
-  /** Combinations of values that one search tries, to prove that a flow is never taken or that two conditions overlap. */
+  /**
+   * The most combinations of values that one search tries, to prove that a flow is never taken or that two conditions overlap.
+   */
   maxProofCases: 20_000,
-  /** Warnings of overlapping conditions at one gateway, and as many notes. */
+  /** The most warnings about overlapping conditions at one gateway. The same limit applies to notes. */
   maxOverlapsPerGateway: 10,
-  /** Items of a list, or characters of a string, that are made up to meet a condition on their number. */
+  /** The most items of a list, or characters of a string, that are generated to satisfy a condition on their count. */
   maxExampleItems: 10_001,
-  /** Characters of an example, and of a suggested condition, that a message shows. */
+  /** The most characters of an example or a suggested condition that a message shows. */
   maxQuotedLength: 1_000,
-  /** Rules of a decision table that one message names. */
+  /** The most rules of a decision table that one message names. */
   maxNamedRules: 5,
 } as const;
 
-/** A cycle of days or months that has missed more runs in a pause goes on one interval after the resumption, as after an outage. */
+/**
+ * The most runs of a daily or monthly cycle that are skipped after a pause. If more were missed, the cycle continues one interval
+ * after the resumption, as after an outage.
+ */
 export const MAX_SKIPPED_CALENDAR_RUNS = 4_000;

@@ -1,7 +1,10 @@
-/** What the text of a BPMN or DMN file shows without being parsed. */
+/** Inspects the text of a BPMN or DMN file without parsing it. */
 import { xmlText } from '@grevy/xml';
 
-/** Variables hold no times, so each time comes from one of these functions or literals. XML may escape blanks and quotes. */
+/**
+ * Matches the FEEL functions and literals that produce a time, also with XML-escaped blanks and quotes. Variables never contain
+ * times, so there is no other source.
+ */
 const TIME_SOURCE = /\b(?:time|now)(?:[\s`]|&#\w{1,8};){0,99}\(|@\s{0,99}(?:"|&quot;|&#\w{1,8};)[-T]?\d/;
 
 /** Whether an expression of the model may give a time, with or without a date. */
@@ -9,10 +12,13 @@ export function computesTimes(bytes: Uint8Array): boolean {
   return TIME_SOURCE.test(xmlText(bytes));
 }
 
-/** Only a start tag fills the group. */
+/** Matches an XML comment or a start tag. The group captures the name of the tag. */
 const MARKUP = /<!--.*?(?:-->|$)|<([^\s!?/<>]+)/gs;
 
-/** The kind of model that a file holds, even if it is malformed. Undefined for other XML, and for a text that quotes a model. */
+/**
+ * Returns the kind of model in a file, even a malformed one. Returns undefined for other XML, and for a text that only quotes a
+ * model.
+ */
 export function modelKindOf(bytes: Uint8Array): 'bpmn' | 'dmn' | undefined {
   const text = xmlText(bytes);
   if (!text.trimStart().startsWith('<')) return undefined;

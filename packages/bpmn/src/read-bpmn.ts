@@ -28,9 +28,9 @@ export interface ReadBpmnOptions extends DeploymentEvaluation {
 export type ReadBpmnResult =
   | {
       readonly ok: true;
-      /** In document order. */
+      /** The executable processes, in document order. */
       readonly processes: readonly ExecutableProcess[];
-      /** Of all processes of the file, executable or not. */
+      /** The ids of all processes of the file, executable or not. */
       readonly allProcessIds: readonly string[];
       readonly semantics: Semantics;
     }
@@ -40,7 +40,10 @@ type Rejected = ModelRejection & { readonly ok: false };
 
 const DESIGN = new RuleSet(DESIGN_RULES);
 
-/** Reads a file that is being deployed: every rule is applied. @throws what the meter of the options throws */
+/**
+ * Reads a file that is being deployed, and applies every validation rule.
+ * @throws any error that the meter in `options` throws
+ */
 export function readBpmn(resource: BpmnResource, options: ReadBpmnOptions): ReadBpmnResult {
   const { meter } = options;
   const xml = readDefinitions(resource, meter);
@@ -102,7 +105,7 @@ function build(document: BpmnDocument, compiler: ExpressionCompiler): ReadBpmnRe
   };
 }
 
-/** What no rule foresees is reported with the bare text. */
+/** Runs `read`, and turns a failure that no validation rule covers into a rejection with the failure's plain message. */
 function guard({ name }: BpmnResource, read: () => ReadBpmnResult): ReadBpmnResult {
   try {
     return read();

@@ -1,4 +1,4 @@
-/** The settings of an ad-hoc sub-process, and what it tells workers about its elements (spec 30 §4.1, §4.6). */
+/** Reads the settings of an ad-hoc sub-process, and builds the descriptions of its elements for workers (spec 30 §4.1, §4.6). */
 import { contextOf, type FeelValue } from '@grevy/feel';
 import type { XmlElement } from '@grevy/xml';
 import { activatableChildrenOf, adHocSettingsOf } from '../document/ad-hoc-sub-process.js';
@@ -53,7 +53,7 @@ export function adHocParts(
   };
 }
 
-/** What is empty is left out. */
+/** Describes an element for the sub-process's worker. Empty entries are left out. */
 function descriptionOf(element: XmlElement): FeelValue {
   const name = element.attribute('name') ?? '';
   const documentation = childrenOf(element, 'documentation').map(textOf).filter(Boolean).join('\n');

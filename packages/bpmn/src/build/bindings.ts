@@ -1,4 +1,4 @@
-/** What `zeebe:versionTag`, `zeebe:linkedResources` and the attribute `bindingType` say (spec 30 §6). */
+/** Reads `zeebe:versionTag`, `zeebe:linkedResources` and the attribute `bindingType` (spec 30 §6). */
 import type { XmlElement } from '@grevy/xml';
 import { extensionOf, isZeebe } from '../document/bpmn-document.js';
 import { featureOf8_9, featureOf8_10, type Semantics } from '../document/semantics.js';
@@ -14,7 +14,7 @@ const LINKED_RESOURCES = featureOf8_9('linked resources');
 
 const LATEST: Binding = { type: 'latest' };
 
-/** Empty if the process has none. */
+/** Returns the process's version tag, or an empty string if it has none. */
 export function versionTagOf(process: XmlElement, semantics: Semantics): string {
   const versionTag = extensionOf(process, 'versionTag')?.attribute('value') ?? '';
   return versionTag !== '' && semantics.enables(VERSION_TAGS) ? versionTag : '';

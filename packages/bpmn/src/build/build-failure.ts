@@ -1,8 +1,8 @@
-/** A file that follows all rules and still cannot be executed: the deployment is rejected with this message. */
+/** The error for a file that passes validation but still cannot be executed. The deployment is rejected with its message. */
 import type { XmlElement } from '@grevy/xml';
 
 export class BuildFailure extends Error {
-  /** @param element what the failure is about, where one element is at fault */
+  /** @param element the element that is at fault, if there is a single one */
   constructor(
     message: string,
     readonly element?: XmlElement,
@@ -11,7 +11,7 @@ export class BuildFailure extends Error {
   }
 }
 
-/** Elements that records have to name need an id (spec 30 §14). */
+/** Returns the failure for an element that lacks an id although records have to name it (spec 30 §14). */
 export function missingId(element: XmlElement): BuildFailure {
   return new BuildFailure('Element id must be present and not empty.', element);
 }

@@ -15,7 +15,7 @@ import { BuildFailure } from './build-failure.js';
 
 export type Draft<T> = { -readonly [K in keyof T]: T[K] };
 
-/** The lists of one flow node. */
+/** The lists that connect one flow node to other elements. The builder fills them. */
 export class Connections {
   readonly incoming: SequenceFlow[] = [];
   readonly outgoing: SequenceFlow[] = [];
@@ -26,7 +26,7 @@ export class Connections {
 
 /** The children of a process or sub-process. */
 export class Contents {
-  /** Reverse document order. */
+  /** The start events, in reverse document order. */
   readonly startEvents: StartEvent[] = [];
   readonly eventSubProcesses: EventSubProcess[] = [];
   #none: StartEvent | undefined;
@@ -42,7 +42,7 @@ export class Contents {
     return this.#none;
   }
 
-  /** The start event of a sub-process, which the rules demand to be exactly one. */
+  /** The start event of a sub-process. Validation requires exactly one. */
   get startEvent(): StartEvent {
     const [startEvent] = this.startEvents;
     if (startEvent === undefined) throw new BuildFailure('Must have exactly one start event');
@@ -50,7 +50,10 @@ export class Contents {
   }
 }
 
-/** Whether an event has a subscription that is opened and closed: errors and escalations are found by walking scopes. */
+/**
+ * Whether a catch event needs a subscription. Error and escalation events do not, because they are found by walking up the
+ * scopes.
+ */
 export function isSubscribable(event: CatchEvent): boolean {
   return ['MESSAGE', 'TIMER', 'SIGNAL', 'CONDITIONAL'].includes(event.eventType);
 }

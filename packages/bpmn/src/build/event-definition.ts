@@ -1,4 +1,4 @@
-/** What an event of the file catches or throws. */
+/** Reads the definition of what a BPMN event catches or throws. */
 import type { XmlElement } from '@grevy/xml';
 import {
   childOf,
@@ -34,7 +34,10 @@ export class EventDefinitions {
     private readonly expressions: ModelExpressions,
   ) {}
 
-  /** A definition that this kind of event cannot catch makes it a none event. */
+  /**
+   * Returns the definition that the event catches. If this kind of event cannot catch its definition, it is treated as a none
+   * event.
+   */
   caughtBy(event: XmlElement): CatchEventDefinition {
     const { document } = this;
     for (const definition of eventDefinitionsOf(event)) {
@@ -67,7 +70,10 @@ export class EventDefinitions {
     return { type: 'NONE' };
   }
 
-  /** An intermediate throw event may have several definitions; the first kind of this order counts. */
+  /**
+   * Returns the definition that an intermediate throw event throws. If the event has several, the priority is: message, link,
+   * escalation, compensation, signal.
+   */
   thrownByIntermediateEvent(event: XmlElement): ThrowEventDefinition | LinkThrow {
     const definitionOf = (name: string): XmlElement | undefined =>
       eventDefinitionsOf(event).find((definition) => isBpmn(definition, name));

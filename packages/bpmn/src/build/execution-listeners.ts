@@ -1,4 +1,4 @@
-/** What `zeebe:executionListeners` says (spec 30 §5.1, spec 36 §5). */
+/** Reads `zeebe:executionListeners` (spec 30 §5.1, spec 36 §5). */
 import type { XmlElement } from '@grevy/xml';
 import { isZeebe } from '../document/bpmn-document.js';
 import { executionListenersOf, type ListenerEventType } from '../document/execution-listeners.js';
@@ -54,7 +54,7 @@ function listenerJobs(
   );
 }
 
-/** A header of the listener replaces that of the element with the same key. */
+/** Merges the task headers of an element and of its listener. For equal keys, the listener's header wins. */
 function withOwnHeaders(
   ofElement: readonly TaskHeader[],
   listener: XmlElement,

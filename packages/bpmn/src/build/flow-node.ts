@@ -53,7 +53,7 @@ const CALLED_BUSINESS_IDS = featureOf8_10('business ids on call activities');
 /** Which mappings an element applies; others are accepted and ignored (spec 10 §4). */
 type Mappings = 'none' | 'output' | 'both';
 
-/** What the place of a flow node determines. */
+/** The properties of a flow node that depend on its position in the model. */
 export interface Place {
   readonly scope: FlowScope;
   readonly elementIndex: number;
@@ -106,7 +106,10 @@ export class FlowNodeFactory {
     return { ...base, event, isBehindEventBasedGateway, catchEvents: place.connections.catchEvents };
   }
 
-  /** A link's target is found when all events are there: until then it is a none event. */
+  /**
+   * Creates an intermediate throw event. A link event starts as a none event, because its target is resolved only after all
+   * events exist.
+   */
   intermediateThrowEvent(
     xml: XmlElement,
     place: Place,
@@ -156,7 +159,7 @@ export class FlowNodeFactory {
     return { ...this.#base(xml, place, 'EVENT_BASED_GATEWAY', 'none'), catchEvents };
   }
 
-  /** An activity that is not a sub-process. */
+  /** Creates an activity that is not a sub-process. */
   task(xml: XmlElement, place: Place): Exclude<InnerActivity, SubProcess> {
     switch (xml.localName) {
       case 'task':
@@ -249,7 +252,10 @@ export class FlowNodeFactory {
     };
   }
 
-  /** An empty attribute has a meaning too: the called instance does not inherit the id. */
+  /**
+   * Reads the `businessId` attribute of a called element. An empty attribute is significant: it stops the called instance from
+   * inheriting the id.
+   */
   #businessIdOf(called: XmlElement | undefined): Expression | undefined {
     const text = called?.attributes.find(({ name }) => name === 'businessId')?.value;
     const isGiven = text !== undefined && this.document.semantics.enables(CALLED_BUSINESS_IDS);
@@ -273,7 +279,7 @@ export class FlowNodeFactory {
     return Object.assign(container, this.#base(xml, place, type, 'both'), { catchEvents });
   }
 
-  /** `inner` is asked for only once everything is built. */
+  /** Creates an ad-hoc sub-process. `inner` is not called before the whole process is built. */
   adHocSubProcess(
     xml: XmlElement,
     place: Place,
@@ -292,13 +298,13 @@ export class FlowNodeFactory {
     return Object.assign(container, activity, adHocParts(xml, this.expressions, this.document));
   }
 
-  /** @param xml of the ad-hoc sub-process */
+  /** @param xml the XML element of the ad-hoc sub-process */
   adHocInnerInstance(xml: XmlElement, place: Place): AdHocInnerInstance {
     const base = this.#base(xml, place, 'AD_HOC_SUB_PROCESS_INNER_INSTANCE', 'none');
     return { ...base, id: `${base.id}#innerInstance`, listeners: NO_LISTENERS, compensations: [] };
   }
 
-  /** The body of a multi-instance activity; `inner` is asked for only once everything is built. */
+  /** Creates the body of a multi-instance activity. `inner` is not called before the whole process is built. */
   multiInstanceBody(
     xml: XmlElement,
     place: Place,
@@ -381,7 +387,7 @@ function throwMappings(event: IntermediateThrowEvent['event'] | EndEvent['event'
   }
 }
 
-/** What may carry boundary events. */
+/** Whether the node is an activity, and so can have boundary events. */
 export function isActivity(node: FlowNode): node is Activity {
   return 'boundaryEvents' in node;
 }

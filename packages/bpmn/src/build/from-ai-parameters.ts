@@ -25,7 +25,7 @@ const DESCRIBING_PARAMETERS = [
   ['options', CONTEXT],
 ] as const;
 
-/** One context for each call, in the order of the mappings. */
+/** Returns one FEEL context for each `fromAi` call, in the order of the input mappings. */
 export function fromAiParametersOf(element: XmlElement): readonly FeelValue[] {
   return (extensionOf(element, 'ioMapping')?.children ?? []).flatMap((mapping) => {
     const source = mapping.attribute('source') ?? '';
@@ -67,7 +67,7 @@ function pathOf(node: Node): string | undefined {
   return names.includes(undefined) ? undefined : names.join('.');
 }
 
-/** Undefined if any part of it would have to be evaluated. */
+/** Returns the constant value of a FEEL node, or undefined if any part of the node would have to be evaluated. */
 function constantOf(node: Node): FeelValue | undefined {
   switch (node.kind) {
     case 'literal':

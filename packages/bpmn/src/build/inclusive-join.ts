@@ -12,8 +12,8 @@ import { reachableFlows } from '../model/reachable-flows.js';
 const INCLUSIVE_JOINS = featureOf8_9('joining inclusive gateways');
 
 /**
- * Undefined for a gateway that only forks. Zeebe 8.3 overlooked a second incoming flow in files without `<incoming>`, and
- * let every token through; a definition of that level still does.
+ * Returns the join of an inclusive gateway, or undefined if the gateway only forks. Zeebe 8.3 overlooked a second incoming flow
+ * in files without `<incoming>`, and let every token through. Definitions with the semantics of 8.3 keep that behaviour.
  */
 export function inclusiveJoinOf(
   gateway: InclusiveGateway,
@@ -21,7 +21,8 @@ export function inclusiveJoinOf(
   semantics: Semantics,
 ): InclusiveJoin | undefined {
   if (gateway.incoming.length < 2 || !semantics.enables(INCLUSIVE_JOINS)) return undefined;
-  // Searched on first use: a model with many joins is read at every start, and most of them may never be reached.
+  // The reachable flows are computed on first use, because models are read at every server start, and most of their joins may
+  // never be reached.
   let reachable: ReadonlyMap<FlowNode, readonly SequenceFlow[]> | undefined;
   return {
     flowsReachableFrom(node) {

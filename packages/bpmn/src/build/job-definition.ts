@@ -1,4 +1,4 @@
-/** What `zeebe:taskDefinition`, `zeebe:taskHeaders` and the user task extensions say (spec 10 §5.5). */
+/** Reads `zeebe:taskDefinition`, `zeebe:taskHeaders` and the user task extensions (spec 10 §5.5). */
 import type { XmlElement } from '@grevy/xml';
 import { extensionOf, isZeebe } from '../document/bpmn-document.js';
 import { featureOf8_10, type Semantics } from '../document/semantics.js';
@@ -35,7 +35,7 @@ export function jobDefinition(
   };
 }
 
-/** @param headers those of the element that the listener belongs to, with the listener's own */
+/** @param headers the task headers of the listener's element, merged with the listener's own headers */
 export function listenerJobDefinition(
   listener: XmlElement,
   headers: readonly TaskHeader[],
@@ -50,7 +50,7 @@ export function listenerJobDefinition(
   };
 }
 
-/** What `zeebe:jobPriorityDefinition` says, on a process or on an element with a task definition (spec 36 §3). */
+/** Reads the `zeebe:jobPriorityDefinition` of a process or of an element with a task definition (spec 36 §3). */
 export function jobPriority(
   element: XmlElement,
   expressions: ModelExpressions,
@@ -78,7 +78,7 @@ export function taskHeaders(element: XmlElement): readonly TaskHeader[] {
   return headersIn(extensionOf(element, 'taskHeaders'));
 }
 
-/** @param list a `zeebe:taskHeaders` */
+/** @param list a `zeebe:taskHeaders` element */
 export function headersIn(list: XmlElement | undefined): readonly TaskHeader[] {
   const headers = list?.children.filter((child) => isZeebe(child, 'header')) ?? [];
   return headers.flatMap((header) => {

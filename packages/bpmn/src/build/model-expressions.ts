@@ -1,4 +1,4 @@
-/** Expressions of a model that the rules have accepted. */
+/** Compiles the expressions of a model that has passed validation. */
 import { COMPLETED_BY } from '@grevy/feel/syntax';
 import type { XmlElement } from '@grevy/xml';
 import type { ExpressionCompiler, ExpressionResult } from '../expression/expression-compiler.js';
@@ -6,12 +6,12 @@ import type { CompiledExpression, Expression } from '../model/expression.js';
 import { BuildFailure } from './build-failure.js';
 
 export class ModelExpressions {
-  /** Whether an expression that has been read may call `completed by`. */
+  /** Whether any of the expressions read so far may call the FEEL function `completed by`. */
   readsCompleters = false;
 
   constructor(private readonly compiler: ExpressionCompiler) {}
 
-  /** For a caller that reports a failure itself. */
+  /** Compiles an expression, and returns a failure instead of throwing it. */
   tryRead(text: string): ExpressionResult {
     const result = this.compiler.read(text);
     this.readsCompleters ||= result.ok && result.expression.kind === 'feel' && text.includes(COMPLETED_BY);
@@ -24,14 +24,14 @@ export class ModelExpressions {
     return result.expression;
   }
 
-  /** An expression that is FEEL, with its leading `=`. */
+  /** Compiles a FEEL expression whose text begins with `=`. */
   feel(text: string): CompiledExpression {
     const expression = this.read(text);
     if (expression.kind === 'feel') return expression;
     throw new BuildFailure(`Expected expression but found static value '${text}'.`);
   }
 
-  /** FEEL without a leading `=`. */
+  /** Compiles a FEEL expression whose text has no leading `=`. */
   feelText(text: string): CompiledExpression {
     return this.feel(`=${text}`);
   }
@@ -40,7 +40,7 @@ export class ModelExpressions {
     return this.read(element?.attribute(name) ?? absent);
   }
 
-  /** An optional attribute that is empty counts as absent. */
+  /** Compiles the expression in an optional attribute. An empty attribute counts as absent. */
   optional(element: XmlElement | undefined, name: string): Expression | undefined {
     const text = element?.attribute(name);
     return text ? this.read(text) : undefined;

@@ -4,7 +4,7 @@ import { type BpmnDocument, childrenOf, extensionOf, extensionsOf } from '../doc
 
 export const EMBEDDED_FORM_PREFIX = 'camunda-forms:bpmn:';
 
-/** The processes of a file share one map. */
+/** Caches the embedded forms of each file, so that all processes of the file share one map. */
 const embeddedForms = new WeakMap<BpmnDocument, ReadonlyMap<string, string>>();
 
 export function startFormIdOf(process: XmlElement): string | undefined {
@@ -16,7 +16,7 @@ export function startFormIdOf(process: XmlElement): string | undefined {
   return undefined;
 }
 
-/** Of several forms with one id, the first counts. */
+/** Returns the forms that are embedded in the file, by id. If several forms have the same id, the first wins. */
 export function embeddedFormsOf(document: BpmnDocument): ReadonlyMap<string, string> {
   const forms =
     embeddedForms.get(document) ??

@@ -56,7 +56,7 @@ class ProcessBuilder {
   readonly #factory: FlowNodeFactory;
   readonly #elements: ProcessElement[] = [];
   readonly #elementsById = new Map<string, FlowNode | SequenceFlow>();
-  /** By the XML element; for a multi-instance activity its body. */
+  /** The flow node of each XML element. A multi-instance activity maps to its body. */
   readonly #nodes = new Map<XmlElement, FlowNode>();
   readonly #connections = new Map<FlowNode, Connections>();
   readonly #gateways = new Map<FlowNode, Draft<ExclusiveGateway | InclusiveGateway>>();
@@ -124,7 +124,7 @@ class ProcessBuilder {
     return node;
   }
 
-  // Flow nodes
+  // Creating the flow nodes
 
   #addContents(xml: XmlElement, scope: FlowScope, contents: Contents): void {
     const children = xml.children.filter((child) => FLOW_NODES.has(child.localName));
@@ -197,7 +197,7 @@ class ProcessBuilder {
     const loop = loopCharacteristics(xml, this.expressions, this.document);
     if (loop === undefined || isEventSubProcess(xml)) return this.#singleInstance(xml, scope);
     const place = this.#place(scope);
-    // The body knows its inner activity, whose flow scope is the body: neither can be complete first.
+    // The body and its inner activity refer to each other, so the body gets the inner activity through a callback.
     const body = this.#factory.multiInstanceBody(xml, place, loop, () => inner);
     this.#register(body, place);
     const inner = innerActivity(this.#singleInstance(xml, body));
@@ -246,9 +246,9 @@ class ProcessBuilder {
     return event;
   }
 
-  // Connections
+  // Connecting the flow nodes
 
-  /** Connects the flows of a scope and of those inside it. */
+  /** Connects the sequence flows of a scope and of all scopes nested in it. */
   #connectFlows(xml: XmlElement, scope: FlowScope): void {
     for (const child of [...xml.children].reverse()) {
       if (isBpmn(child, 'sequenceFlow')) this.#connectFlow(child, scope);
@@ -355,7 +355,7 @@ function innerActivity(node: InnerActivity | EventSubProcess): InnerActivity {
   throw new BuildFailure(`Event sub-process '${node.id}' cannot be multi-instance`);
 }
 
-/** The order of spec 11 §11.3.1. */
+/** Collects the catch events of a node in the order that spec 11 §11.3.1 defines. */
 function collectCatchEvents(node: FlowNode, catchEvents: CatchEvent[]): void {
   if (node.elementType === 'RECEIVE_TASK' || node.elementType === 'INTERMEDIATE_CATCH_EVENT') {
     if (isSubscribable(node)) catchEvents.push(node);
@@ -368,7 +368,7 @@ function startEventsOf(eventSubProcesses: readonly EventSubProcess[]): readonly 
   return eventSubProcesses.map((subProcess) => subProcess.startEvent).filter(isSubscribable);
 }
 
-/** Whether every element that records may name has an id (spec 10 §7.3). */
+/** Checks that every element that a record may name has an id (spec 10 §7.3). */
 export function checkIds(document: BpmnDocument): void {
   const named = new Set(['message', 'error', 'escalation', 'signal']);
   const isNameless = (element: XmlElement): boolean =>

@@ -1,4 +1,4 @@
-/** What the extensions of a native user task say (spec 31 §1). */
+/** Reads the extension elements of a native user task (spec 31 §1). */
 import type { XmlElement } from '@grevy/xml';
 import { extensionOf } from '../document/bpmn-document.js';
 import type { Semantics } from '../document/semantics.js';

@@ -50,10 +50,15 @@ export function variableMapping(
   return { text, compiled: result.expression.compiled, targets: entries, secretNames, readsCaughtError };
 }
 
-/** Targets by the names of their paths: the text of a source, or the targets below. */
+/**
+ * A tree of mapping targets. Each key is one segment of a target's path, and maps to the text of a source or to the nested
+ * targets.
+ */
 type TargetTree = Map<string, string | TargetTree>;
 
-/** A later target replaces an earlier one of the same path, and keeps its place. */
+/**
+ * Adds a target to the tree. A target with the same path as an earlier one replaces that one's source, but keeps its position.
+ */
 function addTarget(targets: TargetTree, path: readonly string[], source: string): void {
   const [head = '', ...rest] = path;
   if (rest.length === 0) {
@@ -66,7 +71,7 @@ function addTarget(targets: TargetTree, path: readonly string[], source: string)
   addTarget(below, rest, source);
 }
 
-/** A static source is always a string, and an input without source is null. */
+/** Returns the FEEL text of a mapping's source. A static source is always a string, and an input without a source is null. */
 function sourceText(source: string | undefined, document: BpmnDocument): string {
   if (!source) return document.semantics.enables(INPUTS_WITHOUT_SOURCE) ? 'null' : '""';
   if (!isFeel(source)) return feelTextOf(source);
@@ -74,7 +79,10 @@ function sourceText(source: string | undefined, document: BpmnDocument): string 
   return endsInLineComment(text) && document.semantics.enables(TRAILING_COMMENTS) ? `${text}\n` : text;
 }
 
-/** Such a comment would swallow what follows the source in the context. Only the parser can tell it from `//` in a string. */
+/**
+ * Whether a FEEL source ends in a `//` comment, which would swallow the rest of the generated context. Only the parser can
+ * distinguish a comment from `//` in a string.
+ */
 function endsInLineComment(text: string): boolean {
   return text.includes('//', text.lastIndexOf('\n') + 1) && !readExpression(`[${text}]`).ok;
 }

@@ -10,13 +10,19 @@ export class Budget {
     return this.#steps > DATA_FLOW_LIMITS.maxSteps;
   }
 
-  /** @returns whether the work may be done */
+  /**
+   * Charges these steps to the budget.
+   * @returns whether the budget still allows the work
+   */
   spend(steps: number): boolean {
     this.#steps += steps;
     return !this.isExhausted;
   }
 
-  /** One level of a recursion. Variables that are computed from each other nest as deeply as the model is long. */
+  /**
+   * Runs one level of a recursive inference, or returns an unknown shape at the limit. The depth needs a limit, because variables
+   * that are computed from each other nest as deeply as the model is long.
+   */
   nested(infer: () => Shape): Shape {
     if (!this.spend(1) || this.#depth >= DATA_FLOW_LIMITS.maxInferenceDepth) return UNKNOWN;
     this.#depth++;

@@ -57,7 +57,7 @@ export const SIGNATURES: ReadonlyMap<string, Signature> = new Map(
   ).flatMap(([result, first, names]) => names.split(',').map((name) => [name, { result, first }] as const)),
 );
 
-/** The arguments for which null makes the result null. */
+/** Returns the arguments of a built-in function that make its result null if they are null. */
 export function strictArguments<Argument>(name: string, all: readonly Argument[]): readonly Argument[] {
   if (!SIGNATURES.has(name) || name === 'is defined' || name === 'to json') return [];
   return name === 'list contains' || name === 'string join' ? all.slice(0, 1) : all;

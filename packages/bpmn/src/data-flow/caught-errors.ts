@@ -4,7 +4,10 @@ import type { CatchEventDefinition } from '../model/event-definition.js';
 import { isInterruptingHandler } from '../model/skipped-error-events.js';
 import { groupBy } from '../group-by.js';
 
-/** The call activities that call each process ID. Those whose ID is an expression are under `undefined`. */
+/**
+ * Groups the call activities by the ID of the process that they call. Calls whose process ID is an expression have the key
+ * `undefined`.
+ */
 export function callersByProcessId(
   processes: readonly ExecutableProcess[],
 ): ReadonlyMap<string | undefined, readonly ProcessElement[]> {
@@ -25,11 +28,14 @@ export function caughtErrorCodes(
 interface Catcher {
   readonly event: ProcessElement;
   readonly code: string;
-  /** The element in the event's own process that the error comes from. */
+  /** The element from which the error arrives, in the same process as the catch event. */
   readonly from: ProcessElement;
 }
 
-/** The nearest event that catches a code, for each chain of callers. Without a code, all events around the elements. */
+/**
+ * Returns the nearest event that catches the thrown code, for each chain of callers. If `thrown` is undefined, returns all such
+ * catch events around the elements.
+ */
 export function catchersOf(
   elements: readonly ProcessElement[],
   type: 'ERROR' | 'ESCALATION',

@@ -10,7 +10,7 @@ export interface CompensationScope {
   readonly scope: ProcessElement | undefined;
 }
 
-/** @returns an entry for each handler. That of a multi-instance handler is under its inner activity. */
+/** Yields the scope of each compensation handler. A multi-instance handler is keyed by its inner activity. */
 export function* compensationScopesOf(
   { elementsById }: ExecutableProcess,
   controlFlow: () => ControlFlow,
@@ -31,7 +31,10 @@ export function* compensationScopesOf(
   }
 }
 
-/** @param around an activity and its scopes */
+/**
+ * Returns the throw events that can compensate an activity.
+ * @param around the activity and its enclosing scopes
+ */
 function throwersFor(
   around: readonly ProcessElement[],
   throwers: readonly FlowNode[],
@@ -41,7 +44,8 @@ function throwersFor(
     const completed = compensatedBy(thrower, around);
     return completed === undefined ? [] : { thrower, completed };
   });
-  // An event that only an interruption of a sub-process leads to finds nothing to compensate in that sub-process.
+  // A throw event that is reachable only by interrupting a sub-process has nothing to compensate there, so prefer the throw
+  // events that can follow the activity's completion.
   const later = candidates.filter(
     ({ thrower, completed }) =>
       drawnScopeOf(thrower) !== drawnScopeOf(completed) ||
@@ -50,7 +54,10 @@ function throwersFor(
   return (later.length > 0 ? later : candidates).map(({ thrower }) => thrower);
 }
 
-/** The activity, or the sub-process around it, that a throw event compensates. An event sub-process also sees its outer scope. */
+/**
+ * Returns the element of `around` that a throw event compensates: the activity or an enclosing sub-process. A throw event in an
+ * event sub-process can also compensate elements of the outer scope.
+ */
 function compensatedBy(thrower: FlowNode, around: readonly ProcessElement[]): FlowNode | undefined {
   const scope = drawnScopeOf(thrower);
   const seen = scope.elementType === 'EVENT_SUB_PROCESS' ? [scope, drawnScopeOf(scope)] : [scope];

@@ -1,4 +1,7 @@
-/** Drafts a contract. The models are analysed with one that declares nothing, and each unwritten variable is given to a writer. */
+/**
+ * Drafts a contract. It analyses the models with an empty contract, and assigns each variable that is read but not written to a
+ * likely writer.
+ */
 import { isConnectorJob } from '../warnings/external-needs.js';
 import { callersByProcessId, caughtErrorCodes } from './caught-errors.js';
 import type { Contract, Payload, SchemaObject, SchemaType } from './contract.js';
@@ -86,7 +89,10 @@ function emptyContract(writers: readonly Exchange[]): Contract {
   };
 }
 
-/** By the element that receives the variables, or by the code of their error. */
+/**
+ * Groups the unwritten variables by their likely writer: the element that receives them, or the code of the error that carries
+ * them.
+ */
 function unwrittenByWriter(
   flow: ContractFlow,
   writers: readonly Exchange[],
@@ -117,7 +123,8 @@ function unwrittenByWriter(
     const { read, by } = placed;
     if (read.kind !== 'variable' || read.mayBeField || read.name === 'camunda') return [];
     const { name, value, isGuarded } = read;
-    // A writer for a variable that may be absent would be an invention, and would hide the warning about the read.
+    // A variable that may be absent gets no writer in the draft, because that would be a guess and would hide the warning about
+    // the read.
     const isOfTemplate =
       read.isConditional === true && by?.job !== undefined && isConnectorJob(by.xml, by.job.type.text);
     const isResult = placed.text?.xml.localName === 'output' && by !== undefined && receivers.has(by.element);
@@ -145,7 +152,7 @@ function kindFromUse({ read, text }: PlacedRead): readonly (readonly [name: stri
   return kind === undefined || other !== undefined ? [] : [[read.name, kind]];
 }
 
-/** The models show only those inputs of a worker that they map. */
+/** Returns the inputs of a worker that the models map. The models do not reveal any other inputs. */
 function inputsOf(flow: DataFlow, uses: readonly Exchange[]): readonly Property[] {
   const inputs = uses.flatMap(({ by, job }) => {
     const mapped =

@@ -1,4 +1,7 @@
-/** The data flow with a contract. Its entries are writes too, and a read has only the writes that reach it (ADR 304). */
+/**
+ * The data-flow analysis with a contract. The contract's entries count as writes, and a read sees only the writes that can reach
+ * it (ADR 304).
+ */
 import type { ExecutableProcess, ProcessElement } from '../model/elements.js';
 import type { Contract } from './contract.js';
 import type { Stage } from './control-flow.js';
@@ -16,8 +19,9 @@ export class ContractFlow extends DataFlow {
   readonly exchanges: Exchanges;
 
   /**
-   * With `trustsForms`, an optional form field hides the earlier value from an undeclared writer. The check of a release needs
-   * that to see a changed field. The check of the files must not assume it, because a program may send further values.
+   * With `trustsForms`, an optional form field decides a variable's type even if an undeclared writer may have set the variable
+   * earlier. The check of a release needs this to detect a changed field. The check of the files must not assume it, because a
+   * program may send further values.
    */
   constructor(models: ModelData, contract: Contract, { trustsForms = false } = {}) {
     super(models, models.budget, trustsForms);
@@ -30,7 +34,7 @@ export class ContractFlow extends DataFlow {
     return calls.map((call) => this.passedOnBy(call));
   }
 
-  /** The variables that an element gives to its called process, its message or its signal. */
+  /** Returns the position whose variables an element passes to its called process, its message or its signal. */
   passedOnBy(by: ElementData): Position {
     const position = this.positionOf(by, 'active');
     if ('processId' in by.element && by.element.propagateAllParentVariables) return position;
@@ -52,7 +56,7 @@ export class ContractFlow extends DataFlow {
     const declared = this.exchanges.resultOf(by).fields;
     this.#writeReceived(by);
     this.writeAssignments(by);
-    // The instances see the output collection while it is being filled.
+    // The instances of a multi-instance activity see the output collection while it is being filled.
     for (const { kind, variable } of by.assignments)
       if (kind === 'collection') this.add(by, 'input', variable, { infer: () => listOf(UNKNOWN) });
     for (const name of by.connectorResults)

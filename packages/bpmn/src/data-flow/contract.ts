@@ -2,7 +2,7 @@
 import type { JsonValue } from './literals.js';
 
 export interface Contract {
-  /** The path of its file. */
+  /** The path of the contract file. */
   readonly file: string;
   /** The variables that start a process at its none start event, by process ID. */
   readonly processes: ReadonlyMap<string, Payload>;
@@ -17,7 +17,7 @@ export interface JobContract {
   readonly line: number;
   readonly reads: Payload;
   readonly returns: Payload;
-  /** By error code. */
+  /** The variables that are sent with each error, by error code. */
   readonly throws: ReadonlyMap<string, Payload>;
 }
 

@@ -5,36 +5,36 @@ import type { Budget } from './budget.js';
 import { drawnScopeOf } from './reachability.js';
 
 /**
- * The moments of an element, in their order. The input collection is read at `loop`, and the input element is written at `item`.
- * Each execution listener is a stage too.
+ * The stages that an element goes through, in order. The input collection is read at `loop`, and the input element is written at
+ * `item`. Each execution listener is a stage too.
  */
 export type Stage =
   'entry' | 'loop' | 'item' | 'input' | 'active' | 'result' | 'output' | 'exit' | JobDefinition;
 
 export interface Point {
-  /** For a multi-instance activity, the inner activity. */
+  /** The element that the point belongs to. For a multi-instance activity, it is the inner activity. */
   readonly element: ProcessElement;
   readonly stage: Stage;
-  /** Only those that a token can reach. */
+  /** The preceding points, without those that no token can reach. */
   readonly predecessors: Point[];
   readonly successors: Point[];
-  /** How many of the predecessors a token has passed when it arrives. */
+  /** Whether a token that arrives here has passed one, some or all of the predecessors. */
   follows: 'one' | 'some' | 'all';
-  /** Lower than that of each successor, except where a loop leads back. */
+  /** The point's position in the graph's order. It is lower than the rank of each successor, except where a loop leads back. */
   rank: number;
 }
 
 export class ControlFlow {
   /** The points that a token can reach. */
   readonly reachable: ReadonlySet<Point>;
-  /** Behind whichever start event has started the process. */
+  /** The point right after the start event, whichever one has started the process. */
   readonly started: Point;
   readonly #points = new Map<ProcessElement, Map<Stage, Point>>();
-  /** The points whose order against other points the graph does not tell, such as those behind a fork. */
+  /** The points whose order relative to other points is not determined by the graph, such as the points after a fork. */
   readonly #concurrent = new Set<Point>();
   readonly #ends = new Map<ProcessElement, Point>();
   readonly #later = new Map<Point, ReadonlySet<Point>>();
-  /** Behind any compensation throw event. */
+  /** The point that follows every compensation throw event. */
   readonly #compensating: Point;
 
   /** @param throwersOf the elements at which the error or escalation of a catch event arises, if they are known */
@@ -106,7 +106,7 @@ export class ControlFlow {
     if (!('startEvents' in inner)) chain('active', 'result');
     chain('result', 'output', ...end, 'exit');
     if (inner === node) return;
-    // A multi-instance activity may have no instance, or one that sees the writes of another.
+    // These edges exist because a multi-instance activity may have no instances, and one instance may see the writes of another.
     chain('loop', 'exit');
     chain(end.at(-1) ?? 'output', 'item');
   }
@@ -129,7 +129,7 @@ export class ControlFlow {
       link(isTriggered && holder.elementType === 'PROCESS' ? this.started : this.at(holder, 'active'), entry);
   }
 
-  /** Where a scope waits for all of its paths to end. */
+  /** Returns the point at which a scope waits for all of its paths to end. */
   #endOf(scope: ProcessElement): Point {
     const known = this.#ends.get(scope);
     if (known !== undefined) return known;
@@ -161,7 +161,8 @@ export class ControlFlow {
 }
 
 /**
- * Updates points until none changes. In the order of their ranks, a process without loops needs one round.
+ * Updates points until none changes. They are visited in the order of their ranks, so a process without loops needs only one
+ * round.
  * @param update returns whether the point has changed
  */
 export function iterate(points: Iterable<Point>, update: (point: Point) => boolean): void {
@@ -213,7 +214,10 @@ function interruptsScope(node: FlowNode): boolean {
   return node.elementType === 'EVENT_SUB_PROCESS' || node.eventType === 'TERMINATE';
 }
 
-/** Compensation and an event sub-process that does not interrupt only run beside another path. */
+/**
+ * Whether a node can end its scope. Compensation and non-interrupting event sub-processes cannot, because they only run beside
+ * another path.
+ */
 function canEndScope(node: FlowNode): boolean {
   if (node.elementType === 'EVENT_SUB_PROCESS') return node.startEvent.interrupting;
   if (node.elementType === 'END_EVENT') return node.event.type !== 'ERROR';

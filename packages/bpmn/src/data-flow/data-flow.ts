@@ -40,28 +40,31 @@ import {
 import { correlatesOutsideOfActivity, stageOfJob, stageOfText, WRITE_STAGES } from './stages.js';
 import { VariableScope, type Write } from './variable.js';
 
-/** Only the completion condition of a multi-instance activity sees these. */
+/** The names of the instance counters, which only the completion condition of a multi-instance activity sees. */
 const INSTANCE_COUNTS = ['', 'Active', 'Completed', 'Terminated'].map((state) => `numberOf${state}Instances`);
 
-/** From the outside in. A scope that the element does not need is the one before it. */
+/**
+ * The variable scopes of an element, from outermost to innermost. If the element does not need a scope, that field repeats the
+ * previous scope.
+ */
 export interface ElementScopes {
-  /** Processes that call each other pass their variables on, so they share this scope. */
+  /** The root scope. Processes that call each other share it, because they pass their variables on. */
   readonly root: VariableScope;
   readonly outer: VariableScope;
-  /** The input element and the counter of a multi-instance activity. */
+  /** The scope with the input element and the loop counter of a multi-instance activity. */
   readonly loop: VariableScope;
-  /** The targets of input mappings. */
+  /** The scope with the targets of input mappings. */
   readonly local: VariableScope;
-  /** The results of an element with output mappings, which only these mappings see. */
+  /** The scope with the results of an element that has output mappings. Only those mappings see it. */
   readonly result: VariableScope;
 }
 
 export interface PlacedRead {
   readonly read: Read;
   readonly place: Place;
-  /** Absent in a form or a decision that no element uses. */
+  /** The element that makes the read. It is absent for a read in a form or a decision that no element uses. */
   readonly by?: ElementData | undefined;
-  /** Absent in a form or a decision. */
+  /** The model's text that contains the read. It is absent for a read in a form or a decision. */
   readonly text?: ModelText | undefined;
 }
 
@@ -72,7 +75,7 @@ interface Part extends Assignment {
 
 export abstract class DataFlow {
   readonly reads: PlacedRead[] = [];
-  /** By the name of the variable, in all scopes. */
+  /** The writes in all scopes, by variable name. */
   readonly writes = new Map<string, Write[]>();
   /** The variables of the process that are written whenever a token passes a point. */
   readonly alwaysWritten = new Map<Point, string[]>();
@@ -97,7 +100,7 @@ export abstract class DataFlow {
     this.reaching = new ReachingWrites(this, pathBudget);
   }
 
-  /** The positions whose variables a process starts with. */
+  /** Returns the positions in calling processes whose variables a process starts with. */
   abstract callersOf(process: ExecutableProcess): readonly Position[];
   /** The elements at which the error or escalation of a catch event arises, if they are known. */
   protected abstract throwersOf(event: ProcessElement): readonly ProcessElement[];
@@ -106,9 +109,9 @@ export abstract class DataFlow {
   /** Adds all writes of an element. */
   protected abstract write(by: ElementData): void;
   protected abstract inference(onRead?: (read: Read) => void): Inference;
-  /** Undefined leaves a read to the variable that the scope has. */
+  /** Returns the value of a variable at a position. If it returns undefined, the read uses the scope's variable as it is. */
   protected abstract resolve(name: string, scope: Scope, position: Position): Value | undefined;
-  /** The value of a mapping's target for the mappings behind it. */
+  /** Returns the value that later mappings see for the target of an earlier mapping. */
   protected abstract resolveTarget(shape: () => Shape): Value | undefined;
   /** The variables that a form or a decision sees. */
   protected abstract scopeOfLinked(scope: Scope, position: Position): Scope;
@@ -116,7 +119,7 @@ export abstract class DataFlow {
   protected abstract patched(name: string, patch: Shape, before: Position): Shape;
   protected abstract stored(shape: Shape): Shape;
 
-  /** The last step of a subclass's constructor. */
+  /** Runs the analysis. A subclass calls this as the last step of its constructor. */
   protected analyse(): void {
     for (const process of this.models.processes) {
       for (const [handler, scope] of compensationScopesOf(
@@ -165,7 +168,10 @@ export abstract class DataFlow {
     };
   }
 
-  /** Undefined if no instance makes the read. A read without a text is in a form or a decision. */
+  /**
+   * Returns the position at which a read happens, or undefined if no process instance performs it. A read without a text is in a
+   * form or a decision.
+   */
   positionOfRead({ by, text }: Pick<PlacedRead, 'by' | 'text'>): Position | undefined {
     if (by === undefined || text === undefined)
       return by && this.positionOf(by, by.form ? 'result' : 'active');
@@ -261,7 +267,10 @@ export abstract class DataFlow {
     this.reaching.unlistedWriters.set(this.positionOf(by, stage).point, { scopeOf, from });
   }
 
-  /** @param shapeOf undefined for a field that the element's result has already */
+  /**
+   * Adds the writes of an element's form.
+   * @param shapeOf returns undefined for a field that the element's result already includes
+   */
   protected writeForm(
     by: ElementData,
     shapeOf: (name: string, field: Field) => (() => Shape) | undefined,
@@ -377,7 +386,10 @@ export abstract class DataFlow {
   }
 }
 
-/** The input `sum.tax` sees the earlier input `sum.rate` as `rate`, which is then no variable. */
+/**
+ * Adds the sibling fields of earlier inputs to a scope. For example, the input `sum.tax` sees the earlier input `sum.rate` as
+ * `rate`, so that name is not a variable there.
+ */
 function withEarlierFields(parent: Scope, { variable, target }: Assignment): Scope {
   const names =
     target?.reads.flatMap((read) => (read.target?.path[0] === variable ? read.path.slice(0, 1) : [])) ?? [];

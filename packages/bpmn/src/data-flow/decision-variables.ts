@@ -18,7 +18,10 @@ import {
   type Shape,
 } from './shape.js';
 
-/** Modelers give each new column the type `string`, and nothing checks it, so that type proves nothing. */
+/**
+ * The column types that are trusted. `string` is not among them, because modelers give it to each new column by default and
+ * nothing checks it.
+ */
 const DECLARED_TYPES: ReadonlyMap<string | undefined, Shape> = new Map([
   ['boolean', BOOLEAN],
   ...['number', 'integer', 'long', 'double'].map((name) => [name, NUMBER] as const),
@@ -160,7 +163,7 @@ export class DecisionVariables implements Field {
       const input = this.#at(expression, onRead).expression(textIn(expression), scope);
       for (const cell of cells) this.#at(cell, onRead).unaryTests(textIn(cell), input, scope);
     }
-    // The input entries of a rule may exclude the null that its output would pass on.
+    // A null in an output counts as unproven, because the rule's input entries may exclude it.
     const infer = (cell: XmlElement): Shape =>
       withUnprovenNull(this.#at(cell, onRead).expression(textIn(cell), scope).shape);
     const rules = childrenOf(table, 'rule');
@@ -201,7 +204,7 @@ export function inputColumnsOf(table: XmlElement): readonly InputColumn[] {
   );
 }
 
-/** The FEEL of an expression or of a cell. */
+/** Returns the FEEL text of an expression element or a cell. */
 export function textIn(xml: XmlElement): string {
   return childrenOf(xml, 'text')[0]?.text().trim() ?? '';
 }
@@ -213,7 +216,10 @@ function cellsByColumn(table: XmlElement, name: string): readonly (readonly XmlE
   return columns;
 }
 
-/** A single output is the result itself, and several are its fields. */
+/**
+ * Returns the shape of a table's result. A single output is the result itself, and several outputs become the fields of an
+ * object.
+ */
 function resultOf(columns: readonly (readonly [output: XmlElement, shape: Shape])[]): Shape {
   const fields = columns.map(
     ([output, shape]) => [output.attribute('name') ?? '', { shape: orDeclared(shape, output) }] as const,

@@ -28,7 +28,10 @@ export class DefiniteAssignment {
     });
   }
 
-  /** A set keeps all its bits where no token arrives. */
+  /**
+   * Returns the variables that are written on every path to a point. It returns none for an unreachable point, whose set still
+   * has all bits.
+   */
   at(point: Point): readonly string[] {
     const bits = this.#assigned.get(point) ?? ALL;
     if (bits < 0n || !this.budget.spend(this.#names.length * 16)) return [];

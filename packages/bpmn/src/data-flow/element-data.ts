@@ -32,7 +32,7 @@ export interface ModelText {
   /** The name of the attribute or of the XML element. */
   readonly name: string;
   readonly text: string;
-  /** Without the `=`; undefined for a static text. */
+  /** The FEEL expression without its leading `=`, or undefined for a static text. */
   readonly feel: string | undefined;
   readonly expected: ExpectedResult;
 }
@@ -41,10 +41,13 @@ export interface Assignment {
   /** An `item` is the input element of a multi-instance activity, and a `collection` is an output collection. */
   readonly kind: 'item' | 'input' | 'script' | 'decision' | 'output' | 'collection';
   readonly variable: string;
-  /** The fields behind the variable in the target of a mapping. */
+  /** The field names that follow the variable name in the target of a mapping. */
   readonly path: readonly string[];
   readonly source: ModelText;
-  /** Of an input mapping. Undefined also if a later mapping has replaced the target's variable. */
+  /**
+   * The target of an input mapping. It is undefined for other assignments, and if a later mapping has replaced the target's
+   * variable.
+   */
   readonly target?: MappedTarget | undefined;
 }
 
@@ -52,11 +55,11 @@ export interface ElementData {
   readonly file: string;
   readonly xml: XmlElement;
   readonly process: ExecutableProcess;
-  /** For a multi-instance activity, the inner activity. */
+  /** The executable element. For a multi-instance activity, it is the inner activity. */
   readonly element: ProcessElement;
   readonly texts: readonly ModelText[];
   readonly assignments: readonly Assignment[];
-  /** Undefined also if the form is not among the files. */
+  /** The element's form. It is undefined if the element has none, or if the form is not among the analysed files. */
   readonly form: FormVariables | undefined;
   /** The job that does the element's work. */
   readonly job: JobDefinition | undefined;
@@ -64,7 +67,7 @@ export interface ElementData {
   readonly example: FormProperties | undefined;
   /** The variables that a connector's `resultVariable` and `resultExpression` write. */
   readonly connectorResults: readonly string[];
-  /** The `resultExpression` computes the names of its variables. */
+  /** Whether a connector's `resultExpression` computes the names of its variables, so that the analysis cannot know them. */
   readonly hasUnknownResults: boolean;
 }
 
@@ -75,7 +78,7 @@ export interface BpmnFile {
   readonly formOf: (reference: string) => FormVariables | undefined;
 }
 
-/** The process itself comes first. */
+/** Returns the data of each element of a process, beginning with the process itself. */
 export function elementDataOf(
   process: ExecutableProcess,
   { file, document, formOf }: BpmnFile,
@@ -160,7 +163,7 @@ function modelText(xml: XmlElement, name: string, text: string, expected: Expect
   return { xml, name, text, feel: isFeel(text) ? text.slice(1) : undefined, expected };
 }
 
-/** For the attribute that gives a value, the attribute that names its variable. */
+/** Maps the attribute that supplies a value to the kind of assignment and to the attribute that names the target variable. */
 const TARGETS: Readonly<Record<string, readonly [kind: Assignment['kind'], attribute: string]>> = {
   inputCollection: ['item', 'inputElement'],
   expression: ['script', 'resultVariable'],
@@ -210,7 +213,7 @@ function connectorResultsOf(xml: XmlElement): Pick<ElementData, 'connectorResult
   };
 }
 
-/** A task header or a property. */
+/** Returns the value of the element's task header or property with this name. */
 export function settingOf(xml: XmlElement, name: string): string | undefined {
   return ['taskHeaders', 'properties']
     .flatMap((list) => extensionOf(xml, list)?.children ?? [])

@@ -17,10 +17,10 @@ export type Section = Exclude<keyof Contract, 'file'>;
 export interface Exchange {
   readonly by: ElementData;
   readonly section: Section;
-  /** Undefined if it is an expression. */
+  /** The name of the contract entry, or undefined if the model computes the name with an expression. */
   readonly name: string | undefined;
   readonly job?: JobDefinition;
-  /** Neither the contract nor the models say which variables the element receives. */
+  /** Whether neither the contract nor the models say which variables the element receives. */
   readonly isUndeclared: boolean;
   readonly receives?: ObjectShape | undefined;
   readonly supplies?: ObjectShape | undefined;
@@ -70,7 +70,10 @@ export class Exchanges {
     return 'processId' in element ? this.#processes.get(staticText(element.processId)) : undefined;
   }
 
-  /** The call activities whose variables a process starts with. A process in the contract has only those that it declares. */
+  /**
+   * Returns the call activities whose variables a process starts with. A process that the contract lists has none, because it
+   * starts only with its declared variables.
+   */
   callersOf({ id }: ExecutableProcess): readonly ProcessElement[] {
     return this.contract.processes.has(id) ? [] : (this.#callers.get(id) ?? []);
   }

@@ -1,7 +1,7 @@
-/** Where a token can go from an element, by the drawing alone. */
+/** Finds where a token can go from an element, judging only by the structure of the diagram. */
 import type { FlowNode, SequenceFlow } from '../model/elements.js';
 
-/** Everything that a token can come to from these elements, over the flows that may be taken. */
+/** Returns everything that a token can reach from these elements, over the flows that may be taken. */
 export function followers(
   from: readonly FlowNode[],
   mayBeTaken: (flow: SequenceFlow) => boolean = () => true,

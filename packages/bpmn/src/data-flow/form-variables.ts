@@ -34,7 +34,10 @@ import {
   type TimeText,
 } from './shape.js';
 
-/** A field, with what it inherits from the groups around it up to its row. */
+/**
+ * The position of a field in its form, with the properties that it inherits from the enclosing groups, up to the nearest dynamic
+ * list.
+ */
 interface Position {
   /** The dynamic list that the field is in. */
   readonly list: FormField | undefined;
@@ -47,7 +50,7 @@ const TOP: Position = { list: undefined, path: [], isReadOnly: false, isConditio
 
 export class FormVariables {
   readonly properties: FormProperties;
-  /** At any depth, in document order. */
+  /** All fields of the form, including nested ones, in document order. */
   readonly fields: readonly FormField[];
   readonly #positions = new Map<FormField, Position>();
   readonly #submitted: { whole?: Fields; partial?: Fields } = {};
@@ -85,7 +88,7 @@ export class FormVariables {
 
   #readSubmitted(extent: 'whole' | 'partial'): Fields {
     const rows = new Map<FormField | undefined, PathEntry[]>();
-    // In reverse order, the fields of a list come before the list.
+    // Iterating in reverse visits the fields of a dynamic list before the list itself.
     for (const [field, position] of [...this.#positions].reverse()) {
       if (!hasValue(field) || onlyShows(field, position)) continue;
       const isRequired = propertyOf(field, 'validate.required') === true;
@@ -116,7 +119,7 @@ export class FormVariables {
     );
   }
 
-  /** Sentences about the expressions of a field that have another result in the Modeler's preview. */
+  /** Returns a message for each expression of a field that gives a different result in the Modeler's preview. */
   dialectDifferencesOf(field: FormField): ReadonlySet<string> {
     const expressions = FEEL_PROPERTIES.flatMap((name) => feelIn(name, propertyOf(field, name)));
     return new Set(
@@ -158,7 +161,7 @@ export class FormVariables {
   }
 }
 
-/** form-js gives these names a meaning of its own. */
+/** Adds the names that form-js predefines for expressions to a scope. */
 function withContextNames(scope: Scope, item: Shape): Scope {
   return withNames(withNames(scope, ['parent', '_parent_', 'i', '_i_'], UNKNOWN), ['this', '_this_'], item);
 }

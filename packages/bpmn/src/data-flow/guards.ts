@@ -19,7 +19,10 @@ export class Guards {
 
   constructor(private readonly budget: Budget) {}
 
-  /** At the entry of a flow, the conditions that are evaluated before its own have failed. At its exit, its own is met. */
+  /**
+   * Returns the condition results that are known at a point of a sequence flow. At its entry, the conditions that were evaluated
+   * earlier are false. At its exit, its own condition is true.
+   */
   at({ element, stage }: Point): readonly Guard[] {
     if (element.elementType !== 'SEQUENCE_FLOW' || !('defaultFlow' in element.source)) return [];
     if (stage === 'exit') return this.#of(element, true);

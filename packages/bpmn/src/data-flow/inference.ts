@@ -54,12 +54,12 @@ import {
 } from './shape.js';
 import { isOrderTest, partsOfTest, swallowedOperatorOf } from './unary-tests.js';
 
-/** What the conditions around a part of an expression have tested. */
+/** The facts that the enclosing conditions establish for a part of an expression. */
 interface Assumptions {
   readonly nonNull: readonly NamePath[];
   readonly tested: readonly string[];
   readonly expectsNull: boolean;
-  /** The part is tested for null itself, or has a default. */
+  /** Whether this part of the expression is itself tested for null, or has a default. */
   readonly handlesNull: boolean;
 }
 
@@ -68,14 +68,17 @@ export class Inference {
   readonly readNames: string[] = [];
   #assumed: Assumptions = { nonNull: [], tested: [], expectsNull: false, handlesNull: false };
 
-  /** @param source a decision lists all its results, whereas without a contract a worker may replace the literal of a mapping */
+  /**
+   * @param source where the expression is used. A decision lists all its possible results, whereas in a process without a
+   * contract a worker may replace the literal of a mapping.
+   */
   constructor(
     private readonly budget: Budget,
     private readonly onRead?: (read: Read) => void,
     private readonly source: 'process' | 'process with contract' | 'decision' | 'form' = 'process',
   ) {}
 
-  /** @param text without a leading `=` */
+  /** @param text the FEEL expression, without a leading `=` */
   expression(text: string, scope: Scope): Operand {
     const read = this.source === 'form' ? readFormExpression : readExpression;
     const tree = this.budget.spend(text.length / 4) ? read(text) : undefined;
@@ -88,7 +91,7 @@ export class Inference {
     for (const test of tree.node.tests) this.#test(input, test, scope);
   }
 
-  /** A path that is not FEEL, such as the key of a form field. */
+  /** Infers the shape of a path that is not written in FEEL, such as the key of a form field. */
   path([name = '', ...names]: readonly string[], scope: Scope): Shape {
     const steps = names.map((step) => ({ kind: 'path', name: step }) as const);
     return this.#infer({ kind: 'chain', base: { kind: 'variable', name }, steps }, scope);
@@ -205,7 +208,10 @@ export class Inference {
     return result;
   }
 
-  /** The FEEL of forms converts between types, so its operands are not judged. */
+  /**
+   * Records which kinds an operand must have. Operands in forms are not checked, because the FEEL of forms converts between
+   * types.
+   */
   #expect(operand: Operand, of: string, ...accepted: readonly Kind[]): Shape {
     const kind = kindOf(operand.shape);
     if (
@@ -229,7 +235,10 @@ export class Inference {
     return this.budget.union([branch(consequence, true), branch(alternative, false)]);
   }
 
-  /** An operand matters only if no other one decides the result, as the first does in `tip != null and tip > 5`. */
+  /**
+   * Infers an `and` or an `or`. Each operand is inferred on the assumption that no other one decides the result, so `tip` is not
+   * null in the second operand of `tip != null and tip > 5`.
+   */
   #logic(node: LogicNode, scope: Scope): Shape {
     const start = this.readNames.length;
     const nonNull = nonNullPaths(node, node.kind === 'and', true);
@@ -302,7 +311,7 @@ export class Inference {
       isOpen ||= each.isOpen === true;
     }
     const { nonNull, tested, expectsNull, handlesNull } = this.#assumed;
-    // In `if express then fee else 0`, the condition may be the one under which the fee was written.
+    // In `if express then fee else 0`, the tested condition may be the same one under which `fee` was written.
     const isChosen = value?.chosenBy.some((each) => tested.includes(each)) === true;
     const isGuarded = expectsNull || isChosen || nonNull.some(([first]) => first === name);
     this.readNames.push(name);
@@ -412,7 +421,7 @@ function resultOfArithmetic(operands: readonly Operand[], operators: readonly st
       : { ...TEMPORAL, times: operands[0]?.shape.times };
   if (operators.every((operator) => operator === '+'))
     return kinds.includes('string') ? STRING : kinds.includes('number') ? NUMBER : UNKNOWN;
-  // A variable is JSON, so it is no duration. The result of an unknown function may be one.
+  // Variables are JSON, so they are never durations. The result of an unknown function may be a duration, though.
   return operands.every(({ name }, index) => name !== undefined || kinds[index] === 'number')
     ? NUMBER
     : UNKNOWN;
@@ -430,7 +439,7 @@ function withoutConstants(shape: Shape): Shape {
   return shape.constants === undefined ? shape : withNullsOf([shape], NUMBER);
 }
 
-/** FEEL reads an absent value as null. */
+/** Returns the shape of a field as FEEL reads it, which includes null if the field may be absent. */
 function valueOf(field: Field | undefined): Shape {
   const shape = field?.shape ?? UNKNOWN;
   if (isUnknown(shape)) return orElse(shape, 'unknown');

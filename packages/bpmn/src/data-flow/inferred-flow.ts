@@ -12,7 +12,7 @@ import { isUnknown, NEVER, orElse, UNKNOWN, type Shape } from './shape.js';
 
 export class InferredFlow extends DataFlow {
   constructor(models: ModelData) {
-    // The paths only refine the result, so they must not use up its budget.
+    // The path analysis only refines the result, so it gets a separate budget and cannot use up that of the models.
     super(models, new Budget());
     this.analyse();
   }
@@ -44,7 +44,10 @@ export class InferredFlow extends DataFlow {
     );
   }
 
-  /** The output mapping `total` = `total` passes on the result of a worker, and says nothing about its shape. */
+  /**
+   * Infers the shape that an assignment writes. An output mapping such as `total` = `total` only passes on a worker's result, so
+   * it says nothing about the shape.
+   */
   protected override assignedBy(by: ElementData, assignment: Assignment): Shape {
     const { kind, variable, path, source } = assignment;
     const { outer, result } = this.scopesOf(by);

@@ -5,7 +5,10 @@ import { NEVER, UNKNOWN, type Shape } from './shape.js';
 export class LazyShapes {
   readonly #inferring: object[] = [];
 
-  /** @param write a write that reads its own value adds nothing to it. In a longer cycle, the value is unknown. */
+  /**
+   * Returns a function that infers the shape of a write once. A write that reads its own value adds nothing to that value. In a
+   * longer cycle, the value is unknown.
+   */
   lazy(write: object, infer: () => Shape): () => Shape {
     let shape: Shape | undefined;
     let isInferring = false;

@@ -5,7 +5,7 @@ import type { Kind } from './shape.js';
 
 export type JsonValue = null | boolean | number | string | JsonValue[] | { [name: string]: JsonValue };
 
-/** Undefined for what is no literal. */
+/** Returns the JSON value of a literal, or undefined if the node is not a literal. */
 export function literalOf(node: Node): JsonValue | undefined {
   if (node.kind === 'negation') {
     const literal = literalOf(node.operand);

@@ -36,7 +36,7 @@ interface JobType {
   /** The variables of each error code, if the contract has the job type. */
   readonly errors?: ByName<ObjectShape>;
   readonly headers: ObjectShape;
-  /** The empty code stands for all. */
+  /** The error codes that are caught. The empty code means that every error is caught. */
   readonly errorCodes: readonly string[];
   readonly elementIds: readonly string[];
 }
@@ -138,7 +138,7 @@ function isBeforeLoop({ data: { element }, job }: Job): boolean {
   );
 }
 
-/** The engine adds headers of its own for user tasks and linked resources. */
+/** Returns the shape of the jobs' headers, including those that the engine adds for user tasks and linked resources. */
 function headersOf(jobs: readonly Job[]): ObjectShape {
   const isOpen = jobs.some(
     ({ data, job }) => data.element.elementType === 'USER_TASK' || job.linkedResources.length > 0,

@@ -1,9 +1,9 @@
-/** How null goes through shapes, and which conditions rule it out. */
+/** Tracks how null propagates through shapes, and which conditions rule it out. */
 import type { Node } from '@grevy/feel/syntax';
 import { argumentsOf, strictArguments } from './built-ins.js';
 import { orElse, type Shape } from './shape.js';
 
-/** A variable and the fields behind it. */
+/** A variable name followed by field names, such as `['order', 'total']`. */
 export type NamePath = readonly string[];
 
 const NULL_TYPES = ['null', 'unproven-null'] as const;
@@ -20,7 +20,7 @@ export function withNullsOf(operands: readonly Shape[], result: Shape): Shape {
   );
 }
 
-/** @param path fields that are not null either */
+/** Removes null from a shape, and from each nested field along the given path. */
 export function withoutNull(shape: Shape, [name, ...rest]: NamePath = []): Shape {
   const scalars = new Set(shape.scalars);
   for (const type of NULL_TYPES) scalars.delete(type);
@@ -35,7 +35,7 @@ export function withUnprovenNull(shape: Shape): Shape {
   return shape.scalars.has('null') ? orElse(withoutNull(shape), 'unproven-null') : shape;
 }
 
-/** The shape of a variable where these paths are not null. */
+/** Returns the shape of a variable, given that the paths in `nonNull` are not null. */
 export function narrowed(name: string, shape: Shape, nonNull: readonly NamePath[]): Shape {
   return nonNull.reduce((rest, [first, ...path]) => (first === name ? withoutNull(rest, path) : rest), shape);
 }
@@ -70,7 +70,7 @@ export function nonNullPaths(node: Node, result: boolean, orNull: boolean): read
   return node.name !== 'is defined' ? unlessNull(node) : result ? pathsIn(argument) : [];
 }
 
-/** The paths that make an expression null. */
+/** Returns the paths that make an expression null if they are null. */
 function pathsIn(node: Node): readonly NamePath[] {
   if (node.kind === 'variable') return [[node.name]];
   if (node.kind === 'call') return strictArguments(node.name, argumentsOf(node)).flatMap(pathsIn);

@@ -7,15 +7,15 @@ import { isUnknown, NULL, UNKNOWN, type Shape } from './shape.js';
 import type { Write } from './variable.js';
 
 /**
- * What has happened on every path from an origin. After `optional`, a writer was free to omit the variable.
- * After `unsubmitted`, a form was submitted without its optional field. An `uncertain` path may be one that no instance takes.
+ * A fact that is true on every path from an origin. `optional` means that a writer was free to omit the variable, `unsubmitted`
+ * that a form was submitted without its optional field, and `uncertain` that possibly no instance takes the path.
  */
 export type Fact = Guard | 'optional' | 'unsubmitted' | 'uncertain';
 
-/** `undeclared` is a writer that may send any variable. */
+/** A source of a variable's value. `undeclared` stands for a writer that may send any variable. */
 type Origin = Write | 'unwritten' | 'undeclared';
 
-/** Empty at a point that no token reaches. */
+/** The possible origins of a variable at a point, each with its facts. The map is empty if no token reaches the point. */
 export type Origins = ReadonlyMap<Origin, readonly Fact[]>;
 
 export function unwritten(...facts: readonly Fact[]): Origins {
@@ -24,34 +24,37 @@ export function unwritten(...facts: readonly Fact[]): Origins {
 
 export const UNWRITTEN = unwritten();
 
-/** The steps that it takes to combine or to judge these origins. */
+/** Returns the number of budget steps that combining or checking these origins costs. */
 export function costOf(origins: Origins): number {
   let steps = 1;
   for (const facts of origins.values()) steps += (1 + facts.length) / 8;
   return steps;
 }
 
-/** The origins after one of several paths. */
+/** Merges the origins of alternative paths, of which an instance takes one. */
 export function either(alternatives: readonly Origins[]): Origins {
   if (alternatives.length === 1 && alternatives[0] !== undefined) return alternatives[0];
   const merged = new Map<Origin, readonly Fact[]>();
   for (const [origin, facts] of alternatives.flatMap((origins) => [...origins])) {
     const known = merged.get(origin) ?? facts;
-    // A path that an instance surely can take decides alone.
+    // If only one of the two paths is certainly possible, its facts win.
     if (isDoubtful(known) !== isDoubtful(facts)) merged.set(origin, isDoubtful(known) ? facts : known);
     else merged.set(origin, commonFacts(known, facts));
   }
   return merged;
 }
 
-/** Each gateway on a path adds a fact, so comparing every pair of facts would cost more than `costOf` counts. */
+/**
+ * Returns the facts that both lists contain. It avoids comparing every pair, which would cost more than `costOf` counts, because
+ * each gateway on a path adds a fact.
+ */
 export function commonFacts(one: readonly Fact[], other: readonly Fact[]): readonly Fact[] {
   if (one === other) return one;
   const known = new Set(other);
   return one.filter((fact) => known.has(fact));
 }
 
-/** The origins after parallel paths, of which one may have overwritten the value that another has kept. */
+/** Merges the origins of parallel branches. One branch may have overwritten the value that another has left unchanged. */
 export function together(branches: readonly Origins[], areAllTaken: boolean): Origins {
   if (branches.some(({ size }) => size === 0)) return new Map();
   const writing = branches.filter((branch) => !branch.has('unwritten'));
@@ -65,7 +68,7 @@ export function together(branches: readonly Origins[], areAllTaken: boolean): Or
   return joined;
 }
 
-/** Where `origins` leaves the variable unwritten, it has the value of an earlier point or of an outer scope. */
+/** Replaces the `unwritten` origin with the origins at an earlier point or in an outer scope. */
 export function orEarlier(origins: Origins, earlier: () => Origins): Origins {
   const facts = origins.get('unwritten');
   if (facts === undefined) return origins;
@@ -96,7 +99,7 @@ export function valueFrom(name: string, origins: Origins, budget: Budget, trusts
     if (origin === 'undeclared') return [];
     const guards = guardsIn(facts);
     const chosenBy = guards.flatMap((guard) => (shared.has(guard) ? [] : guard.names));
-    // A later gateway that tests the same variable may keep this origin away.
+    // A later gateway that tests the same variable may prevent this origin from reaching the read.
     const isCertain = !isDoubtful(facts) && !chosenBy.some((each) => tested.has(each));
     const written = origin === 'unwritten' ? NULL : (origin.infer?.() ?? UNKNOWN);
     const isTypedByForm = trustsForms && origin === 'unwritten' && facts.includes('unsubmitted');
@@ -138,7 +141,10 @@ export function valueFrom(name: string, origins: Origins, budget: Budget, trusts
   };
 }
 
-/** Without a contract, workers may write any value of the variable's shape, so the origins decide only about null. */
+/**
+ * Decides from a variable's origins whether its shape includes null. Without a contract, the origins decide nothing else, because
+ * workers may write any value of the shape.
+ */
 export function withNullFrom(name: string, shape: Shape, origins: Origins, budget: Budget): Shape {
   const [first = [], ...others] = origins.values();
   const shared = guardsIn(others.reduce(commonFacts, first));

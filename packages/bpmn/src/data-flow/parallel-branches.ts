@@ -14,9 +14,9 @@ import { followers } from './followers.js';
 import { startedWithoutFlow, withFlowScopes } from './reachability.js';
 
 interface Fork {
-  /** Each branch has all that follows it, so the elements behind a join are in several. */
+  /** The elements that follow each branch of the fork. Elements after a join belong to several branches. */
   readonly branches: readonly ReadonlySet<ProcessElement>[];
-  /** Conditions or events decide which branches run, and when. */
+  /** Whether conditions or events decide which branches run, and when. */
   readonly isConditional: boolean;
 }
 
@@ -74,7 +74,7 @@ export class ParallelBranches {
       };
   }
 
-  /** A branch ends where a loop leads back to its fork. */
+  /** Collects the elements of one branch. The branch ends where a loop leads back to its fork. */
   #branch(first: readonly FlowNode[], fork: FlowNode): Set<ProcessElement> {
     const goesOn = ({ source, target }: SequenceFlow): boolean =>
       source !== fork && target !== fork && this.budget.spend(1);
@@ -84,7 +84,7 @@ export class ParallelBranches {
   }
 }
 
-/** From the inside out. Their items run beside each other. */
+/** Returns the parallel multi-instance bodies around an element, innermost first. */
 export function parallelLoopsAround(element: ProcessElement): readonly MultiInstanceBody[] {
   return withFlowScopes(element)
     .filter((scope) => 'loop' in scope)

@@ -12,11 +12,11 @@ import { followers } from './followers.js';
 
 export interface Reachability {
   readonly reachable: readonly FlowNode[];
-  /** Only the first element of each unreachable part. */
+  /** The first element of each unreachable part of the process, with the reason. */
   readonly unreachable: readonly { readonly node: FlowNode; readonly reason: string }[];
 }
 
-/** @param budget for the proofs that flows are never taken; a flow without a proof counts as taken */
+/** @param budget limits the proofs that flows are never taken. A flow without such a proof is assumed to be taken. */
 export function reachabilityOf(process: ExecutableProcess, budget = new Budget()): Reachability {
   const reachable = reachableNodes(process, (flow) => !isNeverTaken(flow, budget));
   const nodes = [...process.elementsById.values()]
@@ -26,7 +26,7 @@ export function reachabilityOf(process: ExecutableProcess, budget = new Budget()
   const first = others.filter((node) => isFirstBehind(node, (other) => reachable.has(other)));
   const unreachable = first.map((node) => ({ node, reason: whyUnreachable(node, budget) }));
   const explained = new Set([...first, ...followers(first, undefined, startedWithoutFlow)]);
-  // In a loop that is cut off, every element has an incoming flow.
+  // An unreachable loop has no obvious first element, because each of its elements has an incoming flow.
   for (const node of others) {
     if (explained.has(node) || node.incoming.length === 0 || node.outgoing.length === 0) continue;
     unreachable.push({ node, reason: 'no start event leads to it' });

@@ -16,25 +16,25 @@ import {
 } from './origins.js';
 import type { VariableScope, Write } from './variable.js';
 
-/** A moment of a process, with the innermost scope that is visible then. */
+/** A point in a process, with the innermost scope that is visible there. */
 export interface Position {
   readonly process: ExecutableProcess;
   readonly point: Point;
   readonly scope: VariableScope;
-  /** This scope and those around it do not count. */
+  /** If set, lookups ignore this scope and all scopes around it. */
   readonly hidden?: VariableScope;
 }
 
 /** A writer whose variables are not listed: a called process, or a program that may send any. */
 export interface UnlistedWriter {
   readonly scopeOf: (name: string) => VariableScope;
-  /** The end of the called process. */
+  /** For a called process, the position at its end. */
   readonly from?: Position | undefined;
 }
 
 interface Processes {
   controlFlowOf(process: ExecutableProcess): ControlFlow;
-  /** The positions whose variables a process starts with. */
+  /** Returns the positions in calling processes whose variables a process starts with. */
   callersOf(process: ExecutableProcess): readonly Position[];
 }
 
@@ -44,7 +44,7 @@ const UNDECLARED: Origins = new Map(unwritten('uncertain')).set('undeclared', []
 export class ReachingWrites {
   readonly unlistedWriters = new Map<Point, UnlistedWriter>();
   readonly #solved = new Map<VariableScope, Map<string, Map<Point, Origins>>>();
-  /** Processes may call each other in a cycle. */
+  /** The points that are being solved. The set stops the recursion when processes call each other in a cycle. */
   readonly #visiting = new Set<Point>();
   readonly guards: Guards;
 
@@ -141,7 +141,10 @@ export class ReachingWrites {
     return guards.length === 0 ? UNWRITTEN : unwritten(...guards);
   }
 
-  /** The variables that a called process was started with are its caller's own. */
+  /**
+   * Returns the origins of a variable that a called process returns. Variables that the process was started with count as the
+   * caller's own, and not as writes.
+   */
   #returned(name: string, end: Position): Origins {
     const origins = this.#once(end, () => this.#inScope(name, end)) ?? unwritten('uncertain');
     const isGiven = ({ point }: Write): boolean =>

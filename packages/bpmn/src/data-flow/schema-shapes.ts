@@ -23,7 +23,10 @@ import {
   type Shape,
 } from './shape.js';
 
-/** An object schema without properties. A variable of this shape has any fields, whereas such a payload has no variables. */
+/**
+ * The shape of an object schema without properties. A variable of this shape may have any fields, whereas a payload with such a
+ * schema declares no variables.
+ */
 const ANY_OBJECT: ObjectShape = { fields: new Map(), extent: 'partial', others: UNKNOWN };
 
 export class SchemaShapes {
@@ -36,7 +39,10 @@ export class SchemaShapes {
     return object === ANY_OBJECT ? NO_VARIABLES : (object ?? ANY_OBJECT);
   }
 
-  /** A recursive schema is unknown where it recurs. The second conversion moves that place one level down. */
+  /**
+   * Converts a schema to a shape. A recursive schema is unknown where it recurs, so it is converted twice, which resolves one
+   * more level.
+   */
   #shapeOf(schema: JsonSchema, payload: Payload, defaultType?: SchemaType): Shape {
     if (typeof schema === 'boolean') return schema ? UNKNOWN : NEVER;
     if (!this.#shapes.has(schema)) {
@@ -114,7 +120,7 @@ function shapeOfValue(value: JsonValue): Shape {
   };
 }
 
-/** Two objects have the fields of both. Of other shapes, the more detailed one stands for the intersection. */
+/** Intersects two shapes. For two objects, the result has the fields of both. Otherwise, it is the more detailed shape. */
 function intersection(one: Shape, other: Shape): Shape {
   if (one.scalars.has('unknown') || one.object === ANY_OBJECT) return other;
   if (other.scalars.has('unknown') || other.object === ANY_OBJECT) return one;

@@ -7,28 +7,28 @@ import { isUnknown, type Field, type Fields, type Kind, type Shape } from './sha
 export interface Scope {
   readonly parent: Scope | undefined;
   readonly fields: Fields;
-  /** The scope has unknown names too, as in a filter on a list from a worker. */
+  /** Whether the scope also has unknown names, as in a filter on a list from a worker. */
   readonly isOpen?: boolean;
-  /** The names are the keys of a context that the expression builds. */
+  /** Whether the names are the keys of a context that the expression builds. */
   readonly isContext?: boolean;
-  /** Gives the variables of the scopes around this one as they are at one point of the process. */
+  /** Returns the value that a variable of the enclosing scopes has at one point of the process. */
   readonly resolve?: (name: string) => Value | undefined;
 }
 
 export interface Value {
-  /** As FEEL reads it, with null for an absent variable. */
+  /** The shape as FEEL reads it, which includes null if the variable may be absent. */
   readonly shape: Shape;
-  /** The shape where the variable is present. */
+  /** The shape of the value if the variable is present. */
   readonly written: Shape;
   /** No write reaches a `missing` variable, a path avoids the writes of a `skipped` one, and a writer may omit an `optional` one. */
   readonly presence: 'missing' | 'skipped' | 'optional' | 'present';
-  /** No condition on the way may have excluded a part of the shape. */
+  /** Whether every alternative of the shape can occur, because no condition on the path may have excluded one. */
   readonly isExact: boolean;
-  /** The variables whose conditions decide whether this one is null. */
+  /** The variables that are tested by the conditions which decide whether this variable is null. */
   readonly chosenBy: readonly string[];
-  /** The value is that of a variable in the engine, and not the target of an earlier mapping. */
+  /** Whether the value comes from a variable that the engine has stored, rather than from the target of an earlier mapping. */
   readonly isStored?: boolean;
-  /** The variables that the gateways on its way have tested. */
+  /** The variables that gateways have tested on the path to this read. */
   readonly tested: readonly string[];
 }
 
@@ -48,7 +48,10 @@ export function lookUp(scope: Scope, name: string): Field | undefined {
   return undefined;
 }
 
-/** The names that a misspelt one may stand for. The key of a context is none: `{author_name: authorName}` is right. */
+/**
+ * Returns the names in scope that a misspelt name may stand for. Keys of a context are excluded, because `{author_name:
+ * authorName}` is correct.
+ */
 export function namesIn(scope: Scope): readonly Fields[] {
   return [...chainOf(scope)].flatMap(({ fields, isContext }) => (isContext === true ? [] : fields));
 }
@@ -57,7 +60,7 @@ export function withNames(parent: Scope, names: readonly string[], shape: Shape)
   return { parent, fields: new Map(names.map((name) => [name, { shape }])) };
 }
 
-/** In a filter and in the loop of a template, the fields of the item are names of their own. */
+/** Returns a scope in which the item's fields are visible as plain names, as in a filter or in the loop of a template. */
 export function withFieldsOf(parent: Scope, item: Shape): Scope {
   const isOpen = isUnknown(item) || item.object?.extent === 'partial';
   return { parent, fields: item.object?.fields ?? EMPTY_SCOPE.fields, isOpen };
@@ -65,15 +68,15 @@ export function withFieldsOf(parent: Scope, item: Shape): Scope {
 
 export interface Place {
   readonly file: string;
-  /** Absent in a form file. */
+  /** The XML element. It is absent if the place is in a form file. */
   readonly xml?: XmlElement | undefined;
   readonly field?: FormField | undefined;
-  /** Only in a contract. */
+  /** The line number. It is set only if the place is in a contract. */
   readonly line?: number;
 }
 
 export type Read = ReadSubject & {
-  /** The expression tests for null here, or gets here only under a condition. */
+  /** Whether the expression tests for null here, or evaluates this read only under a condition. */
   readonly isConditional?: boolean;
 };
 
@@ -83,29 +86,32 @@ type ReadSubject =
       readonly name: string;
       readonly scope: Scope;
       readonly found: Field | undefined;
-      /** The name may be an unknown field of an item instead. */
+      /** Whether the name may be an unknown field of a list item instead of a variable. */
       readonly mayBeField: boolean;
-      /** Absent for a name that the expression binds. */
+      /** The variable's value. It is undefined for a name that the expression itself binds. */
       readonly value: Value | undefined;
-      /** The expression expects that the variable may be null. */
+      /** Whether the expression expects that the variable may be null. */
       readonly isGuarded: boolean;
-      /** The read is a test for null, or has a default. `paid = true` expects null, but does not say what null means. */
+      /**
+       * Whether the read is an explicit test for null, or has a default. `paid = true` tolerates null, but does not count as
+       * handling it.
+       */
       readonly handlesNull: boolean;
     }
-  /** The shape of the owner has no field of this name. */
+  /** A read of a field that the owner's shape does not have. */
   | { readonly kind: 'missing-field'; readonly name: string; readonly owner: Operand }
-  /** The shape of the owner does not list this field, but allows others. */
+  /** A read of a field that the owner's shape does not list, although it allows other fields. */
   | { readonly kind: 'unlisted-field'; readonly name: string; readonly owner: Operand }
-  /** An operator or a function gives null unless the operand is of one of these kinds. */
+  /** An operand of an operator or a function, which gives null unless the operand is of one of the accepted kinds. */
   | {
       readonly kind: 'operand';
       readonly operand: Operand;
       readonly of: string;
       readonly accepted: readonly Kind[];
     }
-  /** The test of an `in` begins with a value, and has taken the `and` or `or` behind that value for a part of itself. */
+  /** The right side of an `in` begins with a value, and the parser has made the following `and` or `or` a part of that side. */
   | { readonly kind: 'ungrouped-test'; readonly operand: Operand; readonly operator: 'and' | 'or' }
-  /** `other` is a literal, or a name that no scope has. */
+  /** A comparison of an operand with `other`, which is a literal or a name that is in no scope. */
   | {
       readonly kind: 'comparison';
       readonly operand: Operand;
@@ -115,10 +121,10 @@ type ReadSubject =
 
 export interface Operand {
   readonly shape: Shape;
-  /** The last name of its path; undefined if it is computed. */
+  /** The last segment of the operand's path, or undefined if the operand is computed. */
   readonly name: string | undefined;
   readonly isVariable?: boolean;
-  /** The name is that of a list, and the shape is that of its items. */
+  /** Whether the operand is an item of a list. `name` then names the list, and `shape` describes its items. */
   readonly isItem?: boolean;
 }
 

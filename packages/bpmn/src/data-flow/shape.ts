@@ -8,23 +8,25 @@ import { groupBy } from '../group-by.js';
  */
 export type ScalarType = 'string' | 'number' | 'boolean' | 'temporal' | 'null' | 'unproven-null' | 'unknown';
 
-/** How FEEL or a form writes a point in time. A `zoned` one has a zone ID, and those of forms have no seconds. */
+/**
+ * The textual forms in which FEEL or a form writes a time. A `zoned` time has a zone ID, and the times of forms have no seconds.
+ */
 export type TimeText = 'date' | 'zoned' | 'form date-time' | 'local form date-time' | 'form time';
 
 export interface Shape {
   readonly scalars: ReadonlySet<ScalarType>;
-  /** The strings that the models name. Without the scalar type `string`, the value is no other string. */
+  /** The string literals that the value can be. Unless `scalars` includes `string`, no other string is possible. */
   readonly strings: ReadonlySet<string>;
   /** All numbers and booleans that the value can be, if a contract lists them. */
   readonly constants?: ReadonlySet<number | boolean>;
-  /** A contract allows no number with a fraction. */
+  /** Whether a contract restricts the number to integers. */
   readonly isInteger?: boolean;
   readonly times?: readonly TimeText[] | undefined;
   /** The `format` of a string in a contract. */
   readonly format?: unknown;
   readonly object?: ObjectShape;
   readonly item?: Shape;
-  /** A filter may have removed some alternatives of the item. */
+  /** Whether a filter may have removed some alternatives from the shape of the list's items. */
   readonly isFiltered?: boolean;
   /** The number of fields and strings at all levels. */
   readonly size: number;
@@ -33,11 +35,14 @@ export interface Shape {
 
 export interface ObjectShape {
   readonly fields: Fields;
-  /** A `partial` object has other fields too. A worker may add fields to a `whole` one, but not to the result of a `decision`. */
+  /**
+   * How complete `fields` is. A `partial` object has other fields too. A worker may add fields to a `whole` object, but not to
+   * the result of a `decision`.
+   */
   readonly extent: 'partial' | 'whole' | 'decision';
   /** The shape of all other fields, if a contract allows them. */
   readonly others?: Shape | undefined;
-  /** The alternatives of a union in a contract. `fields` has the fields of all. */
+  /** The alternatives of a union type in a contract. `fields` combines the fields of all alternatives. */
   readonly variants?: readonly ObjectShape[] | undefined;
 }
 
@@ -46,7 +51,10 @@ export type Fields = ReadonlyMap<string, Field>;
 export interface Field {
   readonly shape: Shape;
   readonly isOptional?: boolean;
-  /** A contract lets writers omit the field. Any other optional field may be present whenever it is read. */
+  /**
+   * Whether a contract lets writers omit the field. A field that is optional for another reason may still be present at every
+   * read.
+   */
   readonly isDeclaredOptional?: boolean;
 }
 
@@ -118,7 +126,10 @@ export function union(alternatives: readonly Shape[]): Shape {
   });
 }
 
-/** A partial object is merged into the existing value, so a field that it lacks does not become optional. */
+/**
+ * Returns the union of object shapes. A field that a partial object lacks does not become optional, because that object is merged
+ * into the existing value.
+ */
 export function unionOfObjects(objects: readonly ObjectShape[]): ObjectShape {
   if (objects.length === 1 && objects[0] !== undefined) return objects[0];
   const wholeCount = objects.filter(({ extent }) => extent !== 'partial').length;
@@ -148,7 +159,10 @@ export function unionOfObjects(objects: readonly ObjectShape[]): ObjectShape {
   return { fields, extent: wholeCount === 0 ? 'partial' : 'whole' };
 }
 
-/** The value after a mapping or a form has written some fields of an object. Any other value replaces the old one. */
+/**
+ * Returns the shape after a mapping or a form has written some fields of an object. A patch that is not such a partial object
+ * replaces the old value.
+ */
 export function patched(patch: Shape, old: () => Shape): Shape {
   if (patch.object?.extent !== 'partial' || patch.object.others !== undefined) return patch;
   const { scalars, object = NO_VARIABLES } = old();
@@ -162,7 +176,10 @@ export function patched(patch: Shape, old: () => Shape): Shape {
   return measured({ ...patch, object: { fields, extent: others ? 'partial' : 'whole', others } });
 }
 
-/** Merges the variables of unrelated places. A variable that one of them lacks is optional, and one that is unknown there stays so. */
+/**
+ * Merges the variables of unrelated places. A variable that is missing in one place becomes optional, and a variable that is
+ * unknown in one place stays unknown.
+ */
 export function mergeFields(lists: readonly Fields[]): Fields {
   const merged = new Map<string, Field>();
   for (const [name, entries] of groupBy(
@@ -185,7 +202,10 @@ export function kindOf(shape: Shape): Kind {
   return other === undefined ? kind : 'unknown';
 }
 
-/** A value that the models only set to null is a placeholder for a value from elsewhere. */
+/**
+ * Whether the type of a value is unknown. That includes a value that the models only set to null, which is a placeholder for a
+ * value from elsewhere.
+ */
 export function isUnknown(shape: Shape): boolean {
   return shape.scalars.has('unknown') || kindsOf(shape).size === 0;
 }
@@ -214,7 +234,7 @@ export function itemOf(shape: Shape): Shape {
   return kindOf(shape) === 'list' && !isUnknown(item) ? item : orElse(item, 'unknown');
 }
 
-/** A date or a duration becomes a string when it is written to a variable. */
+/** Returns the shape that a value has once it is stored in a variable, where dates and durations become strings. */
 export function asStored(shape: Shape): Shape {
   if (!shape.scalars.has('temporal')) return shape;
   return {
@@ -227,7 +247,10 @@ export function orElse(shape: Shape, type: ScalarType): Shape {
   return shape.scalars.has(type) ? shape : { ...shape, scalars: new Set([...shape.scalars, type]) };
 }
 
-/** A chain of mappings such as `{a: x, b: x}` doubles a shape with each step, so shapes have limits. */
+/**
+ * Computes a shape's size and depth, and returns an unknown shape if they exceed the limits. Limits are needed because a chain of
+ * mappings such as `{a: x, b: x}` doubles a shape at each step.
+ */
 export function measured(shape: Omit<Shape, 'size' | 'depth'>): Shape {
   const objects = shape.object?.variants ?? (shape.object ? [shape.object] : []);
   const parts = objects.flatMap(({ fields, others }) =>

@@ -18,7 +18,9 @@ export const WRITE_STAGES: Readonly<Record<Assignment['kind'], Stage>> = {
   collection: 'exit',
 };
 
-/** Undefined for a text that the element does not evaluate with the variables of an instance. */
+/**
+ * Returns the stage at which an element evaluates a text, or undefined if the text is not evaluated with an instance's variables.
+ */
 export function stageOfText(by: ElementData, { xml, name }: ModelText): Stage | undefined {
   const { element, process } = by;
   if (element.elementType === 'SEQUENCE_FLOW')
@@ -34,7 +36,10 @@ export function stageOfText(by: ElementData, { xml, name }: ModelText): Stage | 
     : 'active';
 }
 
-/** Whether the text is the correlation key of a boundary event in an older model, which lacks the activity's local variables. */
+/**
+ * Whether the text is the correlation key of a boundary event in an older model. Such a key cannot see the activity's local
+ * variables.
+ */
 export function correlatesOutsideOfActivity({ element }: ElementData, { name }: ModelText): boolean {
   return 'attachedTo' in element && name === 'correlationKey' && !element.correlatesInActivityScope;
 }
@@ -48,7 +53,10 @@ export function stageOfJob({ element }: ElementData, job: JobDefinition): Extrac
   return 'task' in element && element.task.listeners.completing.includes(job) ? 'result' : 'active';
 }
 
-/** Whether a job is an execution listener whose variables the process goes on with. */
+/**
+ * Whether a job is an execution listener that has a stage of its own, because the process continues with the variables that it
+ * writes.
+ */
 export function isOwnStage(by: ElementData, job: JobDefinition): boolean {
   return !['active', 'result'].includes(stageOfJob(by, job));
 }

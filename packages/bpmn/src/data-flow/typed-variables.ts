@@ -12,9 +12,9 @@ import { chainOf, type Scope } from './scope.js';
 import { mergeFields, NULL, UNKNOWN, type Field, type Fields, type ObjectShape } from './shape.js';
 
 export interface VariableSet {
-  /** The variables of the processes, all optional. Sets of the same processes have the same object. */
+  /** The variables of the processes, all optional. Sets that belong to the same processes share this object. */
   readonly shared: ObjectShape;
-  /** Further variables, and those of `shared` that are required or have another shape here. */
+  /** The variables that are not in `shared`, and those of `shared` that are required or have another shape here. */
   readonly own: Fields;
 }
 
@@ -79,7 +79,10 @@ export class TypedVariables {
     return { shared, own };
   }
 
-  /** @param isBeforeLoop whether the job of an element runs before the element's local variables exist */
+  /**
+   * Returns the variables that the jobs of these elements see.
+   * @param isBeforeLoop whether the job of an element runs before the element's local variables exist
+   */
   seenBy(elements: readonly ElementData[], isBeforeLoop: (data: ElementData) => boolean): VariableSet {
     return this.#merge(elements, (data) => this.#certainAt(data, isBeforeLoop(data) ? 'outer' : 'local'));
   }
@@ -93,7 +96,7 @@ export class TypedVariables {
       if (!hasForm || data.form === undefined) return own;
       const existing = this.#certainAt(data, 'local');
       for (const [name, { shape, isOptional }] of data.form.submitted('partial')) {
-        // A required field that the form opens with need not be sent again.
+        // A required field need not be sent again if its variable already has a value when the form opens.
         const isFilled = !isNullable(existing.get(name)?.shape ?? NULL);
         own.set(name, { shape, isOptional: isOptional === true || isFilled });
       }
@@ -113,7 +116,10 @@ export class TypedVariables {
     return new Map(scopes.flatMap(({ fields }) => [...fields]));
   }
 
-  /** A variable is required if all elements require it. An element that lacks a local variable has that of the process. */
+  /**
+   * Merges the variables of several elements. A variable is required if all elements require it. An element without a local
+   * variable of that name contributes the process's variable.
+   */
   #merge(elements: readonly ElementData[], ownOf: (data: ElementData) => Fields): VariableSet {
     const { budget } = this.flow.models;
     const shared = this.#sharedBy(elements);

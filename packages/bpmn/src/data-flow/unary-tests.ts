@@ -15,7 +15,10 @@ export function isOrderTest(node: Node): boolean {
     : node.kind === 'range' || node.kind === 'input comparison';
 }
 
-/** The `and` of `x in [1, 2] and y`, which has become a part of the test. An intended test such as `? > 1 and ? < 5` begins with a comparison. */
+/**
+ * Returns the operator that has become a part of a unary test, such as the `and` in `x in [1, 2] and y`. A test that begins with
+ * a comparison, such as `? > 1 and ? < 5`, is taken as intended.
+ */
 export function swallowedOperatorOf([test]: readonly Node[]): 'and' | 'or' | undefined {
   const expression = test?.kind === 'test' ? test.expression : undefined;
   if (expression?.kind !== 'and' && expression?.kind !== 'or') return undefined;

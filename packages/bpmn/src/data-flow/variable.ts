@@ -9,9 +9,12 @@ import { orElse, UNKNOWN, type Field, type Shape } from './shape.js';
 export interface Write extends Omit<Field, 'shape'> {
   readonly by: ElementData;
   readonly point: Point;
-  /** Absent if a form, a worker or the engine writes the value. */
+  /** The expression that gives the value. It is absent if a form, a worker or the engine writes the value. */
   readonly source?: ModelText;
-  /** Absent if the write says nothing about the value. It is called once all writes are known. */
+  /**
+   * Infers the shape of the written value, and is called once all writes are known. It is absent if the write says nothing about
+   * the value.
+   */
   readonly infer?: () => Shape;
 }
 
@@ -31,7 +34,8 @@ export class Variable implements Field {
     }
     this.#isInferring = true;
     const shape = this.budget.union(this.writes.flatMap(({ infer }) => infer?.() ?? []));
-    // With `amount` = `number(amount)` as the only write, the first value comes from elsewhere.
+    // If the only write reads the variable itself, as in `amount` = `number(amount)`, the initial value comes from elsewhere and
+    // is unknown.
     return (this.#shape =
       this.#dependsOnItself && this.writes.length === 1 ? orElse(shape, 'unknown') : shape);
   }
@@ -43,7 +47,7 @@ export class VariableScope implements Scope {
   constructor(
     readonly parent: VariableScope | undefined,
     private readonly budget: Budget,
-    /** Absent for the scope of a process. */
+    /** The element that owns the scope. It is absent for the scope of a process. */
     readonly owner?: ProcessElement,
   ) {}
 
@@ -51,7 +55,7 @@ export class VariableScope implements Scope {
     return this.parent?.root ?? this;
   }
 
-  /** The variable of this very scope, which is created if necessary. */
+  /** Returns the variable of this name in this scope, and creates it if necessary. Outer scopes are ignored. */
   local(name: string): Variable {
     const variable = this.fields.get(name) ?? new Variable(this.budget);
     this.fields.set(name, variable);

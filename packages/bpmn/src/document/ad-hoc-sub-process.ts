@@ -1,4 +1,4 @@
-/** What rules, warnings and the builder read from an ad-hoc sub-process (spec 30 §4.1). */
+/** Reads the settings and children of an ad-hoc sub-process for validation, warnings and the builder (spec 30 §4.1). */
 import type { XmlElement } from '@grevy/xml';
 import {
   booleanOf,
@@ -13,7 +13,10 @@ import {
 import { compensationHandlerOf, isCompensationEvent } from './compensation.js';
 import { FLOW_NODES } from './element-kinds.js';
 
-/** Modelers leave empty attributes and conditions behind, so these count as absent. */
+/**
+ * Reads the settings of an ad-hoc sub-process. Empty attributes and conditions count as absent, because modelers leave them
+ * behind.
+ */
 export function adHocSettingsOf(subProcess: XmlElement) {
   const extension = extensionOf(subProcess, 'adHoc');
   const condition = childOf(subProcess, 'completionCondition');
@@ -27,7 +30,7 @@ export function adHocSettingsOf(subProcess: XmlElement) {
   };
 }
 
-/** In document order. */
+/** Returns the children of an ad-hoc sub-process that can be activated, in document order. */
 export function activatableChildrenOf(subProcess: XmlElement, document: BpmnDocument): readonly XmlElement[] {
   const handlers = new Set(
     childrenOf(subProcess, 'boundaryEvent')

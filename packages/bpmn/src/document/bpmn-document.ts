@@ -7,7 +7,7 @@ import type { XmlDocument, XmlElement } from '@grevy/xml';
 import { BPMN_NAMESPACE, ZEEBE_NAMESPACE } from './namespaces.js';
 import { Semantics } from './semantics.js';
 
-/** `<incoming>` or `<outgoing>` names nothing, and a rule has to know what. */
+/** Thrown when a validation rule needs a flow that an `<incoming>` or `<outgoing>` element names, but that does not exist. */
 export class UnresolvedFlow extends Error {
   constructor(
     id: string,
@@ -17,7 +17,10 @@ export class UnresolvedFlow extends Error {
   }
 }
 
-/** References from processes to the elements beside them that rules look at from the other end. */
+/**
+ * The references to root elements that are indexed in reverse, so that rules can find all users of a message, signal or
+ * escalation.
+ */
 const ROOT_REFERENCES = [
   ['messageRef', 'message'],
   ['signalRef', 'signal'],
@@ -27,7 +30,7 @@ const ROOT_REFERENCES = [
 export class BpmnDocument {
   readonly definitions: XmlElement;
   readonly semantics: Semantics;
-  /** In document order, executable or not. */
+  /** All processes of the file, executable or not, in document order. */
   readonly processes: readonly XmlElement[];
   readonly executableProcesses: readonly XmlElement[];
   readonly #byId = new Map<string, XmlElement>();
@@ -85,7 +88,7 @@ export class BpmnDocument {
     return target !== undefined && isBpmn(target, type) ? target : undefined;
   }
 
-  /** The position of its id among the sorted ids of all call activities of the file. */
+  /** Returns the position of a call activity's id among the sorted ids of all call activities of the file. */
   callActivityIndexOf(callActivity: XmlElement): number {
     this.#callActivityIndexes ??= new Map(
       [...this.#byId]
@@ -101,12 +104,12 @@ export class BpmnDocument {
     return this.#boundaryEvents.get(idOf(activity) ?? '') ?? [];
   }
 
-  /** In document order. */
+  /** Returns the associations that start at an element, in document order. */
   associationsFrom(source: XmlElement): readonly XmlElement[] {
     return this.#associations.get(idOf(source) ?? '') ?? [];
   }
 
-  /** What refers to a message, signal or escalation, in all processes of the file: event definitions and tasks. */
+  /** Returns the event definitions and tasks, in all processes of the file, that refer to a message, signal or escalation. */
   referringTo(target: XmlElement): readonly XmlElement[] {
     return this.#referring.get(target) ?? [];
   }
@@ -116,12 +119,15 @@ export class BpmnDocument {
     return this.#flowsBySource.get(idOf(source) ?? '') ?? [];
   }
 
-  /** Of the flows to an element the one that is last in the document: the first in execution order. */
+  /** Returns the element's incoming flow that comes last in the document, which is the first in execution order. */
   lastFlowTo(node: XmlElement): XmlElement | undefined {
     return this.#lastFlows.get(idOf(node) ?? '');
   }
 
-  /** The flows that the `<incoming>` children name; execution goes by the flows themselves. */
+  /**
+   * Returns the flows that a node's `<incoming>` children name. Execution ignores these children, and uses the flows' own
+   * references.
+   */
   incomingOf(node: XmlElement): readonly XmlElement[] {
     return this.#flowsOf(node, 'incoming', this.#incoming);
   }
@@ -164,7 +170,7 @@ export function isZeebe(element: XmlElement, name: string): boolean {
   return element.localName === name && element.namespace === ZEEBE_NAMESPACE;
 }
 
-/** White space around ids means nothing (they are XML Schema's NCNames). */
+/** Returns an element's id without surrounding white space, which is insignificant in XML Schema's NCNames. */
 export function idOf(element: XmlElement): string | undefined {
   return element.attribute('id')?.trim();
 }
@@ -203,14 +209,14 @@ export function isEventSubProcess(subProcess: XmlElement): boolean {
   return booleanOf(subProcess, 'triggeredByEvent', false);
 }
 
-/** Interrupting boundary event or start event of an event sub-process. */
+/** Whether a boundary event, or the start event of an event sub-process, is interrupting. */
 export function isInterrupting(event: XmlElement): boolean {
   return booleanOf(event, event.localName === 'boundaryEvent' ? 'cancelActivity' : 'isInterrupting', true);
 }
 
 /**
- * The reference reads every text but `true` as false, `1` included. White space around it means nothing where the schema
- * knows the attribute.
+ * Reads a boolean attribute. As in Zeebe, every text but `true` is false, even `1`. Surrounding white space is ignored if the
+ * schema declares the attribute.
  */
 export function booleanOf(element: XmlElement, attribute: string, absent: boolean): boolean {
   const value = element.attribute(attribute);
@@ -222,7 +228,7 @@ export function textOf(element: XmlElement): string {
   return element.text().trim();
 }
 
-/** References between elements of a file may carry a prefix, which has no meaning. */
+/** Removes the namespace prefix from a reference between elements of a file, where it has no meaning. */
 export function localPart(name: string): string {
   const trimmed = name.trim();
   return trimmed.slice(trimmed.indexOf(':') + 1);

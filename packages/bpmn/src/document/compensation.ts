@@ -1,4 +1,4 @@
-/** How a file draws compensation (spec 30 §1.1). */
+/** Reads how a BPMN file models compensation (spec 30 §1.1). */
 import type { XmlElement } from '@grevy/xml';
 import { childOf, isEventSubProcess, type BpmnDocument } from './bpmn-document.js';
 import { ACTIVITIES } from './element-kinds.js';
@@ -7,7 +7,10 @@ export function isCompensationEvent(event: XmlElement): boolean {
   return childOf(event, 'compensateEventDefinition') !== undefined;
 }
 
-/** The first activity that an association leads to from a boundary event. A text annotation may hang there as well. */
+/**
+ * Returns the first activity that is associated with a boundary event. Other associations, such as to text annotations, are
+ * skipped.
+ */
 export function compensationHandlerOf(
   boundaryEvent: XmlElement,
   document: BpmnDocument,

@@ -5,10 +5,10 @@
  * Invariant: a further active element never adds a deadlock.
  */
 
-/** A sequence flow is a node too. */
+/** A node in the graph of one scope. Sequence flows are nodes too. */
 export interface GraphNode {
   readonly id: string;
-  /** Includes the boundary events of an activity, and the catch event of a link. */
+  /** The node's successors. They include the boundary events of an activity, and the catch event of a link. */
   readonly next: GraphNode[];
   readonly previous: GraphNode[];
   readonly gateway: 'parallelGateway' | 'inclusiveGateway' | undefined;
@@ -33,7 +33,8 @@ export function deadlockedJoins(
   const reached = new Set([...arrived, ...active.filter((node) => !isOptionalWait(node, waiting))]);
   for (const node of spreadTokens(reached, waiting)) if (waiting.size === 0 || node.mayEndScope) return [];
   const joins = [...waiting].map((join) => ({ join, downstream: downstreamOf(join) }));
-  // A token behind the join may have been put there by a modification, after which the scope can complete (spec 10 §2.5).
+  // A join with a token after it is not reported: a modification may have put that token there, so that the scope can complete
+  // (spec 10 §2.5).
   return joins
     .filter(({ downstream }) => !active.some((node) => downstream.has(node)))
     .map(({ join }) => ({
@@ -44,9 +45,9 @@ export function deadlockedJoins(
 }
 
 /**
- * Adds each node that the tokens can get to, and yields it at least once. A caller may stop early.
- * @param reached at first the nodes that have tokens
- * @param waiting the joins at which tokens wait; those that can fire are removed
+ * Simulates the spread of tokens: adds each reachable node to `reached`, and yields it at least once. A caller may stop early.
+ * @param reached initially, the nodes that have tokens
+ * @param waiting the joins at which tokens wait; joins that can fire are removed
  * @param closed nodes that no token enters
  */
 export function* spreadTokens(
@@ -68,15 +69,18 @@ export function* spreadTokens(
 }
 
 /**
- * A branch that every instance opens only to wait for an outside event, and that leads to none of the joins, works like an event
- * sub-process. Its event may never come, so its end event does not excuse a join.
+ * Whether a branch only waits for an external event, is opened by every instance, and leads to none of the joins. Like an event
+ * sub-process, it may never run, so its end event does not resolve a deadlock.
  */
 function isOptionalWait(node: GraphNode, joins: ReadonlySet<GraphNode>): boolean {
   const isForked = node.previous.every((flow) => flow.previous[0]?.gateway === 'parallelGateway');
   return node.awaitsOutsideEvent && isForked && ![...downstreamOf(node)].some((each) => joins.has(each));
 }
 
-/** An inclusive join waits for ever only for a token that is stuck at another join (spec 30 §2.1). */
+/**
+ * Whether a token can pass a node. An inclusive join is blocked forever only if it waits for a token that is stuck at another
+ * join (spec 30 §2.1).
+ */
 function canFire(node: GraphNode, reached: ReadonlySet<GraphNode>, waiting: ReadonlySet<GraphNode>): boolean {
   if (node.gateway === undefined || node.previous.every((flow) => reached.has(flow))) return true;
   if (node.gateway === 'parallelGateway') return false;

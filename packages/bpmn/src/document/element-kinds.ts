@@ -42,7 +42,7 @@ export const FLOW_NODES: ElementNames = new Set([
   ...GATEWAYS,
 ]);
 
-/** What the engine executes, or may ignore. */
+/** The flow elements that the engine executes or can safely ignore. */
 export const SUPPORTED_FLOW_ELEMENTS: ElementNames = new Set([
   ...[...FLOW_NODES].filter((name) => !['transaction', 'complexGateway'].includes(name)),
   'sequenceFlow',

@@ -1,4 +1,4 @@
-/** Where a file has its execution listeners (spec 30 §5.1). */
+/** Finds the execution listeners in a BPMN file (spec 30 §5.1). */
 import type { XmlElement } from '@grevy/xml';
 import { extensionOf, isZeebe } from './bpmn-document.js';
 

@@ -1,4 +1,7 @@
-/** The version of Camunda for which a file was drawn. It decides where both the old and the new behaviour are usable (spec 30 §14). */
+/**
+ * Reads the Camunda version for which a file was modelled. That version selects the behaviour where both an old and a new one are
+ * valid (spec 30 §14).
+ */
 import type { BpmnDocument } from './bpmn-document.js';
 
 const MODELER_NAMESPACE = 'http://camunda.org/schema/modeler/1.0';

@@ -1,8 +1,8 @@
 /**
- * Semantics levels: what the XML of a model means (ADR 119).
+ * Semantics levels, which version the meaning of a model's XML (ADR 119).
  *
- * Deployed definitions are read again at every start, and an upgrade must not change what their running instances do. So
- * each is stored with a level, and whatever a higher level added stays ignored in it.
+ * Deployed definitions are read again at every start, and an upgrade must not change what their running instances do. So each
+ * definition is stored with a level, and features of higher levels stay ignored in it.
  */
 
 export const SEMANTICS_LEVELS = {
@@ -14,9 +14,9 @@ export const SEMANTICS_LEVELS = {
 
 export const LATEST_SEMANTICS_LEVEL: number = Math.max(...Object.values(SEMANTICS_LEVELS));
 
-/** Something in a model that lower levels ignore, reject or read in another way. */
+/** A feature of a model that lower semantics levels ignore, reject or interpret differently. */
 export interface ModelFeature {
-  /** In the plural, as it stands inside a sentence: 'execution listeners'. */
+  /** The feature's name for use inside a sentence, in the plural, such as 'execution listeners'. */
   readonly name: string;
   readonly level: number;
 }
@@ -29,7 +29,7 @@ export function featureOf8_10(name: string): ModelFeature {
   return { name, level: SEMANTICS_LEVELS.CAMUNDA_8_10 };
 }
 
-/** The rules ask for it too: a definition that ignores the extension was deployed without their checks. */
+/** Validation rules query this feature too, because a definition that ignores the extension was deployed without their checks. */
 export const MESSAGE_PUBLICATION = featureOf8_9('messages that zeebe:publishMessage publishes');
 
 const NATIVE_USER_TASKS = featureOf8_9('native user tasks');
@@ -46,21 +46,23 @@ export class Semantics {
   ) {}
 
   /**
-   * Whether a feature that the file has is to be executed. The builder must ask before it puts one into the model, because
-   * that is how a definition gets its level.
+   * Whether a feature that the file uses is executed at this level. The builder must call this before it adds the feature to the
+   * model, because these calls determine the definition's level.
    */
   enables(feature: ModelFeature): boolean {
     this.#found.add(feature);
     return feature.level <= this.level;
   }
 
-  /** As `enables`, for a task with `zeebe:userTask`. */
+  /**
+   * Whether a task with `zeebe:userTask` is executed as a native user task. Like `enables`, it records the use of the feature.
+   */
   enablesNativeUserTask(): boolean {
     this.#hasDeclinedUserTasks ||= this.runsUserTasksAsJobs;
     return !this.runsUserTasksAsJobs && this.enables(NATIVE_USER_TASKS);
   }
 
-  /** Whether the file has tasks with `zeebe:userTask` that run as jobs because that was asked for. */
+  /** Whether the file has tasks with `zeebe:userTask` that run as jobs because of `runsUserTasksAsJobs`. */
   get hasDeclinedUserTasks(): boolean {
     return this.#hasDeclinedUserTasks;
   }

@@ -1,9 +1,12 @@
-/** Where a file has its native user tasks and their listeners (spec 31 §1). */
+/** Finds the native user tasks and their listeners in a BPMN file (spec 31 §1). */
 import type { XmlElement } from '@grevy/xml';
 import type { TaskListenerEvent } from '../model/user-task.js';
 import { extensionOf, isBpmn, isZeebe } from './bpmn-document.js';
 
-/** Early versions of the Modeler wrote the names in the second half. */
+/**
+ * Maps the event types of task listeners to their canonical names. The aliases in the second half come from early versions of the
+ * Modeler.
+ */
 const EVENTS = new Map<string | undefined, TaskListenerEvent>([
   ['creating', 'creating'],
   ['assigning', 'assigning'],
@@ -28,7 +31,7 @@ export function taskListenersOf(task: XmlElement): readonly XmlElement[] {
   return extensionOf(task, 'taskListeners')?.children.filter((child) => isZeebe(child, 'taskListener')) ?? [];
 }
 
-/** Undefined if the listener has no known event type. */
+/** Returns the event of a task listener, or undefined if its event type is unknown. */
 export function eventOfTaskListener(listener: XmlElement): TaskListenerEvent | undefined {
   return EVENTS.get(listener.attribute('eventType'));
 }

@@ -1,18 +1,18 @@
-/** How evaluations at deployment are reported (spec 10 §5.6). */
+/** Evaluates expressions at deployment, and reports their failures (spec 10 §5.6). */
 import { CAMUNDA_VARIABLE, type Evaluation, type FeelRuntime, type Lookup, type Warning } from '@grevy/feel';
 import { BPMN_LIMITS } from '../limits.js';
 import type { Expression } from '../model/expression.js';
 import type { ReadMeter } from '../read-meter.js';
 
-/** What the expressions see that are evaluated at deployment. */
+/** The environment of the expressions that are evaluated at deployment. */
 export interface DeploymentEvaluation {
-  /** Their clock and time zone. */
+  /** The clock and the time zone for the evaluation. */
   readonly runtime: FeelRuntime;
-  /** The cluster variables. Without a server they are not known, and expressions that read them are not judged. */
+  /** The cluster variables. Without a server they are unknown, so expressions that read them are not checked. */
   readonly variables?: Lookup;
   /** Whether the start timers exist already, as in an import. The cluster variables that they read may have changed since. */
   readonly hasStartTimers?: boolean;
-  /** Without one, only each single expression has a budget. */
+  /** Counts the work of all evaluations. Without a meter, only each single expression has a budget. */
   readonly meter?: ReadMeter | undefined;
 }
 
@@ -31,7 +31,8 @@ export function evaluateConstant(
 ): Evaluation {
   if (expression.kind === 'static') return { ok: true, value: expression.value, warnings: [] };
   if (meter === undefined) return expression.compiled.evaluate(variables, runtime);
-  // An expression without a loop still takes time, and many start events may share it.
+  // The expression's length is charged too, because an expression without a loop still takes time, and many start events may
+  // share it.
   meter.evaluationSteps(expression.text.length);
   const allowed = meter.evaluationStepsLeft;
   const budget = {

@@ -1,6 +1,6 @@
 /**
- * Reads the texts of a model that may be static or FEEL (spec 14 §9, spec 10 §5.5). Every text is compiled
- * once per file: rules look at it first, then the executable model is built with it.
+ * Compiles the texts of a model that may be static or FEEL (spec 14 §9, spec 10 §5.5). Each text is compiled once per file, and
+ * the result serves both validation and the executable model.
  */
 import { compile, parseNumber, type FeelExpression } from '@grevy/feel';
 import { BPMN_LIMITS } from '../limits.js';
@@ -15,13 +15,13 @@ export class ExpressionCompiler {
 
   constructor(private readonly meter?: ReadMeter) {}
 
-  /** Text that is `=` and at least one more character is FEEL, everything else is static. */
+  /** Compiles a text. It is FEEL if it consists of `=` and at least one more character, and static otherwise. */
   read(text: string): ExpressionResult {
     if (!isFeel(text)) return { ok: true, expression: staticExpression(text) };
     return this.feel(text.slice(1));
   }
 
-  /** @param text without a leading `=` */
+  /** @param text the FEEL expression, without a leading `=` */
   feel(text: string): ExpressionResult {
     const result = this.#compile(text);
     if (!result.ok) return { ok: false, message: result.failure.message };
@@ -46,12 +46,15 @@ function compiledExpression(text: string, compiled: FeelExpression): CompiledExp
   return { kind: 'feel', text, compiled };
 }
 
-/** Static text is a string, exactly as it is written: the error code `007` is not the number 7. */
+/** Creates a static expression. Its value is a string, exactly as it is written: the error code `007` is not the number 7. */
 export function staticExpression(text: string): StaticExpression {
   return { kind: 'static', text, value: text };
 }
 
-/** For the few attributes that take a number, such as retries: there, static text that looks like a number is one. */
+/**
+ * Converts static text that looks like a number to a number. It is used for the few attributes that take a number, such as
+ * retries.
+ */
 export function numeric(expression: Expression): Expression {
   if (expression.kind === 'feel' || expression.text.length > BPMN_LIMITS.maxStaticNumberLength)
     return expression;

@@ -1,4 +1,4 @@
-/** Static text of a model as FEEL, for the expressions that are put together from parts. */
+/** Converts the static text of a model to FEEL, for expressions that are generated from parts. */
 
 /**
  * An expression whose value is exactly this string. A quote that follows a backslash cannot be escaped in FEEL (spec 30 §12),

@@ -20,7 +20,7 @@ import { type DiagramChanges, writePlanes } from './write-planes.js';
 export type { DiagramChanges };
 
 export type CompletedDiagram =
-  /** Without `bytes`, the diagram was complete already. */
+  /** `bytes` is the completed file, or undefined if the diagram was already complete. */
   | { readonly ok: true; readonly bytes: Uint8Array | undefined; readonly changes: DiagramChanges }
   | { readonly ok: false; readonly message: string };
 

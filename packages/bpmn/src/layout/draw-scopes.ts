@@ -14,7 +14,7 @@ const POOL_GAP = 60;
 export function drawScopes(graph: ModelGraph, planes: Plane[]): void {
   const roots = (name: string) => graph.childrenOf(graph.root).filter(({ localName }) => localName === name);
   for (const collaboration of roots('collaboration')) drawCollaboration(graph, planes, collaboration);
-  // Viewers open the first diagram.
+  // Executable processes are drawn first, because viewers open the first diagram.
   const rank = (process: XmlElement) => (process.attribute('isExecutable') === 'true' ? 0 : 1);
   for (const process of roots('process').sort((a, b) => rank(a) - rank(b)))
     if (!graph.pools.has(process)) drawOnItsPlane(graph, planes, process);
@@ -63,7 +63,10 @@ function drawContent(plane: Plane, planes: Plane[], scope: XmlElement): void {
   placeNodes(plane, scope, drafts, isMissing);
 }
 
-/** A sub-process that only lacks its own shape, for example after it was renamed, is drawn around its content if that fits. */
+/**
+ * Draws a sub-process around its existing content, if that fits. This applies when only its own shape is missing, for example
+ * after a rename.
+ */
 function encloseDrawnContent(plane: Plane, scope: XmlElement, subProcess: XmlElement): boolean {
   const content = plane.contentOf(subProcess);
   const starts = subProcess.children.filter(({ localName }) => localName === 'startEvent');
@@ -98,7 +101,8 @@ function drawCollaboration(graph: ModelGraph, planes: Plane[], collaboration: Xm
     if (!isMissing(pool)) continue;
     const box = (process && poolAround(home === plane ? plane : draft, process)) ?? EMPTY_POOL;
     if (home !== plane) drafts.set(pool, { plane: draft, box });
-    // BPMN allows one pool without a border, whose process may lie between the other pools.
+    // The pool gets a shape only if it overlaps no other pool. BPMN allows one pool without a border, whose process may lie
+    // between the others.
     else if (
       !pools.flatMap((other) => plane.shapes.get(other) ?? []).some((other) => overlaps(other.box, box))
     )

@@ -1,11 +1,11 @@
-/** Finds a place for new shapes that covers nothing, and enlarges the container if that has none. */
+/** Finds free space for new shapes, and enlarges their container if it has none. */
 import { type Box, contains, endOf, overlaps, padded } from './geometry.js';
 import { makeSpace } from './make-space.js';
 import { isInside } from './model-graph.js';
 import { isObstacle, type Plane, type Shape } from './plane.js';
 
 const MARGIN = { x: 18, y: 20 };
-/** Between two rows there is space for labels and for a flow. */
+/** The vertical gap between two rows, which leaves space for labels and for a flow. */
 const ROW_GAP = 60;
 const PADDING = { x: 50, y: 40 };
 
@@ -20,7 +20,8 @@ export function claimSpace(plane: Plane, container: Shape | undefined, wanted: B
     y: fits(wanted) ? wanted.y : Math.max(wanted.y, container.box.y + PADDING.y),
   };
   const [below, above] = freeBoxes(start ?? wanted, obstaclesIn(plane, container));
-  // Branches are read from the top down, so only an addition to a drawn diagram goes above, if that is much nearer.
+  // Branches are read from the top down, so a new box goes below. It goes above only in an existing diagram, and only if that is
+  // much nearer.
   const isAboveBetter = !fits(below) || 1.5 * (wanted.y - above.y) < below.y - wanted.y;
   const box = plane.stored.size > 0 && fits(above) && isAboveBetter ? above : below;
   if (container === undefined) return box;
@@ -45,7 +46,10 @@ function freeBoxes(wanted: Box, obstacles: readonly Box[]): readonly [below: Box
   return [below, above];
 }
 
-/** Shapes outside the container are no obstacles, because they give way when it grows. Nor are the lines that leave it. */
+/**
+ * Returns the obstacles in a container. Shapes outside it do not count, because they move when it grows. Lines that leave it do
+ * not count either.
+ */
 function obstaclesIn(plane: Plane, container: Shape | undefined): readonly Box[] {
   const isAround = ({ element, box }: Shape) =>
     container !== undefined &&

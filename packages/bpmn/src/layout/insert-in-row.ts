@@ -4,19 +4,21 @@ import { insertColumn } from './make-space.js';
 import { isInside } from './model-graph.js';
 import { isObstacle, type Plane, type Shape } from './plane.js';
 
-/** With this much space on both sides, nothing has to move. */
+/** If a new shape has this much space on both sides, no other shape has to move. */
 const NARROWEST_GAP = 30;
 
 export interface Insertion {
   readonly before: Shape;
   readonly after: Shape;
   readonly container: Shape | undefined;
-  /** The row, at its usual distance from `before`. */
+  /** The preferred box of the new row of shapes, at the usual distance from `before`. */
   readonly wanted: Box;
   readonly gapAfter: number;
 }
 
-/** @returns undefined if the flow does not lead to the right, or if another branch has the row */
+/**
+ * @returns the box for the new shapes, or undefined if the flow does not lead to the right, or if another branch occupies the row
+ */
 export function insertInRow(
   plane: Plane,
   { before, after, container, wanted, gapAfter }: Insertion,

@@ -5,7 +5,7 @@ import { makeSpace } from './make-space.js';
 import { lanesOf } from './model-graph.js';
 import type { Plane } from './plane.js';
 
-/** The strip of a pool or a lane that has its name. */
+/** The width of the strip that shows the name of a pool or a lane. */
 export const HEADER = 30;
 const EMPTY_LANE: Box = { x: 160, y: 80, width: 400, height: 160 };
 const NARROWEST_LANE = 60;
@@ -13,7 +13,7 @@ const NARROWEST_LANE = 60;
 /** @param parent a process or a lane */
 export function drawLanes(plane: Plane, parent: XmlElement): void {
   const lanes = lanesOf(parent);
-  // Some modelling tools give each process one lane without a name, which they do not draw.
+  // A single lane without a name is not drawn, because some modelling tools add one to each process without drawing it.
   if (lanes.length === 1 && lanes.every((lane) => !lane.attribute('name') && !plane.shapes.has(lane))) return;
   for (const lane of lanes) {
     if (!plane.shapes.has(lane)) {

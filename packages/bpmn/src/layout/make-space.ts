@@ -15,13 +15,13 @@ import {
 } from './geometry.js';
 import { isObstacle, moveShape, type Plane, type Shape } from './plane.js';
 
-/** The borders of a pool and of its lanes often differ by rounding. */
+/** The tolerance for comparing borders, because those of a pool and of its lanes often differ by rounding. */
 const TOLERANCE = 2;
 const CLEARANCE = 20;
 
 /**
  * Moves the right or the lower border of a container.
- * @param fixed lanes that end at this border, and are to keep their size
+ * @param fixed lanes that end at this border and must keep their size
  */
 export function makeSpace(
   plane: Plane,

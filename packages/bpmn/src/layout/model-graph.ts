@@ -30,7 +30,7 @@ export function childrenNamed(parent: XmlElement, name: string): readonly XmlEle
   return parent.children.filter(({ localName }) => localName === name);
 }
 
-/** A diagram cannot refer to an element without an id. */
+/** Whether an element has an id. A diagram cannot refer to an element without one. */
 function hasId(element: XmlElement): boolean {
   return element.attribute('id') !== undefined;
 }
@@ -84,7 +84,7 @@ export class ModelGraph {
     return this.#resolve(element.attribute(name) ?? childrenNamed(element, name)[0]?.text() ?? '');
   }
 
-  /** Of the children that share an id, only the first one can be drawn. */
+  /** Returns the children of a scope that can be drawn. If several children share an id, only the first is returned. */
   childrenOf(scope: XmlElement): readonly XmlElement[] {
     return scope.children.filter((child) => this.referenced(child, 'id') === child);
   }

@@ -20,13 +20,16 @@ const MAX_WIDTH = 90;
 const CHARACTER: Size = { width: 7, height: 14 };
 const WIDE_CHARACTER = /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}MWmw]/gu;
 const DISTANCE = 5;
-/** The last distance lifts the label of a short flow over the tasks at its ends. */
+/**
+ * The distances from its element at which a label is tried. The largest one lifts the label of a short flow over the tasks at its
+ * ends.
+ */
 const NEAR_DISTANCES = [DISTANCE, 25, 45];
 const WITH_EXTERNAL_LABEL = /(Event|Gateway|Reference|Flow)$/;
 
 type Drawn = Shape | Edge;
 
-/** Places the labels of new elements. Once a plane gets new shapes, its other labels also leave the shapes that they cover. */
+/** Places the labels of new elements. If a plane gets new shapes, existing labels that cover a shape are moved too. */
 export function placeLabels(plane: Plane): void {
   const shapes = [...plane.shapes.values()];
   const obstacles = shapes.filter(isObstacle);
@@ -43,7 +46,7 @@ export function placeLabels(plane: Plane): void {
     const size = sizeOf(name);
     const shapesUnder = (area: Box) =>
       obstacles.filter(({ box, element }) => overlaps(box, area) && !isInside(drawn.element, element));
-    // Without bounds, viewers put a label at about the first candidate.
+    // A label without stored bounds is assumed to be at the first candidate position, which is about where viewers put it.
     const [usual] = candidatesOf(drawn, size, DISTANCE);
     if (
       usual === undefined ||
@@ -63,7 +66,7 @@ export function placeLabels(plane: Plane): void {
   }
 }
 
-/** Lines break between words, and inside a word that is too long. */
+/** Estimates the size of a label. Lines break between words, and inside a word that is too long. */
 function sizeOf(name: string): Size {
   const columns = Math.floor(MAX_WIDTH / CHARACTER.width);
   const line = new RegExp(`\\S.{0,${columns - 1}}(?=\\s|$)|\\S{${columns}}`, 'g');
@@ -88,7 +91,7 @@ function frameOf(shape: Shape): readonly Box[] {
 
 function candidatesOf(drawn: Drawn, size: Size, distance: number): readonly Box[] {
   if ('box' in drawn) return aroundShape(padded(drawn.box, distance), size);
-  // The flows of a fork share their first segment, so the last one tells them apart.
+  // The last segment is tried first, because the flows of a fork share their first segment.
   return segmentsOf(drawn.points)
     .toReversed()
     .flatMap((segment) => besideSegment(segment, size, distance));

@@ -29,7 +29,7 @@ const EVENT: Size = { width: 36, height: 36 };
 const TASK: Size = { width: 100, height: 80 };
 const GAP = 60;
 const LABELLED_GAP = 110;
-/** From the centre of a shape to a successor in another row, which the flow reaches with one bend. */
+/** The distance from the centre of a shape to a successor in another row, which the flow reaches with one bend. */
 const BEND = 30;
 const ORIGIN: Point = { x: 160, y: 80 };
 const UNCONNECTED_PER_ROW = 4;
@@ -55,7 +55,8 @@ export function placeNodes(
     if (!isMissing(next) || graph.hosts.has(next) || graph.lanes.get(next) !== graph.lanes.get(last))
       return false;
     if (isUnconnected(last) && isUnconnected(next)) return row.length < UNCONNECTED_PER_ROW;
-    // A new branch leaves the row to the path that was drawn before.
+    // Nodes that lead to different drawn shapes do not share a row, so that a new branch does not take the row of an existing
+    // path.
     if (drawnAfter.get(last) !== drawnAfter.get(next)) return false;
     const [only, other] = inflows.get(next) ?? [];
     return only?.source === last && other === undefined;
@@ -66,7 +67,7 @@ export function placeNodes(
   const insert = (first: XmlElement, size: Size, sources: readonly Shape[]): Box | undefined => {
     const [before, after] = [cheapest(sources, ({ box }) => -endOf(box, 'x')), drawnAfter.get(first)];
     if (before === undefined || after === undefined) return undefined;
-    // A branch has the row of the end that is neither its fork nor its join.
+    // A new branch is aligned with the neighbour that is neither its fork nor its join.
     const isAtBoundary = graph.hosts.has(before.element);
     const isBranching = sources.length > 1 || successorsOf(graph, before.element).length > 1;
     const prefersAfter = isBranching && inflows.get(after.element)?.length === 1;
@@ -156,7 +157,7 @@ function sizeOf(graph: ModelGraph, element: XmlElement): Size {
   return { width: 160, height: 16 + 16 * Math.ceil(characters / 20) };
 }
 
-/** An element that no lane lists joins the lane of its neighbour. */
+/** Returns the shape that should contain a node. An element that no lane lists joins the lane of its neighbour. */
 function containerFor(
   plane: Plane,
   scope: XmlElement,
@@ -192,21 +193,24 @@ function besideNeighbours(
   return { ...boxAt(centreOf(topmost.box), size), x };
 }
 
-/** A row without neighbours begins below the rest of its scope. */
+/** Returns where a row without neighbours begins: in its container, or else below the rest of its scope. */
 function startOfRow(plane: Plane, siblings: readonly XmlElement[], container: Shape | undefined): Point {
   if (container !== undefined) return container.box;
   const content = boundsOf(siblings.flatMap((node) => plane.shapes.get(node)?.box ?? []));
   return content === undefined ? ORIGIN : { x: content.x, y: endOf(content, 'y') + GAP };
 }
 
-/** A flow that changes the lane goes on in the first row of the new lane. */
+/** Moves a wanted box into its lane. A flow that changes lanes continues in the first row of the new lane. */
 function inLane(wanted: Box, container: Shape | undefined, neighbour: Shape | undefined): Box {
   if (container === undefined) return wanted;
   if (container.isVertical === true) return { ...wanted, x: container.box.x };
   return neighbour && !overlaps(container.box, neighbour.box) ? { ...wanted, y: container.box.y } : wanted;
 }
 
-/** Boundary events fill the lower border from the right, so that their flows do not cross, and then the upper one. */
+/**
+ * Places boundary events on an activity. They fill the lower border from the right, so that their flows do not cross, and then
+ * the upper border.
+ */
 function attach(plane: Plane, missing: readonly XmlElement[], activity: XmlElement): void {
   const host = plane.shapes.get(activity)?.box;
   if (host === undefined || missing.length === 0) return;
@@ -228,7 +232,7 @@ function attach(plane: Plane, missing: readonly XmlElement[], activity: XmlEleme
   for (const event of missing) plane.add(event, occupy(free[0] ?? boxAt(host, EVENT)));
 }
 
-/** An annotation or a data object goes above the element with which it is associated. */
+/** Places an annotation or a data object above the element with which it is associated. */
 function placeArtifact(plane: Plane, scope: XmlElement, artifact: XmlElement): void {
   const { graph } = plane;
   const [neighbour] = graph

@@ -1,11 +1,11 @@
-/** One diagram of a file while it is completed. */
+/** The mutable state of one diagram (a BPMNPlane) while it is being completed. */
 import { descendantsOf, type XmlElement } from '@grevy/xml';
 import { type Axis, boundsOf, type Box, type Point, segmentsOf, shifted } from './geometry.js';
 import type { ModelGraph } from './model-graph.js';
 
 export interface Shape {
   readonly element: XmlElement;
-  /** A pool, a lane, a group or an expanded sub-process: other shapes lie inside. */
+  /** Whether other shapes lie inside this one, as in a pool, a lane, a group or an expanded sub-process. */
   readonly isContainer: boolean;
   readonly isVertical?: boolean;
   readonly isNew: boolean;
@@ -20,7 +20,7 @@ export interface Edge {
   label?: Box | undefined;
 }
 
-/** Flows may cross pools, lanes and groups. */
+/** Whether routes must avoid a shape. Flows may cross pools, lanes and groups. */
 export function isObstacle({ element: { localName } }: Shape): boolean {
   return localName !== 'participant' && localName !== 'lane' && localName !== 'group';
 }
@@ -62,14 +62,14 @@ export class Plane {
     );
   }
 
-  /** The edges of the element are routed again. */
+  /** Adds a new shape, and deletes the element's edges so that they are routed again. */
   add(element: XmlElement, box: Box, isContainer = false, isVertical = false): void {
     this.graph.throwIfCancelled();
     this.shapes.set(element, { element, box, isContainer, isVertical, isNew: true, label: undefined });
     for (const connection of this.graph.connectionsAt(element)) this.edges.delete(connection.element);
   }
 
-  /** Takes the shapes of a draft, moved so that its point `from` lies at `to`. */
+  /** Copies the shapes of a draft into this plane, shifted so that the draft's point `from` lies at `to`. */
   paste(draft: Plane, from: Point, to: Point): void {
     for (const { element, box, isContainer } of draft.shapes.values())
       this.add(element, { ...box, x: box.x + to.x - from.x, y: box.y + to.y - from.y }, isContainer);

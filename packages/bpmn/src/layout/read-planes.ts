@@ -44,14 +44,17 @@ export function readPlanes(graph: ModelGraph): Drawing {
   return { planes, obsolete };
 }
 
-/** A plane follows its process if that was renamed, or was put into a pool or taken out of one. */
+/**
+ * Returns the element that a plane shows. It finds the plane's process even if the process was renamed, or moved into or out of a
+ * pool.
+ */
 function rootOf(
   graph: ModelGraph,
   plane: XmlElement,
   taken: ReadonlySet<XmlElement | undefined>,
 ): XmlElement | undefined {
   const named = graph.referenced(plane, 'bpmnElement');
-  // A collapsed sub-process has become a task.
+  // The plane is obsolete if its collapsed sub-process has been changed into a task.
   if (named !== undefined && /task$/i.test(named.localName)) return undefined;
   const shown = plane.children.flatMap((child) => graph.referenced(child, 'bpmnElement') ?? []);
   const scopes = new Set(shown.filter(isFlowNode).map(({ parent }) => parent));
@@ -62,7 +65,10 @@ function rootOf(
   return isDeleted && taken.has(collaboration ?? root) ? undefined : root;
 }
 
-/** @returns false if the shape or edge shows nothing */
+/**
+ * Reads a stored shape or edge into the plane.
+ * @returns false if it shows no element of the model
+ */
 function read(plane: Plane, stored: XmlElement): boolean {
   const element = plane.graph.referenced(stored, 'bpmnElement');
   if (element === undefined) return false;
@@ -120,7 +126,9 @@ function isMisplaced(
   );
 }
 
-/** An edge that does not reach its source or its target was rewired. One that runs through a new shape needs another route too. */
+/**
+ * Erases the edges that need a new route: those that do not reach their source or target, and those that run through a new shape.
+ */
 export function eraseOutdatedEdges(plane: Plane): void {
   const added = [...plane.shapes.values()].filter(({ isNew, isContainer }) => isNew && !isContainer);
   for (const { element, points } of plane.edges.values()) {

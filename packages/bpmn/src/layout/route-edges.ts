@@ -18,7 +18,7 @@ import {
 import type { Connection } from './model-graph.js';
 import { isObstacle, type Plane } from './plane.js';
 
-/** In pixels of length. */
+/** The penalties of a route, each expressed as an equivalent length in pixels. */
 const COSTS = {
   bend: 40,
   unusualSide: 30,
@@ -37,7 +37,7 @@ const COMPARISONS_PER_DETOUR = 30_000;
 
 interface Port {
   readonly point: Point;
-  /** Where the route may bend first. */
+  /** The nearest point to the shape at which the route may bend. */
   readonly stub: Point;
   readonly cost: number;
 }
@@ -100,7 +100,10 @@ export function routeEdges(plane: Plane, connections: readonly Connection[]): vo
   }
 }
 
-/** Sequence flows that lead forwards get the best routes. Associations come last, because they may end at a flow. */
+/**
+ * Sorts connections for routing. Forward sequence flows come first and get the best routes. Associations come last, because they
+ * may end at a flow.
+ */
 function inRoutingOrder(plane: Plane, connections: readonly Connection[]): readonly Connection[] {
   const rank = ({ element: { localName }, source, target }: Connection) => {
     if (localName !== 'sequenceFlow') return localName === 'messageFlow' ? 2 : 3;
@@ -126,7 +129,7 @@ function portsOf(connection: Connection, end: 'source' | 'target', box: Box, oth
   const opposite = centreOf(other).x;
   const middle = localName === 'participant' && box.x < opposite && opposite < endOf(box, 'x') ? opposite : x;
   const isVerticalUsual = !isSequenceFlow || /Gateway|boundaryEvent/.test(localName);
-  // An activity has further ports, for when another flow has taken the middle of a side.
+  // An activity is wide enough for a second port, which is used when another flow has taken the middle of a side.
   const offsets = box.width >= 80 ? [0, 14] : [0];
   return [
     port({ x: endOf(box, 'x'), y }, 'x', 1, isSequenceFlow && end === 'source'),
@@ -149,7 +152,7 @@ function channelsAround(from: Box, to: Box, boxes: readonly Box[]): readonly Cha
     for (const box of boxes)
       for (const gap of [28, 42]) beside.add(box[axis] - gap).add(endOf(box, axis) + gap);
     const sorted = [...beside].sort((a, b) => distance(a) - distance(b));
-    // Of the distant channels a sample is enough.
+    // Only a sample of the distant channels is tried.
     const step = Math.ceil(sorted.length / CHANNELS_PER_AXIS);
     return sorted
       .filter((_, index) => index < CHANNELS_PER_AXIS || (sorted.length - 1 - index) % step === 0)

@@ -103,7 +103,7 @@ function update(editor: XmlEditor, stored: XmlElement, drawn: Shape | Edge): boo
   if (drawn.isNew) {
     for (const part of [...parts, ...labels]) editor.remove(part);
     editor.insert(stored, stored.children.at(-1), geometryOf(drawn));
-    // The optional references of an edge would still name the shapes at its old ends.
+    // The edge's optional references are removed, because they would still name the shapes at its old ends.
     const attributes = { sourceElement: undefined, targetElement: undefined, ...markersOf(drawn) };
     for (const [name, value] of Object.entries(attributes)) editor.setAttribute(stored, name, value);
     return true;
@@ -120,7 +120,7 @@ function update(editor: XmlEditor, stored: XmlElement, drawn: Shape | Edge): boo
   const labelBounds = labels.flatMap((label) => childrenNamed(label, 'Bounds'));
   for (const bounds of labelBounds) assign(bounds, drawn.label);
   if (drawn.label === undefined || labelBounds.length > 0) return hasChanged;
-  // The label has had to leave its default position.
+  // The label was moved from its default position, so it needs explicit bounds.
   for (const label of labels) editor.remove(label);
   editor.insert(stored, stored.children.at(-1), geometryOf(drawn).slice(-1));
   return true;

@@ -1,4 +1,4 @@
-/** What a business id may be, in a model as in a command (spec 30 §7.2). */
+/** The rules for a valid business id, which apply to models and commands alike (spec 30 §7.2). */
 import { MAX_BUSINESS_ID_CHARACTERS } from '../limits.js';
 
 export function businessIdViolation(businessId: string): string | undefined {

@@ -1,4 +1,4 @@
-/** The names of element and event types as they stand in records (PROCESS_INSTANCE value, spec 10 §2.1). */
+/** The names of element and event types as they appear in records (PROCESS_INSTANCE value, spec 10 §2.1). */
 
 export type BpmnElementType =
   | 'PROCESS'

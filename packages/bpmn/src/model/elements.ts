@@ -38,22 +38,27 @@ interface FlowNodeBase<Type extends BpmnElementType> extends ElementBase<Type> {
   readonly flowScope: FlowScope;
   readonly incoming: readonly SequenceFlow[];
   readonly outgoing: readonly SequenceFlow[];
-  /** Undefined if the model has none, or if the element does not apply them (spec 10 §4). */
+  /**
+   * The element's input mappings. It is undefined if the model has none, or if this type of element ignores them (spec 10 §4).
+   */
   readonly inputMappings: VariableMapping | undefined;
   readonly outputMappings: VariableMapping | undefined;
-  /** Those of a multi-instance activity belong to the inner activity; the body has only the `beforeAll` listeners. */
+  /**
+   * The element's execution listeners. In a multi-instance activity, they belong to the inner activity, and the body has only the
+   * `beforeAll` listeners.
+   */
   readonly listeners: ExecutionListeners;
 }
 
 interface ActivityBase<Type extends BpmnElementType> extends FlowNodeBase<Type> {
-  /** Those of compensation are not among them: nothing triggers them while the activity is active. */
+  /** The activity's boundary events, except compensation events, which nothing triggers while the activity is active. */
   readonly boundaryEvents: readonly BoundaryEvent[];
   readonly compensations: readonly Compensation[];
   /** The message, timer, signal and conditional events to subscribe to, in the order of spec 11 §11.3.1. */
   readonly catchEvents: readonly CatchEvent[];
 }
 
-/** What a process and a sub-process have in common as containers of flow nodes. */
+/** The properties that a process and a sub-process share as containers of flow nodes. */
 interface FlowContainer {
   /** All start events that are direct children, in reverse document order. */
   readonly startEvents: readonly StartEvent[];
@@ -62,25 +67,31 @@ interface FlowContainer {
 }
 
 export interface ExecutableProcess extends ElementBase<'PROCESS'>, FlowContainer {
-  /** Empty if it has none. */
+  /** The process's version tag, or an empty string if it has none. */
   readonly versionTag: string;
-  /** Flow nodes and sequence flows of all levels; for a multi-instance activity its body. The process is not in it. */
+  /**
+   * The flow nodes and sequence flows at all levels, by id, without the process itself. A multi-instance activity's id maps to
+   * its body.
+   */
   readonly elementsById: ReadonlyMap<string, FlowNode | SequenceFlow>;
-  /** `elements[e.elementIndex] === e` */
+  /** All elements, including the process, indexed by `elementIndex`. */
   readonly elements: readonly ProcessElement[];
   readonly hasInclusiveJoin: boolean;
   /** Whether an expression may call `completed by`. */
   readonly readsCompleters: boolean;
-  /** By the id of each element that has an inbound connector (ADR 160). */
+  /** The properties of each element that has an inbound connector, by element id (ADR 160). */
   readonly inboundProperties: ReadonlyMap<string, Readonly<Record<string, string>>>;
   /** The id of the linked start form, or the form key of the embedded one. */
   readonly startFormId: string | undefined;
   /** The JSON text of each form in the file, by its form key. */
   readonly embeddedForms: ReadonlyMap<string, string>;
-  /** The priority of each job whose element has none of its own, and of the jobs of listeners. */
+  /** The default job priority. It applies to jobs whose element has no priority, and to the jobs of listeners. */
   readonly jobPriority: Expression | undefined;
   readonly listeners: ExecutionListeners;
-  /** Message, timer, signal and conditional start events of the event sub-processes, in document order of these. */
+  /**
+   * The message, timer, signal and conditional start events of the event sub-processes, in the document order of those
+   * sub-processes.
+   */
   readonly catchEvents: readonly CatchEvent[];
 }
 
@@ -88,9 +99,9 @@ export interface SequenceFlow extends ElementBase<'SEQUENCE_FLOW'> {
   readonly source: FlowNode;
   readonly target: FlowNode;
   readonly flowScope: FlowScope;
-  /** BOOLEAN. */
+  /** The flow's condition, which must evaluate to a boolean. */
   readonly condition: CompiledExpression | undefined;
-  /** It is the default flow of its source, an exclusive or inclusive gateway. */
+  /** Whether this is the default flow of its source, which is an exclusive or inclusive gateway. */
   readonly isDefault: boolean;
 }
 
@@ -98,28 +109,28 @@ export interface SequenceFlow extends ElementBase<'SEQUENCE_FLOW'> {
 
 export interface StartEvent extends FlowNodeBase<'START_EVENT'> {
   readonly event: CatchEventDefinition;
-  /** Start events of event sub-processes; true for all others. */
+  /** Whether the event interrupts its scope. It can be false only for the start event of an event sub-process. */
   readonly interrupting: boolean;
 }
 
 export interface IntermediateCatchEvent extends FlowNodeBase<'INTERMEDIATE_CATCH_EVENT'> {
   readonly event: CatchEventDefinition;
-  /** Its first incoming flow comes from an event-based gateway. */
+  /** Whether the event's first incoming flow comes from an event-based gateway. */
   readonly isBehindEventBasedGateway: boolean;
-  /** Itself; empty for a link event. */
+  /** The events to subscribe to: only this event itself, or none if it is a link event. */
   readonly catchEvents: readonly CatchEvent[];
 }
 
 export interface BoundaryEvent extends FlowNodeBase<'BOUNDARY_EVENT'> {
   readonly event: CatchEventDefinition;
   readonly interrupting: boolean;
-  /** The body, if the activity is multi-instance. */
+  /** The activity that the event is attached to. For a multi-instance activity, it is the body. */
   readonly attachedTo: Activity;
   /** Whether the correlation key of its message sees the input mappings of the activity (spec 30 §14). */
   readonly correlatesInActivityScope: boolean;
 }
 
-/** What undoes a completed activity (spec 30 §1). */
+/** The compensation that undoes a completed activity (spec 30 §1). */
 export interface Compensation {
   readonly boundaryEvent: BoundaryEvent;
   readonly handler: Activity;
@@ -139,7 +150,7 @@ export interface EndEvent extends FlowNodeBase<'END_EVENT'> {
   readonly event: ThrowEventDefinition;
 }
 
-/** What a subscription belongs to: `catchEvents` of activities and scopes consist of these. */
+/** An element that can own a subscription. The `catchEvents` of activities and scopes have this type. */
 export type CatchEvent = StartEvent | IntermediateCatchEvent | BoundaryEvent | ReceiveTask;
 
 // Gateways
@@ -150,7 +161,7 @@ export interface ExclusiveGateway extends FlowNodeBase<'EXCLUSIVE_GATEWAY'> {
 
 export interface InclusiveGateway extends FlowNodeBase<'INCLUSIVE_GATEWAY'> {
   readonly defaultFlow: SequenceFlow | undefined;
-  /** Undefined if it only forks. */
+  /** The gateway's join, or undefined if the gateway only forks. */
   readonly join: InclusiveJoin | undefined;
 }
 
@@ -168,7 +179,7 @@ export interface EventBasedGateway extends FlowNodeBase<'EVENT_BASED_GATEWAY'> {
 
 // Activities
 
-/** Undefined and manual task: both pass through. */
+/** An undefined task or a manual task. The engine completes both at once. */
 export type PassThroughTask = ActivityBase<'TASK'> | ActivityBase<'MANUAL_TASK'>;
 
 /** A task whose work a job worker does. */
@@ -203,7 +214,7 @@ export interface DecisionTask extends ActivityBase<'BUSINESS_RULE_TASK'> {
 }
 
 export interface CalledDecision {
-  /** STRING. */
+  /** The decision's id, which must evaluate to a string. */
   readonly decisionId: Expression;
   readonly binding: DecisionBinding;
   readonly resultVariable: string;
@@ -212,7 +223,7 @@ export interface CalledDecision {
 /** A send task with `zeebe:publishMessage`. */
 export interface PublishMessageTask extends ActivityBase<'SEND_TASK'> {
   readonly implementation: 'publishMessage';
-  /** Undefined at semantics level 1, which accepts the task and cannot execute it. */
+  /** The message to publish. It is undefined at semantics level 1, which accepts the task but cannot execute it. */
   readonly publication: MessagePublication | undefined;
 }
 
@@ -221,19 +232,22 @@ export interface ReceiveTask extends ActivityBase<'RECEIVE_TASK'> {
 }
 
 export interface CallActivity extends ActivityBase<'CALL_ACTIVITY'> {
-  /** STRING. */
+  /** The called process's id, which must evaluate to a string. */
   readonly processId: Expression;
   readonly binding: Binding;
-  /** STRING or NULL. Undefined if the called instance inherits the id of its caller. */
+  /**
+   * The called instance's business id, which must evaluate to a string or null. If undefined, the instance inherits its caller's
+   * business id.
+   */
   readonly businessId: Expression | undefined;
   readonly propagateAllChildVariables: boolean;
   readonly propagateAllParentVariables: boolean;
-  /** The position of its id among the sorted ids of all call activities of the file. */
+  /** The position of this element's id among the sorted ids of all call activities of the file. */
   readonly callActivityIndex: number;
 }
 
 export interface SubProcess extends ActivityBase<'SUB_PROCESS'>, FlowContainer {
-  /** The only start event; its type is none. */
+  /** The sub-process's only start event, which is a none event. */
   readonly startEvent: StartEvent;
 }
 
@@ -244,27 +258,27 @@ export interface EventSubProcess extends FlowNodeBase<'EVENT_SUB_PROCESS'>, Flow
   readonly catchEvents: readonly CatchEvent[];
 }
 
-/** Its children run in any order and any number of times (spec 30 §4). */
+/** A sub-process whose children run in any order and any number of times (spec 30 §4). */
 export type AdHocSubProcess = AdHocSubProcessBase & AdHocSteering;
 
 interface AdHocSubProcessBase extends ActivityBase<'AD_HOC_SUB_PROCESS'> {
   readonly innerInstance: AdHocInnerInstance;
   readonly eventSubProcesses: readonly EventSubProcess[];
-  /** By id, in document order. */
+  /** The children that can be activated, by id, in document order. */
   readonly activatableElements: ReadonlyMap<string, FlowNode>;
   /** The value of the variable `adHocSubProcessElements`. */
   readonly elementDescriptions: FeelValue;
   readonly output: AdHocOutput | undefined;
 }
 
-/** Who decides what is activated, and when the sub-process completes. */
+/** Whether a job worker or the model's expressions decide which elements are activated and when the sub-process completes. */
 export type AdHocSteering =
   | { readonly implementation: 'job'; readonly job: JobDefinition }
   | {
       readonly implementation: 'model';
-      /** ARRAY of STRING. */
+      /** The ids of the elements to activate. It must evaluate to a list of strings. */
       readonly activeElementsCollection: CompiledExpression | undefined;
-      /** BOOLEAN. */
+      /** The condition that completes the sub-process. It must evaluate to a boolean. */
       readonly completionCondition: CompiledExpression | undefined;
       readonly cancelRemainingInstances: boolean;
     };
@@ -277,7 +291,10 @@ export interface AdHocOutput {
 
 /** The scope of one activation in an ad-hoc sub-process. Its id is that of the sub-process with `#innerInstance`. */
 export interface AdHocInnerInstance extends FlowNodeBase<'AD_HOC_SUB_PROCESS_INNER_INSTANCE'> {
-  /** It has no handler, but what ran inside is compensated through it, as through a sub-process (spec 30 §1.2). */
+  /**
+   * Always empty. The inner instance has no handler, but the elements that ran inside are compensated through it, as through a
+   * sub-process (spec 30 §1.2).
+   */
   readonly compensations: readonly [];
 }
 
@@ -301,7 +318,7 @@ export type InnerActivity =
   | SubProcess
   | AdHocSubProcess;
 
-/** What may carry boundary events. */
+/** An element that can have boundary events. */
 export type Activity = InnerActivity | MultiInstanceBody;
 
 export type FlowNode =
@@ -318,7 +335,7 @@ export type FlowNode =
   | EventSubProcess
   | AdHocInnerInstance;
 
-/** What contains flow nodes, and so the instances that have children. */
+/** An element that contains flow nodes, so that its instances have children. */
 export type FlowScope =
   ExecutableProcess | SubProcess | EventSubProcess | MultiInstanceBody | AdHocSubProcess | AdHocInnerInstance;
 

@@ -1,4 +1,4 @@
-/** What an event catches or throws. The `type` is the event type that records show. */
+/** The definitions of what events catch or throw. Their `type` is the event type in records. */
 import type { CompiledExpression, Expression } from './expression.js';
 import type { JobDefinition } from './job-definition.js';
 import type { TimerDefinition } from './timer-definition.js';
@@ -33,9 +33,12 @@ export interface MessageCatchDefinition {
 }
 
 export interface MessageDefinition {
-  /** STRING. */
+  /** The name, which must evaluate to a string. */
   readonly name: Expression;
-  /** STRING or NUMBER. Undefined if the message has no `zeebe:subscription` (process start events). */
+  /**
+   * The correlation key, which must evaluate to a string or a number. It is undefined if the message has no `zeebe:subscription`,
+   * as for the start event of a process.
+   */
   readonly correlationKey: Expression | undefined;
 }
 
@@ -46,26 +49,26 @@ export interface TimerEventDefinition {
 
 export interface SignalEventDefinition {
   readonly type: 'SIGNAL';
-  /** STRING. */
+  /** The name, which must evaluate to a string. */
   readonly name: Expression;
 }
 
 export interface ConditionalEventDefinition {
   readonly type: 'CONDITIONAL';
   readonly condition: CompiledExpression;
-  /** The writes that have the condition evaluated: `create`, `update`. Empty: both. */
+  /** The kinds of variable writes that trigger an evaluation of the condition: `create` or `update`. An empty list means both. */
   readonly variableEvents: readonly string[];
 }
 
 export interface ErrorCatchDefinition {
   readonly type: 'ERROR';
-  /** Empty: catches every error. */
+  /** The error code to catch. An empty string catches every error. */
   readonly errorCode: string;
 }
 
 export interface EscalationCatchDefinition {
   readonly type: 'ESCALATION';
-  /** Empty: catches every escalation. */
+  /** The escalation code to catch. An empty string catches every escalation. */
   readonly escalationCode: string;
 }
 
@@ -76,31 +79,34 @@ export interface LinkEventDefinition {
 
 export interface MessageThrowDefinition {
   readonly type: 'MESSAGE';
-  /** With neither a job nor a publication it acts as a none event: `zeebe:publishMessage` at semantics level 1. */
+  /**
+   * The job that sends the message. An event with neither a job nor a publication acts as a none event, as `zeebe:publishMessage`
+   * does at semantics level 1.
+   */
   readonly job: JobDefinition | undefined;
   readonly publication: MessagePublication | undefined;
 }
 
 /** A message that the engine publishes by itself: `zeebe:publishMessage`. */
 export interface MessagePublication {
-  /** STRING. */
+  /** The message name, which must evaluate to a string. */
   readonly name: Expression;
-  /** STRING or NUMBER, as is the id. */
+  /** The correlation key. Like the message id, it must evaluate to a string or a number. */
   readonly correlationKey: Expression;
   readonly messageId: Expression | undefined;
-  /** A duration, or a NUMBER of milliseconds. */
+  /** The time to live, which must evaluate to a duration or a number of milliseconds. */
   readonly timeToLive: Expression | undefined;
 }
 
 export interface ErrorThrowDefinition {
   readonly type: 'ERROR';
-  /** STRING. */
+  /** The error code, which must evaluate to a string. */
   readonly errorCode: Expression;
 }
 
 export interface EscalationThrowDefinition {
   readonly type: 'ESCALATION';
-  /** STRING. */
+  /** The escalation code, which must evaluate to a string. */
   readonly escalationCode: Expression;
 }
 
@@ -114,6 +120,6 @@ export interface CompensationCatchDefinition {
 
 export interface CompensationThrowDefinition {
   readonly type: 'COMPENSATION';
-  /** Undefined: all activities of the scope. */
+  /** The activity to compensate. If undefined, all activities of the scope are compensated. */
   readonly activityId: string | undefined;
 }

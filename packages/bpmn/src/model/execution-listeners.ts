@@ -2,9 +2,9 @@
 import type { JobDefinition } from './job-definition.js';
 
 export interface ExecutionListeners {
-  /** Those of a multi-instance body are the `beforeAll` listeners of its activity. */
+  /** The start listeners. For a multi-instance body, these are the `beforeAll` listeners of its activity. */
   readonly start: readonly JobDefinition[];
   readonly end: readonly JobDefinition[];
-  /** Only a process has any. */
+  /** The cancel listeners. Only a process can have them. */
   readonly cancel: readonly JobDefinition[];
 }

@@ -6,16 +6,16 @@ export type Expression = StaticExpression | CompiledExpression;
 /** Text without a leading `=`. */
 export interface StaticExpression {
   readonly kind: 'static';
-  /** As in the model. */
+  /** The text exactly as it is written in the model. */
   readonly text: string;
-  /** The text. Only in an attribute that takes a number (retries, priority, time to live) can it be a number. */
+  /** The value, which is normally the text. It can be a number only in a numeric attribute: retries, priority or time to live. */
   readonly value: FeelValue;
 }
 
 /** FEEL: text with a leading `=`, or a static list that stands for a FEEL list. */
 export interface CompiledExpression {
   readonly kind: 'feel';
-  /** Without the leading `=`: this is the text that failure messages quote. */
+  /** The FEEL text without the leading `=`, as failure messages quote it. */
   readonly text: string;
   readonly compiled: FeelExpression;
 }

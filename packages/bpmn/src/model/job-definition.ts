@@ -1,17 +1,17 @@
-/** What a job-based element says about its job (spec 10 §4.1, §5.5). */
+/** The definition of an element's job (spec 10 §4.1, §5.5). */
 import type { Binding } from './binding.js';
 import type { Expression } from './expression.js';
 
 export interface JobDefinition {
   readonly type: Expression;
   readonly retries: Expression;
-  /** Without it, the job has the priority of its process. */
+  /** The job's priority. If absent, the job has the default priority of its process. */
   readonly priority?: Expression | undefined;
-  /** Headers with key and value, in document order. Those with an empty key or value are not here. */
+  /** The task headers, in document order. Headers with an empty key or value are left out. */
   readonly headers: readonly TaskHeader[];
-  /** Present on user tasks only: what becomes the reserved headers. */
+  /** The user task's settings, which become the job's reserved headers. It is undefined for other elements. */
   readonly userTask: UserTaskDefinition | undefined;
-  /** In document order; they become one header (spec 30 §6.4). */
+  /** The linked resources, in document order. Together they become one header (spec 30 §6.4). */
   readonly linkedResources: readonly LinkedResource[];
 }
 
@@ -27,25 +27,25 @@ export interface TaskHeader {
   readonly value: string;
 }
 
-/** Each is undefined if absent or empty in the model. */
+/** The settings of a user task. A field is undefined if it is absent or empty in the model. */
 export interface UserTaskDefinition {
-  /** STRING. */
+  /** The assignee, which must evaluate to a string. */
   readonly assignee: Expression | undefined;
-  /** ARRAY of STRING; a static `a,b` is here as the FEEL list `["a","b"]`. */
+  /** The candidate groups, which must evaluate to a list of strings. A static `a,b` is converted to the FEEL list `["a","b"]`. */
   readonly candidateGroups: Expression | undefined;
   readonly candidateUsers: Expression | undefined;
-  /** NULL, DATE_TIME or STRING (date-time with offset). */
+  /** The due date, which must evaluate to null, a date and time, or a date-time string with an offset. */
   readonly dueDate: Expression | undefined;
   readonly followUpDate: Expression | undefined;
   readonly form: UserTaskForm | undefined;
 }
 
 export type UserTaskForm =
-  /** Goes into the header as it is. */
+  /** A form key, which is copied into the job's header unchanged. */
   | { readonly kind: 'formKey'; readonly formKey: string }
-  /** STRING. Only with `zeebe:userTask`. */
+  /** A reference to an external form, which must evaluate to a string. It requires `zeebe:userTask`. */
   | { readonly kind: 'externalReference'; readonly reference: Expression }
-  /** Names a deployed form; the header holds the key of the version that the binding selects. */
+  /** A reference to a deployed form. The job's header gets the key of the version that the binding selects. */
   | { readonly kind: 'formId'; readonly formId: Expression; readonly binding: Binding };
 
 /** The type of jobs of user tasks. */

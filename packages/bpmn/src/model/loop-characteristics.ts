@@ -3,7 +3,7 @@ import type { CompiledExpression, Expression } from './expression.js';
 
 export interface LoopCharacteristics {
   readonly isSequential: boolean;
-  /** ARRAY. */
+  /** The input collection, which must evaluate to a list. */
   readonly inputCollection: Expression;
   /** Whether the collection is read once and stored, instead of anew for each inner instance (spec 30 §14). */
   readonly readsInputOnce: boolean;
@@ -12,7 +12,10 @@ export interface LoopCharacteristics {
   /** Variable that holds the item of an inner instance. */
   readonly inputElement: string | undefined;
   readonly output: LoopOutput | undefined;
-  /** BOOLEAN. Static text is accepted at deployment and fails when it is evaluated. */
+  /**
+   * The completion condition, which must evaluate to a boolean. Static text is accepted at deployment, but fails when it is
+   * evaluated.
+   */
   readonly completionCondition: Expression | undefined;
 }
 
@@ -20,6 +23,9 @@ export interface LoopOutput {
   /** Variable that collects the results. */
   readonly collection: string;
   readonly element: CompiledExpression;
-  /** Root variable of `element`, if it is a plain variable or a path (`a.b` → `a`); it is created as null. */
+  /**
+   * The variable that `element` reads, if it is a plain variable or a path (`a` for `a.b`). The engine initialises that variable
+   * to null.
+   */
   readonly elementVariable: string | undefined;
 }

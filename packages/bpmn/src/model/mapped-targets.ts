@@ -1,6 +1,6 @@
 /**
- * The structure of an element's mappings: each target, its expression, and what that reads (spec 10 §5.3.1). The check, migrations
- * and corrections share it. Executing a model does not need the structure, so it is built on first use.
+ * Describes the structure of an element's mappings: each target, its expression, and the paths that the expression reads
+ * (spec 10 §5.3.1). The check, migrations and corrections share it. Execution does not need it, so it is built on first use.
  */
 import { compile, type CompileResult } from '@grevy/feel';
 import { readsOf, readWithEntryTexts, type Node } from '@grevy/feel/syntax';
@@ -11,26 +11,26 @@ export interface MappedTarget {
   readonly path: readonly string[];
   /** The last name of the path. */
   readonly name: string;
-  /** FEEL, without `=`. It may end in a line comment. */
+  /** The FEEL expression of the source, without `=`. It may end in a line comment. */
   readonly source: string;
   /** The entries, if the source is a context. The targets `a.b` and `a.c` are the same as a target `a` with `{b: …, c: …}`. */
   readonly fields: readonly MappedTarget[];
-  /** Everything that the source reads outside itself, so not what one of its fields reads from another. */
+  /** The reads that reach outside the source. A read from one of the source's fields to another is not included. */
   readonly reads: readonly MappedRead[];
   /** The one read whose value the target gets unchanged, if the source is only a path. */
   readonly passes: MappedRead | undefined;
-  /** The source by itself. A name for which `reads` has a target has to be looked up as that target's value. */
+  /** Compiles the source on its own. A caller must resolve each name for which `reads` has a target to that target's value. */
   compiled(): CompileResult;
 }
 
 export interface MappedRead {
-  /** As written, up to the first filter: a name and its fields. */
+  /** The variable name and its fields as they are written, up to the first filter. */
   readonly path: readonly string[];
   /** The innermost earlier target that the path leads to. Undefined if the name is a variable of the surrounding scopes. */
   readonly target: MappedTarget | undefined;
-  /** The end of the path that lies inside the value of `target`; the whole path without a target. */
+  /** The rest of the path after `target`, or the whole path if there is no target. */
   readonly rest: readonly string[];
-  /** In a filter, the name may be a field of the item, and then nothing is read. */
+  /** Whether the read is inside a filter. The name may then be a field of the item, in which case no variable is read. */
   readonly isInFilter: boolean;
   /** Only if nothing but the number of the value's items is read. */
   readonly isCounted?: true;
@@ -99,7 +99,10 @@ function innermost(
   return field === undefined ? { target, rest } : innermost(field, rest.slice(1));
 }
 
-/** The entries of a context that already have a value. As in FEEL, a function can only be called, and is no variable. */
+/**
+ * The entries of a context that have been evaluated so far. Functions are kept apart, because FEEL can only call them, and not
+ * read them as variables.
+ */
 interface Scope {
   readonly path: readonly string[];
   readonly values: Map<string, MappedTarget>;
@@ -119,7 +122,7 @@ function find(
   return scope && (scope[kind].get(name) ?? find(scope.outer, kind, name));
 }
 
-/** Deployment has made sure that every source can be parsed. */
+/** Builds the targets of a mapping. It assumes that every source parses, which the deployment has checked. */
 function readTargets(entries: Entries): readonly MappedTarget[] {
   const scope = newScope([]);
   return entries.map(({ name, source }) => {
@@ -160,7 +163,10 @@ function addTarget(
   return target;
 }
 
-/** A context that repeats a key or defines functions does not have one field for each entry, so it counts as one value. */
+/**
+ * Returns the entries of a context literal. A context that repeats a key or defines functions has none here, and counts as a
+ * single value.
+ */
 function fieldsIn(node: Node): readonly { readonly key: string; readonly value: Node }[] {
   if (node.kind !== 'context') return [];
   const keys = new Set(node.entries.flatMap(({ key, value }) => (value.kind === 'function' ? [] : key)));

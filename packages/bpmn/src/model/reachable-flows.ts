@@ -10,7 +10,7 @@ export function reachableFlows(
   const linkThrows = linkThrowsByTarget(elements);
   const reachable = new Map<FlowNode, SequenceFlow[]>();
   for (const flow of gateway.incoming) {
-    // A set visits what is added while it is iterated, and each node once, so the search ends on cycles.
+    // Iterating a set also visits the items that are added meanwhile, each only once, so the search terminates on cycles.
     const upstream = new Set([flow.source]);
     for (const node of upstream) {
       append(reachable, node, flow);

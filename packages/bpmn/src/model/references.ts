@@ -9,7 +9,7 @@ export type ReferenceKind = 'process' | 'decision' | 'form' | 'resource';
 export interface Reference {
   readonly elementId: string;
   readonly kind: ReferenceKind;
-  /** Undefined if an expression gives it. */
+  /** The id of the target, or undefined if an expression computes it. */
   readonly targetId: string | undefined;
   readonly binding: DecisionBinding;
 }

@@ -1,12 +1,12 @@
 /**
- * An error that leaves an interrupting event sub-process skips the rest of its process, and goes to the call activity (spec 11 §11.11).
- * The incident and `grevy check` explain that in the same words.
+ * Explains why an error that leaves an interrupting event sub-process skips the rest of its process and goes to the call activity
+ * (spec 11 §11.11). The incident and `grevy check` share this text.
  */
 import type { BoundaryEvent, EventSubProcess, FlowScope, ProcessElement, StartEvent } from './elements.js';
 
 export interface SkippedErrorEvent {
   readonly event: BoundaryEvent | StartEvent;
-  /** The empty code catches every error. */
+  /** The code that the event catches. The empty code catches every error. */
   readonly code: string;
 }
 
@@ -19,7 +19,8 @@ export function errorEventsSkippedBy(handler: EventSubProcess): readonly Skipped
   const scopes: FlowScope[] = [handler.flowScope];
   for (const scope of scopes) if ('flowScope' in scope) scopes.push(scope.flowScope);
   return scopes.flatMap((scope, depth) => {
-    // Nobody expects an event sub-process to start in an interrupted scope, or to catch its own error.
+    // Event sub-processes in the interrupted scope, and those that the error comes from, are left out, because no user expects
+    // them to catch it.
     const handlers = depth > 0 && 'eventSubProcesses' in scope ? scope.eventSubProcesses : [];
     const starts = handlers.filter((each) => each !== scopes[depth - 1]).map(({ startEvent }) => startEvent);
     return [...starts, ...('boundaryEvents' in scope ? scope.boundaryEvents : [])]
@@ -28,13 +29,17 @@ export function errorEventsSkippedBy(handler: EventSubProcess): readonly Skipped
   });
 }
 
-/** Names the event that seems to catch the error, and a model that works. Undefined if no skipped event matches the code. */
+/**
+ * Explains why an event that seems to catch the error does not, and suggests a fix. Returns undefined if no skipped event matches
+ * the code.
+ */
 export function whyErrorIsNotCaught(handler: EventSubProcess, errorCode: string): string | undefined {
   const skipped = errorEventsSkippedBy(handler).find(({ code }) => code === '' || code === errorCode);
   if (skipped === undefined) return undefined;
   const scope = handler.flowScope;
   const call = `the content of '${scope.id}' into a called process, whose errors reach the call activity.`;
-  // An escalation gets no further than the interrupted scope, and the boundary events of a loop belong to the body around that scope.
+  // An escalation helps only if the interrupted scope itself can have the boundary event. In a multi-instance activity, boundary
+  // events belong to the body around that scope.
   const takesEscalation = 'boundaryEvents' in scope && scope.flowScope.elementType !== 'MULTI_INSTANCE_BODY';
   const remedy = takesEscalation
     ? `Throw an escalation instead and catch it with a boundary event on '${scope.id}', or move ${call}`

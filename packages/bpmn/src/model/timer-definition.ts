@@ -1,8 +1,14 @@
-/** A timer of the model (spec 12 §12.9). The text is parsed by timer/*.ts after it was evaluated. */
+/**
+ * The definition of a timer in the model (spec 12 §12.9). The files in `timer/` parse its text after the expression has been
+ * evaluated.
+ */
 import type { Expression } from './expression.js';
 
 export interface TimerDefinition {
   readonly kind: 'duration' | 'date' | 'cycle';
-  /** duration: DURATION, PERIOD or STRING; date: DATE_TIME or STRING; cycle: STRING. */
+  /**
+   * The timer's expression. A duration must evaluate to a FEEL duration or a string, a date to a date and time or a string, and a
+   * cycle to a string.
+   */
   readonly expression: Expression;
 }

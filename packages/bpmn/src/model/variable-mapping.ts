@@ -4,7 +4,7 @@ import type { FeelExpression } from '@grevy/feel';
 export interface VariableMapping {
   /** The constructed expression; incident messages quote it. */
   readonly text: string;
-  /** Evaluates to a context: one entry per target variable. */
+  /** The compiled expression. It evaluates to a context with one entry for each target variable. */
   readonly compiled: FeelExpression;
   /** The entries of that context, each with the text of its expression. `mappedTargetsOf` takes them apart. */
   readonly targets: readonly { readonly name: string; readonly source: string }[];

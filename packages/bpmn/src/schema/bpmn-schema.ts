@@ -5,7 +5,7 @@ import { BPMN_DI_TABLE, DC_TABLE, DI_TABLE } from './diagram-tables.js';
 
 let schema: Schema | undefined;
 
-/** Made for the first file: most programs that import this package read none at their start. */
+/** Returns the BPMN schema. It is built on first use, because most programs that import this package read no file at startup. */
 export function bpmnSchema(): Schema {
   schema ??= defineSchema({
     bpmn: BPMN_TABLE,

@@ -1,6 +1,6 @@
 /**
- * One field of a cron expression: which values it matches (spec 12 §12.9.5). Messages are those of the reference's
- * cron parser (spec 12 §12.10).
+ * Parses one field of a cron expression into the values that it matches (spec 12 §12.9.5). The error messages are those of
+ * Zeebe's cron parser (spec 12 §12.10).
  */
 
 export type CronFieldName = 'second' | 'minute' | 'hour' | 'dayOfMonth' | 'month' | 'dayOfWeek';
@@ -24,11 +24,14 @@ export type SpecialDay =
 export interface CronField {
   readonly values: ReadonlySet<number>;
   readonly special: readonly SpecialDay[];
-  /** `*` or `?`. */
+  /** Whether the field is `*` or `?`. */
   readonly isAny: boolean;
 }
 
-/** Syntax errors of any field come before values out of range, so both are kept apart. */
+/**
+ * A problem in one cron field. Its kind matters, because a syntax error in any field is reported before a value that is out of
+ * range.
+ */
 export interface CronFieldProblem {
   readonly kind: 'syntax' | 'range';
   readonly message: string;
@@ -86,7 +89,7 @@ function isDay({ name }: CronFieldDefinition): boolean {
   return name === 'dayOfMonth' || name === 'dayOfWeek';
 }
 
-/** `a`, `a-b`, each with `/n`, or `*` with `/n`. */
+/** Reads one item of a field: `a` or `a-b`, each with an optional `/n`, or `*` with `/n`. */
 function readItem(item: string, definition: CronFieldDefinition): ReadonlySet<number> {
   const [base = '', period, ...rest] = item.split('/');
   const isMisplaced = item.includes('#') && definition.name !== 'dayOfWeek';
@@ -141,14 +144,17 @@ function readValue(text: string, definition: CronFieldDefinition): number {
   return value;
 }
 
-/** Characters that may stand in the field are not listed, even where they mean nothing. */
+/**
+ * Returns the error that lists a field's invalid characters. Characters that the field allows are not listed, even if they are
+ * misplaced.
+ */
 function invalidCharacters(text: string, { name }: CronFieldDefinition): Problem {
   const mark = name === 'dayOfMonth' ? /^(\d*)[LW]$/ : name === 'dayOfWeek' ? /^(\d*)L$/ : undefined;
   const invalid = (mark === undefined ? text : text.replace(mark, '$1')).replace(/[\d*?]/g, '');
   return syntax(`Invalid chars in expression! Expression: ${text} Invalid chars: ${invalid}`);
 }
 
-/** Only days of the week may wrap around: `FRI-MON`. */
+/** Returns the values of a range. Only a range of weekdays may wrap around, as in `FRI-MON`. */
 function rangeOf(
   from: number,
   to: number,

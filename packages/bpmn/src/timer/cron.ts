@@ -17,7 +17,7 @@ import {
 import { malformed, parsed, type Parsed } from './parsed.js';
 import { MS_PER_DAY, offsetMsAt, startOfDay, toInstant } from './zoned-time.js';
 
-/** Alternatives, each with its six fields. */
+/** A parsed cron expression: a list of alternative schedules, each with six fields. */
 export type Cron = readonly CronSchedule[];
 
 export type CronSchedule = Readonly<Record<CronFieldName, CronField>>;
@@ -34,7 +34,7 @@ const FIELDS: readonly CronFieldDefinition[] = [
   { name: 'hour', min: 0, max: 23, names: NO_NAMES },
   { name: 'dayOfMonth', min: 1, max: 31, names: NO_NAMES },
   { name: 'month', min: 1, max: 12, names: new Map(MONTH_NAMES.map((name, i) => [name, i + 1])) },
-  // In this field alone `L` is a day: Sunday.
+  // In this field, `L` on its own means Sunday.
   { name: 'dayOfWeek', min: 0, max: 7, names: new Map([...DAY_NAMES, 'L'].map((name, i) => [name, i % 7])) },
 ];
 
@@ -120,7 +120,7 @@ export function daysSearched(cron: Cron, afterMs: number, zone: ZoneOrOffset): n
 }
 
 function nextOf(schedule: CronSchedule, afterMs: number, zone: ZoneOrOffset): number | undefined {
-  // The reference counts "every second" from the instant itself, its milliseconds included.
+  // Zeebe counts "every second" from the given instant, including its milliseconds.
   if (Object.values(schedule).every((field) => field.isAny)) return afterMs + 1000;
   const next = nextFrom(schedule, afterMs, offsetMsAt(afterMs, zone), (local) => toInstant(local, zone));
   const offsetMs = offsetMsAt(afterMs + MS_PER_DAY, zone);
@@ -131,14 +131,16 @@ function nextOf(schedule: CronSchedule, afterMs: number, zone: ZoneOrOffset): nu
 }
 
 /**
- * Whether a schedule also runs in the second of two hours that the clock shows alike. What runs again and again does, or it
- * would stand still for an hour; what has its time of day runs once on that day as on every other.
+ * Whether a schedule also runs in the hour that repeats when daylight saving time ends. A frequent schedule does, or it would
+ * pause for an hour. A schedule with a fixed time of day runs only once.
  */
 function goesOnInRepeatedHour({ hour, minute, second }: CronSchedule): boolean {
   return hour.values.size === HOURS_PER_DAY || minute.values.size > 1 || second.values.size > 1;
 }
 
-/** The first matching local time whose instant is after `afterMs`, sought from where the clock then stands at this offset. */
+/**
+ * Returns the first matching time after `afterMs`. The search starts from the local time that `afterMs` has at the given offset.
+ */
 function nextFrom(
   schedule: CronSchedule,
   afterMs: number,

@@ -1,8 +1,8 @@
 /**
- * The FEEL function `cycle` of the reference: makes the text of a repeating interval (spec 14 §11).
+ * Zeebe's FEEL function `cycle`, which builds the text of a repeating interval (spec 14 §11).
  *
- *   cycle(duration("PT1H"))     = "R/PT1H"
- *   cycle(3, duration("PT1H"))  = "R3/PT1H"; without end if the number is null
+ * `cycle(duration("PT1H"))` gives "R/PT1H".
+ * `cycle(3, duration("PT1H"))` gives "R3/PT1H". A count of null repeats forever.
  */
 import {
   DaysTimeDuration,
@@ -13,7 +13,7 @@ import {
   type FeelValue,
 } from '@grevy/feel';
 
-/** For `FeelRuntime.functions`. */
+/** The overloads of `cycle`, to be registered in `FeelRuntime.functions`. */
 export const CYCLE_FUNCTION: readonly FeelFunctionDefinition[] = [
   {
     parameters: ['interval'],

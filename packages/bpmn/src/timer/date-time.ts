@@ -3,17 +3,17 @@ import { DaysTimeDuration, FeelDateTime, parseZone, type ZoneOrOffset } from '@g
 import { BPMN_LIMITS } from '../limits.js';
 import { malformed, parsed, type Parsed } from './parsed.js';
 
-/** A point in time that remembers in which zone it was written: calendar steps from it count there. */
+/** An instant with the time zone in which it was written. Calendar arithmetic on it uses that zone. */
 export interface ZonedInstant {
   readonly epochMs: number;
-  /** What a millisecond cannot tell: 0 to 999,999. */
+  /** The nanoseconds within the millisecond, from 0 to 999,999. */
   readonly nanoOfMilli: number;
   readonly zone: ZoneOrOffset;
 }
 
-/** Four digits, or a sign where the year is negative or has more of them. There is no year -0000. */
+/** Matches a year: four digits, with a sign if the year is negative or has more digits. There is no year -0000. */
 const YEAR = String.raw`(\d{4}(?!\d)|\+\d{5,10}|-(?!0+-)\d{4,10})`;
-/** What follows the year, in the order in which it is read; the text may end after the minutes or the seconds. */
+/** The patterns of a date-time's parts, in order. The text may end after the minutes or the seconds. */
 const PARTS = [
   YEAR,
   '-',
@@ -29,9 +29,9 @@ const PARTS = [
 const OFFSET = String.raw`(?:[Zz]|([+-])([0-5]\d)(?::([0-5]\d)(?::([0-5]\d))?)?)`;
 
 const DATE_TIME = new RegExp(`^${PARTS.join('')}${OFFSET}`);
-/** Prefixes of a date-time, longest first: how far a malformed text was read. */
+/** Patterns for the prefixes of a date-time, longest first. They locate the error in a malformed text. */
 const PREFIXES = PARTS.map((_, index) => new RegExp(`^${PARTS.slice(0, index + 1).join('')}`)).reverse();
-/** A sign is read even if too few digits follow it. */
+/** Matches the sign of a year with too few digits. The sign still counts as read when the error is located. */
 const SIGN_OF_SHORT_YEAR = /^[+-](?!\d{4})/;
 
 const MAX_OFFSET_SECONDS = 18 * 3600;
@@ -65,7 +65,7 @@ export function parseDateTime(text: string): Parsed<ZonedInstant> {
   });
 }
 
-/** As such a text again, in its zone; seconds are left out when they are zero. */
+/** Formats an instant as a date-time in its zone. Seconds are left out if they are zero. */
 export function dateTimeText({ epochMs, nanoOfMilli, zone }: ZonedInstant): string {
   const fraction = DaysTimeDuration.ofNanoseconds(BigInt(nanoOfMilli));
   return FeelDateTime.ofEpochMs(epochMs, zone).plus(fraction).isoText();
@@ -126,7 +126,7 @@ const MONTHS = [
   'DECEMBER',
 ];
 
-/** `Date.UTC` takes the years 0 to 99 as those of the twentieth century. */
+/** Returns the start of a UTC day. `Date.UTC` alone would read the years 0 to 99 as 1900 to 1999. */
 function utcMs(year: number, month: number, day: number): number {
   return new Date(0).setUTCFullYear(year, month - 1, day);
 }

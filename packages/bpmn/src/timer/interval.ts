@@ -71,14 +71,17 @@ function parseDuration(text: string): Parsed<Amount> {
     : parsed({ months: 0, days: 0, durationMs });
 }
 
-/** The start if it is still to come, else the amount from now on. */
+/** Returns the interval's start if that is in the future, and otherwise the current time plus the interval's amount. */
 export function dueDate(interval: Interval, nowMs: number, zone: ZoneOrOffset): number {
   const { start, amount } = interval;
   if (start !== undefined && start.epochMs > nowMs) return start.epochMs;
   return addAmount(nowMs, amount, zone);
 }
 
-/** Months, weeks and days count on the calendar of the zone, then the exact part. Rounded down to milliseconds. */
+/**
+ * Adds an amount to an instant: first the months, weeks and days on the zone's calendar, and then the exact duration. The result
+ * is rounded down to milliseconds.
+ */
 export function addAmount(instantMs: number, amount: Amount, zone: ZoneOrOffset): number {
   const { months, days, durationMs } = amount;
   let result = instantMs;

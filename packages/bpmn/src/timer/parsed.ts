@@ -1,4 +1,4 @@
-/** The result of reading a timer text: a value, or what is wrong with it in the words of the reference. */
+/** The result of parsing a timer text: a value, or an error message in Zeebe's wording. */
 export type Parsed<T> =
   { readonly ok: true; readonly value: T } | { readonly ok: false; readonly message: string };
 

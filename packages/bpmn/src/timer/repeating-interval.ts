@@ -3,7 +3,7 @@ import { parseInterval, type Interval } from './interval.js';
 import { malformed, parsed, type Parsed } from './parsed.js';
 
 export interface RepeatingInterval {
-  /** -1: without end. */
+  /** The number of repetitions, or -1 to repeat forever. */
   readonly repetitions: number;
   readonly interval: Interval;
 }

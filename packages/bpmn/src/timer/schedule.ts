@@ -1,4 +1,7 @@
-/** A cycle as the schedule of a process: where it goes on after a pause, and when it runs next (spec 12 §12.11.6). */
+/**
+ * Treats a timer cycle as a process's schedule: computes where it resumes after a pause, and when it runs next
+ * (spec 12 §12.11.6).
+ */
 import type { ZoneOrOffset } from '@grevy/feel';
 import { MAX_SKIPPED_CALENDAR_RUNS } from '../limits.js';
 import { addAmount } from './interval.js';
@@ -21,18 +24,18 @@ export function dueDateAfterPause(timer: Timer, missedMs: number, nowMs: number,
   return nextOccurrence(timer, { dueDateMs: missedMs, repetitions: -1 }, nowMs, zoneName).dueDateMs;
 }
 
-/** An interval with a start counts its days in the zone of that start. */
+/** Returns the zone in which a timer counts its days. An interval with a start uses the zone of that start. */
 export function zoneOfTimer(timer: Timer | undefined, zoneName: string): ZoneOrOffset {
   return (timer?.kind === 'interval' ? timer.interval.start?.zone : undefined) ?? zoneOf(zoneName);
 }
 
-/** As in `Europe/Berlin`, `UTC` or `UTC+01:00`. */
+/** Formats a zone, such as `Europe/Berlin`, `UTC` or `UTC+01:00`. */
 export function formatZone(zone: ZoneOrOffset): string {
   if (typeof zone !== 'number') return zone.id;
   return zone === 0 ? 'UTC' : `UTC${formatOffset(Math.trunc(zone / 60))}`;
 }
 
-/** As in `2030-01-31T09:00:00.000+01:00`. */
+/** Formats an instant in a zone, such as `2030-01-31T09:00:00.000+01:00`. */
 export function formatInZone(instantMs: number, zone: ZoneOrOffset): string {
   const minutes = Math.trunc(offsetMsAt(instantMs, zone) / 60_000);
   return new Date(instantMs + minutes * 60_000).toISOString().replace('Z', formatOffset(minutes));

@@ -21,14 +21,17 @@ export type Timer =
   | { readonly kind: 'interval'; readonly interval: Interval; readonly repetitions: number }
   | { readonly kind: 'cron'; readonly cron: Cron };
 
-/** What a TIMER record shows. */
+/** The due date and the repetitions, as a TIMER record contains them. */
 export interface TimerOccurrence {
   readonly dueDateMs: number;
-  /** -1: without end. A timer is repeated if this is -1 or more than 1. */
+  /** The remaining repetitions, or -1 to repeat forever. The timer fires again if this is -1 or greater than 1. */
   readonly repetitions: number;
 }
 
-/** The timer that an expression's result stands for; the message is that of an incident, without warnings. */
+/**
+ * Converts the result of a timer's expression to a timer. On failure, it returns the incident's message, without the evaluation's
+ * warnings.
+ */
 export function timerOf(
   kind: TimerDefinition['kind'],
   value: FeelValue,
@@ -89,7 +92,7 @@ function wrongType(value: FeelValue, expression: string, expected: readonly Resu
   );
 }
 
-/** When a timer that is created now is due. */
+/** Returns the first occurrence of a timer that is created at `nowMs`. */
 export function firstOccurrence(timer: Timer, nowMs: number, zoneName: string): TimerOccurrence {
   const zone = zoneOf(zoneName);
   switch (timer.kind) {
@@ -99,14 +102,14 @@ export function firstOccurrence(timer: Timer, nowMs: number, zoneName: string): 
       return { dueDateMs: dueDate(timer.interval, nowMs, zone), repetitions: timer.repetitions };
     case 'cron': {
       const next = nextExecution(timer.cron, nowMs, zone);
-      // Without a next execution it fires once, at once.
+      // A cron timer without a next execution fires once, immediately.
       if (next === undefined) return { dueDateMs: nowMs, repetitions: 0 };
       return { dueDateMs: next, repetitions: INFINITE };
     }
   }
 }
 
-/** When a repeating timer that has fired is due again: missed executions are skipped. */
+/** Returns the next occurrence of a repeating timer that has fired. Missed executions are skipped. */
 export function nextOccurrence(
   timer: Timer,
   fired: TimerOccurrence,

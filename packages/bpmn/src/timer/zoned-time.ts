@@ -6,7 +6,7 @@ import { parseZone, type ZoneOrOffset } from '@grevy/feel';
 
 export const MS_PER_DAY = 86_400_000;
 
-/** A time zone by id or offset; UTC if there is none of this name. */
+/** Returns the time zone with this id or offset, or UTC if the name is unknown. */
 export function zoneOf(name: string): ZoneOrOffset {
   return parseZone(name, 'any') ?? 0;
 }
@@ -20,8 +20,8 @@ export function offsetMsAt(instantMs: number, zone: ZoneOrOffset): number {
 }
 
 /**
- * The instant of a local time. A time that a change of the offset skips moves forward by the gap; of two that it
- * repeats the one with `preferredOffsetMs` counts, else the earlier one.
+ * Converts a local time to an instant. A time that an offset change skips moves forward by the gap. For a time that occurs twice,
+ * the occurrence with `preferredOffsetMs` wins, or else the earlier one.
  */
 export function toInstant(localMs: number, zone: ZoneOrOffset, preferredOffsetMs?: number): number {
   if (typeof zone === 'number') return localMs - zone * 1000;
@@ -30,7 +30,7 @@ export function toInstant(localMs: number, zone: ZoneOrOffset, preferredOffsetMs
   return localMs + (gapSeconds - offsetSeconds) * 1000;
 }
 
-/** Months count on the calendar; a day that the month does not have becomes its last day. */
+/** Adds calendar months to a local time. A day that the new month does not have becomes its last day. */
 export function plusMonths(localMs: number, months: number): number {
   if (months === 0) return localMs;
   const date = new Date(localMs);

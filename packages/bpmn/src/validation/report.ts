@@ -9,18 +9,18 @@ export interface Violation {
   readonly message: string;
 }
 
-/** One reason for a rejection, with its place as far as that is known. */
+/** One reason for a rejection, with its location if that is known. */
 export interface ModelProblem {
   readonly message: string;
   /** The element that has the problem, or the nearest one around it that has an id. */
   readonly elementId?: string | undefined;
-  /** Absent where the line of that element is meant. */
+  /** The line of the problem. If absent, the line of the element with `elementId` applies. */
   readonly line?: number;
 }
 
 /** Why a file is rejected. */
 export interface ModelRejection {
-  /** The block of this resource in the reason of the rejection (spec 10 §7.2). */
+  /** This resource's section in the text of the rejection (spec 10 §7.2). */
   readonly block: string;
   readonly problems: readonly ModelProblem[];
 }
@@ -31,7 +31,7 @@ export function problemOf({ element, message }: Violation): ModelProblem {
   return { message, elementId: owner && identifyingId(owner), line: element.line };
 }
 
-/** The block of a resource: first what one set of rules found, then the next; headings are not shared by sets. */
+/** Formats a resource's section of a rejection. The violations of each rule set are listed in turn, under their own headings. */
 export function reportViolations(
   resource: string,
   sets: readonly (readonly Violation[])[],
@@ -50,7 +50,7 @@ export function reportViolations(
   return block;
 }
 
-/** The block of a check that is made on processes; backticks, unlike the others. */
+/** Formats an error that concerns a whole process, for the text of a rejection. */
 export function reportProcess(processId: string, message: string): string {
   return `- Process: ${processId}\n    - ERROR: ${message}\n`;
 }

@@ -1,4 +1,4 @@
-/** A rule: what has to be said about an element. Tables say which rules are for which elements. */
+/** A validation rule yields the violations of one element. Rule tables assign rules to elements. */
 import type { XmlElement } from '@grevy/xml';
 import { childrenOf, type BpmnDocument } from '../document/bpmn-document.js';
 import { BPMN_NAMESPACE, ZEEBE_NAMESPACE } from '../document/namespaces.js';
@@ -14,7 +14,7 @@ export interface RuleTable {
 
 type RuleEntry = readonly [elements: Iterable<string>, rule: Rule];
 
-/** Roots that have no meaning for the engine, though what they consist of may look like a process (spec 10 §8.1). */
+/** Root elements that the engine ignores, even though their content may look like a process (spec 10 §8.1). */
 const IGNORED_ROOTS = ['choreography', 'globalChoreographyTask'];
 
 /** Applies rules to a whole file, but not to processes that are not executable, nor to choreographies. */

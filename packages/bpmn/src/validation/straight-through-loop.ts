@@ -1,4 +1,4 @@
-/** A loop that never waits would be executed forever: pass-through tasks in a circle (spec 10 §7.6). */
+/** Finds loops of pass-through tasks, which never wait and so would run forever (spec 10 §7.6). */
 import { BPMN_LIMITS } from '../limits.js';
 import type {
   ExecutableProcess,
@@ -22,10 +22,10 @@ const PASS_THROUGH: ReadonlySet<string> = new Set([
   'MULTI_INSTANCE_BODY',
   'CALL_ACTIVITY',
 ]);
-/** The walks start here; a circle without any of these is not looked for. */
+/** The element types at which the search starts. A loop without any of them is not detected. */
 const STARTS: ReadonlySet<string> = new Set(['TASK', 'MANUAL_TASK', 'CALL_ACTIVITY']);
 
-/** Undefined if no process of the file has such a loop. */
+/** Reports the straight-through loops in a file's processes, or returns undefined if there are none. */
 export function checkStraightThroughLoops(
   resourceName: string,
   processes: readonly ExecutableProcess[],
@@ -70,7 +70,7 @@ class LoopSearch {
   }
 
   #visit(node: FlowNode): Finding | undefined {
-    // Each process that calls another one walks through it again.
+    // Visits are charged to the meter, because a called process is traversed again for each process that calls it.
     this.meter?.lookups(BPMN_LIMITS.lookupsPerVisit);
     if (!PASS_THROUGH.has(node.elementType) || this.#cleared.has(node)) return undefined;
     // The body of a multi-instance activity has the id of its inner activity and is not named on its own.
@@ -100,7 +100,7 @@ class LoopSearch {
     return undefined;
   }
 
-  /** Undefined if a called process cannot be started. */
+  /** Returns the nodes that a token visits next, or undefined if the node calls a process that has no none start event. */
   #successorsOf(node: FlowNode): readonly FlowNode[] | undefined {
     if (node.elementType === 'SUB_PROCESS') return [node.startEvent];
     if (node.elementType === 'CALL_ACTIVITY') {

@@ -6,7 +6,7 @@ import type { XmlElement } from '@grevy/xml';
 import { activatableChildrenOf } from '../document/ad-hoc-sub-process.js';
 import { childOf, childrenOf, idOf, type BpmnDocument } from '../document/bpmn-document.js';
 
-/** The origin of what several activatable elements lead to. */
+/** Marks a node that more than one activatable element leads to. */
 const SEVERAL = Symbol('several');
 
 export function* joinsOfSeparateActivations(
@@ -19,7 +19,8 @@ export function* joinsOfSeparateActivations(
   const attachments = childrenOf(subProcess, 'boundaryEvent').map(
     (event) => [referenceOf(event, 'attachedToRef'), idOf(event) ?? ''] as const,
   );
-  // A link catch event is usually reached from somewhere else in the same inner instance.
+  // A link catch event does not count as an origin of its own, because it is usually reached from elsewhere in the same inner
+  // instance.
   const starts = activatableChildrenOf(subProcess, document).map((start) => {
     const id = idOf(start) ?? '';
     return [id, childOf(start, 'linkEventDefinition') === undefined ? id : SEVERAL] as const;
@@ -37,7 +38,10 @@ export function* joinsOfSeparateActivations(
   }
 }
 
-/** For each node the one activatable element that leads to it. An origin changes at most twice, so the search is linear. */
+/**
+ * Maps each node to the single activatable element that leads to it, or to `SEVERAL`. An entry changes at most twice, so the
+ * search is linear.
+ */
 function originsOf(
   starts: readonly (readonly [string, string | typeof SEVERAL])[],
   successors: ReadonlyMap<string, readonly string[]>,

@@ -1,4 +1,4 @@
-/** Finds the cycles whose start date suggests a fixed day and time, which they do not keep (spec 12 §12.9.4, §12.11.4). */
+/** Finds timer cycles that drift away from the fixed day and time which their start date suggests (spec 12 §12.9.4, §12.11.4). */
 import type { XmlElement } from '@grevy/xml';
 import { textOf } from '../document/bpmn-document.js';
 import type { Amount } from '../timer/interval.js';
@@ -8,7 +8,7 @@ import { MS_PER_DAY, toLocal } from '../timer/zoned-time.js';
 
 const WEEKDAYS = ['SUN', 'MON', 'TUE', 'WED', 'THU', 'FRI', 'SAT'];
 
-/** The warning for a `timeCycle`, if it needs one. Of the FEEL expressions, only a string literal is judged. */
+/** Returns the warning for a `timeCycle` that drifts. A FEEL expression is checked only if it is a string literal. */
 export function driftOfCycle(timeCycle: XmlElement): string | undefined {
   const text = textOf(timeCycle)
     .trim()
@@ -32,7 +32,7 @@ export function driftOfCycle(timeCycle: XmlElement): string | undefined {
   return `${drift}. The cron expression '${cron}' keeps these times if the server's time zone is ${formatZone(start.zone)}, but has ${lacking}`;
 }
 
-/** @param start a local time, in the fields of UTC */
+/** @param start a local time, stored in the UTC fields of the `Date` */
 function cronOf(start: Date, { months, days, durationMs }: Amount): string | undefined {
   const [second, minute, hour] = [start.getUTCSeconds(), start.getUTCMinutes(), start.getUTCHours()];
   const time = `${second} ${minute} ${hour}`;
@@ -45,7 +45,7 @@ function cronOf(start: Date, { months, days, durationMs }: Amount): string | und
   return seconds === 7 * 86_400 ? `${time} * * ${WEEKDAYS[start.getUTCDay()]}` : undefined;
 }
 
-/** A month that lacks the day runs on its last one. */
+/** Returns a cron expression that runs every `step` months. In a month that lacks the start's day, it runs on the last day. */
 function monthlyCron(time: string, start: Date, step: number): string {
   const day = start.getUTCDate();
   const months = Array.from(

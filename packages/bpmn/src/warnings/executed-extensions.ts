@@ -7,12 +7,12 @@ import { isNativeUserTask } from '../document/user-task.js';
 import type { ExpectedResult } from './failing-constants.js';
 
 export interface ExecutedExtension {
-  /** Attributes that are FEEL if they begin with `=`, and what each has to give. */
+  /** The attributes that are FEEL if they begin with `=`, each with its expected result. */
   readonly expressions?: Readonly<Record<string, ExpectedResult>>;
-  /** Attributes that are taken as they stand. */
+  /** The attributes that are never evaluated as expressions. */
   readonly literals?: readonly string[];
   readonly children?: Readonly<Record<string, ExecutedExtension>>;
-  /** Whether it has an effect on the BPMN element that it extends; without this, it has on all. */
+  /** Whether the extension has an effect on the BPMN element that it extends. If absent, it has an effect on every element. */
   readonly appliesTo?: (owner: XmlElement, document: BpmnDocument) => boolean;
 }
 

@@ -13,15 +13,21 @@ import { EXECUTED_EXTENSIONS } from './executed-extensions.js';
 export interface ExternalNeed {
   readonly element: XmlElement;
   readonly kind: 'worker' | 'listener' | 'task-listener' | 'user-task' | 'connector' | 'inbound-connector';
-  /** The job type or the type of the inbound connector, as the file has it: it may be an expression. */
+  /** The job type or the inbound connector's type, as written in the file. It may be an expression. */
   readonly type: string;
 }
 
-/** `io.camunda:http-json:1` and `io.camunda.agenticai:aiagent:1`, but not the engine's own `io.camunda.zeebe:…`. */
+/**
+ * Matches the job types of connectors, such as `io.camunda:http-json:1` and `io.camunda.agenticai:aiagent:1`, but not the
+ * engine's own `io.camunda.zeebe:…`.
+ */
 const CONNECTOR_JOB_TYPE = /^io\.camunda(?!\.zeebe:)(\.[\w.-]+)?:/;
 const CONNECTOR_TEMPLATE_PREFIX = 'io.camunda.connectors.';
 
-/** In document order. The file need not be valid, so that one run tells all that a rejected model needs. */
+/**
+ * Yields the file's external needs in document order. The file need not be valid, so that one run lists all needs of a rejected
+ * model too.
+ */
 export function* externalNeeds(xml: XmlDocument): Generator<ExternalNeed> {
   const document = new BpmnDocument(xml);
   for (const process of document.executableProcesses) {
@@ -36,7 +42,7 @@ function* needsOf(element: XmlElement, document: BpmnDocument): Generator<Extern
   if (jobType !== undefined && EXECUTED_EXTENSIONS.taskDefinition?.appliesTo?.(element, document) === true) {
     yield { element, kind: isConnectorJob(element, jobType) ? 'connector' : 'worker', type: jobType };
   }
-  // People do a native task through the task list or the REST API, which the server has.
+  // A native user task needs no worker, because people complete it through the server's task list or REST API.
   if (isBpmn(element, 'userTask') && !isNativeUserTask(element))
     yield { element, kind: 'user-task', type: USER_TASK_JOB_TYPE };
   const inboundType = extensionOf(element, 'properties')
@@ -53,7 +59,10 @@ function* needsOf(element: XmlElement, document: BpmnDocument): Generator<Extern
   }
 }
 
-/** Task lists show these forms. An instance runs without them, so they are not among the references of a process. */
+/**
+ * Yields the references to start forms. Only task lists use these forms, so they are not among the references that a process
+ * needs to run.
+ */
 export function* startFormReferences(xml: XmlDocument): Generator<Reference> {
   const { executableProcesses, semantics } = new BpmnDocument(xml);
   for (const event of executableProcesses.flatMap((process) => childrenOf(process, 'startEvent'))) {

@@ -1,6 +1,6 @@
 /**
- * Finds expressions that read no variable and give what their place cannot use, such as the timer `="PT7D"`. They deploy, and
- * then fail in every instance (spec 10 §5.5, §5.6).
+ * Finds constant expressions whose result is invalid where it is used, such as the timer `="PT7D"`. They deploy, and then fail in
+ * every instance (spec 10 §5.5, §5.6).
  */
 import {
   compile,
@@ -24,15 +24,18 @@ import { timerOf } from '../timer/timer.js';
 import { MAX_PRIORITY } from '../validation/design/user-task.js';
 
 interface Expectation {
-  /** Behind "expected". */
+  /** Describes the expected value. A message puts this text after the word "expected". */
   readonly words: string;
   readonly isMet: (value: FeelValue) => boolean;
-  /** Whether static text deploys unchecked here. It is a number then, if it looks like one. */
+  /**
+   * Whether static text is checked too, because the deployment does not check it here. Text that looks like a number is then read
+   * as a number.
+   */
   readonly judgesStaticText?: true;
 }
 
 const FUNCTIONS = new Map([['cycle', CYCLE_FUNCTION]]);
-/** Any instant will do: a result that depends on the clock is judged only by its type and format. */
+/** An arbitrary time for the evaluation. A result that depends on the clock is checked only for its type and format. */
 const SOME_INSTANT_MS = Date.UTC(2026, 0, 15, 12);
 
 const EXPECTATIONS = {
@@ -71,10 +74,10 @@ const EXPECTATIONS = {
   'timer-cycle': { words: 'a cycle such as "R3/PT1H" or "0 0 9 * * MON"', isMet: isTimer('cycle') },
 } satisfies Record<string, Expectation>;
 
-/** What the engine needs of an expression at some place of a model. */
+/** The kind of result that the engine expects from an expression, depending on where it is used. */
 export type ExpectedResult = keyof typeof EXPECTATIONS | 'any';
 
-/** Why the text always fails; undefined if it may work, or if that is not known before an instance runs. */
+/** Returns the reason why a text always fails, or undefined if it may work or depends on the instance. */
 export function failureOfConstant(text: string, expected: ExpectedResult): string | undefined {
   if (expected === 'any' || text.length > BPMN_LIMITS.maxJudgedConstantLength) return undefined;
   const { words, isMet, judgesStaticText }: Expectation = EXPECTATIONS[expected];
@@ -84,7 +87,7 @@ export function failureOfConstant(text: string, expected: ExpectedResult): strin
   return `expected ${words}, but it gives ${valueText(value)}`;
 }
 
-/** Undefined if the expression is no constant, or cannot be evaluated in few steps. */
+/** Returns the value of a constant expression, or undefined if the expression is not constant or takes too many steps. */
 function constantValueOf(expression: string): FeelValue | undefined {
   const compiled = compile(expression);
   if (!compiled.ok || compiled.expression.freeNames.length > 0) return undefined;
@@ -108,7 +111,8 @@ function constantValueOf(expression: string): FeelValue | undefined {
   };
   const evaluation = compiled.expression.evaluate(() => undefined, runtime);
   if (!evaluation.ok || asked.has('random')) return undefined;
-  // At another time, an `if` or a filter may choose otherwise, and a number may be in range.
+  // A result that depends on the clock may be valid at another time: an `if` or a filter may choose differently, and a number may
+  // be in range.
   const mayChange = /\bif\b|\[/.test(expression) || isNumber(evaluation.value);
   return asked.has('clock') && mayChange ? undefined : evaluation.value;
 }

@@ -1,11 +1,11 @@
 /**
- * What a model may have that deploys but is not executed, with what happens instead. A feature that is built
- * removes its line here. An extension that is not in executed-extensions.ts is reported as unknown.
+ * The features that a model may deploy with but that are not executed, each with what happens instead. Remove an entry when its
+ * feature is implemented. An extension that is not in executed-extensions.ts is reported as unknown.
  */
 import type { XmlElement } from '@grevy/xml';
 import { booleanOf, textOf, type BpmnDocument } from '../document/bpmn-document.js';
 
-/** What happens instead; undefined if the element asks only for what happens anyway. */
+/** Describes what the engine does instead of a feature. Returns undefined if the element only asks for the default behaviour. */
 type Consequence = (element: XmlElement, document: BpmnDocument) => string | undefined;
 
 /** Attributes of BPMN elements and of their extensions that only a modeler reads. */
@@ -20,7 +20,7 @@ export const MODELER_ATTRIBUTES: ReadonlySet<string> = new Set([
 const NOT_ASSIGNED = () => 'only zeebe:assignmentDefinition assigns a task';
 const NO_DATA_FLOW = () => 'only zeebe:ioMapping maps variables';
 
-/** By the name of the BPMN element. */
+/** The consequence of each ignored BPMN element, by element name. */
 export const IGNORED_ELEMENTS: Readonly<Record<string, Consequence>> = {
   standardLoopCharacteristics: () => 'the activity runs once',
   loopCardinality: (element) =>
@@ -41,7 +41,7 @@ export const IGNORED_ELEMENTS: Readonly<Record<string, Consequence>> = {
   transformation: NO_DATA_FLOW,
 };
 
-/** By the name of the attribute of an activity. */
+/** The consequence of each ignored attribute of an activity, by attribute name. */
 export const IGNORED_ACTIVITY_ATTRIBUTES: Readonly<Record<string, Consequence>> = {
   isForCompensation: (activity, document) =>
     booleanOf(activity, 'isForCompensation', false) && document.lastFlowTo(activity) !== undefined

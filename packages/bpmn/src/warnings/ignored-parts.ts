@@ -19,9 +19,9 @@ import { unresolvedSecrets } from './unresolved-secrets.js';
 
 export interface IgnoredPart {
   readonly element: XmlElement;
-  /** What is ignored, and what happens instead. */
+  /** A message that says what is ignored, and what happens instead. */
   readonly text: string;
-  /** Absent for a part that has no effect. */
+  /** The kind of problem. It is absent for a part that simply has no effect. */
   readonly kind?:
     | 'unknown-function'
     | 'loop'
@@ -41,7 +41,7 @@ export const EXPRESSION_ELEMENTS: Readonly<Record<string, ExpectedResult>> = {
   timeDuration: 'timer-duration',
   timeCycle: 'timer-cycle',
 };
-/** By the name of the BPMN element. */
+/** The attribute that may contain an expression, by the name of its BPMN element. */
 export const EXPRESSION_ATTRIBUTES: Readonly<Record<string, string>> = {
   message: 'name',
   signal: 'name',
@@ -49,7 +49,10 @@ export const EXPRESSION_ATTRIBUTES: Readonly<Record<string, string>> = {
   escalation: 'escalationCode',
 };
 
-/** Processes that are not executable are not deployed, so they are left out. The file need not be valid. */
+/**
+ * Yields the parts of a file that are ignored or cannot work. Non-executable processes are skipped, because they are not
+ * deployed. The file need not be valid.
+ */
 export function* ignoredBpmnParts(xml: XmlDocument): Generator<IgnoredPart> {
   const document = new BpmnDocument(xml);
   yield* ignoredPartsOf(xml.root, document);
@@ -143,7 +146,7 @@ function* faultsOfEmbeddedForm(element: XmlElement): Generator<IgnoredPart> {
   }
 }
 
-/** @param name of the attribute or element that has the text */
+/** @param name the name of the attribute or element that contains the text */
 function* faultsOfExpression(
   element: XmlElement,
   name: string,
@@ -174,7 +177,10 @@ function* missingCalls(element: XmlElement, text: string): Generator<IgnoredPart
   }
 }
 
-/** The mappings of an element are one FEEL context, so one may define a function for the others. */
+/**
+ * Whether another mapping of the same element defines a function with this name. That works because all mappings form one FEEL
+ * context.
+ */
 function isMappedFunction(name: string, mapping: XmlElement): boolean {
   const { parent } = mapping;
   if (parent?.localName !== 'ioMapping') return false;
@@ -187,7 +193,7 @@ function withoutEffect(element: XmlElement, part: string, consequence: string): 
   return { element, text: `${part} has no effect here: ${consequence}` };
 }
 
-/** Names come from the file, so they may be those of `Object.prototype`. */
+/** Looks up an own property of a table. The name comes from the file, so it may be that of a property of `Object.prototype`. */
 export function entryOf<T>(table: Readonly<Record<string, T>>, name: string): T | undefined {
   return Object.hasOwn(table, name) ? table[name] : undefined;
 }

@@ -8,12 +8,12 @@ import { childOf, childrenOf, extensionOf, idOf } from '../document/bpmn-documen
 const NEVER_WAITING = ['task', 'manualTask', 'exclusiveGateway', 'inclusiveGateway', 'parallelGateway'];
 
 export interface LoopWithoutWaiting {
-  /** Where the loop begins and ends. */
+  /** The element at which the loop begins and ends. */
   readonly element: XmlElement;
   readonly text: string;
 }
 
-/** The first such loop among the children of a process or sub-process. */
+/** Returns the first loop without a wait state among the children of a process or sub-process. */
 export function loopWithoutWaiting(scope: XmlElement): LoopWithoutWaiting | undefined {
   const successors = successorsIn(scope);
   const cleared = new Set<XmlElement>();
@@ -42,7 +42,7 @@ export function loopWithoutWaiting(scope: XmlElement): LoopWithoutWaiting | unde
   return undefined;
 }
 
-/** Has only the flow nodes that do not wait. */
+/** Returns the successors of each flow node in a scope. Only nodes that do not wait are included. */
 function successorsIn(scope: XmlElement): ReadonlyMap<XmlElement, XmlElement[]> {
   const nodes = scope.children.filter(passesThrough);
   const byId = new Map(nodes.map((node) => [idOf(node), node]));

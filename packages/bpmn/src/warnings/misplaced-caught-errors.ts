@@ -1,11 +1,11 @@
-/** Finds a call of `caught error` in a place that has no error (spec 11 §11.11.4). */
+/** Finds calls of the FEEL function `caught error` in places where no error has been caught (spec 11 §11.11.4). */
 import { CAUGHT_ERROR, instanceCalls } from '@grevy/feel/syntax';
 import type { XmlElement } from '@grevy/xml';
 import { childOf, isBpmn, isZeebe } from '../document/bpmn-document.js';
 
 /**
- * @param element has the expression in an attribute, or as its text
- * @param expression without a leading `=`
+ * @param element the element that has the expression in an attribute, or as its text
+ * @param expression the FEEL expression, without a leading `=`
  */
 export function misplacedCaughtError(element: XmlElement, expression: string): string | undefined {
   const isCalled = instanceCalls(expression, 'expression').some(({ name }) => name === CAUGHT_ERROR);
@@ -14,7 +14,7 @@ export function misplacedCaughtError(element: XmlElement, expression: string): s
 }
 
 function isOutputOfErrorCatchEvent(element: XmlElement): boolean {
-  // An output mapping stands in the `ioMapping` in the `extensionElements` of its event.
+  // An output mapping is three levels below its event, inside `extensionElements` and `ioMapping`.
   const event = isZeebe(element, 'output') ? element.parent?.parent?.parent : undefined;
   if (event === undefined || childOf(event, 'errorEventDefinition') === undefined) return false;
   return isBpmn(event, 'boundaryEvent') || isBpmn(event, 'startEvent');

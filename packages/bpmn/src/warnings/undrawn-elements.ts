@@ -3,7 +3,10 @@ import { descendantsOf, type XmlElement } from '@grevy/xml';
 import { FLOW_NODES } from '../document/element-kinds.js';
 import { BPMN_LIMITS } from '../limits.js';
 
-/** One warning for each process or sub-process that is partly drawn. A scope without any diagram misleads nobody. */
+/**
+ * Yields one warning for each process or sub-process that is only partly drawn. A scope without any diagram is not reported,
+ * because it is not misleading.
+ */
 export function* undrawnElements(
   root: XmlElement,
   processes: readonly XmlElement[],

@@ -12,8 +12,8 @@ const AFTER_COMPLETION = new Set([
 ]);
 
 /**
- * @param element has the expression in an attribute, or as its text
- * @param expression without a leading `=`
+ * @param element the element that has the expression in an attribute, or as its text
+ * @param expression the FEEL expression, without a leading `=`
  */
 export function unknownCompleters(
   element: XmlElement,
@@ -45,7 +45,10 @@ function isAfterOwnCompletion(element: XmlElement): boolean {
   );
 }
 
-/** A message or a signal stands outside of the processes, so any process of the file may use it. */
+/**
+ * Whether `task` is a user task in the same process as `element`. Messages and signals are outside all processes, so any user
+ * task of the file counts for them.
+ */
 function isUserTaskBeside(element: XmlElement, task: XmlElement | undefined): boolean {
   if (task === undefined || !isBpmn(task, 'userTask')) return false;
   const process = enclosing(element, 'process');

@@ -1,4 +1,4 @@
-/** Finds the references to secrets that deploy, and whose values no worker gets (spec 36 §7). */
+/** Finds references to secrets that pass deployment, but whose values no worker gets (spec 36 §7). */
 import { secretUsesOf, type SecretUse } from '@grevy/feel/syntax';
 import type { XmlElement } from '@grevy/xml';
 import { isBpmn } from '../document/bpmn-document.js';

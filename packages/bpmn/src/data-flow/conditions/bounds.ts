@@ -1,4 +1,7 @@
-/** Tells at a glance that two conditions exclude each other, which spares a gateway with hundreds of flows a search for each pair. */
+/**
+ * A cheap test of whether two conditions exclude each other. It saves a search for each pair of flows at a gateway with hundreds
+ * of them.
+ */
 import { isNumber, toDouble, type FeelValue } from '@grevy/feel';
 import { append, groupBy } from '../../group-by.js';
 import type { Budget } from '../budget.js';
@@ -8,10 +11,13 @@ import type { Condition } from './condition.js';
 
 type Bound = number | string;
 
-/** By path, the closed range outside of which a condition is never true. */
+/** For each variable path, the closed range of values outside of which a condition is never true. */
 type Bounds = ReadonlyMap<string, readonly [low: Bound, high: Bound]>;
 
-/** With more paths that may be null, enumerating the cases of a condition takes longer than the searches that it would spare. */
+/**
+ * The most nullable paths for which bounds are computed. With more, enumerating a condition's cases takes longer than the
+ * searches that it saves.
+ */
 const MAX_OPTIONAL_PATHS = 3;
 const NO_BOUNDS: Bounds = new Map();
 
@@ -19,7 +25,7 @@ const BOUNDS = new WeakMap<Condition, Bounds>();
 
 function boundsOf(condition: Condition, budget: Budget): Bounds {
   const bounds = BOUNDS.get(condition) ?? searchBounds(condition, budget);
-  // Another analysis may have steps left for the search.
+  // Bounds are not cached once the budget is exhausted, because a later analysis may have enough steps to find them.
   if (!budget.isExhausted) BOUNDS.set(condition, bounds);
   return bounds;
 }
@@ -44,7 +50,10 @@ function searchBounds(condition: Condition, budget: Budget): Bounds {
   return new Map(bounds);
 }
 
-/** A number stands for the whole gap in which it lies, and a string that is not a constant stands for all others. */
+/**
+ * Returns the range that these sample values cover. A number represents the whole gap between two constants, and a string that is
+ * not a constant represents all other strings.
+ */
 function rangeOf(
   values: readonly (FeelValue | undefined)[],
   constants: readonly FeelValue[],

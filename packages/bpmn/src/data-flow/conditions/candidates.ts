@@ -1,4 +1,7 @@
-/** The values of a variable that its comparisons can tell apart: the constants, one value in each gap, and values of other types. */
+/**
+ * Chooses sample values for a variable: the constants that it is compared with, one value in each gap between them, and values of
+ * other types.
+ */
 import {
   fromJson,
   isNumber,
@@ -18,13 +21,13 @@ import { allows, optionsOf, type Shape } from '../shape.js';
 import type { Comparison } from './comparisons.js';
 
 export interface Candidate {
-  /** As a variable holds it. Undefined for an object, whose entries have candidates of their own. */
+  /** The value as a variable would store it. It is undefined for an object, whose entries have candidates of their own. */
   readonly value: FeelValue | undefined;
   /** A FEEL comparison that describes the value, such as `total = 5`. */
   readonly text: string;
 }
 
-/** The FEEL text of the distance to the next value that people would think of. */
+/** For each FEEL type, the natural distance from a constant to the next value, as FEEL text. */
 const STEPS: Readonly<Record<string, string>> = {
   number: '1',
   date: '@"P1D"',
@@ -32,11 +35,11 @@ const STEPS: Readonly<Record<string, string>> = {
 };
 const TIME_STEP = '@"PT1H"';
 
-/** Each list has the plainest values first. */
+/** The sample values to try for one variable. Each list begins with the simplest values. */
 export interface Candidates {
   /** The values of the compared types. */
   readonly usual: readonly Candidate[];
-  /** Also null, and an object, which stands for all other types. */
+  /** The `usual` values, plus null and an object. The object represents all other types. */
   readonly all: readonly Candidate[];
 }
 
@@ -61,7 +64,7 @@ export function candidatesOf(
   const others = [{ value: null, text: `${path} = null` }, ...(hasEntries ? [] : [object])].filter(
     isPossible,
   );
-  // If no compared value is possible, it only matters whether there is a value at all.
+  // If the contract allows none of the compared values, the only candidate besides null is "any value".
   const some =
     usual.length === 0 && !isPossible(object) ? [{ value: undefined, text: `${path} != null` }] : [];
   const all = [...usual, ...others, ...some];
@@ -128,7 +131,10 @@ function sizesAmong(values: readonly FeelValue[]): readonly number[] {
   );
 }
 
-/** @param constants all of one type */
+/**
+ * Returns the constants and sample values around them.
+ * @param constants values that all have the same type
+ */
 function valuesAround(constants: readonly FeelValue[], isOrdered: boolean): readonly FeelValue[] {
   const [first = null] = constants;
   if (typeof first === 'boolean') return [true, false];
@@ -148,7 +154,10 @@ function valuesAround(constants: readonly FeelValue[], isOrdered: boolean): read
   return [...sorted, ...above, evaluate(previous, { high: sorted[0] ?? null })];
 }
 
-/** No string lies between another and its continuation with the character 0. */
+/**
+ * Returns the constants and sample strings around them. The immediate successor of a string is that string followed by the
+ * character 0.
+ */
 function stringsAround(constants: readonly string[], isOrdered: boolean): readonly string[] {
   const known = new Set(constants);
   let other = 'other';

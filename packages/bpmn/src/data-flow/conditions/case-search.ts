@@ -1,6 +1,6 @@
 /**
- * Searches for variables that give conditions certain results, by running the FEEL evaluator. A variable gets a value only when it is
- * read, so a comparison that decides a condition spares all combinations of the variables behind it.
+ * Searches for variable values that give conditions certain results, by running the FEEL evaluator. A variable gets a value only
+ * when it is read, so a comparison that decides a condition prunes all combinations of the later variables.
  */
 import { FeelContext, type FeelValue } from '@grevy/feel';
 import { groupBy } from '../../group-by.js';
@@ -11,10 +11,13 @@ import { candidatesOf, type Candidate, type Candidates } from './candidates.js';
 import { requiredPathsOf } from './comparisons.js';
 import type { Condition } from './condition.js';
 
-/** The values that were read, by path. */
+/** One assignment of sample values to the variable paths that the conditions have read. */
 export type Case = ReadonlyMap<string, Candidate>;
 
-/** @param only the paths that have a value; the others are null */
+/**
+ * Evaluates a condition with the values that are being tried.
+ * @param only if given, only these paths have a value, and all others are null
+ */
 export type ResultOf = (condition: Condition, only?: ReadonlySet<string>) => boolean | null;
 
 export type Predicate = (resultOf: ResultOf, values: Case) => boolean;
@@ -51,8 +54,8 @@ export class CaseSearch {
   }
 
   /**
-   * Tries the values of the compared types first, and then null and other types too. 'none' is a proof only for exact conditions, and
-   * 'unknown' says that the search has reached a limit.
+   * Searches for values that make conditions true. It tries values of the compared types first, and then null and other types.
+   * 'none' proves that no values exist only if the conditions are exact. 'unknown' means that the search has reached a limit.
    * @param met the conditions that have to be true
    */
   find(met: readonly Condition[], isWanted: Predicate = () => true): Case | 'none' | 'unknown' {
@@ -60,13 +63,16 @@ export class CaseSearch {
       met.every((each) => resultOf(each) === true) && isWanted(resultOf, values);
     const usual = this.#search(isFound, () => 'usual');
     if (typeof usual !== 'string') return usual;
-    // Null does not end an `and`, so trying it for each operand would take exponential time.
+    // A null operand does not short-circuit an `and`, so trying null for each operand would take exponential time.
     const required = new Set(met.flatMap(({ node }) => requiredPathsOf(node)));
     return this.#search(isFound, (path) => (required.has(path) ? 'usual' : 'all'));
   }
 
   #search(isWanted: Predicate, triedFor: (path: string) => keyof Candidates): Case | 'none' | 'unknown' {
-    /** In the order in which the paths were first read. The last one advances first, like a digit of a counter. */
+    /**
+     * The chosen candidate of each path, in the order in which the paths were first read. The last choice advances first, like a
+     * counter's last digit.
+     */
     const choices: { readonly path: string; index: number }[] = [];
     const values = new Map<string, Candidate>();
     const candidateAt = (path: string, index: number): Candidate | undefined =>
@@ -125,7 +131,7 @@ class Entries extends FeelContext {
   }
 }
 
-/** Such as `total = 5 and tier = "gold"`. An object is described by its entries. */
+/** Formats the values as FEEL, such as `total = 5 and tier = "gold"`. An object is described by its entries. */
 export function formatCase(values: Case): string {
   const owners = new Set([...values.keys()].map((path) => path.slice(0, Math.max(0, path.lastIndexOf('.')))));
   return [...values].flatMap(([path, { text }]) => (owners.has(path) ? [] : text)).join(' and ');

@@ -1,25 +1,31 @@
-/** Reads with which constants a condition compares its variables. */
+/** Finds the constants with which a condition compares its variables. */
 import { isNumber, isTemporal, textOf, type FeelValue } from '@grevy/feel';
 import type { CallNode, Node } from '@grevy/feel/syntax';
 import { constantOf } from '../decision-tables/table.js';
 import { partsOfTest } from '../unary-tests.js';
 
 export interface Comparison {
-  /** A variable, or an entry such as `order.total`. */
+  /** The path of a variable, or of an entry such as `order.total`. */
   readonly path: string;
   readonly constant: FeelValue;
   /** What is compared: the value itself, the number or time in its text, its items, their count, or the length of its text. */
   readonly of: 'value' | 'text' | 'items' | 'count' | 'length';
   readonly isOrdered: boolean;
-  /** The value is an operand of a calculation, so its true bound may lie anywhere between two constants. */
+  /**
+   * Whether the value is an operand of a calculation. If so, the bound that decides the comparison may lie anywhere between two
+   * constants.
+   */
   readonly isOperand?: boolean;
 }
 
-/** A calculated fraction is stored as a double, which is exact enough for the values between numbers of this length. */
+/**
+ * The length limit for numeric constants. Calculated fractions are stored as doubles, which can represent values between numbers
+ * of this length.
+ */
 const MAX_NUMBER_LENGTH = 12;
-/** Stands in for a value that is not constant. */
+/** An arbitrary number that is tried in place of a value that is not constant. */
 const SOME_NUMBER = 1;
-/** A factor or a divisor moves the bound of a variable, so a number far from the constants is tried too. */
+/** A number far from the constants. It is tried too, because a factor or a divisor shifts the bound of a variable. */
 const LARGE_NUMBER = 1_000_000_000;
 
 const MEASURES: ReadonlyMap<string, Comparison['of']> = new Map([
@@ -29,7 +35,7 @@ const MEASURES: ReadonlyMap<string, Comparison['of']> = new Map([
   ['is empty', 'count'],
   ['string length', 'length'],
 ]);
-/** For a time that is compared with the clock: one in the past, and one in the future. */
+/** Sample values for a time that is compared with the current time: one in the past, and one in the future. */
 const DISTANT_TIMES: ReadonlyMap<string, readonly string[]> = new Map([
   ['date', ['2000-01-01', '2200-01-01']],
   ['date and time', ['2000-01-01T00:00:00Z', '2200-01-01T00:00:00Z']],
@@ -38,8 +44,8 @@ const DISTANT_TIMES: ReadonlyMap<string, readonly string[]> = new Map([
 export class Comparisons {
   readonly all: Comparison[] = [];
   /**
-   * The condition only compares variables with constants. It then has one result for all values between two constants, so a few values
-   * stand for all. For any other condition, the constants merely suggest values.
+   * Whether the condition only compares variables with constants. If so, all values between two constants give the same result,
+   * so a few samples cover all cases. Otherwise, the constants merely suggest values to try.
    */
   isExact = true;
   comparesVariables = false;
@@ -148,7 +154,7 @@ export class Comparisons {
   }
 }
 
-/** The paths without which a condition is never true: it needs each of them to have the type of a constant. */
+/** Returns the paths that must have a value of their constant's type for the condition to be true. */
 export function requiredPathsOf(node: Node): readonly string[] {
   const required = (subject: Node, others: readonly Node[]): readonly string[] => {
     const path = pathOf(subject);
@@ -165,7 +171,7 @@ export function requiredPathsOf(node: Node): readonly string[] {
       return required(node.value, [node.low, node.high]);
     case 'in': {
       const operands = node.tests.flatMap(operandsOf);
-      // The test `true` passes every value.
+      // The unary test `true` accepts every value, so it requires no path.
       return operands.some((operand) => constantOf(operand) === true) ? [] : required(node.value, operands);
     }
     default:
@@ -204,7 +210,10 @@ function hasBound(test: Node): boolean {
   );
 }
 
-/** A variable stores a time as a string, which no time equals. */
+/**
+ * Whether a constant can be sampled exactly. Long numbers cannot. Times cannot either, because a variable stores a time as a
+ * string, which equals no time.
+ */
 function isPlain(constant: FeelValue): boolean {
   if (!isNumber(constant)) return !isTemporal(constant);
   const text = textOf(constant);

@@ -7,7 +7,10 @@ import type { CompiledExpression } from '../../model/expression.js';
 import type { Budget } from '../budget.js';
 import { Comparisons } from './comparisons.js';
 
-/** A result has to be the same on both, so that no finding depends on the day of the check or on chance. */
+/**
+ * A condition must give the same result in the runtimes `EARLY` and `LATE`, so that no finding depends on the date of the check
+ * or on chance.
+ */
 const EARLY: FeelRuntime = { nowMs: Date.UTC(2025, 0), zone: 'UTC', random: () => 0 };
 const LATE: FeelRuntime = { nowMs: Date.UTC(2100, 0), zone: 'UTC', random: () => 0.999 };
 const VARYING_FUNCTIONS = ['now', 'today', 'random number', 'uuid'];
@@ -31,7 +34,10 @@ export class Condition {
     this.#varies = functions.some((name) => VARYING_FUNCTIONS.includes(name));
   }
 
-  /** Null where the gateway raises an incident, or where the result depends on more than the variables. */
+  /**
+   * Evaluates the condition. Returns null if the gateway would raise an incident, or if the result depends on more than the
+   * variables.
+   */
   resultWith(lookup: Lookup, budget: Budget): boolean | null {
     const result = this.#evaluate(lookup, EARLY, budget);
     return this.#varies && this.#evaluate(lookup, LATE, budget) !== result ? null : result;
@@ -39,7 +45,8 @@ export class Condition {
 
   #evaluate(lookup: Lookup, { nowMs, zone, random }: FeelRuntime, budget: Budget): boolean | null {
     if (budget.isExhausted) return null;
-    // An evaluation that runs out of steps also exhausts the analysis, so its failure is never taken for a result.
+    // An evaluation that runs out of steps also exhausts the budget of the analysis, so its failure is never mistaken for a
+    // result.
     const left = { steps: DATA_FLOW_LIMITS.maxSteps };
     const evaluation = this.expression.compiled.evaluate(lookup, { nowMs, zone, random, budget: left });
     budget.spend(DATA_FLOW_LIMITS.maxSteps - left.steps + this.text.length / CHARACTERS_PER_STEP);

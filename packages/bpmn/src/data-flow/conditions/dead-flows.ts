@@ -5,7 +5,10 @@ import { areDisjoint } from './bounds.js';
 import { CaseSearch } from './case-search.js';
 import { branchesOf, type Branch, type Condition } from './condition.js';
 
-/** A flow is taken if its own condition is true, and those of its rivals are false. */
+/**
+ * The conditions that decide about one flow. The flow is taken if its own condition is true and the conditions of its rivals are
+ * false.
+ */
 interface Contest {
   readonly own: Condition | undefined;
   readonly rivals: readonly Branch[];
@@ -24,7 +27,7 @@ export function isNeverTaken(flow: SequenceFlow, budget: Budget): boolean {
   return taken === 'none';
 }
 
-/** A flow that the gateway takes instead, although the condition of this one is true. */
+/** Returns a flow that the gateway takes instead of `flow`, even though the condition of `flow` is true. */
 export function overridingFlowOf(flow: SequenceFlow, budget: Budget): SequenceFlow | undefined {
   const { own, rivals } = contestOf(flow, budget);
   if (own === undefined) return undefined;
@@ -34,7 +37,10 @@ export function overridingFlowOf(flow: SequenceFlow, budget: Budget): SequenceFl
   })?.flow;
 }
 
-/** Leaving out a condition, because it is inexact or no obstacle, can only make the flow seem possible. */
+/**
+ * Collects the conditions that decide whether a flow is taken. Inexact and irrelevant conditions are left out, which is safe
+ * because it can only make the flow seem possible.
+ */
 function contestOf(flow: SequenceFlow, budget: Budget): Contest {
   const { source, isDefault } = flow;
   if (!budget.spend(source.outgoing.length / 8)) return { own: undefined, rivals: [] };

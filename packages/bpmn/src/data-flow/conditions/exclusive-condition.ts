@@ -1,9 +1,9 @@
-/** Writes a condition that is false wherever one of some other conditions is true, and otherwise keeps its result. */
+/** Rewrites a condition so that it is false whenever one of some other conditions is true, and otherwise keeps its result. */
 import { isSameExpression } from '@grevy/feel/syntax';
 
 /**
- * @param mayBeNull one of the others may have no boolean result where the condition is true
- * @returns one line of FEEL; undefined if a text needs its line breaks, as it does behind a comment
+ * @param mayBeNull whether one of `others` may have no boolean result while `own` is true
+ * @returns one line of FEEL, or undefined if a condition needs its line breaks, for example to end a comment
  */
 export function exclusiveCondition(
   own: string,

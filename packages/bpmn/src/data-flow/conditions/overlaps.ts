@@ -10,27 +10,30 @@ import { exclusiveCondition } from './exclusive-condition.js';
 import { thresholdsOverlap } from './thresholds.js';
 
 export interface Overlap {
-  /** The flow whose condition should change, and the one that should have priority over it. */
+  /** The flow whose condition should change, so that `preferred` has priority over it. */
   readonly yielding: SequenceFlow;
   readonly preferred: SequenceFlow;
-  /** Otherwise, the overlap needs a combination of unrelated variables, which may never occur. */
+  /** Whether the overlap is proven. An unproven overlap needs a combination of unrelated variables, which may never occur. */
   readonly isProven: boolean;
-  /** Undefined if no values were found, which is no obstacle for equal or unrelated conditions. */
+  /** Values that make both conditions true. Equal or unrelated conditions are reported even if no such values were found. */
   readonly example: Case | undefined;
   /** The flow that the engine takes for the example, which may be a third one. Undefined if no values were found that decide that. */
   readonly taken: SequenceFlow | undefined;
-  /** The condition without all that the preferred flows cover; null if nothing is left of it, and undefined if it cannot be written. */
+  /**
+   * The yielding flow's condition, rewritten to exclude the cases of the preferred flows. It is null if no case is left, and
+   * undefined if the condition cannot be written.
+   */
   readonly suggestion: string | null | undefined;
 }
 
 /** How two conditions overlap. */
 interface Evidence extends Pick<Overlap, 'isProven' | 'example'> {
-  /** What an example has to show besides two true conditions. */
+  /** An additional requirement for an example, besides making both conditions true. */
   readonly isExample?: Predicate;
 }
 
 export class Overlaps {
-  /** False once a search has reached a limit. */
+  /** Whether the search for overlaps was complete. It becomes false once a search reaches a limit. */
   isComplete = true;
   readonly #branches: readonly Branch[];
   readonly #examples: ReadonlyMap<Condition, Case | undefined>;
@@ -45,7 +48,7 @@ export class Overlaps {
     this.#examples = new Map(conditions.map((each) => [each, this.#find([each])]));
   }
 
-  /** At most one for each flow, so that all suggestions can be applied together. */
+  /** Yields at most one overlap for each flow, so that all suggestions can be applied together. */
   *all(): Generator<Overlap> {
     const counts = { proven: 0, suspected: 0 };
     const ranked = this.#ranked();
@@ -75,7 +78,10 @@ export class Overlaps {
     }
   }
 
-  /** The order that the author probably means: that of the file, but a special case before the condition that includes it. */
+  /**
+   * Sorts the branches by the priority that the author probably intends: in file order, but with a special case before any
+   * condition that includes it.
+   */
   #ranked(): readonly Branch[] {
     const ranked: Branch[] = [];
     for (const branch of this.#branches.toReversed()) {
@@ -133,7 +139,10 @@ export class Overlaps {
     return proof === undefined ? evidence(false) : { isProven: true, example: proof, isExample };
   }
 
-  /** Prefers an example for which the engine takes one of the two flows. */
+  /**
+   * Finds an example of the overlap and the flow that the engine takes for it. It prefers an example for which one of the pair is
+   * taken.
+   */
   #outcomeOf(pair: readonly Branch[], evidence: Evidence): Pick<Overlap, 'example' | 'taken'> {
     const undecided = { example: evidence.example, taken: undefined };
     if (evidence.example === undefined) return undecided;
@@ -170,7 +179,8 @@ export class Overlaps {
     );
     if (rest === 'none' && all.every(({ comparisons }) => comparisons.isExact)) return null;
     if (excluded.some(({ text }) => isSameExpression(text, own.text))) return null;
-    // `not(null)` is null, which would raise an incident where the flow was taken before.
+    // An excluded condition that can be null needs special care: `not(null)` is null, which would turn a taken flow into an
+    // incident.
     const mayBeNull = (other: Condition): boolean =>
       [...other.paths].some((path) => !own.paths.has(path)) ||
       new CaseSearch([own, other], this.budget).find([own], (resultOf) => resultOf(other) === null) !==
@@ -182,7 +192,7 @@ export class Overlaps {
     );
   }
 
-  /** Whether the second condition was true for all tried values that make the first one true. */
+  /** Whether `outer` was true for all tried values that make `inner` true. */
   #isWithin(inner: Condition, outer: Condition): boolean {
     if (
       this.#examples.get(inner) === undefined ||
@@ -207,7 +217,9 @@ export class Overlaps {
   }
 }
 
-/** Both read variables, but none that the other reads, or a part of which the other reads. */
+/**
+ * Whether both conditions read variables, but share none. A path also counts as shared if the other condition reads a part of it.
+ */
 function areUnrelated({ paths: one }: Condition, { paths: other }: Condition): boolean {
   if (one.size === 0 || other.size === 0) return false;
   for (const a of one)

@@ -1,17 +1,23 @@
-/** Compares two conditions such as `count(items[late]) > 3`, for whose computed value no variables can be made up. */
+/**
+ * Compares two conditions such as `count(items[late]) > 3`, which test a computed value that the search cannot produce from
+ * sample variables.
+ */
 import { isNumber, textOf, type FeelValue } from '@grevy/feel';
 import type { Node } from '@grevy/feel/syntax';
 import { constantOf, evaluate } from '../decision-tables/table.js';
 
 interface Threshold {
-  /** The tree of the computed value, as a text that can be compared. */
+  /** The syntax tree of the computed value, serialised so that two terms can be compared. */
   readonly term: string;
   readonly bound: FeelValue;
-  /** The condition in terms of `value` and `bound`. */
+  /** The condition as a FEEL formula over the names `value` and `bound`. */
   readonly formula: string;
 }
 
-/** Whether both compare the same value with numbers of which a whole number meets both, or with the same bound that both include. */
+/**
+ * Whether two comparisons can both be true. That is the case if they compare the same term with numbers and some integer
+ * satisfies both, or if both include the same bound.
+ */
 export function thresholdsOverlap(one: Node, other: Node): boolean {
   const shared = includedBoundOf(one);
   if (shared !== undefined && shared === includedBoundOf(other)) return true;
@@ -33,7 +39,10 @@ function thresholdOf(node: Node): Threshold | undefined {
   return { term, bound, formula: isMirrored ? `bound ${operator} value` : `value ${operator} bound` };
 }
 
-/** The operands of a comparison that is true if they are equal, such as `date(due) <= today()`, in either order. */
+/**
+ * For a comparison that includes equality, such as `date(due) <= today()`, returns a key made of its operands, regardless of
+ * their order.
+ */
 function includedBoundOf(node: Node): string | undefined {
   if (node.kind !== 'comparison' || !['=', '<=', '>='].includes(node.operator)) return undefined;
   return [node.left, node.right].map(textOfTree).sort().join();

@@ -39,7 +39,7 @@ export class Axis {
     const intervals = nodes.map((node) => this.#intervalOf(node));
     if (!intervals.every((each) => each !== undefined)) return undefined;
     if (!isNegated) return unionOf(intervals);
-    // A comparison without a result stays without one when it is negated.
+    // Negating a comparison that gives null still gives null, so a negated ordered test matches only values of the column's type.
     const isOrdered = nodes.some(({ kind }) => kind === 'range' || kind === 'input comparison');
     const first = isOrdered ? FIRST_GAP : intervals.every(([start]) => start === NULL) ? 0 : NULL;
     return differenceOf([[first, Infinity]], unionOf(intervals));
@@ -62,7 +62,7 @@ export class Axis {
     return high === undefined ? `above ${textOf(low)}` : `between ${textOf(low)} and ${textOf(high)}`;
   }
 
-  /** Undefined for a class that is not a single constant. */
+  /** Returns the constant of a class, or undefined if the class is not a single constant. */
   constantAt(index: number): FeelValue | undefined {
     return this.#constants[(index - FIRST_GAP - 1) / 2];
   }

@@ -13,13 +13,13 @@ import {
   type TableProblem,
 } from './table.js';
 
-/** Modelers give each new column the type `string`, so that type proves nothing. */
+/** The column types that are trusted. `string` is not among them, because modelers give it to each new column by default. */
 const DECLARED_TYPES: ReadonlyMap<string | undefined, string> = new Map([
   ['boolean', 'boolean'],
   ...['number', 'integer', 'long', 'double'].map((name) => [name, 'number'] as const),
 ]);
 
-/** FEEL reads `gold` as a variable, and `on-hold` as a subtraction. */
+/** Matches a word that lacks its quotes. FEEL reads `gold` as a variable, and `on-hold` as a subtraction. */
 const WORD = /^\p{L}[\p{L}\p{N}_]*(?:[-/][\p{L}\p{N}_]+)*$/u;
 const CAMEL_CASE = /^\p{Ll}+\p{Lu}/u;
 
@@ -101,7 +101,10 @@ function misreadSyntax(cell: Cell): string | undefined {
     : undefined;
 }
 
-/** An undeclared output may mix types, as in 5 and "none", so only a number or a boolean in quotes counts there. */
+/**
+ * Describes a constant whose type differs from its column's. An output column without a declared type may mix types, as in 5 and
+ * "none", so there only a quoted number or boolean is reported.
+ */
 function wrongType(cell: Cell, type: string | undefined, isDeclared: boolean): string | undefined {
   const value = constantsOf(cell).find((each) => typeOf(each) !== type);
   if (value === undefined) return undefined;

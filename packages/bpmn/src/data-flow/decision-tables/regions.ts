@@ -8,7 +8,7 @@ export type Region = readonly Intervals[];
 export interface RuleRegion {
   readonly number: number;
   readonly region: Region;
-  /** The cells that the region ignores, because they are not constant. */
+  /** The rule's cells that are not constant, and that its region therefore ignores. */
   readonly conditions: ReadonlySet<string>;
 }
 
@@ -78,7 +78,7 @@ function treeOf(leaves: readonly TreeNode[]): TreeNode {
   };
 }
 
-/** Undefined if the regions are disjoint. */
+/** Returns the intersection of two regions, or undefined if they are disjoint. */
 export function commonRegion(one: Region, other: Region, budget: Budget): Region | undefined {
   const common: Intervals[] = [];
   for (const [axis, classes] of one.entries()) {
@@ -92,7 +92,7 @@ export function commonRegion(one: Region, other: Region, budget: Budget): Region
 }
 
 /**
- * The rules that together cover a region; undefined if they leave a part of it, or if the budget ends.
+ * Returns rules that together cover a region, or undefined if a part stays uncovered or the budget is exhausted.
  * @param ruleIn finds a rule that overlaps a part of the region
  */
 export function coverOf(

@@ -80,7 +80,7 @@ export class RuleProblems {
     return undefined;
   }
 
-  /** Describes an input that matches both rules; undefined unless there is evidence of one. */
+  /** Describes an input that matches both rules. Returns undefined if there is no evidence that such an input exists. */
   #commonInput(one: RuleRegion, other: RuleRegion): string | undefined {
     const isTested = (position: number): boolean =>
       one.region[position] !== EVERYTHING || other.region[position] !== EVERYTHING;
@@ -123,7 +123,7 @@ export class RuleProblems {
     return hasConditionsOf(rule, other) && coverOf(rule.region, () => other, this.budget) !== undefined;
   }
 
-  /** A table may leave inputs without a result on purpose, but hardly the one between `< 100` and `> 100`. */
+  /** Finds bounds that no rule includes, such as 100 between `< 100` and `> 100`. Other gaps in a table may be intended. */
   *#excludedBounds(rules: readonly RuleRegion[]): Generator<TableProblem> {
     const { xml, hitPolicy, outputs, malformedRules } = this.table;
     const hasDefault = outputs.some((output) => childrenOf(output.xml, 'defaultOutputEntry').length > 0);
@@ -155,7 +155,7 @@ function outputOf({ cells }: Column, { number }: RuleRegion): FeelValue | undefi
   return cells.get(number)?.nodes.map(constantOf)[0];
 }
 
-/** Inputs such as `age` and `age >= 18` cannot have every combination of values. */
+/** Returns the axes that depend on others. Inputs such as `age` and `age >= 18` cannot have every combination of values. */
 function dependentAxes(axes: readonly Axis[]): ReadonlySet<Axis> {
   const reads = axes.flatMap((axis) => {
     const compiled = compile(axis.name);

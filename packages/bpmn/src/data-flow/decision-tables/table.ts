@@ -5,13 +5,13 @@ import type { XmlElement } from '@grevy/xml';
 import { textIn } from '../decision-variables.js';
 import { groupBy } from '../../group-by.js';
 
-/** A part of a table that deploys, but is probably not meant as it is written. */
+/** A probable mistake in a decision table that is valid enough to deploy. */
 export type TableProblem = readonly [xml: XmlElement, message: string, evidence?: 'proven'];
 
 export interface Cell {
   readonly xml: XmlElement;
   readonly text: string;
-  /** The alternatives of an input entry, none for `-`, or the expression of an output entry. */
+  /** The parsed cell: the alternatives of an input entry (none for `-`), or the expression of an output entry. */
   readonly nodes: readonly Node[];
   readonly isNegated: boolean;
 }
@@ -21,9 +21,9 @@ export interface Column {
   /** The input expression, or the name of the output. */
   readonly name: string;
   readonly typeRef: string | undefined;
-  /** `inputValues` or `outputValues`. */
+  /** The column's `inputValues` or `outputValues`. */
   readonly allowed: Cell | undefined;
-  /** By the number of the rule, from 1. */
+  /** The column's cells, by rule number, counting from 1. */
   readonly cells: ReadonlyMap<number, Cell>;
 }
 
@@ -32,7 +32,7 @@ export interface Table {
   readonly hitPolicy: string;
   readonly inputs: readonly Column[];
   readonly outputs: readonly Column[];
-  /** By number. A rule with too few or too many cells is left out, because the columns of its cells are unknown. */
+  /** The rules, by number. A rule with too few or too many cells is left out, because its cells cannot be matched to columns. */
   readonly rules: ReadonlyMap<number, XmlElement>;
   readonly malformedRules: readonly TableProblem[];
 }
@@ -97,7 +97,10 @@ export function operandsOf({ nodes }: Cell): readonly Node[] {
   });
 }
 
-/** Undefined for anything but a literal. The parser reads `date("2027-01-01")` as one, and an invalid date as null. */
+/**
+ * Returns the value of a literal, or undefined for any other node. The parser treats `date("2027-01-01")` as a literal, and an
+ * invalid date as null.
+ */
 export function constantOf(node: Node): FeelValue | undefined {
   if (node.kind !== 'negation') return node.kind === 'literal' ? node.value : undefined;
   const operand = constantOf(node.operand) ?? null;
@@ -119,7 +122,7 @@ export function evaluate(feel: string, variables: Readonly<Record<string, FeelVa
   return result.ok ? result.value : null;
 }
 
-/** Without null, which fits each type. */
+/** Returns the constants of a cell, except null, which fits every type. */
 export function constantsOf(cell: Cell): readonly FeelValue[] {
   return operandsOf(cell)
     .map((node) => constantOf(node) ?? null)

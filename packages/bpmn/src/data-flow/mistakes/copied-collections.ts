@@ -7,7 +7,10 @@ import type { DataFlow } from '../data-flow.js';
 import { withFlowScopes } from '../reachability.js';
 import type { Mistake } from './mistake.js';
 
-/** Such a model is correct, and cheap for short lists, so the finding is a note. */
+/**
+ * Finds call activities that copy a loop's whole collection. Such a model is correct, and cheap for short lists, so the finding
+ * is only a note.
+ */
 export function* copiedCollections({ models }: DataFlow): Generator<Mistake> {
   for (const { element, file, xml } of models.elements) {
     if (element.elementType !== 'CALL_ACTIVITY' || !element.propagateAllParentVariables) continue;
@@ -20,7 +23,10 @@ export function* copiedCollections({ models }: DataFlow): Generator<Mistake> {
   }
 }
 
-/** A mapping of the call, or of a sub-process between the call and the loop, can hide the loop's list. */
+/**
+ * Returns the name of the loop collection that a call copies. It is not copied if an input mapping of the call, or of a
+ * sub-process between the call and the loop, hides it.
+ */
 function copiedCollectionOf(call: CallActivity): string | undefined {
   const inside: ProcessElement[] = [];
   for (const scope of withFlowScopes(call)) {
@@ -31,14 +37,20 @@ function copiedCollectionOf(call: CallActivity): string | undefined {
   return undefined;
 }
 
-/** The called instance gets an input of that name instead, which is short unless it is computed from the list. */
+/**
+ * Whether a scope has an input mapping that hides the collection. The called instance then gets that input instead. An input that
+ * is computed from the collection does not count, because it may be as long.
+ */
 function hides(scope: ProcessElement, collection: string): boolean {
   const inputMappings = 'inputMappings' in scope ? scope.inputMappings : undefined;
   const input = mappedTargetsOf(inputMappings).find(({ name }) => name === collection);
   return input !== undefined && outerReadsOf(input).every(({ path }) => path[0] !== collection);
 }
 
-/** A list that the model spells out is short. A computed one is in no variable, but its output collection is as long. */
+/**
+ * Returns the variable of a loop that may be a long list. A literal list is short. A computed input collection is not stored in a
+ * variable, but the output collection is equally long.
+ */
 function longCollectionOf({ inputCollection, output }: LoopCharacteristics): string | undefined {
   const tree = readExpression(inputCollection.text);
   if (inputCollection.kind !== 'feel' || !tree.ok || tree.node.kind === 'list') return undefined;

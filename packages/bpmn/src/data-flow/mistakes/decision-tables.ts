@@ -29,7 +29,7 @@ export function* decisionTableMistakes(flow: DataFlow): Generator<Mistake> {
     ),
   );
   const isVariable = variablesOf(flow, [...files.values()], tables);
-  // Comparing rules has its own budget, so that a huge table cannot hide the other mistakes.
+  // Comparing rules has its own budget, so that a huge table cannot use up the budget for the other checks.
   const budget = new Budget();
   const getsIntegers = integerInputsOf(flow, budget);
   const expected = expectedOptions(flow);
@@ -46,7 +46,7 @@ export function* decisionTableMistakes(flow: DataFlow): Generator<Mistake> {
       yield { kind: 'incomplete', place: { file, xml: table.xml }, message };
     }
     for (const [xml, message, evidence] of problems) {
-      // A project without a contract keeps passing a strict check.
+      // The finding is certain only with a contract, so that a project without one still passes a strict check.
       const isCertain = evidence === 'proven' && flow.models.contract !== undefined;
       yield { kind: 'decision-table', place: { file, xml }, message, isCertain };
     }
@@ -84,7 +84,8 @@ function variablesOf(
   );
   const known = new Set([...declared, ...readElsewhere]);
   const byCell = groupBy(reads, ({ place }) => place.xml);
-  // A cell without reads is in a knowledge model that no decision requires. An unquoted option is an impossible comparison.
+  // A cell without reads is in a knowledge model that no decision requires. A known string value without quotes is reported as an
+  // impossible comparison instead.
   return (name, cell) =>
     known.has(name) ||
     (byCell

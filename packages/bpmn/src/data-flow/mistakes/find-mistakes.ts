@@ -1,4 +1,4 @@
-/** All that `grevy check` learns from the data-flow analysis. */
+/** Collects all findings that `grevy check` derives from the data-flow analysis. */
 import { Budget } from '../budget.js';
 import { ContractFlow } from '../contract-flow.js';
 import type { DataFlow } from '../data-flow.js';
@@ -29,7 +29,7 @@ import { unreadDecisions } from './unread-decisions.js';
 import { unreturnedVariables } from './unreturned-variables.js';
 import { wrongTypes } from './wrong-types.js';
 
-/** A contract replaces these suspicions by proofs. */
+/** The kinds of mistakes that are only suspected without a contract. With a contract, exact checks replace them. */
 const GUESSES: readonly Mistake['kind'][] = [
   'unknown-variable',
   'unused-variable',
@@ -37,10 +37,10 @@ const GUESSES: readonly Mistake['kind'][] = [
   'wrong-type',
   'input-order',
 ];
-/** A contract is checked along the paths, so nothing is checked behind a missing flow. */
+/** The kinds of mistakes that break a path. A contract is checked along the paths, so nothing after such a mistake is checked. */
 const BROKEN_PATHS: readonly Mistake['kind'][] = ['unreachable', 'missing-flow'];
 
-/** Mistakes are missing if the budget of the models is exhausted afterwards. */
+/** Yields the mistakes in the models. The result is incomplete if the models' budget is exhausted afterwards. */
 export function* findMistakes(models: ModelData): Generator<Mistake> {
   if (models.contract === undefined) {
     yield* mistakesOfModels(new InferredFlow(models));
@@ -58,7 +58,10 @@ export function* findMistakes(models: ModelData): Generator<Mistake> {
   }
 }
 
-/** The part of the mistakes that `grevy simulate` reports too, because no path shows that another flow was meant. */
+/**
+ * Finds only the overlapping conditions. `grevy simulate` reports these too, because a simulated path cannot show that another
+ * flow was intended.
+ */
 export function findOverlappingConditions(models: ModelData): readonly Mistake[] {
   const { contract } = models;
   return [...overlappingConditions(contract ? new ContractFlow(models, contract) : new InferredFlow(models))];
@@ -90,7 +93,8 @@ function* mistakesOfModels(flow: DataFlow): Generator<Mistake> {
     unreturnedVariables,
   ]) {
     for (const mistake of find(flow)) {
-      // Without all writes and reads, correct variables would look misspelt.
+      // An exhausted budget leaves writes and reads unknown, so correct variables would look misspelt. Only certain mistakes are
+      // reported then.
       if (mistake.isCertain === true || !models.budget.isExhausted) yield mistake;
     }
   }

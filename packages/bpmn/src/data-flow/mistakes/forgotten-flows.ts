@@ -19,7 +19,7 @@ export function* forgottenFlows({ models }: DataFlow): Generator<Mistake> {
     }
   }
   for (const members of groupBy(nodes, ({ node }) => node.flowScope).values()) {
-    // The other end of the missing flow is then reported as unreachable.
+    // Skip a scope with unreachable elements. Its missing flow is already reported through the unreachable target.
     if (members.some(({ node }) => !reachable.has(node))) continue;
     const hasEndEvent = members.some(({ node }) => node.elementType === 'END_EVENT');
     for (const { node, place } of members) {
@@ -32,7 +32,10 @@ export function* forgottenFlows({ models }: DataFlow): Generator<Mistake> {
   }
 }
 
-/** BPMN lets paths end without an end event only in a scope that has none. Handlers and links need no flows. */
+/**
+ * Whether a node lacks an outgoing flow that it should have. BPMN lets paths end without an end event only in a scope without end
+ * events. Handlers and links need no flows.
+ */
 function isDeadEnd({ outgoing, incoming, elementType, eventType }: FlowNode): boolean {
   if (outgoing.length > 0 || elementType === 'END_EVENT') return false;
   if (elementType === 'BOUNDARY_EVENT') return eventType !== 'COMPENSATION';

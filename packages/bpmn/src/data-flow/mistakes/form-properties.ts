@@ -1,4 +1,4 @@
-/** Finds properties of a form that are misspelt, misplaced or lack their `=`. form-js ignores them without a word. */
+/** Finds properties of a form that are misspelt, misplaced or lack their `=`. form-js silently ignores them. */
 import {
   CONDITIONS,
   FORM_FIELD_TYPES,
@@ -23,7 +23,7 @@ const OF_FIELD = names(`
   height maxHeight security action dataSource columns columnsExpression rowCount showOutline verticalAlignment isRepeating
   allowAddRemove defaultRepetitions disableCollapse nonCollapsedItems`);
 const OF_VALIDATE = names('required min max minLength maxLength pattern patternErrorMessage validationType');
-/** By the property of a field that is an object, or a list of objects. */
+/** The known nested properties, for each field property whose value is an object or a list of objects. */
 const OF_PARTS = Object.entries({
   validate: OF_VALIDATE,
   conditional: names('hide'),
@@ -32,9 +32,12 @@ const OF_PARTS = Object.entries({
   values: names('label value'),
   columns: names('label key'),
 });
-/** A form may have properties for its own task list, and these are one letter away from ordinary words. */
+/**
+ * Property names that are one letter away from ordinary words. A similar name need not be a typo, because a form may have
+ * properties for a custom task list.
+ */
 const AMBIGUOUS = names('id content text path source action alt url');
-/** The names that other form libraries have. */
+/** Maps the property names of other form libraries to those of form-js. */
 const SYNONYMS = new Map(
   Object.entries({
     validation: 'validate',
@@ -143,7 +146,7 @@ function* unusableValues(field: FormField): Generator<Problem> {
     };
   for (const name of NEVER_EVALUATED) {
     const value = propertyOf(field, name);
-    // A text may be an equals sign, or a line of them.
+    // A text that is just one or more equals signs is not meant as an expression.
     if (typeof value !== 'string' || !/^=\s*[\p{L}\d"]/u.test(value)) continue;
     yield {
       ...found,

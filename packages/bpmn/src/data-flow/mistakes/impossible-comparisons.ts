@@ -30,7 +30,7 @@ function problemOf(shape: Shape, other: Node): string | undefined {
   if (kind !== otherKind) return `is of the type ${kind}, but is compared with a ${otherKind} value.`;
   if (typeof value !== 'string' || shape.strings.has(value)) return undefined;
   const isComplete = !shape.scalars.has('string');
-  // A form offers "reject", and a condition asks for "rejected".
+  // This finds inflected forms, such as a condition that tests for "rejected" while the form offers "reject".
   const inflected = [`${value}ed`, value.replace(/ed$/, '')].find(
     (each) => isComplete && shape.strings.has(each),
   );

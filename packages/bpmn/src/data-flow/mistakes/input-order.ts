@@ -16,14 +16,15 @@ export function* inputOrderMistakes({ reads, models }: DataFlow): Generator<Mist
 }
 
 function mistakeOf({ read, by, text, place }: PlacedRead): Mistake | undefined {
-  // An outer variable of that name may be meant.
+  // A read that finds an outer variable is not reported, because that variable may be the intended one.
   if (read.kind !== 'variable' || read.found !== undefined || read.isGuarded || read.mayBeField)
     return undefined;
   const inputs = by?.assignments.filter(({ kind }) => kind === 'input') ?? [];
   const reader = inputs.find(({ source }) => source === text);
   if (reader === undefined) return undefined;
   const paths = outerPathsOf(reader, read.name);
-  // A mapping that reads its own variable shows that there is an outer one, such as `order.id` from `order.id`.
+  // A mapping that reads its own variable, such as `order.id` from `order.id`, shows that an outer variable exists, so it is
+  // skipped.
   const meant = inputs.find(
     (each) =>
       each !== reader &&
@@ -46,7 +47,7 @@ function mistakeOf({ read, by, text, place }: PlacedRead): Mistake | undefined {
   };
 }
 
-/** The paths with this first name that no earlier input supplies. */
+/** Returns the paths that a mapping reads from the variable `name` and that no earlier input mapping supplies. */
 function outerPathsOf({ target }: Assignment, name: string): readonly (readonly string[])[] {
   return (
     target?.reads.flatMap((read) =>

@@ -1,4 +1,7 @@
-/** Finds reads of a local variable that is drawn next to its reader, but is not in the scope in which the engine evaluates. */
+/**
+ * Finds reads of a local variable that looks visible in the diagram, but is outside the scope in which the engine evaluates the
+ * read.
+ */
 import type { ProcessElement } from '../../model/elements.js';
 import type { DataFlow, PlacedRead } from '../data-flow.js';
 import type { ElementData, ModelText } from '../element-data.js';
@@ -9,7 +12,10 @@ import { isMappingOfUnknownResult } from './unknown-writers.js';
 
 interface InvisibleLocal {
   readonly message: string;
-  /** Unlike a loop's variable, the target of an input mapping often has the name of a variable that a program has sent. */
+  /**
+   * Whether the variable belongs to a loop. If it is the target of an input mapping instead, a program has often sent a variable
+   * of the same name.
+   */
   readonly isOfLoop: boolean;
 }
 

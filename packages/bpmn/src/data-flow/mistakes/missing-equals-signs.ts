@@ -8,9 +8,14 @@ import type { Read } from '../scope.js';
 import { kindOf, type Shape } from '../shape.js';
 import type { Mistake } from './mistake.js';
 
-/** The syntax of Camunda 7 and of templates. Connectors resolve `{{secrets.NAME}}` themselves. */
+/**
+ * Matches the expression syntax of Camunda 7 and of templates, except `{{secrets.NAME}}`, which connectors resolve themselves.
+ */
 const FOREIGN_EXPRESSION = /^(?:[$#]\{([^{}]+)\}|\{\{(?!\s*secrets\.)([^{}]+)\}\})$/;
-/** FEEL reads `pay-claim` as a subtraction, and `orders/new` as a division. */
+/**
+ * Matches a text that is meant as a name although it parses: FEEL reads `pay-claim` as a subtraction, and `orders/new` as a
+ * division.
+ */
 const PLAIN_NAME = /^[\p{L}\p{N}_./*-]+$/u;
 
 export function* missingEqualsSigns(flow: DataFlow): Generator<Mistake> {
@@ -36,7 +41,10 @@ export function* missingEqualsSigns(flow: DataFlow): Generator<Mistake> {
   }
 }
 
-/** No string is a condition, and no user or group has a name like a call or a list. */
+/**
+ * Whether a text makes no sense as a static string. A string is never a condition, and no user or group has a name that looks
+ * like a call or a list.
+ */
 function cannotBeStatic(feel: string, { xml, name }: ModelText): boolean {
   if (name === 'completionCondition') return true;
   if (/\w\(/.test(feel) && instanceCalls(feel, 'expression').length > 0) return true;
@@ -75,7 +83,10 @@ function looksLikeFeel(
   return name !== undefined && meansVariable(text, shape, readNames.has(feel));
 }
 
-/** A job type, a group or a constant may well have the name of a variable, so the name alone is too little evidence. */
+/**
+ * Whether a static text was probably meant as a variable. A matching name alone is not enough, because a job type, a group or a
+ * constant may have the name of a variable.
+ */
 function meansVariable({ xml, name, text, expected }: ModelText, shape: Shape, isRead: boolean): boolean {
   const kind = kindOf(shape);
   if (name === 'source')

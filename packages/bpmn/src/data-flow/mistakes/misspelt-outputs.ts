@@ -1,4 +1,7 @@
-/** Finds a misspelt option in a decision table that no comparison reveals, because another rule still gives the right one. */
+/**
+ * Finds misspelt output values in a decision table. The check of comparisons misses them if another rule still gives the correct
+ * value.
+ */
 import { ContractFlow } from '../contract-flow.js';
 import type { DataFlow } from '../data-flow.js';
 import { constantsOf, type Column } from '../decision-tables/table.js';
@@ -6,10 +9,16 @@ import { literalOf } from '../literals.js';
 import type { Mistake } from './mistake.js';
 import { similarNames } from './similar-names.js';
 
-/** Shorter parts of an option are often codes, as in `CLASS_II`, `BBB-` and `XXXL`. */
+/**
+ * Matches the words in an output value. Shorter parts are ignored, because they are often codes, as in `CLASS_II`, `BBB-` and
+ * `XXXL`.
+ */
 const WORDS = /\p{L}\p{Ll}{2,}|\p{Lu}{5,}/gu;
 
-/** The options that a model tests or that the contract lists. Without a contract, a worker may expect any, so there are none. */
+/**
+ * Returns the string values that a model tests for or that the contract lists. Without a contract, the set is empty, because a
+ * worker may expect any value.
+ */
 export function expectedOptions(flow: DataFlow): ReadonlySet<string> {
   const options = new Set<string>();
   if (!(flow instanceof ContractFlow)) return options;
@@ -49,7 +58,7 @@ export function* misspeltOutputs(
     );
     if (meant === undefined) continue;
     const message = `Rule ${number}, column '${column.name}': no model and no worker expects "${option}". Did you mean "${meant.name}", as in another rule? If both are right, list them in the column's output values.`;
-    // A replaced letter often gives another word, such as Iceland for Ireland.
+    // A replaced letter is not a certain typo, because it often gives another word, such as Iceland for Ireland.
     const isCertain =
       option.length !== meant.name.length || sortedLetters(option) === sortedLetters(meant.name);
     yield { kind: 'decision-table', place: { file, xml }, message, isCertain };

@@ -1,4 +1,6 @@
-/** Finds variables and fields that are read but never written, or the reverse, and that resemble others. */
+/**
+ * Finds variables and fields that are read but never written, or written but never read, and whose names resemble other names.
+ */
 import type { ProcessElement } from '../../model/elements.js';
 import { CAUGHT_ERROR_FIELDS } from '../built-ins.js';
 import type { DataFlow, PlacedRead } from '../data-flow.js';
@@ -15,11 +17,11 @@ import { behindUnknownWriters, isMappingOfUnknownResult } from './unknown-writer
 interface Local {
   readonly name: string;
   readonly variable: Variable;
-  /** The element whose output mappings alone see the variable. */
+  /** The element that receives the variable as a result. Only its output mappings can see the variable. */
   readonly resultOf: ElementData | undefined;
 }
 
-/** FEEL reads `True` as a variable. */
+/** Matches the literals `true`, `false` and `null` in any case. FEEL reads `True` as a variable. */
 const MISSPELT_LITERAL = /^(?:true|false|null)$/i;
 
 export function* misspeltVariables(flow: DataFlow): Generator<Mistake> {
@@ -35,17 +37,17 @@ export function* misspeltVariables(flow: DataFlow): Generator<Mistake> {
   }
 }
 
-/** Judges processes that share their variables. */
+/** Finds the misspelt variables in a group of processes that share their variables. */
 class Finder {
   readonly #readNames = new Set<string>();
   readonly #readByDecisions = new Set<string>();
   readonly #readVariables = new Set<Field | undefined>();
-  /** Without the reads of forms and decisions. */
+  /** The variables that elements read. Reads in forms and decisions are not included. */
   readonly #readByElements = new Set<Field | undefined>();
   readonly #namesByText = new Map<Write['source'], Set<string>>();
   readonly #locals: ReadonlyMap<string, readonly Local[]>;
   readonly #behindUnknownWriters: ReadonlySet<ProcessElement>;
-  /** For each output of a called decision, its path behind the result variable. */
+  /** For each output of a called decision, the path by which it is read through the result variable. */
   readonly #decisionOutputs = new Map<string, string>();
 
   constructor(
@@ -104,12 +106,12 @@ class Finder {
       this.#readByElements.has(local.variable)
     )
       return undefined;
-    // The field of a form may only show a variable that a client or a worker has written.
+    // A form's field does not prove a write here, because it may only display a variable that a client or a worker has written.
     if (owner.form !== undefined && this.#behindUnknownWriters.has(owner.element)) return undefined;
     return `The variable '${name}' is not visible here: '${owner.element.id}' writes it, but has output mappings, and none of them passes it on.`;
   }
 
-  /** A variable that no model reads may be for a worker, so it is reported only beside a similar one that is in use. */
+  /** Finds variables that no model reads. A worker may read them, so one is reported only if a similar name is in use. */
   *unusedIn(root: Scope): Generator<Mistake> {
     for (const [name, variable] of root.fields) {
       if (!(variable instanceof Variable) || this.#readNames.has(name) || variable.writes.length !== 1)
@@ -135,7 +137,7 @@ class Finder {
     }
   }
 
-  /** The target of another element's output mapping from this name, if nothing reads the target. */
+  /** Finds a misspelt target: another element's output mapping copies `name` to a similar name that nothing reads. */
   #misspeltTarget(name: string, { by }: PlacedRead): string | undefined {
     if (by === undefined || !this.flow.models.budget.spend(name.length)) return undefined;
     const { fields } = this.flow.scopesOf(by).root;
@@ -162,7 +164,7 @@ class Finder {
     })?.name;
   }
 
-  /** A variable that its process writes only later cannot have been meant. */
+  /** Whether a variable can have a value at a read. A variable that is written only later cannot be the intended one. */
   #hasValueAt(variable: Field | undefined, name: string, placed: PlacedRead): boolean {
     const position = placed.text && this.flow.positionOfRead(placed);
     if (position === undefined || !(variable instanceof Variable)) return true;
@@ -175,7 +177,10 @@ class Finder {
     );
   }
 
-  /** A decision may read a variable and give an output of the same name, so only a name that no decision reads counts. */
+  /**
+   * Returns the literal or decision output that an unknown name probably means. Names that a decision reads are skipped, because
+   * a decision may read a variable and have an output of the same name.
+   */
   #otherMeaning(name: string, placed: PlacedRead): string | undefined {
     if (MISSPELT_LITERAL.test(name)) return name.toLowerCase();
     if (this.#readByDecisions.has(name) || isMappingOfUnknownResult(placed)) return undefined;
@@ -203,8 +208,9 @@ class Finder {
   }
 
   /**
-   * A variable that nothing reads lacks its reader, as `approved` does beside a condition on `approve`. A list counts only
-   * where one is needed, because `results` and `result` usually both exist. If the type fits the place, reads in forms do not count.
+   * Whether a variable seems to lack its reader, as `approved` does beside a condition on `approve`. A list counts only where a
+   * list is expected, because `results` and `result` usually both exist. If the variable has the expected type, reads in forms
+   * are ignored.
    */
   #isOrphan(name: string, placed: PlacedRead): boolean {
     const variable = placed.by && this.flow.scopesOf(placed.by).root.fields.get(name);
@@ -215,7 +221,10 @@ class Finder {
     return !this.#readNames.has(name) && kind !== 'list' && kind !== 'unknown';
   }
 
-  /** Whether all writes of a variable read this name. The mapping `orderId` = `order_id` renames a variable on purpose. */
+  /**
+   * Whether all writes of a variable read this name. If so, the similar names are intended, as in the renaming `orderId` =
+   * `order_id`.
+   */
   #isComputedFrom(variable: Field | undefined, name: string): boolean {
     const reads = ({ source }: Write): boolean =>
       this.flow.models.budget.spend(1 / 8) && this.#namesByText.get(source)?.has(name) === true;

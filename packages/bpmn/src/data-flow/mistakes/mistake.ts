@@ -1,4 +1,4 @@
-/** A mistake in a model that deploys. */
+/** A mistake in a model that is nevertheless valid for deployment. */
 import type { Place } from '../scope.js';
 
 export interface Mistake {
@@ -34,8 +34,14 @@ export interface Mistake {
   readonly message: string;
   /** The IDs of the elements that lead to the mistake. */
   readonly path?: readonly string[];
-  /** Without a contract, workers and clients can write any variable and activate any element, so most mistakes are only suspected. */
+  /**
+   * Whether the mistake is certain. Without a contract, most are only suspected, because workers and clients can write any
+   * variable and activate any element.
+   */
   readonly isCertain?: boolean;
-  /** A condition that the analysis does not understand may make the model right, so this is at most a warning. */
+  /**
+   * Whether a condition that the analysis does not understand may make the model correct. If so, the mistake is at most a
+   * warning.
+   */
   readonly isUnproven?: boolean | undefined;
 }

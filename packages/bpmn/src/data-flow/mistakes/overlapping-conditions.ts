@@ -1,4 +1,7 @@
-/** Names the conditions of exclusive gateways that can both be true, where only the order of the flows in the file decides. */
+/**
+ * Reports conditions of an exclusive gateway that can both be true, so that only the order of the flows in the file decides
+ * between them.
+ */
 import { DATA_FLOW_LIMITS } from '../../limits.js';
 import type { ExclusiveGateway } from '../../model/elements.js';
 import { Budget } from '../budget.js';
@@ -30,7 +33,10 @@ export function* overlappingConditions(flow: DataFlow): Generator<Mistake> {
   }
 }
 
-/** Without a contract, a worker can write any value. */
+/**
+ * Returns the types that the contract gives the variables at an element. Without a contract, none is known, because a worker can
+ * write any value.
+ */
 function declaredShapesAt(by: ElementData, flow: DataFlow): ShapeOf {
   const shapes = new Map<string, Shape>();
   return (path) => {

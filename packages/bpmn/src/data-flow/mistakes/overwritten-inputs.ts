@@ -1,4 +1,7 @@
-/** Finds loops that read their items from the variable that they have just filled with nulls for their results (spec 11 §11.8). */
+/**
+ * Finds loops whose input collection reads their own output collection, which the engine has just filled with nulls
+ * (spec 11 §11.8).
+ */
 import type { DataFlow } from '../data-flow.js';
 import type { Mistake } from './mistake.js';
 

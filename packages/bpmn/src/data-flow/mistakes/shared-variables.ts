@@ -20,7 +20,7 @@ interface VariableRead {
   readonly name: string;
   readonly found: Field | undefined;
   readonly by: ElementData;
-  /** Absent if a form, a decision or a worker reads. */
+  /** The model's text that contains the read. It is absent if the reader is a form, a decision or a worker. */
   readonly text?: ModelText | undefined;
 }
 
@@ -32,7 +32,7 @@ interface Race {
 }
 
 export function* sharedVariables(flow: DataFlow): Generator<Mistake> {
-  // An exhausted budget of the models would make a strict check fail.
+  // This search has its own budget, because exhausting the models' budget would make a strict check fail.
   const budget = new Budget();
   const reads = [...readsOf(flow)];
   const mistakes = new Map<string, Mistake>();
@@ -129,7 +129,7 @@ class ItemHistory {
     const [first] = sources;
     const isFlag = [...sources].every((source) => isConstant(source) && source?.text === first?.text);
     const isTotal = allReads.some(({ found, text }) => found === variable && text && sources.has(text));
-    // Items share a flag that they all set alike, and a total that they add to, on purpose.
+    // Sharing is intended for a flag that all items set to the same constant, and for a total that they all add to.
     if ((writes.length > 0 && isFlag) || isTotal) return undefined;
     const writeAt = (point: Point) =>
       writes.find((write) => write.point === point) ??
@@ -137,7 +137,7 @@ class ItemHistory {
     for (const [point, hasWaited] of this.#before(from, isLate, (each) => writeAt(each) !== undefined)) {
       const writer = writeAt(point) && this.flow.dataOf(point.element);
       if (writer === undefined) continue;
-      // Until they first wait, the items take turns with each element.
+      // Until their first wait state, the items advance in lockstep, one element at a time.
       const isInStep = writer !== by && this.#isReachedAtOnce(point);
       if (hasWaited || isInStep) return { writer, isDeclared: true, isCertain: true };
     }
@@ -145,8 +145,8 @@ class ItemHistory {
   }
 
   /**
-   * No model writes the variable, so it is a result of the item, or comes from before the loop. There are two signs of a result:
-   * an element that has the variable in its name, and a read that decides the item's path or its output.
+   * Looks for a race on a variable that no model writes. Such a variable is a result of the item, or comes from before the loop.
+   * Two signs suggest a result: an element is named after the variable, or the read decides the item's path or output.
    */
   #suspectedRace(
     { name, text }: VariableRead,
@@ -195,7 +195,7 @@ class ItemHistory {
       if (this.#isStart(point) || stopsAt(point)) continue;
       for (const before of point.predecessors) {
         const data = this.flow.dataOf(before.element);
-        // A stage that is no string is the job of a listener.
+        // A stage that is not a string is the job of an execution listener, so the item waits there.
         const isWait =
           typeof point.stage !== 'string' || (before.stage === 'active' && !!data && waits(data));
         const known = seen[Number(hasWaited || isWait)];
@@ -214,7 +214,10 @@ class ItemHistory {
   }
 }
 
-/** While one item waits, the others go on. The engine runs the steps between two waits without a pause. */
+/**
+ * Whether an element is a wait state, at which other items can overtake an item. The engine runs the steps between two wait
+ * states without a pause.
+ */
 function waits({ element, job }: ElementData): boolean {
   const { elementType, eventType } = element;
   if (elementType === 'PARALLEL_GATEWAY' || elementType === 'INCLUSIVE_GATEWAY')
@@ -241,7 +244,9 @@ function isConstant(source: ModelText | undefined): boolean {
   return parsed.ok && parsed.node.kind === 'literal';
 }
 
-/** The task "Reserve a room" is named after `room` and `roomNumber`. */
+/**
+ * Whether an element is named after a variable. For example, the task "Reserve a room" is named after `room` and `roomNumber`.
+ */
 function isNamedAfter({ xml, element, job }: ElementData, variable: string): boolean {
   const wordsOf = (text: string): string[] => text.match(/\p{Lu}?\p{Ll}{3,}/gu) ?? [];
   const [word] = wordsOf(variable);

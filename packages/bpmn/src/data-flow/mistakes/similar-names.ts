@@ -3,7 +3,10 @@ import { DATA_FLOW_LIMITS } from '../../limits.js';
 
 export interface SimilarName {
   readonly name: string;
-  /** False for names that are often both meant, such as `item` and `items`, or `approved` and `approver`. */
+  /**
+   * Whether the difference looks like a typo. It is false for names that often exist side by side, such as `item` and `items`, or
+   * `approved` and `approver`.
+   */
   readonly isTypo: boolean;
 }
 
@@ -12,14 +15,14 @@ interface Names {
   keys(): Iterable<string>;
 }
 
-/** The letters by which English words of one stem end differently. */
+/** Matches the endings that distinguish English words with the same stem. */
 const ENDINGS = /^[sdr]$|^[sdre]{2}$/;
 
 const indexes = new WeakMap<Names, ReadonlyMap<string, readonly string[]>>();
 
 /**
- * Names that differ only in case come first, and then typing errors. Names with different digits, such as `line1` and `line2`,
- * are not similar.
+ * Returns the known names that resemble `name`: first those that differ only in case, and then typos. Names with different
+ * digits, such as `line1` and `line2`, are not similar.
  */
 export function similarNames(name: string, ...known: readonly Names[]): readonly SimilarName[] {
   const filled = known.map(indexOf).filter(({ size }) => size > 0);
@@ -33,7 +36,10 @@ export function similarNames(name: string, ...known: readonly Names[]): readonly
     .sort((a, b) => rank(b) - rank(a));
 }
 
-/** `author_name` beside `authorName` usually translates between two systems. */
+/**
+ * Whether only one of two names has separators, as with `author_name` and `authorName`. Such a pair usually translates between
+ * two systems.
+ */
 export function differInStyle(one: string, other: string): boolean {
   return /[\s_-]/.test(one) !== /[\s_-]/.test(other);
 }
@@ -60,7 +66,10 @@ function keysOf(name: string): readonly string[] {
   return [...new Set([letters, withSingleLetters(letters), ...shorter])].map((key) => key + digits);
 }
 
-/** One added, missing, replaced or swapped letter. In a short name or at the edge of a word, that often gives another word. */
+/**
+ * Whether two names differ by a typo: one added, missing, replaced or swapped letter. In a short name or at the edge of a word,
+ * such a change often gives another word instead.
+ */
 function differByTypo(one: string, other: string): boolean {
   const [written = '', shortWritten = ''] = [one, other].map(lettersOf).sort((a, b) => b.length - a.length);
   const [long, short] = [written.toLowerCase(), shortWritten.toLowerCase()];
@@ -80,7 +89,7 @@ function differByTypo(one: string, other: string): boolean {
   return long.length >= (isReplaced ? 6 : 4);
 }
 
-/** `order_id` gives `orderId`. */
+/** Converts a name to camel case and removes its digits. For example, `order_id` becomes `orderId`. */
 function lettersOf(name: string): string {
   return name.replace(/\d/g, '').replace(/[\s_-]+(.?)/g, (_, letter: string) => letter.toUpperCase());
 }

@@ -31,7 +31,8 @@ export function* skippedErrorEvents({ models }: DataFlow): Generator<Mistake> {
     const uncaught = (tried: readonly string[]): readonly string[] =>
       tried.filter((code) => catchersOf([element], 'ERROR', code, () => []).length === 0);
     const known = uncaught(codes.filter((code) => code !== ANY_CODE));
-    // A worker is only suspected of an error if the event would otherwise be drawn in vain.
+    // An unknown error code is suspected only if no other error can reach the skipped error event, or if an end event throws the
+    // code.
     const idle = codes.includes(ANY_CODE)
       ? errorEventsSkippedBy(handler).filter(
           ({ event, code }) =>
@@ -101,7 +102,7 @@ class ErrorPaths {
     const members = this.#members.get(processId);
     if (members === undefined || depth > DATA_FLOW_LIMITS.maxCallDepth) return [ANY_CODE];
     if (!this.#leaving.has(processId)) {
-      // A process that calls itself gets no new codes from that call.
+      // This placeholder ends the recursion for a process that calls itself. Such a call adds no new codes.
       this.#leaving.set(processId, []);
       const codes = members.flatMap((by) =>
         this.thrownBy(by, depth + 1).filter(

@@ -15,7 +15,7 @@ import type { Mistake } from './mistake.js';
 type Call = ElementData & { readonly element: CallActivity };
 
 interface Conflict {
-  /** Completes the sentence "This call returns all variables, so its stale copies can overwrite". */
+  /** The end of the message "This call returns all variables, so its stale copies can overwrite …". */
   readonly text: string;
   readonly isCertain: boolean;
 }
@@ -27,7 +27,7 @@ const REMEDY =
   'Return only its results with output mappings, or set propagateAllChildVariables="false" if it has no results.';
 
 export function* staleCopies(flow: DataFlow): Generator<Mistake> {
-  // An exhausted budget of the models would make a strict check fail.
+  // This search has its own budget, because exhausting the models' budget would make a strict check fail.
   const budget = new Budget();
   const calls = flow.models.elements.filter((data): data is Call => returnsAll(data.element));
   for (const [process, own] of groupBy(calls, (call) => call.process)) {
@@ -104,7 +104,7 @@ function* knownConflicts(call: Call, rivals: Rivals, flow: DataFlow, budget: Bud
       .filter((each) => rivals.has(each));
     const writer = writers.find((each) => rivals.get(each) === true) ?? (isOfItem ? undefined : writers[0]);
     if (writer === undefined) continue;
-    // A variable that does not exist yet is not copied.
+    // A variable that does not exist before the call is not copied into the called instance.
     const origins = flow.reaching.originsOf(name, position);
     const isCopied = variable.writes.some(
       (write) => origins.has(write) && !rivals.has(writerOf(write) ?? call.process),
@@ -120,7 +120,10 @@ function* knownConflicts(call: Call, rivals: Rivals, flow: DataFlow, budget: Bud
   }
 }
 
-/** An unchanged input of the call is propagated past the call's own scope, too (spec 10 §5.2). */
+/**
+ * Returns the names of the variables that a call passes to its process. Inputs of the call count too, because they are propagated
+ * beyond the call's own scope even if unchanged (spec 10 §5.2).
+ */
 function passedNames({ element, assignments }: Call, flow: DataFlow): Iterable<string> {
   if (element.propagateAllParentVariables) return flow.writes.keys();
   return assignments.filter(({ kind }) => kind === 'input').map(({ variable }) => variable);
@@ -142,7 +145,9 @@ function isReadAfter(call: Call, name: string, variable: Variable, flow: DataFlo
   return readers.some((reader) => controlFlow.leadsTo(exit, flow.positionOf(reader, 'entry').point));
 }
 
-/** A worker, a person or a message whose variables no model and no contract lists. */
+/**
+ * Finds a conflict with a concurrent worker, user or message whose variables are listed neither in a model nor in the contract.
+ */
 function unknownConflict(call: Call, rivals: Rivals, flow: DataFlow): Conflict | undefined {
   if (!call.element.propagateAllParentVariables) return undefined;
   const writer = [...rivals.keys()].find((element) => {

@@ -5,10 +5,13 @@ import { missingEqualsSigns } from './missing-equals-signs.js';
 import type { Mistake } from './mistake.js';
 
 const PATH = /^[\p{L}_][\p{L}\p{N}_]*(?:\.[\p{L}_][\p{L}\p{N}_]*|\[-?\d+\])+$/u;
-/** Hosts, files and Java classes have dots too. */
+/** Matches host names, file names and Java class names, which contain dots but are not variable paths. */
 const DOTTED_CONSTANT =
   /^(?:www|com|org|io)\.|\.(?:com|org|io|de|local|internal|pdf|csv|json|xml|html|txt|md|docx|xlsx|png|jpg|zip)$/;
-/** So do events such as `order.created`, and the targets that take a name. */
+/**
+ * Matches event names such as `order.created`, which contain dots but are not variable paths. `TAKES_NAME` matches the targets
+ * that expect such a name.
+ */
 const EVENT_NAME = /\.(?:\p{Ll}+ed|paid|sent)$/u;
 const TAKES_NAME =
   /(?:topic|queue|channel|subject|event|type|key|template|table|host|file|path|field|method|operation|action|scope|permission)(?:_?name|_?id)?$/i;

@@ -5,7 +5,7 @@ import { writesUnknownVariables, type ElementData } from '../element-data.js';
 import { followers } from '../followers.js';
 import { startedWithoutFlow } from '../reachability.js';
 
-/** The elements and flows that can run after such an element. */
+/** Returns the elements and flows that can run after an element that writes unknown variables. */
 export function behindUnknownWriters(elements: readonly ElementData[]): ReadonlySet<ProcessElement> {
   const writers = elements.filter(writesUnknownVariables).flatMap(({ element }): readonly FlowNode[] => {
     if (element.elementType === 'SEQUENCE_FLOW') return [];
@@ -17,7 +17,10 @@ export function behindUnknownWriters(elements: readonly ElementData[]): Readonly
   return new Set([...nodes, ...listening, ...[...writers, ...nodes].flatMap(({ outgoing }) => outgoing)]);
 }
 
-/** The output mapping of a job reads the worker's result, which may have the name of another variable. */
+/**
+ * Whether a read is in the output mapping of a job. Such a mapping reads the worker's result, which may have the name of another
+ * variable.
+ */
 export function isMappingOfUnknownResult({ by, text }: Pick<PlacedRead, 'by' | 'text'>): boolean {
   const isAfterwards =
     text?.xml.localName === 'output' ||

@@ -39,7 +39,10 @@ export function* unreadDecisions(flow: DataFlow): Generator<Mistake> {
   }
 }
 
-/** The names that people take for that of the result. FEEL reads the ID `risk-level` as a subtraction. */
+/**
+ * Returns the names under which a model might try to read a decision's result. They include the first part of an ID such as
+ * `risk-level`, which FEEL reads as a subtraction.
+ */
 function aliasesOf({ id, xml, resultName }: DecisionVariables): ReadonlySet<string> {
   const outputs = [...descendantsOf(xml)].filter(({ localName }) => localName === 'output');
   const labels = [xml, ...outputs].flatMap((each) => each.attribute('name') ?? []);

@@ -1,4 +1,7 @@
-/** Finds reads behind the error of a call activity that expect a variable of the called process. An error returns none. */
+/**
+ * Finds reads of a called process's variables after an error event of its call activity. A call that ends with an error returns
+ * no variables.
+ */
 import type { ProcessElement } from '../../model/elements.js';
 import type { DataFlow } from '../data-flow.js';
 import { followers } from '../followers.js';

@@ -6,7 +6,7 @@ import { kindOf, type Kind } from '../shape.js';
 import type { Mistake } from './mistake.js';
 import { isMappingOfUnknownResult } from './unknown-writers.js';
 
-/** Each place that is not judged has an empty list. */
+/** The kinds of value that are accepted for each expected result. An empty list means that the value is not checked. */
 export const ACCEPTED_KINDS: Readonly<Record<ExpectedResult, readonly Kind[]>> = {
   any: [],
   boolean: ['boolean'],

@@ -29,7 +29,10 @@ function isStricter(need: Need, old: Need): boolean {
   return (old.isOptional && !need.isOptional) || need.writes.length < old.writes.length;
 }
 
-/** An open task keeps its form, and a called instance keeps its version, so these write what they would have written before. */
+/**
+ * Whether an instance will lack a variable that it needs. An open task keeps its form, and a called instance keeps its version,
+ * so both still write what they wrote before the release.
+ */
 function lacks(need: Need, after: Outlook, before: Outlook): boolean {
   const { flow } = before.version;
   const arrives = ({ by }: Pick<Write, 'by'>): boolean =>
@@ -52,7 +55,10 @@ function lacks(need: Need, after: Outlook, before: Outlook): boolean {
   );
 }
 
-/** Each iteration of a loop starts with null in the variable of its output element, so having that variable proves nothing. */
+/**
+ * Whether the variable is the output element of an enclosing loop. Each iteration initialises it to null, so its presence proves
+ * nothing.
+ */
 function isLoopResult({ name, by }: Need): boolean {
   for (let scope = by.element; 'flowScope' in scope; scope = scope.flowScope)
     if ('loop' in scope && scope.loop.output?.elementVariable === name && scope.loop.inputElement !== name)
@@ -60,7 +66,7 @@ function isLoopResult({ name, by }: Need): boolean {
   return false;
 }
 
-/** A form or a called process no longer writes what the running version reads. */
+/** Finds a variable that the running version reads, but that a new form or called process does not write any more. */
 function* droppedByModel(need: Need, old: Need, { release, before }: Comparison): Generator<Hazard> {
   if (release.files.has(need.place.file)) return;
   const writerOf = ({ by }: Write): string =>
@@ -87,12 +93,12 @@ function* droppedByModel(need: Need, old: Need, { release, before }: Comparison)
   }
 }
 
-/** A worker, or a new form, decision or called process, needs what instances lack. */
+/** Finds a variable that instances lack, but that a worker, or a new form, decision or called process, needs. */
 function* newlyNeeded(need: Need, comparison: Comparison): Generator<Hazard> {
   const { release } = comparison;
   const { name, by, input } = need;
   if (need.isOptional && (input || !replacesRead(need, comparison))) return;
-  // The check of the files warns of a path without the variable, so that is not new.
+  // The check of the files already warns about a path without the variable, so this is not reported again.
   if (input && need.presence === 'skipped' && release.needs.get(need.key)?.presence === 'skipped') return;
   const needs = `${formatReader(need, comparison)} needs '${name}'`;
   const isUnknown = (after: Outlook): boolean =>
@@ -104,7 +110,8 @@ function* newlyNeeded(need: Need, comparison: Comparison): Generator<Hazard> {
     missingVariable: name,
     hits: (after, before) => lacks(need, after, before) && !isUnknown(after),
   };
-  // A new process may well read the results of its own workers.
+  // A process of the release may read the results of its own workers, so no further hazard is reported if one of them comes
+  // first.
   const { flow } = comparison.after;
   const hasOwnWriter =
     release.files.has(by.file) &&
@@ -122,7 +129,10 @@ function* newlyNeeded(need: Need, comparison: Comparison): Generator<Hazard> {
   };
 }
 
-/** A test such as `isExpress = true` copes with null, but gives the wrong result if it has replaced `express = true`. */
+/**
+ * Whether a read has replaced the read of another variable. A test such as `isExpress = true` tolerates null, but gives the wrong
+ * result if it has replaced `express = true`.
+ */
 function replacesRead({ by }: Need, { before, after }: Comparison): boolean {
   return before.needs.some(
     (old) =>
@@ -133,8 +143,9 @@ function replacesRead({ by }: Need, { before, after }: Comparison): boolean {
 }
 
 /**
- * A worker or a sender no longer supplies what the running version reads. The earlier contract is unknown, so the evidence is a
- * result under a name that this version does not read, or else a read that the new version has given up.
+ * Finds a variable that the running version reads, but that a worker or a sender does not supply any more. The earlier contract
+ * is unknown, so the evidence is either a result under a name that this version does not read, or a read that the new version has
+ * removed.
  */
 function* droppedByProgram(need: Need, { release, before, after }: Comparison): Generator<Hazard> {
   const { name, by, writes, origins, isOptional } = need;

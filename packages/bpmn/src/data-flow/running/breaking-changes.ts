@@ -15,7 +15,10 @@ import { pathsOf, storedMisfits } from './stored-values.js';
 
 interface RunningVersion {
   readonly process: ExecutableProcess;
-  /** The process with what it links to now, and with what it links to after the release. */
+  /**
+   * The process with its currently linked resources. `after` has the same process with the resources that it links to after the
+   * release.
+   */
   readonly before: ModelData;
   readonly after: ModelData;
   /** Whether a process belongs to the application that is released. */
@@ -63,7 +66,10 @@ export class BreakingChanges {
     this.paths = pathsOf(after.needs);
   }
 
-  /** False if the state of no instance matters, as for the process of another application. */
+  /**
+   * Whether the release can break any instance. If not, as for the process of another application, the instances' state is
+   * irrelevant.
+   */
   get isAffected(): boolean {
     const { release, before, after } = this.#comparison;
     return (

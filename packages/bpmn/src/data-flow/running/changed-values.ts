@@ -19,7 +19,7 @@ import { closureOf, type RunningFlow } from './running-flow.js';
 
 type WrongValue = Violation & { readonly by: ElementData; readonly position: Position };
 
-/** All running versions are compared with the same release. */
+/** Caches the wrong values of each flow, because all running versions are compared with the same release. */
 const WRONG_VALUES = new WeakMap<ContractFlow, ReadonlyMap<string, WrongValue>>();
 
 export function* changedValues({ release, before, after }: Comparison): Generator<Hazard> {
@@ -33,7 +33,8 @@ export function* changedValues({ release, before, after }: Comparison): Generato
     const sources = sourcesOf(wrong, before, after);
     const input = after.needs.find((need) => need.input && need.by === by && need.name === variable);
     const isOld = wrongValuesOf(before.flow).has(key);
-    // A mistake that the old links have too is new only if the contract causes it, and the new version has adapted.
+    // A mistake that existed before the release is reported only if the new contract causes it and the new version does not have
+    // it.
     if (isOld && (wrongValuesOf(release.flow).has(key) || !(input || sources.some(isDeclared)))) continue;
     if (
       read?.kind === 'comparison' &&
@@ -61,10 +62,13 @@ export function* changedValues({ release, before, after }: Comparison): Generato
   }
 }
 
-/** A form writes single fields into an object that may have others, so reading one that it has dropped is no mistake by itself. */
+/**
+ * Finds reads of fields that a new form has dropped. Other checks accept such a read, because a form writes single fields into an
+ * object that may have others.
+ */
 export function* droppedFields({ release, before, after }: Comparison): Generator<Hazard> {
   if (after === before) return;
-  // If the new version still reads the field here, its earlier value is the intended one.
+  // If the new version still reads the field here, the field's earlier value is the intended one.
   const expected = new Set([before.flow, release.flow].flatMap((flow) => [...unlistedFieldsOf(flow).keys()]));
   for (const [key, placed] of unlistedFieldsOf(after.flow)) {
     const { by, place, read } = placed;
@@ -96,7 +100,10 @@ function unlistedFieldsOf({ reads }: ContractFlow): ReadonlyMap<string, PlacedRe
   );
 }
 
-/** A writer and its reader change together, but some instances have the old writer's value already. */
+/**
+ * Finds values that some instances got from the old version of a writer, and that do not fit the reader which has changed
+ * together with that writer.
+ */
 export function* outdatedValues(comparison: Comparison): Generator<Hazard> {
   const { release, before, after } = comparison;
   for (const need of after.needs) {
@@ -126,7 +133,10 @@ export function* outdatedValues(comparison: Comparison): Generator<Hazard> {
   }
 }
 
-/** By a key that is the same in every version. Whether a variable is absent depends on the instance, so that is left out. */
+/**
+ * Returns a flow's wrong values, by a key that is the same in every version. Absent variables are left out, because they depend
+ * on the instance.
+ */
 function wrongValuesOf(flow: ContractFlow): ReadonlyMap<string, WrongValue> {
   const known = WRONG_VALUES.get(flow);
   if (known !== undefined) return known;
@@ -147,7 +157,10 @@ function wrongValuesOf(flow: ContractFlow): ReadonlyMap<string, WrongValue> {
   return found;
 }
 
-/** The writes that a value comes from, behind the mappings and scripts of the running version that pass it on. */
+/**
+ * Returns the writes that a value originally comes from, looking through the mappings and scripts of the running version that
+ * pass it on.
+ */
 function sourcesOf(
   { position, variable, place, read }: Pick<WrongValue, 'position' | 'variable' | 'place' | 'read'>,
   before: RunningFlow,
@@ -155,7 +168,7 @@ function sourcesOf(
 ): readonly Write[] {
   const operand =
     read && ('owner' in read ? read.owner.name : 'operand' in read ? read.operand.name : undefined);
-  // Each test narrows the variables that the element reads, unless it would leave none.
+  // Each test narrows down the variables that the element reads. A test that would leave no variable is skipped.
   const tests: readonly ((need: Need) => boolean)[] = [
     (need) => need.place.xml === place.xml,
     ({ name, shape }) => name === operand || hasField(shape, operand),
@@ -190,8 +203,9 @@ function testsOf({ reads }: ContractFlow, { process }: ElementData) {
 }
 
 /**
- * A test for an option that is gone does no harm by itself. It does if another option takes its place and misses the test.
- * @param other tests the replacement, or does not have it yet
+ * Whether a removed string value has a replacement that fails the comparison. A comparison with a removed value is harmless
+ * otherwise.
+ * @param other the version that tests for the replacement, or that does not have it yet
  */
 function divertsOption({ by, read }: WrongValue, other: ContractFlow, flow: ContractFlow): boolean {
   if (read?.kind !== 'comparison') return false;

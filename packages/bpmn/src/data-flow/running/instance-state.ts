@@ -5,14 +5,14 @@ import type { KeptLink } from './kept-model.js';
 export interface Token {
   readonly elementId: string;
   readonly isMultiInstanceBody: boolean;
-  /** Resolving the element's incident evaluates its expressions again. */
+  /** Whether the element's expressions will be evaluated again, which happens when its incident is resolved. */
   readonly isRepeated: boolean;
   /** The local variables of the element and of the scopes around it. */
   readonly locals: readonly { readonly name: string; readonly elementId: string }[];
 }
 
 export interface InstanceState {
-  /** The names in the root scope. */
+  /** The names of the variables in the root scope. */
   readonly variables: readonly string[];
   readonly tokens: readonly Token[];
   /** The open jobs. After a migration, their types may differ from those in the model. */
@@ -22,14 +22,14 @@ export interface InstanceState {
   /** The tasks whose forms a migration replaces. */
   readonly replacedFormIds?: readonly string[];
   readonly isCalled?: boolean;
-  /** The variables and fields that exist in the root scope, among those that the analysis has asked for. */
+  /** The variables and fields that exist in the root scope, limited to the paths that the analysis has requested. */
   readonly values?: readonly {
     readonly path: readonly string[];
     readonly type: 'string' | 'number' | 'boolean' | 'null' | 'object' | 'list' | 'unknown';
   }[];
 }
 
-/** The state after a migration. */
+/** Returns the state that the instance would have after a migration. */
 export function withMappedIds(
   state: InstanceState,
   mappings: readonly { readonly sourceElementId: string; readonly targetElementId: string }[],

@@ -1,4 +1,7 @@
-/** Compares the results of a kept form or called instance with those that the process expects of its current link. */
+/**
+ * Compares the results of an old form or called instance, which a running instance keeps, with the results that the process
+ * expects from the current version.
+ */
 import { Budget } from '../budget.js';
 import { catchersOf } from '../caught-errors.js';
 import type { ElementData } from '../element-data.js';
@@ -15,9 +18,12 @@ import type { RunningFlow } from './running-flow.js';
 export interface KeptMisfit {
   /** The task or the call activity. */
   readonly by: ElementData;
-  /** A sentence whose subject, "It", is the kept form or called instance. */
+  /** A sentence that describes the misfit. It begins with "It", which means the kept form or called instance. */
   readonly message: string;
-  /** A reader demands something else. Otherwise, only the current link says that the value is unexpected. */
+  /**
+   * Whether a reader demands a different value. If false, the value only differs from what the currently linked version would
+   * give.
+   */
   readonly isProven: boolean;
 }
 
@@ -54,14 +60,17 @@ export function keptMisfits(
     const copes = need.isOptional && (readsOldName || (need.input !== undefined && !isRenamed));
     const isPresent = state.variables.includes(need.name);
     const missing = unwritten(need.name, need, isRenamed);
-    // An earlier value may be the intended one, or a stale one from the last round of a loop.
+    // If the instance already has the variable, the misfit is unproven: that value may be intended, or stale from a loop's last
+    // iteration.
     if (!copes && (isRenamed || !isPresent))
       found.push({ ...missing, isProven: missing.isProven && !isPresent });
   }
   return [...new Map(found.map((each) => [each.message, { ...each, by }])).values()];
 }
 
-/** Undefined if the current version of a called process no longer has the element. */
+/**
+ * Returns the element that has a kept link, or undefined if the current version of the called process does not have that element.
+ */
 export function elementOf(
   { calledProcessId, elementId }: KeptLink,
   { flow, process }: RunningFlow,
@@ -169,7 +178,10 @@ function submitsField({ writes }: Need, [name = '', ...keys]: readonly string[])
   );
 }
 
-/** If the current version throws the code too, a caller further out may catch it, or the incident is intended. */
+/**
+ * Finds the errors and escalations that a kept called instance throws and nothing catches. Codes that the current version also
+ * throws are skipped, because an outer caller may catch them, or the incident is intended.
+ */
 function* uncaughtEvents(
   { model }: KeptLink,
   { element }: ElementData,

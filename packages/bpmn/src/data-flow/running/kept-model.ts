@@ -17,7 +17,7 @@ export interface KeptLink {
   readonly calledProcessId: string | null;
   readonly elementId: string;
   readonly kind: 'form' | 'process';
-  /** The ID of the form or the process. */
+  /** The ID of the kept form or of the called process. */
   readonly id: string;
   readonly model: KeptModel;
 }

@@ -1,4 +1,6 @@
-/** Finds the job types, messages and signals that a release has given up, and the errors that only its own models catch. */
+/**
+ * Finds the job types, messages and signals that a release has removed, and the errors that only the release's own models catch.
+ */
 import { USER_TASK_JOB_TYPE } from '../../model/job-definition.js';
 import { isConnectorJob } from '../../warnings/external-needs.js';
 import { throwsEvent } from '../element-data.js';
@@ -16,7 +18,8 @@ export function* lostPartners({ release, after }: Comparison, wasServed: WasServ
     const { by, section, name, job } = exchange;
     if (name === undefined || section === 'processes' || section === 'userTasks') continue;
     const hits = (outlook: Outlook): boolean => outlook.awaits(exchange);
-    // The models may exchange a message or a signal among themselves, and a worker sends that of its element.
+    // A message or signal needs no outside sender if the models exchange it among themselves, or if the element's job worker
+    // sends it.
     const isInternal =
       !job &&
       (by.job !== undefined ||
@@ -30,7 +33,8 @@ export function* lostPartners({ release, after }: Comparison, wasServed: WasServ
     if (!isInternal && wasServed(exchange))
       for (const lost of unserved(by, section, name, release)) yield { ...lost, hits };
     for (const [code, payload] of (job && contract.jobs.get(name)?.throws) ?? []) {
-      // Otherwise a process that has called this one may catch it, or the incident is intended.
+      // The error is reported only if the release catches it. Otherwise, a calling process may catch it, or the incident is
+      // intended.
       const isCaughtInRelease = release.models.elements.some(
         ({ process, element, texts }) =>
           process.id === after.process.id &&
@@ -44,7 +48,10 @@ export function* lostPartners({ release, after }: Comparison, wasServed: WasServ
   }
 }
 
-/** A migrated job keeps its type, so no running version need name it. */
+/**
+ * Finds open jobs whose type the release does not serve. A migrated job keeps its type, which may then appear in no running
+ * version.
+ */
 export function unservedJobs(
   { state, version: { flow, process } }: Outlook,
   release: Release,

@@ -17,25 +17,28 @@ import { positionOfInput } from '../violations/unmet-needs.js';
 import { expectsAbsence, toleratesNull } from '../violations/wrong-reads.js';
 
 export interface Need {
-  /** The same in all versions in which this element needs this variable. */
+  /** Identifies the need by element and variable, so it is the same in all versions. */
   readonly key: string;
   readonly name: string;
   readonly by: ElementData;
   readonly place: Place;
-  /** A token meets the need when it arrives here. */
+  /** The point at which the variable is needed. */
   readonly point: Point;
   readonly origins: Origins;
   readonly writes: readonly Write[];
-  /** Of the value where the variable is present. */
+  /** The shape of the value if the variable is present. */
   readonly shape: Shape;
-  /** Absent in a form and for the input of a worker. */
+  /** The expression that reads the variable. It is absent for a read in a form and for the input of a worker. */
   readonly feel?: string | undefined;
   readonly presence: Value['presence'];
-  /** The reader copes without the variable, or a condition keeps instances without it away. */
+  /** Whether the reader tolerates a missing variable, or a condition keeps instances without the variable from reaching it. */
   readonly isOptional: boolean;
-  /** The expression says what happens without the variable, as `get or else(tip, 0)` and `if tip = null then 0 else tip` do. */
+  /**
+   * Whether the expression has a fallback for a missing variable, as `get or else(tip, 0)` and `if tip = null then 0 else tip`
+   * have.
+   */
   readonly hasFallback?: boolean;
-  /** Present if the contract demands the variable. */
+  /** The contract's entry and shape for the variable, if the contract demands it as an input. */
   readonly input?: { readonly exchange: Exchange; readonly shape: Shape };
 }
 
@@ -54,7 +57,7 @@ export function* needsOf(flow: ContractFlow): Generator<Need> {
       !suppliesRequiredChoice(placed) &&
       (expectsAbsence(placed, flow) || (!text && toleratesNull(name, placed, flow)));
     const isTested = ({ read: test }: PlacedRead): boolean => 'name' in test && test.name === name;
-    // A task gets its form when it is created.
+    // A form field reads its variable when the task is created.
     const { point } = place.field ? flow.positionOf(by, 'active') : position;
     yield {
       ...needAt(flow, by, name, position, isOptional),
@@ -85,7 +88,10 @@ export function resultsOf(flow: ContractFlow, process: ExecutableProcess): reado
     .filter(({ writes }) => !writes.every(isGiven));
 }
 
-/** Without the variable, a required choice has no options, and nobody can submit its form. */
+/**
+ * Whether a read supplies the options of a required choice. Without the variable, the choice is empty and the form cannot be
+ * submitted.
+ */
 function suppliesRequiredChoice({ read, place: { field } }: PlacedRead): boolean {
   if (read.kind !== 'variable' || read.isGuarded || !field || propertyOf(field, 'validate.required') !== true)
     return false;
@@ -110,7 +116,7 @@ function needAt(
   const { presence, written: shape } = flow.valueAt(name, position);
   const unwritten = origins.get('unwritten');
   const isTested = guardsIn(unwritten ?? []).some(({ nonNull }) => nonNull.some(([first]) => first === name));
-  // The task list submits every field, so an instance without one has had another form.
+  // The task list submits every field of a form, so an instance that lacks this variable must have had a different form.
   const isFormField = unwritten?.includes('uncertain') === true && writes.every((write) => write.by.form);
   const isAvoided = unwritten !== undefined && presence === 'present' && writes.length > 0 && !isFormField;
   return {

@@ -13,11 +13,13 @@ import { closureOf, earlierPoints, type RunningFlow } from './running-flow.js';
 export class Outlook {
   readonly ahead: ReadonlySet<Point>;
   readonly #passed: ReadonlySet<Point>;
-  /** The last point that each token has passed. */
+  /** For each token, the last point that it has passed and its local variables. */
   readonly #positions: readonly { readonly last: Point; readonly locals: Token['locals'] }[];
   readonly #interrupted: ReadonlySet<ProcessElement>;
 
-  /** @param hasNewLinks the forms and called processes are newer than those of the tasks and calls that are open */
+  /**
+   * @param hasNewLinks whether the version's forms and called processes are newer than those that the open tasks and calls use
+   */
   constructor(
     readonly version: RunningFlow,
     readonly state: InstanceState,
@@ -62,21 +64,24 @@ export class Outlook {
     return this.#pointsOf(write).some((point) => this.#passed.has(point));
   }
 
-  /** Whether a write can still happen with a form, a decision or a called process that the instance has yet to look up. */
+  /**
+   * Whether a write can still happen through a form, a decision or a called process whose version the instance has not resolved
+   * yet.
+   */
   willMeet({ by, point, source }: Write): boolean {
     return this.ahead.has(by.form && !source ? this.version.flow.positionOf(by, 'active').point : point);
   }
 
   /**
-   * Whether the instance can arrive at a need without its variable.
-   * @param isBarred whether the instance cannot pass a point then
+   * Whether the instance can reach a need without having its variable.
+   * @param isBarred whether a point is impassable for an instance without the variable
    */
   lacks(need: Need, isBarred?: (point: Point) => boolean): boolean {
     const isPresent = this.state.variables.includes(need.name) && this.version.inherits(need.by.process);
     return !isPresent && this.arrivesUnwritten(need, isBarred);
   }
 
-  /** Whether the instance can arrive at a need with the variable of the root scope as it is now. */
+  /** Whether the instance can reach a need before anything writes its variable in the root scope. */
   arrivesUnwritten(need: Need, isBarred?: (point: Point) => boolean): boolean {
     if (!this.reaches(need)) return false;
     const { name, by, point, input, presence } = need;
@@ -129,7 +134,10 @@ export class Outlook {
     return this.ahead.has(point) || (by !== undefined && this.isUnderWay(by));
   }
 
-  /** The writes of a called process arrive at the end of its call activities. */
+  /**
+   * Returns the points of this process at which a write takes effect. The writes of a called process take effect at the end of
+   * its call activities.
+   */
   #pointsOf({ point, by }: Write): readonly Point[] {
     const calls = this.version.callsTo(by.process);
     return [point, ...calls.map((call) => this.version.flow.positionOf(call, 'result').point)];
@@ -144,7 +152,7 @@ export class Outlook {
     );
   }
 
-  /** The inner instances of a multi-instance activity stand for its body. */
+  /** Returns the last point that a token has passed. A multi-instance body is represented by its inner instances. */
   #lastPointOf({ elementId, isMultiInstanceBody, isRepeated }: Token): readonly Point[] {
     const { process, flow } = this.version;
     const element = process.elementsById.get(elementId);
@@ -166,7 +174,7 @@ export class Outlook {
       : [this.#beforeListener(point.element) ?? point];
   }
 
-  /** Undefined unless an execution listener of the element is running. */
+  /** Returns the point before the element's running execution listener, or undefined if no listener is running. */
   #beforeListener(element: ProcessElement): Point | undefined {
     const { flow } = this.version;
     const by = flow.dataOf(element);
@@ -194,8 +202,8 @@ export class Outlook {
   }
 
   /**
-   * An active sub-process has passed its start event, and the tokens inside it say what is still to come there.
-   * No event sub-process starts in a scope that one of them has interrupted.
+   * Returns the successors of a point that can still run. An active sub-process has passed its start event, so only the tokens
+   * inside it determine what follows there. No event sub-process starts in a scope that another one has interrupted.
    */
   #pendingPoints({ successors }: Point): readonly Point[] {
     return successors.filter(
@@ -208,7 +216,10 @@ export class Outlook {
   }
 }
 
-/** A token beside the event sub-process belongs to another instance of the scope, or has been moved there, and so goes on. */
+/**
+ * Returns the scopes that an event sub-process has interrupted. A scope does not count if it has another token, because that
+ * token belongs to another instance of the scope, or was moved there, and so continues.
+ */
 function interruptedScopes(
   process: ExecutableProcess,
   tokens: readonly Token[],

@@ -9,7 +9,7 @@ import { contractOfRunning, type RunningFlow } from './running-flow.js';
 
 export class Release {
   readonly flow: ContractFlow;
-  /** By their keys. */
+  /** The needs of the release's models, by `Need.key`. */
   readonly needs: ReadonlyMap<string, Need>;
   readonly files: ReadonlySet<string>;
 
@@ -32,7 +32,7 @@ export class Release {
     return this.models.processes.some((process) => process.id === id);
   }
 
-  /** The called process, form or decision of the release that an element belongs to or uses, in words. */
+  /** Names, for a message, the release's called process, form or decision that an element belongs to or uses. */
   replacedAt({ file, process, form, texts }: ElementData, { flow }: RunningFlow): string | undefined {
     if (this.files.has(file)) return `process '${process.id}'`;
     if (form && this.files.has(form.place.file)) return `form '${String(form.properties['id'])}'`;
@@ -41,7 +41,10 @@ export class Release {
   }
 }
 
-/** Both flows have the contract of the release, because a server does not know the earlier one. */
+/**
+ * A running version before and after a release. Both are analysed with the release's contract, because a server does not know the
+ * earlier one.
+ */
 export interface Comparison {
   readonly release: Release;
   readonly before: RunningFlow;
@@ -51,7 +54,7 @@ export interface Comparison {
 export interface BreakingChange {
   readonly kind: 'breaking-change' | 'unchecked';
   readonly by: ElementData;
-  /** With a remedy. */
+  /** The description of the change, including a remedy. */
   readonly message: string;
   /** The open form or called instance that causes the change. Its remedy is not a part of the message. */
   readonly link?: KeptLink;

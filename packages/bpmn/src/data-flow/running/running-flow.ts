@@ -50,7 +50,7 @@ export class RunningFlow {
     return called && called !== this.process ? [this.flow.controlFlowOf(called).at(called, stage)] : [];
   }
 
-  /** A point and those that lead to it, through calls too. */
+  /** Returns a point and all points that lead to it, including those in called and calling processes. */
   preceding(target: Point): ReadonlySet<Point> {
     const found =
       this.#preceding.get(target) ??
@@ -66,8 +66,9 @@ export class RunningFlow {
 }
 
 /**
- * An old form submits its own fields, and an old caller passes on its own variables, whatever today's contract says of them.
- * @param isStarted whether clients start a process
+ * Returns the contract as it applies to running instances. An old form submits its own fields, and an old caller passes on its
+ * own variables, whatever the current contract declares.
+ * @param isStarted whether clients start the process with this ID
  */
 export function contractOfRunning(
   { contract, elements }: ModelData,
@@ -85,7 +86,7 @@ export function contractOfRunning(
   };
 }
 
-/** The items themselves, and all that their neighbours lead to. */
+/** Returns the transitive closure: the items, and everything that is reachable through their neighbours. */
 export function closureOf<Item>(
   items: readonly Item[],
   neighbours: (item: Item) => readonly Item[],
@@ -95,7 +96,10 @@ export function closureOf<Item>(
   return found;
 }
 
-/** Without the way back of a loop, on which every point would be earlier than every other. */
+/**
+ * Returns a point's predecessors without the back edges of loops, which would make every point of a loop earlier than every
+ * other.
+ */
 export function earlierPoints({ predecessors, rank }: Point): readonly Point[] {
   return predecessors.filter((previous) => previous.rank < rank);
 }

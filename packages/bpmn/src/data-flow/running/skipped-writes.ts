@@ -12,9 +12,9 @@ import { pathsOf, storedMisfits } from './stored-values.js';
 
 export interface SkippedWrite {
   readonly name: string;
-  /** Empty if the process never writes the variable. */
+  /** The element that writes the variable, or an empty string if the process never writes it. */
   readonly writtenBy: string;
-  /** Empty for a result that a called instance returns to its caller. */
+  /** The element that reads the variable, or an empty string for a result that a called instance returns to its caller. */
   readonly readBy: string;
 }
 
@@ -33,7 +33,9 @@ export class SkippedWrites {
     this.paths = pathsOf([...this.#version.needs, ...this.#results]);
   }
 
-  /** At most one for each name. Instances in the same state share their result. */
+  /**
+   * Returns an instance's skipped writes, at most one for each variable. The result is cached for instances in the same state.
+   */
   of(state: InstanceState): readonly SkippedWrite[] {
     const present = new Set(state.variables);
     const key = JSON.stringify([
@@ -55,7 +57,10 @@ export class SkippedWrites {
     return keptMisfits(link, new Outlook(this.#version, state), needs).map(({ message }) => message);
   }
 
-  /** Only a stated fallback excuses a read: without its variable, `isFraud = true` silently takes the wrong flow. */
+  /**
+   * Finds the skipped writes of an instance. Only reads with an explicit fallback are exempt, because without its variable even
+   * `isFraud = true` silently takes the wrong flow.
+   */
   #find(outlook: Outlook): readonly SkippedWrite[] {
     const skipped = new Map<string, SkippedWrite>();
     const results = new Set(outlook.state.isCalled ? this.#results : []);
@@ -95,7 +100,10 @@ export class SkippedWrites {
   }
 }
 
-/** A replaced form opens with the variables that its task has, because input mappings are not evaluated again. */
+/**
+ * Whether a replaced form lacks a variable. The form opens with the variables that its task already has, because input mappings
+ * are not evaluated again.
+ */
 function lacksInReplacedForm({ name, by, place }: Need, { state, version }: Outlook): boolean {
   if (!place.field || by.process !== version.process || !state.replacedFormIds?.includes(by.element.id))
     return false;

@@ -9,7 +9,7 @@ type Path = readonly string[];
 
 export interface StoredMisfit {
   readonly name: string;
-  /** Undefined if the field is missing. */
+  /** The needed and the stored type, or undefined if the field is missing altogether. */
   readonly types?: { readonly needed: string; readonly stored: string };
 }
 

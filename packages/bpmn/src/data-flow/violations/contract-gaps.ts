@@ -13,7 +13,7 @@ export function* contractGaps(flow: ContractFlow, exchanges: Exchanges): Generat
     const uses = all.filter((exchange) => exchange.section === section);
     for (const use of uses) if (use.isUndeclared) yield undeclared(use, noun, contract[section]);
     const used = new Set(uses.flatMap(({ name }) => name ?? []));
-    // An expression may give any name.
+    // An entry is certainly unused only if no name is an expression, because an expression may give any name.
     const isCertain = uses.every(({ name }) => name !== undefined);
     const verb = section === 'processes' ? 'a none start event or a call of ' : '';
     for (const [name, { line }] of contract[section]) {
@@ -32,7 +32,7 @@ export function* contractGaps(flow: ContractFlow, exchanges: Exchanges): Generat
   yield* unmatchedErrors(flow, exchanges);
 }
 
-/** The finding is only a note if no entry could remove it. */
+/** Reports a writer that the contract does not declare. The finding is only a note if no contract entry could fix it. */
 function undeclared(
   { by, name, section }: Exchange,
   noun: string,

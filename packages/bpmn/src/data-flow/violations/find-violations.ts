@@ -1,4 +1,4 @@
-/** All that `grevy check` learns from a contract (docs/reference/contract.md). */
+/** Collects all findings that `grevy check` derives from a contract (docs/reference/contract.md). */
 import type { ContractFlow } from '../contract-flow.js';
 import type { Exchanges } from '../exchanges.js';
 import type { Mistake } from '../mistakes/mistake.js';
@@ -14,7 +14,7 @@ export function* findViolations(flow: ContractFlow, exchanges: Exchanges): Gener
   yield* contractGaps(flow, exchanges);
   for (const find of [wrongReads, wrongResults, unmetNeeds, unhandledOptions, lostVariables]) {
     for (const { position, without, message, ...violation } of find(flow, exchanges)) {
-      // Without all writes, correct variables would look unwritten.
+      // An exhausted budget leaves some writes unknown, so correct variables would look unwritten.
       if (flow.models.budget.isExhausted) return;
       const path = (position ? flow.reaching.pathTo(position, without) : [])
         .filter((element) => 'incoming' in element || element === position?.point.element)

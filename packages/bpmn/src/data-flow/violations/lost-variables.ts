@@ -34,7 +34,10 @@ export function* lostVariables(flow: ContractFlow, { all, byElement }: Exchanges
   }
 }
 
-/** A variable that nothing reads may be a result of the process, so it takes more to call it a mistake. */
+/**
+ * Returns a hint if there is evidence that an unread variable is a mistake. Being unread is not enough, because it may be a
+ * result of the process.
+ */
 function evidenceOf(
   name: string,
   { by, source, point }: Write,

@@ -3,7 +3,7 @@ import { allows, kindsOf, optionsOf, type Kind, type ObjectShape, type Shape } f
 import { formatMismatch } from './time-formats.js';
 import { listed, suggestion, type Violation } from './violation.js';
 
-/** The message continues a sentence such as "The job type 'charge' needs". */
+/** A value that does not fit the contract. Its message continues a sentence such as "The job type 'charge' needs". */
 export type Misfit = Pick<Violation, 'kind' | 'message' | 'isUnproven'> & {
   readonly name: string;
   readonly option?: unknown;
@@ -19,7 +19,7 @@ const KIND_NAMES: Readonly<Record<Kind, string>> = {
   unknown: 'any value',
 };
 
-/** @param isExact every alternative of the value can occur. Otherwise, it is enough that one of them fits. */
+/** @param isExact whether every alternative of the value can occur. If false, it is enough that one of them fits. */
 export function* misfits(name: string, given: Shape, needed: Shape, isExact: boolean): Generator<Misfit> {
   if (needed.scalars.has('unknown') || given === needed) return;
   const failing = <Each>(all: readonly Each[], fits: (each: Each) => boolean): readonly Each[] =>

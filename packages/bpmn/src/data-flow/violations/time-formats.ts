@@ -3,7 +3,9 @@ import type { Shape, TimeText } from '../shape.js';
 
 type Format = 'date' | 'time' | 'date-time';
 
-/** The FEEL that converts the value `VALUE` to a format. */
+/**
+ * For each textual form of a time, its description and the FEEL expressions that convert the placeholder `VALUE` to each format.
+ */
 const TEXTS: Readonly<Record<TimeText, { readonly is: string } & Partial<Record<Format, string>>>> = {
   date: { is: 'a date without a time', 'date-time': 'string(VALUE) + "T00:00:00Z"' },
   zoned: {
@@ -27,7 +29,7 @@ const TEXTS: Readonly<Record<TimeText, { readonly is: string } & Partial<Record<
   },
 };
 
-/** Continues a sentence such as "The job type 'book' needs". */
+/** Describes a time that has the wrong format. The text continues a sentence such as "The job type 'book' needs". */
 export function formatMismatch(name: string, { times }: Shape, { format }: Shape): string | undefined {
   if (format !== 'date' && format !== 'time' && format !== 'date-time') return undefined;
   const given = times?.find((text) => text !== format);

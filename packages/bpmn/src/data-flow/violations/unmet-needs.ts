@@ -51,9 +51,10 @@ export function* unmetNeeds(flow: ContractFlow, { all }: Exchanges): Generator<V
 }
 
 /**
- * The server accepts a form without its optional text, and the generated types let a program omit it.
- * An optional number, date or choice needs no such rule, because its shape includes null.
- * @param isMapped the name is the source of an output mapping of the form's task
+ * Whether a variable comes from an optional text field, and so may be absent: the server accepts the form without it, and the
+ * generated types let a program omit it. Optional numbers, dates and choices need no such rule, because their shapes include
+ * null.
+ * @param isMapped whether the name is the source of an output mapping of the form's task
  */
 function comesFromOptionalText(
   flow: ContractFlow,
@@ -82,7 +83,7 @@ function comesFromOptionalText(
 export function positionOfInput(flow: ContractFlow, { by, job }: Exchange): Position {
   if (job === undefined) return flow.passedOnBy(by);
   const position = flow.positionOf(by, isOwnStage(by, job) ? job : stageOfJob(by, job));
-  // An instance is created with its variables, before the listeners of its process run.
+  // The start listeners of a process see the variables that the instance was created with.
   if (by.element === by.process && stageOfJob(by, job) !== 'output')
     return { ...position, point: flow.controlFlowOf(by.process).started };
   return isOwnStage(by, job)
@@ -90,7 +91,7 @@ export function positionOfInput(flow: ContractFlow, { by, job }: Exchange): Posi
     : position;
 }
 
-/** The task list sends only the fields of the form. */
+/** Finds mismatches between a task's form and its contract entry. The task list sends only the fields of the form. */
 function* formMisfits(flow: ContractFlow, { by, job, receives }: Exchange): Generator<Violation> {
   if (by.form === undefined || receives === undefined || job !== undefined) return;
   const fields = by.form.submitted(startsProcess(by) ? 'whole' : 'partial');

@@ -16,20 +16,20 @@ export const NOUNS: ReadonlyMap<Section, string> = new Map([
 
 export interface Violation extends Pick<Mistake, 'kind' | 'place' | 'message' | 'isUnproven'> {
   readonly position?: Position | undefined;
-  /** The variable whose writes the path avoids. */
+  /** The variable whose writes the reported path must avoid. */
   readonly without?: string | undefined;
   /** The variable whose value is wrong, if it is a single one. */
   readonly variable?: string | undefined;
   readonly read?: Read;
 }
 
-/** A sentence with a space before it, or nothing. */
+/** Returns " Did you mean …?" with a similar name, or an empty string if there is none. */
 export function suggestion(name: string, ...candidates: readonly { keys(): Iterable<string> }[]): string {
   const [meant] = similarNames(name, ...candidates);
   return meant === undefined ? '' : ` Did you mean '${meant.name}'?`;
 }
 
-/** A long list keeps its beginning and its end. */
+/** Joins names for a message. A long list is shortened to its beginning and its end. */
 export function listed(names: readonly string[], separator = ', '): string {
   const half = DATA_FLOW_LIMITS.maxListedNames / 2;
   return (names.length > 2 * half ? [...names.slice(0, half), '…', ...names.slice(-half)] : names).join(

@@ -1,4 +1,4 @@
-/** Judges each variable, field, operand and comparison in the processes, decisions and forms. */
+/** Checks each variable, field, operand and comparison in the processes, decisions and forms. */
 import type { ContractFlow } from '../contract-flow.js';
 import type { PlacedRead } from '../data-flow.js';
 import { inputColumnsOf, textIn } from '../decision-variables.js';
@@ -27,7 +27,8 @@ export function* wrongReads(flow: ContractFlow): Generator<Violation> {
       return { placed, violation: { ...problem, place, position, read, isUnproven } };
     });
     for (const same of groupBy(found, ({ placed }) => subjectOf(placed.read)).values()) {
-      // A shared form may show a variable, and a shared decision may test an option, that only one of its users has.
+      // A shared form or decision may read a variable or test a value that only some of its users have, so such a read is
+      // reported only if it is wrong for all users.
       const isWrongForAll = new Set(same.map(({ placed }) => placed.by)).size === users.size;
       const wrong = same.filter(
         ({ violation: { kind, place } }) => isWrongForAll || (!place.field && kind !== 'impossible-option'),
@@ -38,14 +39,17 @@ export function* wrongReads(flow: ContractFlow): Generator<Violation> {
   }
 }
 
-/** Whether a model may read like this on purpose, as the template of a connector does with an input that was left empty. */
+/** Whether a suspicious read may be intended, as when a connector's template reads an input that was left empty. */
 function mayBeIntended(placed: PlacedRead, flow: ContractFlow): boolean {
   const { read } = placed;
   if (read.kind !== 'variable') return read.kind !== 'comparison' && read.isConditional === true;
   return read.isConditional === true || read.value?.presence !== 'missing' || expectsAbsence(placed, flow);
 }
 
-/** A connector may read its own earlier result, and a form may show a variable that is written later. */
+/**
+ * Whether a read expects that its variable may be absent. For example, a connector may read its own earlier result, and a form
+ * may show a variable that is written later.
+ */
 export function expectsAbsence({ read, by, place }: PlacedRead, { writes }: ContractFlow): boolean {
   if (read.kind !== 'variable') return false;
   const { name, value, isGuarded } = read;
@@ -72,7 +76,7 @@ function problemOf(
   const { read } = placed;
   switch (read.kind) {
     case 'variable':
-      // `verdict = "deny"` is false on a path that skips the review.
+      // An equality test tolerates a skipped write: `verdict = "deny"` is simply false on a path that skips the review.
       if (read.value?.presence === 'skipped' && testsEquality(next, read.name)) return undefined;
       return unquotedOption(read, next) ?? variableProblem(read, placed, position, flow);
     case 'missing-field':
@@ -161,7 +165,10 @@ function missingVariable(
       };
 }
 
-/** A form shows nothing for null, a rule may test for it, and a copy is judged where it is used. */
+/**
+ * Whether null is harmless for a read. A form shows nothing for null, a decision rule may test for it, and a copied value is
+ * checked where it is used.
+ */
 export function toleratesNull(
   name: string,
   { by, text, place: { xml, field } }: PlacedRead,
@@ -171,7 +178,7 @@ export function toleratesNull(
   if (text === undefined) {
     const table = xml?.localName === 'inputExpression' ? xml.parent?.parent : undefined;
     const column = table && inputColumnsOf(table).find(({ expression }) => expression === xml);
-    // Other cells of a rule may decide that a cell does not matter.
+    // Null is tolerated in a rule's cell, because the rule's other cells may make that cell irrelevant.
     return column?.cells.some((cell) => /\bnull\b/.test(textIn(cell))) ?? xml?.parent?.localName === 'rule';
   }
   if ('innerInstance' in by.element && text.xml.localName !== 'input') return true;

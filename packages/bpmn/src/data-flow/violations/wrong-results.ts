@@ -1,4 +1,4 @@
-/** Finds expressions whose result raises an incident at their place, such as a condition that can be null. */
+/** Finds expressions whose result raises an incident where it is used, such as a condition that can be null. */
 import type { ExpectedResult } from '../../warnings/failing-constants.js';
 import type { ContractFlow } from '../contract-flow.js';
 import { ACCEPTED_KINDS } from '../mistakes/wrong-types.js';

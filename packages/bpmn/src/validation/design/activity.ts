@@ -1,4 +1,4 @@
-/** Catch events at the boundary of one activity. */
+/** Validates the boundary events of one activity together. */
 import type { Rule } from '../rule.js';
 import {
   duplicateErrorCodes,

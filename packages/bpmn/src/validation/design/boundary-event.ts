@@ -1,4 +1,4 @@
-/** Boundary events: what they are attached to, their flows and their one definition. */
+/** Validates a boundary event: the element that it is attached to, its flows and its single definition. */
 import { referencedActivity } from '../../document/compensation.js';
 import { SUB_PROCESSES } from '../../document/element-kinds.js';
 import { eventDefinitionsOf, isBpmn } from '../../document/bpmn-document.js';

@@ -1,6 +1,6 @@
 /**
- * Catch events of one owner (the boundary of an activity, the event sub-processes of a scope, an event-based gateway)
- * that could not be told apart.
+ * Finds catch events that cannot be distinguished and have the same owner: an activity's boundary, a scope's event sub-processes,
+ * or an event-based gateway.
  */
 import type { XmlElement } from '@grevy/xml';
 import { eventDefinitionsOf, isBpmn, type BpmnDocument } from '../../document/bpmn-document.js';
@@ -14,7 +14,10 @@ export function duplicateMessageNames(
   return duplicateNamesOf(messagesOf(events, document));
 }
 
-/** For start events of a process, where another rule reports one message that is referred to twice. */
+/**
+ * Reports different messages with the same name among a process's start events. Another rule reports a single message that is
+ * used twice.
+ */
 export function messagesOfOneName(events: readonly XmlElement[], document: BpmnDocument): Iterable<string> {
   return duplicateNamesOf([...new Set(messagesOf(events, document))]);
 }
@@ -83,7 +86,10 @@ export function* duplicateEscalationCodes(
   }
 }
 
-/** As in the reference, an event without reference and one without code are not held against each other. */
+/**
+ * Whether several events catch every code. As in Zeebe, an event without a reference does not conflict with one whose reference
+ * has no code.
+ */
 function hasSeveralCatchAll(referenced: readonly (XmlElement | undefined)[], code: string): boolean {
   const withoutReference = referenced.filter((element) => element === undefined);
   const withoutCode = referenced.filter(

@@ -57,7 +57,7 @@ export const compensationBoundaryEventRule: Rule = function* (event, document) {
   if (handler === undefined || document.outgoingOf(event).length > 0) {
     yield 'Compensation boundary events must have a compensation association and no outgoing sequence flows';
   }
-  // One with the marker is reported where it stands.
+  // A handler that is marked `isForCompensation` is checked by `compensationHandlerRule` instead.
   if (handler === undefined || isMarked(handler, document)) return;
   for (const violation of handlerViolations(handler, document))
     yield `${violation}: '${idOf(handler) ?? ''}'`;
@@ -67,7 +67,10 @@ export const compensationHandlerRule: Rule = function* (activity, document) {
   if (isMarked(activity, document)) yield* handlerViolations(activity, document);
 };
 
-/** Versions before 8.5 ignored the marker, so their models may have it on any activity. */
+/**
+ * Whether an activity is marked `isForCompensation`. Versions before 8.5 ignored that attribute, so it does not count in their
+ * models.
+ */
 function isMarked(activity: XmlElement, document: BpmnDocument): boolean {
   return booleanOf(activity, 'isForCompensation', false) && isMadeFor(document, '8.5');
 }

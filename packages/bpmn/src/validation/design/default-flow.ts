@@ -1,4 +1,4 @@
-/** The default flow of an exclusive or inclusive gateway. */
+/** Validates the default flow of an exclusive or inclusive gateway. */
 import { idOf } from '../../document/bpmn-document.js';
 import type { Rule } from '../rule.js';
 

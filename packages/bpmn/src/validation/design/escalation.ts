@@ -1,4 +1,4 @@
-/** An escalation needs a code if it is thrown. */
+/** Checks that an escalation has a code if it is thrown. */
 import type { Rule } from '../rule.js';
 import { referencesTo } from './references.js';
 

@@ -1,4 +1,4 @@
-/** Event-based gateways: what their flows may lead to. */
+/** Validates the targets of an event-based gateway's outgoing flows. */
 import { eventDefinitionsOf, idOf, isBpmn } from '../../document/bpmn-document.js';
 import type { Rule } from '../rule.js';
 import {

@@ -1,4 +1,4 @@
-/** Rules of event definitions. A definition belongs to its event, its parent. */
+/** Validation rules for event definitions. The event of a definition is its parent element. */
 import { CATCH_EVENTS, THROW_EVENTS } from '../../document/element-kinds.js';
 import { childrenOf } from '../../document/bpmn-document.js';
 import { conditionOf, variableEventsOf } from '../../document/conditional-events.js';

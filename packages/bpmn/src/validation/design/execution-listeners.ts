@@ -7,7 +7,7 @@ import type { Rule } from '../rule.js';
 
 const OWNERS = ['process', ...[...FLOW_NODES].filter((name) => SUPPORTED_FLOW_ELEMENTS.has(name))];
 
-/** For `zeebe:executionListeners`. */
+/** Validates a `zeebe:executionListeners` element. */
 export const executionListenersRule: Rule = function* (list) {
   const owner = list.parent?.parent;
   if (owner === undefined || list.children.length === 0) return;
@@ -30,7 +30,7 @@ export const executionListenersRule: Rule = function* (list) {
   yield* duplicates(listeners);
 };
 
-/** For `zeebe:executionListener`. */
+/** Validates a `zeebe:executionListener` element. */
 export const executionListenerRule: Rule = function* (listener) {
   for (const name of ['eventType', 'type']) {
     if (!listener.attribute(name)?.trim()) yield `Attribute '${name}' must be present and not empty`;

@@ -1,4 +1,4 @@
-/** What has to be in the `zeebe:` extension elements themselves. */
+/** Validates the required attributes of `zeebe:` extension elements. */
 import type { Rule } from '../rule.js';
 
 function present(attributes: readonly string[]): Rule {

@@ -1,4 +1,4 @@
-/** Elements of processes that are not executed at all. */
+/** Rejects the elements of a process that the engine cannot execute. */
 import { SUPPORTED_FLOW_ELEMENTS } from '../../document/element-kinds.js';
 import type { Rule } from '../rule.js';
 

@@ -1,4 +1,4 @@
-/** Conditions on flows belong to deciding gateways. */
+/** Checks that only flows from exclusive and inclusive gateways have conditions. */
 import { childOf } from '../../document/bpmn-document.js';
 import type { Rule } from '../rule.js';
 

@@ -1,4 +1,4 @@
-/** Interrupting and non-interrupting events. */
+/** Validation rules for interrupting and non-interrupting events. */
 import type { XmlElement } from '@grevy/xml';
 import { childOf, isBpmn, isInterrupting } from '../../document/bpmn-document.js';
 
@@ -10,7 +10,10 @@ const NON_INTERRUPTING: ReadonlySet<string> = new Set([
   'escalationEventDefinition',
 ]);
 
-/** What holds for interrupting and non-interrupting events at the start of event sub-processes and at boundaries. */
+/**
+ * Checks that a boundary event, or the start event of an event sub-process, is interrupting or non-interrupting as its definition
+ * allows.
+ */
 export function* interruption(event: XmlElement, definitions: readonly XmlElement[]): Generator<string> {
   if (isInterrupting(event)) {
     const hasCycle = definitions.some(

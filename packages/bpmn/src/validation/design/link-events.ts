@@ -3,7 +3,7 @@ import { descendantsOf, type XmlElement } from '@grevy/xml';
 import { childrenOf, eventDefinitionsOf, isBpmn } from '../../document/bpmn-document.js';
 import { duplicatesOf } from '../duplicates.js';
 
-/** Catch events of nested sub-processes count too. */
+/** Reports link catch events with the same name in a scope, including those of nested sub-processes. */
 export function* duplicateLinkNames(scope: XmlElement): Generator<string> {
   const events = [...descendantsOf(scope)].filter((element) => isBpmn(element, 'intermediateCatchEvent'));
   for (const name of duplicatesOf(events.flatMap(linkNamesOf))) {
@@ -20,7 +20,7 @@ export function* unmatchedLinks(scope: XmlElement): Generator<string> {
   }
 }
 
-/** A missing or empty name is a violation of its own. */
+/** Returns an event's link names. Missing and empty names are skipped, because another rule reports them. */
 function linkNamesOf(event: XmlElement): readonly string[] {
   return eventDefinitionsOf(event)
     .filter((definition) => isBpmn(definition, 'linkEventDefinition'))

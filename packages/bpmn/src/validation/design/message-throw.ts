@@ -1,4 +1,4 @@
-/** Send tasks, message throw events and message end events: a job, or `zeebe:publishMessage`. */
+/** Validates send tasks, message throw events and message end events, which need either a job or `zeebe:publishMessage`. */
 import type { XmlElement } from '@grevy/xml';
 import { eventDefinitionsOf, extensionsOf, isBpmn, type BpmnDocument } from '../../document/bpmn-document.js';
 import type { Rule } from '../rule.js';
@@ -12,7 +12,7 @@ export const messageThrowEventRule: Rule = function* (event, document) {
   if (definition !== undefined) yield* publication(event, definition, document);
 };
 
-/** `referring` is what has the `messageRef`. */
+/** @param referring the element that has the `messageRef` */
 function* publication(element: XmlElement, referring: XmlElement, document: BpmnDocument): Generator<string> {
   const publishing = extensionsOf(element, 'publishMessage').length;
   if (publishing + extensionsOf(element, 'taskDefinition').length !== 1) {

@@ -1,4 +1,7 @@
-/** A message has to have what those who refer to it need; the first kind of reference that exists decides. */
+/**
+ * Checks that a message has the name and subscription that its users need. If it has several kinds of users, only the first
+ * matching kind is checked.
+ */
 import { extensionsOf } from '../../document/bpmn-document.js';
 import type { Rule } from '../rule.js';
 import { referencesTo } from './references.js';

@@ -1,4 +1,4 @@
-/** Start events of a process. */
+/** Validates the start events of a process. */
 import { childrenOf, eventDefinitionsOf } from '../../document/bpmn-document.js';
 import { isMadeFor } from '../../document/platform-version.js';
 import type { Rule } from '../rule.js';

@@ -1,4 +1,4 @@
-/** Receive tasks: their message. */
+/** Validates the message of a receive task. */
 import { eventDefinitionsOf } from '../../document/bpmn-document.js';
 import type { Rule } from '../rule.js';
 

@@ -1,15 +1,18 @@
-/** Who refers to a message, signal or escalation, in all processes of the file. */
+/** Finds the elements that refer to a message, signal or escalation, in all processes of the file. */
 import type { XmlElement } from '@grevy/xml';
 import { isBpmn, type BpmnDocument } from '../../document/bpmn-document.js';
 
 export interface References {
-  /** By an intermediate catch event, a boundary event or a receive task. */
+  /** Whether an intermediate catch event, a boundary event or a receive task refers to the element. */
   readonly isCaught: boolean;
-  /** By a throw event, an end event or a send task. */
+  /** Whether a throw event, an end event or a send task refers to the element. */
   readonly isThrown: boolean;
-  /** Start events that are direct children of a process. */
+  /** The number of referring start events that are direct children of a process. */
   readonly processStarts: number;
-  /** Start events of sub-processes that are direct children of a process. Deeper ones are not looked at. */
+  /**
+   * The number of referring start events in sub-processes that are direct children of a process. Deeper sub-processes are
+   * ignored.
+   */
   readonly subProcessStarts: number;
 }
 

@@ -1,6 +1,4 @@
-/**
- * How often an element may have a `zeebe:` extension element: those that it cannot do without, and those that it may have.
- */
+/** Checks how often an element has each `zeebe:` extension element, both the required and the optional ones. */
 import { extensionsOf } from '../../document/bpmn-document.js';
 import type { Rule } from '../rule.js';
 
@@ -26,7 +24,7 @@ export const multiInstanceRule = exactlyOne('loopCharacteristics');
 export const businessRuleTaskRule = eitherOne('calledDecision', 'taskDefinition');
 export const scriptTaskRule = eitherOne('script', 'taskDefinition');
 
-/** May be absent; of two, the engine could only pass over one. */
+/** The optional extensions that may appear at most once, because the engine would have to ignore a second one. */
 const SINGLE_EXTENSIONS = [
   'ioMapping',
   'taskHeaders',

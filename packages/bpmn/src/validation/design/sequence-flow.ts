@@ -1,8 +1,8 @@
-/** Conditions of the flows that leave a deciding gateway. */
+/** Validates the conditions of the flows that leave an exclusive or inclusive gateway. */
 import { childOf } from '../../document/bpmn-document.js';
 import type { Rule } from '../rule.js';
 
-/** Which of the flows that leave a deciding gateway need a condition. */
+/** Checks that a flow from an exclusive or inclusive gateway has a condition if it needs one. */
 export const sequenceFlowRule: Rule = function* (flow, document) {
   for (const type of ['exclusiveGateway', 'inclusiveGateway']) {
     const gateway = document.reference(flow, 'sourceRef', type);

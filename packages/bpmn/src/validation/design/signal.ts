@@ -1,10 +1,13 @@
-/** A signal needs a name if it is used. */
+/** Checks that a signal has a name if it is used. */
 import type { Rule } from '../rule.js';
 import { referencesTo } from './references.js';
 
 const NAME_MISSING = 'Name must be present and not empty';
 
-/** A missing name is reported once more for every process start event. */
+/**
+ * Checks that a signal in use has a name. A missing name is reported again for each process start event that refers to the
+ * signal.
+ */
 export const signalRule: Rule = function* (signal, document) {
   if (signal.attribute('name')) return;
   const references = referencesTo(signal, document);

@@ -1,4 +1,4 @@
-/** A start event has one trigger. */
+/** Checks that a start event has only one trigger. */
 import { eventDefinitionsOf } from '../../document/bpmn-document.js';
 import type { Rule } from '../rule.js';
 

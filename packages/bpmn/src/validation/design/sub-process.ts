@@ -1,4 +1,4 @@
-/** Start events of sub-processes and event sub-processes. */
+/** Validates the start events of sub-processes and event sub-processes. */
 import type { XmlElement } from '@grevy/xml';
 import { childrenOf, eventDefinitionsOf, isEventSubProcess } from '../../document/bpmn-document.js';
 import type { Rule } from '../rule.js';

@@ -7,7 +7,7 @@ import { isFilled } from './bindings.js';
 
 export const MAX_PRIORITY = 100;
 
-/** For `zeebe:formDefinition`. */
+/** Validates a `zeebe:formDefinition` element. */
 export const formDefinitionRule: Rule = function* (form, { semantics }) {
   const given = ['formId', 'formKey', 'externalReference'].filter((name) => isFilled(form, name));
   if (!isNativeUserTask(ownerOf(form))) {
@@ -18,7 +18,7 @@ export const formDefinitionRule: Rule = function* (form, { semantics }) {
   }
 };
 
-/** For `zeebe:priorityDefinition`. */
+/** Validates a `zeebe:priorityDefinition` element. */
 export const priorityRule: Rule = function* (definition) {
   const priority = definition.attribute('priority')?.trim();
   if (priority === undefined || isFeel(priority) || !isNativeUserTask(ownerOf(definition))) return;
@@ -27,7 +27,7 @@ export const priorityRule: Rule = function* (definition) {
     yield `Priority must be a number between 0 and ${MAX_PRIORITY}, but was '${priority}'.`;
 };
 
-/** For `zeebe:taskListeners`. */
+/** Validates a `zeebe:taskListeners` element. */
 export const taskListenersRule: Rule = function* (list, { semantics }) {
   if (list.children.length === 0) return;
   if (!isNativeUserTask(ownerOf(list))) {
@@ -37,7 +37,7 @@ export const taskListenersRule: Rule = function* (list, { semantics }) {
   }
 };
 
-/** For `zeebe:taskListener`. */
+/** Validates a `zeebe:taskListener` element. */
 export const taskListenerRule: Rule = function* (listener) {
   const required = ['eventType', 'type', ...(listener.attribute('retries') === undefined ? [] : ['retries'])];
   for (const name of required) {

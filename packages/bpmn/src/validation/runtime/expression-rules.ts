@@ -1,4 +1,4 @@
-/** Which texts have to be there, have to be FEEL, and parse (spec 10 §7.5). */
+/** Helpers for the rules that check whether a text is present, is FEEL and parses (spec 10 §7.5). */
 import type { ExpressionCompiler } from '../../expression/expression-compiler.js';
 import { staticListItems } from '../../expression/static-list.js';
 import { textOf } from '../../document/bpmn-document.js';
@@ -8,11 +8,11 @@ import { checkNoSecrets, checkSecretsOfInput } from './secret-rules.js';
 
 export interface Demands {
   readonly mandatory?: boolean;
-  /** Static text is refused. */
+  /** Whether the text must be FEEL, so that static text is rejected. */
   readonly feel?: boolean;
-  /** It is the source of an input mapping. */
+  /** Whether the text may refer to secrets. Only the source of an input mapping may. */
   readonly allowsSecrets?: boolean;
-  /** What static text has to be; undefined if nothing is wrong with it. */
+  /** Checks static text. It returns the violation, or undefined if the text is valid. */
   readonly checkStatic?: (text: string) => string | undefined;
 }
 
@@ -52,7 +52,7 @@ export function textRule(compiler: ExpressionCompiler, demands: Demands): Rule {
   return (element) => checkExpression(compiler, textOf(element), demands);
 }
 
-/** An empty text counts as absent, as it does for all optional attributes. */
+/** Checks a static comma-separated list. An empty text counts as absent, as it does for all optional attributes. */
 export function checkStaticList(text: string): string | undefined {
   if (text === '' || staticListItems(text) !== undefined) return undefined;
   return `Expected static value to be a list of comma-separated values, e.g. 'a,b,c', but found '${text}'.`;

@@ -1,4 +1,4 @@
-/** Sources and targets of variable mappings. */
+/** Validates the sources and targets of variable mappings. */
 import type { ExpressionCompiler } from '../../expression/expression-compiler.js';
 import { BPMN_LIMIT_MESSAGES, BPMN_LIMITS } from '../../limits.js';
 import type { Rule } from '../rule.js';

@@ -1,4 +1,4 @@
-/** The expressions of `zeebe:publishMessage`. */
+/** Validates the expressions of `zeebe:publishMessage`. */
 import { MESSAGE_PUBLICATION } from '../../document/semantics.js';
 import type { ExpressionCompiler } from '../../expression/expression-compiler.js';
 import { parseInterval } from '../../timer/interval.js';

@@ -24,7 +24,7 @@ export function runtimeRules(compiler: ExpressionCompiler, deployment: Deploymen
     bpmn: [
       [['message', 'signal'], attributeRule(compiler, { name: OPTIONAL })],
       [['conditionExpression'], conditionRule],
-      // A design-time rule reports an empty one.
+      // An empty condition is skipped here, because a design-time rule reports it.
       [
         ['condition'],
         (element, document) => (textOf(element) === '' ? [] : conditionRule(element, document)),

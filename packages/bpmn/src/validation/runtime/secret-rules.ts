@@ -1,7 +1,9 @@
-/** Where `camunda.secrets.NAME` may stand (spec 36 §7). Anywhere else, no worker would get the value. */
+/** Checks where `camunda.secrets.NAME` may be used (spec 36 §7). Anywhere else, no worker would get the value. */
 import { secretUsesOf, type SecretUse } from '@grevy/feel/syntax';
 
-/** Such a name is a file of the store's directory, and leads nowhere else. */
+/**
+ * Matches a valid secret name. The name is a file in the secret store's directory, so it must not be a path that leads elsewhere.
+ */
 const NAME = /^\w[\w.-]*$/;
 
 /** @param expression the source of an input mapping, without its leading `=` */
@@ -9,7 +11,7 @@ export function checkSecretsOfInput(expression: string): readonly string[] {
   return [...new Set(secretUsesOf(expression).flatMap((use) => problemOf(use) ?? []))];
 }
 
-/** @param expression any other one, without its leading `=` */
+/** @param expression an expression other than the source of an input mapping, without its leading `=` */
 export function checkNoSecrets(expression: string): readonly string[] {
   if (secretUsesOf(expression).every(({ kind }) => kind === 'literal')) return [];
   return [

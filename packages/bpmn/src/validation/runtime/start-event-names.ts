@@ -1,4 +1,6 @@
-/** Message and signal names of process start events are needed at deployment, when there are no variables. */
+/**
+ * Checks that the message and signal names of process start events can be evaluated at deployment, when there are no variables.
+ */
 import { resultType } from '@grevy/feel';
 import { eventDefinitionsOf, isBpmn } from '../../document/bpmn-document.js';
 import {

@@ -1,4 +1,4 @@
-/** Headers of jobs: reserved and repeated keys. */
+/** Checks the task headers of jobs for reserved and repeated keys. */
 import { isZeebe } from '../../document/bpmn-document.js';
 import { RESERVED_HEADER_PREFIX } from '../../model/job-definition.js';
 import { duplicatesOf } from '../duplicates.js';

@@ -1,4 +1,4 @@
-/** Timers that can be looked at already: static ones, and those that start a process. */
+/** Validates the timers that can be evaluated at deployment: static timers, and timers that start a process. */
 import type { XmlElement } from '@grevy/xml';
 import { childOf, eventDefinitionsOf, isBpmn, textOf } from '../../document/bpmn-document.js';
 import {
@@ -48,7 +48,7 @@ function timerProblem(
   if (result.expression.kind === 'feel' && !startsProcess) return undefined;
   if (readsUnknownVariables(result.expression, deployment)) return undefined;
   if (deployment.hasStartTimers === true && readsClusterVariables(result.expression)) return undefined;
-  // Digits are no timer either way, and Zeebe's rejection calls them a number.
+  // A static text of digits is an invalid timer in any case. It is read as a number, because Zeebe's rejection calls it one.
   const evaluation = evaluateConstant(numeric(result.expression), deployment);
   if (!evaluation.ok) return withWarnings(evaluation.failure, evaluation.warnings);
   const timer = timerOf(kind, evaluation.value, result.expression.text, deployment.runtime.zone);
@@ -59,7 +59,10 @@ function timerProblem(
   return undefined;
 }
 
-/** The deployment will search for the first execution day by day, for a hundred years if there is none. */
+/**
+ * Charges the search for a cron timer's first execution to the meter. The deployment searches day by day, for up to a hundred
+ * years.
+ */
 function meterFirstExecution(cron: Cron, text: string, { meter, runtime }: DeploymentEvaluation): void {
   if (meter === undefined) return;
   meter.evaluationSteps(text.length);
