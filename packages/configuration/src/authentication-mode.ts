@@ -1,4 +1,6 @@
-/** Which way of authentication the settings of 8.3 and those of 8.8 amount to, and which of them cannot go together (ADR 145). */
+/**
+ * Derives the authentication mode from the settings of Zeebe 8.3 and Camunda 8.8, and finds the settings that conflict (ADR 145).
+ */
 import type { Configuration } from './configuration.js';
 import { isTreeSetting, SETTING_ENTRIES, SETTINGS } from './settings/settings.js';
 
@@ -31,7 +33,7 @@ export function checksTenants(configuration: Configuration): boolean {
   );
 }
 
-/** Settings that ask for a protection which the resulting mode would not give. */
+/** Returns a problem for each setting that requests a protection which the resulting authentication mode does not provide. */
 export function problemsOfAuthentication(configuration: Configuration): readonly string[] {
   const mode = authenticationModeOf(configuration);
   const usesIdentityData = mode === 'basic' || mode === 'oidc';

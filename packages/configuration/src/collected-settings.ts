@@ -1,4 +1,4 @@
-/** Sorts what the sources say into the settings of the table and the rest, and decides which value wins. */
+/** Separates the given settings into known and unknown ones, and decides which source's value wins. */
 import { Configuration, type GivenLeaf, type GivenTree, type GivenValue } from './configuration.js';
 import { locate } from './known-paths.js';
 import { MASK, SECRET_NAME } from './report/effective-settings.js';
@@ -15,15 +15,16 @@ const STANDALONE_GATEWAY = SETTINGS['zeebe.standalone.gateway'];
 export class CollectedSettings {
   readonly #values = new Map<AnySetting, GivenValue>();
   readonly #trees = new Map<AnySetting, GivenTree>();
-  /** By flat name, so that a later source overrides an earlier one in any spelling. */
+  /** The unsupported settings, by flat name, so that a later source overrides an earlier one in any spelling. */
   readonly #unsupported = new Map<string, GivenSetting>();
   /** Settings of the table whose placeholders cannot be filled, by flat name. */
   readonly #unfilled = new Map<string, string>();
   readonly configuration = new Configuration(this.#values, this.#trees);
 
   /**
-   * A flag wins over a unified name, and that over an older name from any source. Otherwise the later one wins.
-   * @param profiles the active ones
+   * Collects the given settings. A flag wins over a unified name, which wins over an older name from any source. Otherwise, the
+   * later value wins.
+   * @param profiles the active Spring profiles
    */
   constructor(given: readonly GivenSetting[], profiles: ReadonlySet<string>) {
     const unified = new Set(given.filter(hasUnifiedName));
@@ -35,7 +36,7 @@ export class CollectedSettings {
     }
     for (const setting of given) if (!unified.has(setting)) this.#add(setting);
     const isGateway = isOn(this.#values.get(STANDALONE_GATEWAY)?.raw);
-    // Charts write `${VARIABLE:}` for a value that may be missing.
+    // Empty values are skipped, because Helm charts write `${VARIABLE:}` for a value that may be missing.
     for (const setting of unified) if (setting.raw !== '') this.#add(setting, isGateway);
   }
 
@@ -43,7 +44,7 @@ export class CollectedSettings {
     return [...this.#unsupported.values()];
   }
 
-  /** Gives a setting the value that follows from others, unless it has one. */
+  /** Sets a value that is derived from other settings, unless the setting already has a value. */
   derive(setting: AnySetting, value: GivenValue | undefined): void {
     if (value !== undefined && !this.#values.has(setting)) this.#values.set(setting, value);
   }
@@ -68,7 +69,7 @@ export class CollectedSettings {
   #addLeaf(setting: AnySetting, below: readonly string[], raw: GivenSetting['raw'], origin: Origin): void {
     const { content = {}, origins = [], written = [] } = this.#trees.get(setting) ?? {};
     const name = below.join('.');
-    // The name of a variable has no spelling of its own, so the variable overrides the value of each spelling.
+    // An environment variable cannot express case or dashes, so it overrides every spelling of the name.
     const isOverridden = (leaf: GivenLeaf) =>
       leaf.name === name || (origin.kind === 'environment' && relaxed(leaf.name) === relaxed(name));
     this.#trees.set(setting, {
@@ -107,7 +108,7 @@ export class CollectedSettings {
     });
   }
 
-  /** Settings that would change what the user relies on, so that they cannot just be ignored. */
+  /** Returns an error for each unsupported setting that the user relies on, and that therefore cannot be ignored. */
   refusals(): readonly string[] {
     const { configuration } = this;
     return SETTING_ENTRIES.flatMap(([path, setting]) => {

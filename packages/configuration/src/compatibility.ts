@@ -9,7 +9,9 @@ import { nameOf, type GivenSetting } from './sources/given-setting.js';
 import { flatName, startsWithAny } from './sources/spelling.js';
 import { isOn } from './values/raw-value.js';
 
-/** Sections that no installation of 8.3 has. Those of Operate and Tasklist are older. */
+/**
+ * The sections that only Camunda 8.6 and later have. Operate's and Tasklist's sections are not listed, because they are older.
+ */
 const NEWER_SECTIONS = [
   ...['api', 'backup.webapps', 'cluster', 'data', 'database', 'identity', 'license', 'mcp']
     .concat('persistent', 'rest.query', 'security', 'system')
@@ -17,7 +19,7 @@ const NEWER_SECTIONS = [
   'management.server',
   'server.servlet.context-path',
 ];
-/** Clients of Camunda's cloud have this variable too. */
+/** This setting does not indicate a newer version, because clients of Camunda's cloud set the same variable. */
 const CLUSTER_ID = flatName('camunda.cluster.id');
 const NEWER_EXPORTER_CLASS = /^io\.camunda\.exporter\./;
 const NEWER_PROFILES = ['consolidated-auth', 'admin'];
@@ -26,8 +28,8 @@ const MANAGEMENT_PORT_KEPT =
 const PRIVATE_HOST_NAMES = SETTINGS['grevy.rest.privateHostNames'];
 
 /**
- * Gives the settings that depend on the compatibility their values.
- * @returns what the user should know
+ * Derives the values of the settings that depend on `grevy.compatibility`.
+ * @returns notices for the user
  */
 export function applyCompatibility(
   collected: CollectedSettings,
@@ -39,7 +41,7 @@ export function applyCompatibility(
   const isCamunda = configuration.value(SETTINGS['grevy.camundaHome']) !== undefined;
   const isStated = isCamunda || configuration.given(compatibility) !== undefined;
   const reason = isCamunda ? 'started as camunda' : newerSetting(given, profiles);
-  // Never 8.10: an upgrade must not change what a running exporter writes (ADR 11).
+  // The derived version is never 8.10, because an upgrade must not change what a running exporter writes (ADR 11).
   if (reason !== undefined) collected.derive(compatibility, derived('8.9', reason));
   const version = configuration.value(compatibility);
   const isNewer = version !== '8.3';
@@ -60,7 +62,10 @@ export function applyCompatibility(
   return [...(keepsManagementPort ? [MANAGEMENT_PORT_KEPT] : []), ...profileNotices(profiles)];
 }
 
-/** Camunda can run its web applications apart from the engine. Grevy serves its pages from every gateway. */
+/**
+ * Returns a notice if a web application's profile starts a broker. Camunda can run its web applications apart from the engine,
+ * but Grevy serves its pages from every gateway.
+ */
 function profileNotices(profiles: ReadonlySet<string>): readonly string[] {
   const application = ['operate', 'tasklist', 'identity', 'admin'].find((each) => profiles.has(each));
   if (application === undefined || profiles.has('broker') || profiles.has('gateway')) return [];
@@ -83,7 +88,10 @@ function newerSetting(given: readonly GivenSetting[], profiles: ReadonlySet<stri
   return profile && `implied by the profile ${profile}`;
 }
 
-/** A set-up for 8.3 with a stray newer setting: `server.port` cannot be the REST port, and nothing else is for management. */
+/**
+ * Whether `server.port` still means the management port, as in an 8.3 set-up with a stray newer setting. That is the case if it
+ * cannot be the REST port and no other management port is given.
+ */
 function isServerPortForManagement(configuration: Configuration): boolean {
   const management = SETTINGS['management.server.port'];
   const port = SETTINGS['server.port'];
@@ -98,7 +106,8 @@ function deriveAddresses(collected: CollectedSettings, isServerForRest: boolean)
   const { configuration } = collected;
   const address = configuration.given(SETTINGS['server.address']);
   const port = configuration.given(SETTINGS['server.port']);
-  // With both meanings, so that an address that keeps the management port private goes on doing so.
+  // `server.address` applies to the management port in every version, so that an address that keeps this port private continues
+  // to do so.
   collected.derive(SETTINGS['management.server.address'], address);
   collected.derive(SETTINGS[isServerForRest ? 'grevy.rest.port' : 'management.server.port'], port);
   const hasHostFlag =

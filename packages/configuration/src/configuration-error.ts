@@ -1,9 +1,9 @@
-/** A configuration that cannot work: the start stops. */
+/** The error for an invalid configuration, which stops the server from starting. */
 
 export class ConfigurationError extends Error {
   override readonly name = 'ConfigurationError';
 
-  /** @param problems each says what is wrong and where */
+  /** @param problems one message for each problem, which says what is wrong and where */
   constructor(readonly problems: readonly string[]) {
     super(
       problems.length === 1

@@ -1,4 +1,4 @@
-/** The configuration that holds: what the sources say, later ones over earlier ones, over the defaults. */
+/** The effective configuration. Later sources override earlier ones, and all sources override the defaults. */
 import { leavesOf, type SettingTree, type TreeSetting } from './values/setting-tree.js';
 import type { RawValue } from './values/raw-value.js';
 import type { Setting } from './values/setting.js';
@@ -8,13 +8,13 @@ import type { Origin } from './sources/given-setting.js';
 export interface GivenValue {
   readonly raw: RawValue;
   readonly origin: Origin;
-  /** Present if it has come under a unified name: that name with its place, and what the older name says. */
+  /** Set if the value was given under a unified name. It has that name with its origin, and any value of the older name. */
   readonly unified?: { readonly name: string; readonly older: GivenValue | undefined } | undefined;
 }
 
 export interface GivenTree {
   readonly content: SettingTree;
-  /** Where each leaf comes from, by its names joined with dots and in lower case. */
+  /** The origin of each leaf, keyed by its dotted path in lower case. */
   readonly origins: ReadonlyMap<string, Origin>;
   readonly written: readonly GivenLeaf[];
 }
@@ -27,25 +27,25 @@ export class Configuration {
     private readonly trees: ReadonlyMap<AnySetting, GivenTree>,
   ) {}
 
-  /** The value, as its type has it: milliseconds, bytes, … Every given text has been checked before. */
+  /** Returns a setting's parsed value, such as milliseconds or bytes. Every given text has already been validated. */
   value<T>(setting: Setting<T>): T {
     const given = this.values.get(setting);
     return given === undefined ? setting.defaultValue : setting.parse(given.raw);
   }
 
-  /** What is given below the prefix; empty if nothing is. */
+  /** Returns the values that are given below a tree setting's prefix, or an empty tree. */
   tree(setting: TreeSetting): SettingTree {
     return this.trees.get(setting)?.content ?? {};
   }
 
-  /** The text that a source gave, undefined while the default holds. */
+  /** Returns the text that a source gave for a setting, or undefined if the default applies. */
   given(setting: AnySetting): GivenValue | undefined {
     return this.values.get(setting);
   }
 
   /**
-   * The leaves as they were spelled, without those that a later source overrides. Unlike `givenLeaves`, it keeps both of two names
-   * in a file that differ in case or dashes, or of which one begins with the other and a dot.
+   * Returns a tree's leaves in their written spelling, without those that a later source overrides. Unlike `givenLeaves`, it
+   * keeps both of two names in a file if they differ only in case or dashes, or if one is a dotted prefix of the other.
    */
   writtenLeaves(setting: TreeSetting): readonly GivenLeaf[] {
     return this.trees.get(setting)?.written ?? [];

@@ -70,7 +70,10 @@ export function configuredDefaultBackoff(configuration: Configuration): EngineSe
   return Object.keys(entry).length === 0 ? undefined : policyOf(DEFAULT_PATH, { ...entry, jobType: '*' });
 }
 
-/** A number alone means milliseconds, as in all settings, but people think of these durations in seconds. */
+/**
+ * Returns notices about job durations without a unit. A bare number means milliseconds, as in all settings, but users tend to
+ * mean seconds here.
+ */
 export function jobDurationNotices(configuration: Configuration): readonly string[] {
   return ([PATH, DEFAULT_PATH] as const).flatMap((path) =>
     leavesOf(configuration, path).flatMap(({ name, raw }) =>
@@ -81,7 +84,10 @@ export function jobDurationNotices(configuration: Configuration): readonly strin
   );
 }
 
-/** An environment variable splits `maxActive` into two names, so it has to override the file here. */
+/**
+ * Returns the leaves with those from files first, so that environment variables override them. The sort is needed because a
+ * variable splits `maxActive` into two names.
+ */
 function leavesOf(configuration: Configuration, path: typeof PATH | typeof DEFAULT_PATH) {
   return configuration
     .givenLeaves(SETTINGS[path])
@@ -105,7 +111,7 @@ function entriesOf(configuration: Configuration): ReadonlyMap<string, Entry> {
 function policyOf(path: string, entry: Entry): JobPolicyValue {
   const definition = definitionOf(path, entry);
   const violation = jobPolicyViolation(definition);
-  // The settings take durations with a unit, so their names do not end in "Ms".
+  // The message is reworded, because the settings take durations with a unit, so their names do not end in "Ms".
   if (violation !== undefined) refuse(path, violation.replace(/Ms\b/, ' (in ms)'));
   return jobPolicyValue(definition, entry.tenantId ?? DEFAULT_TENANT_ID);
 }
@@ -149,7 +155,7 @@ function definitionOf(path: string, entry: Entry): JobPolicyDefinition {
 
 function refuse(path: string, problem: string): never {
   const message = `${path}: ${problem}.`;
-  // The fields of the default backoff are not nested in a policy.
+  // The message is reworded for the default backoff, whose fields are not nested in a policy.
   throw new ConfigurationError([
     path.startsWith(DEFAULT_PATH) ? message.replace(/backoff\.| of a job policy/g, '') : message,
   ]);

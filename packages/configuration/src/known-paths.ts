@@ -37,7 +37,7 @@ export function locate(written: readonly string[]): Located {
     const found = BY_RELAXED_PATH.get(relaxedPath(names.slice(0, length)));
     if (found === undefined) continue;
     const { name, path, setting } = found;
-    // An unknown name below a value is a mistake; below a tree every name is fine, and at least one is needed.
+    // A plain setting must match the whole name. A tree setting accepts any names below it, but needs at least one.
     if (isTreeSetting(setting) === (length === names.length)) break;
     const below = written.slice(written.length - (names.length - length));
     return { kind: 'setting', path, setting, below, isUnifiedName: name !== path };
@@ -53,7 +53,7 @@ function withoutAlias(names: readonly string[]): readonly string[] {
   return whole.startsWith(prefix) ? (means + whole.slice(prefix.length)).split('.') : names;
 }
 
-/** The known path that is fewest edits away, if it is near enough to be meant. */
+/** Returns the known path with the smallest edit distance, if it is close enough to suggest. */
 function nearest(whole: string): string | undefined {
   let best: { readonly path: string; readonly edits: number } | undefined;
   for (const [known, { name: path }] of BY_RELAXED_PATH) {

@@ -9,28 +9,28 @@ export const MAX_FILE_DEPTH = 64;
 /** Expansions of YAML aliases in a file; beyond it the file is refused. */
 export const MAX_YAML_ALIASES = 100;
 
-/** Edits between an unknown setting and the known one that is suggested for it, per ten characters. */
+/** The largest edit distance, per ten characters, at which a known setting is suggested for an unknown one. */
 export const MAX_SUGGESTION_EDITS_PER_TEN = 3;
 
-/** Edits up to which an unknown name counts as a typo of a known one. */
+/** The largest edit distance at which an unknown name counts as a typo of a known one. */
 export const MAX_MISSPELLING_EDITS = 2;
 
-/** Unknown settings that are named one by one; the rest is counted. */
+/** The most unknown settings that are reported by name. The rest are only counted. */
 export const MAX_NAMED_UNKNOWN_SETTINGS = 50;
 
-/** Partitions that the keys of this server can name. */
+/** The most partitions that Grevy's keys can encode. */
 export const MAX_PARTITIONS = 255;
 
 /** Highest port of TCP. */
 export const MAX_PORT = 65_535;
 
-/** The longest that timers of the platform can wait, in ms (about 24.8 days). */
+/** The longest delay of a Node.js timer, in ms (about 24.8 days). */
 export const MAX_TIMER_MS = 2 ** 31 - 1;
 
-/** How far the clocks of issuer and gateway may be apart at the most, in ms. */
+/** The largest allowed skew between the clocks of a token's issuer and the gateway, in ms. */
 export const MAX_CLOCK_SKEW_MS = 300_000;
 
-/** Gateways of one server. */
+/** The most gateway processes of one server. */
 export const MAX_GATEWAY_PROCESSES = 64;
 
 /**
@@ -39,8 +39,14 @@ export const MAX_GATEWAY_PROCESSES = 64;
  */
 export const LOWEST_KEY_MARGIN = 2 ** 36;
 
-/** The counter of that highest key. Grevy keeps about three quarters of its 2^45 keys for each partition. */
+/**
+ * The largest counter that another engine's highest key may have. This leaves Grevy about three quarters of its 2^45 keys for
+ * each partition.
+ */
 export const MAX_FOREIGN_KEY_COUNTER = 2 ** 43;
 
-/** Job policies in the settings. A new leader writes the commands for all edited ones at once. */
+/**
+ * The most job policies in the settings. They are limited because a new leader writes the commands for all edited policies at
+ * once.
+ */
 export const MAX_CONFIGURED_JOB_POLICIES = 1_000;

@@ -18,7 +18,10 @@ import { SettingsJudge } from './unsupported/judge-settings.js';
 export interface ConfigurationSources {
   /** Path of a YAML file, if there is one. */
   readonly file?: string | undefined;
-  /** Where Spring would look for further files. Those are not read, but what they ask for may stop the start. */
+  /**
+   * The directories in which Spring would look for further files. Their settings are not applied, but an unsupported one may stop
+   * the start.
+   */
   readonly directories?: readonly string[];
   readonly environment?: Environment;
   readonly flags?: Flags;
@@ -26,7 +29,7 @@ export interface ConfigurationSources {
 
 export interface ReadConfiguration {
   readonly configuration: Configuration;
-  /** What the user should know: unknown settings, settings without effect, and empty secrets. One line each. */
+  /** One-line notices for the user about unknown settings, settings without effect, and empty secrets. */
   readonly notices: readonly string[];
 }
 
@@ -65,7 +68,10 @@ export function readConfiguration(sources: ConfigurationSources): ReadConfigurat
   };
 }
 
-/** The settings that apply, those of sources that are not read, and the profiles that chose among documents. */
+/**
+ * Returns the settings that apply, the settings of sources that are not applied, and the active profiles, which select among YAML
+ * documents.
+ */
 export function settingsOf({ file, directories = [], environment = {}, flags = {} }: ConfigurationSources) {
   const documents = file === undefined ? [] : documentsOfYaml(readSettingsFile(file), file, environment);
   const variables = settingsOfEnvironment(environment);

@@ -1,4 +1,4 @@
-/** What settings must hold together, with the texts of the reference (spec 15 §6, §8). */
+/** The rules that settings must satisfy together, with Zeebe's error messages (spec 15 §6, §8). */
 import { accessSync, constants } from 'node:fs';
 import type { Configuration } from './configuration.js';
 import { MAX_PORT } from './limits.js';
@@ -6,13 +6,13 @@ import { SETTING_ENTRIES, SETTINGS } from './settings/settings.js';
 import { originText } from './sources/given-setting.js';
 import { isTree } from './values/setting-tree.js';
 
-/** The problem, or undefined when the rule holds. */
+/** A rule returns the problem, or undefined if the configuration satisfies it. */
 type Rule = (configuration: Configuration) => string | undefined;
 
 const NODE_ID: Rule = (configuration) => {
   const nodeId = configuration.value(SETTINGS['zeebe.broker.cluster.nodeId']);
   const clusterSize = configuration.value(SETTINGS['zeebe.broker.cluster.clusterSize']);
-  // In a cluster, a broker with a higher id waits until it is added.
+  // Only a single server must have id 0. In a cluster, a broker with an id beyond the cluster size waits until it is added.
   const isAlone = clusterSize === 1 && configuration.value(SETTINGS['grevy.nats.url']).length === 0;
   return nodeId === 0 || (nodeId > 0 && !isAlone)
     ? undefined
@@ -92,7 +92,10 @@ type Path = keyof typeof SETTINGS;
 
 const TOKENS = 'zeebe.broker.gateway.security.authentication.mode';
 
-/** Settings that protect only together with another one. Setting that one, even to off, shows what is meant. */
+/**
+ * Security settings that work only together with another setting. That other setting must be given explicitly, even if only to
+ * switch it off.
+ */
 const NEEDED_WITH: readonly (readonly [protection: Path, needed: Path, alternative?: Path])[] = [
   ['zeebe.broker.gateway.security.clientCaPath', 'zeebe.broker.gateway.security.enabled'],
   [
@@ -118,7 +121,10 @@ const INCOMPLETE_PROTECTIONS: readonly Rule[] = NEEDED_WITH.map(
     },
 );
 
-/** An issuer under its unified name may be all that a set-up says about tokens, which would leave the server open. */
+/**
+ * Rejects an issuer under its unified name if no authentication mode is set, because the server would then accept calls without
+ * tokens.
+ */
 const ISSUER_WITHOUT_MODE: Rule = (configuration) => {
   const issuer = 'zeebe.broker.gateway.security.authentication.identity.issuerBackendUrl';
   const name = configuration.given(SETTINGS[issuer])?.unified?.name;

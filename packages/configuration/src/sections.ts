@@ -1,6 +1,6 @@
 /**
- * The values of the settings as the parts of the server take them: an object for each part, nested as its type is. The
- * table says where each value goes (`field`); what needs more than its value is worked out by `@grevy/server`.
+ * Builds one nested settings object for each part of the server. A setting's `field` says where its value goes. Settings that
+ * need more than copying are handled by `@grevy/server`.
  */
 import type { Configuration } from './configuration.js';
 import { isTreeSetting, SETTING_ENTRIES, type SETTINGS } from './settings/settings.js';
@@ -39,6 +39,6 @@ export function sectionsOf(configuration: Configuration): Sections {
     const section = names.reduce((parent, name) => (parent[name] ??= {}) as Section, sections);
     section[last] = configuration.value(setting);
   }
-  // The type is made from the same table, by the same rule.
+  // The cast is safe, because `Sections` is derived from the same table by the same rule.
   return sections as Sections;
 }

@@ -7,7 +7,10 @@ interface Branch {
   readonly children: Map<string, Branch | AnySetting>;
 }
 
-/** Draft 2020-12. The prefix `zeebe.gateway.` means `zeebe.broker.gateway.` and looks the same. */
+/**
+ * Returns the JSON schema (draft 2020-12). The prefix `zeebe.gateway.` is an alias of `zeebe.broker.gateway.`, and has the same
+ * schema.
+ */
 export function configurationSchema(): JsonSchema {
   const root: Branch = { children: new Map() };
   for (const [path, setting] of SETTING_ENTRIES) place(root, path.split('.'), setting);

@@ -1,4 +1,4 @@
-/** Names the periods under which nothing is deleted, because their unit is missing or easily misread. */
+/** Warns about retention periods that would delete nothing, because their unit is missing or easily misread. */
 import type { Configuration } from '../configuration.js';
 import { isTreeSetting, SETTING_ENTRIES, SETTINGS } from '../settings/settings.js';
 import { originText } from '../sources/given-setting.js';

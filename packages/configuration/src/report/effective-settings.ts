@@ -1,4 +1,4 @@
-/** Every setting with the value that holds and where it comes from, fit to be shown: secrets are masked. */
+/** Lists every setting with its effective value and its origin, for display. Secrets are masked. */
 import type { Configuration } from '../configuration.js';
 import { isTreeSetting, SETTING_ENTRIES } from '../settings/settings.js';
 import { originText } from '../sources/given-setting.js';
@@ -7,18 +7,18 @@ import { doubtfulPeriods } from './doubtful-periods.js';
 
 export interface EffectiveSetting {
   readonly path: string;
-  /** As given, or the default in its notation; '' for none. */
+  /** The value as it was given, or the default in the setting's notation. It is '' if there is no value. */
   readonly value: string;
-  /** `default`, a file with a line, a variable or a flag. */
+  /** Where the value comes from: `default`, a file and line, an environment variable or a flag. */
   readonly origin: string;
   readonly hasEffect: boolean;
 }
 
 export const MASK = '***';
-/** Names whose values are secret. The URL of a chat's webhook has its secret in the path. */
+/** Matches the names of settings with secret values. These include chat webhooks, whose URL has the secret in its path. */
 export const SECRET_NAME =
   /password|passwd|secret|token|credential|authorization|access-?_?key|api-?_?key|(private-?_?|keystore\.)key$|notifications\.\w+\.url$/i;
-/** `https://user:password@host` or `nats://token@host` */
+/** Matches the credentials in a URL, as in `https://user:password@host` or `nats://token@host`. */
 const USER_INFO = /\/\/[^/\s]*@/g;
 /** A secret within a value, as in the properties of a Kafka client or the query of a URL. */
 const INNER_SECRET = /(password|secret|token|key)\w*\s*=/i;

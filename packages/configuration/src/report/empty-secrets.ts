@@ -4,7 +4,7 @@ import { type Environment, settingsOfEmptyVariables } from '../sources/environme
 import { type GivenSetting, originText } from '../sources/given-setting.js';
 import { flatName } from '../sources/spelling.js';
 
-/** Only the end of a name counts, because `tokenUrl` and `secretFile` are no secrets. */
+/** Matches the name of a secret. Only the end of the name counts, because `tokenUrl` and `secretFile` are not secrets. */
 const SECRET = /(password|secret|token|(secret|access|api)key)$/;
 
 export function emptySecretNotices(

@@ -1,4 +1,4 @@
-/** What to tell the user about settings that do nothing. */
+/** Builds the notices about settings that have no effect. */
 import { MAX_NAMED_UNKNOWN_SETTINGS } from '../limits.js';
 import { originText, type Origin } from '../sources/given-setting.js';
 
@@ -13,7 +13,7 @@ export interface IgnoredSetting {
   readonly reason: string;
 }
 
-/** Unknown settings one by one; those without effect once for each reason. */
+/** Returns one notice for each unknown setting, and one for each reason why known settings have no effect. */
 export function noticesOf(
   unknown: readonly UnknownSetting[],
   ignored: readonly IgnoredSetting[],

@@ -25,7 +25,10 @@ const COMMON: readonly (readonly [task: string, path: keyof typeof SETTINGS])[] 
   ['Change the log level', 'zeebe.log.level'],
 ];
 
-/** The common settings, then all that have an effect by topic, then the others by the reason why they have none. */
+/**
+ * Renders the reference page: first the common settings, then all effective settings by topic, and then those without effect, by
+ * reason.
+ */
 export function settingsDocument(): string {
   return [...commonSection(), ...topicSections(), ...sectionWithoutEffect()].join('\n');
 }
@@ -64,7 +67,9 @@ function topicSections(): readonly string[] {
   ]);
 }
 
-/** Where a whole section was renamed, one sentence replaces the unified name in each of its rows. */
+/**
+ * Returns the sentences about a topic's renamed sections. One such sentence replaces the unified name in each row of the section.
+ */
 function unifiedPrefixes(topic: Topic): readonly string[] {
   const paths = SETTING_ENTRIES.filter(([, setting]) => setting.topic === topic).map(([path]) => path);
   return [...new Set(Object.values(UNIFIED_SECTIONS))]
@@ -110,7 +115,8 @@ function row(path: string, setting: AnySetting): string {
     (each) => each.path === path && !SECTIONS.some(([newer]) => each.name.startsWith(`${newer}.`)),
   );
   const others = [
-    // `grevy gateway` passes this alias by itself, and no command takes it as a flag.
+    // The alias `--standalone-gateway` is not listed, because `grevy gateway` passes it internally and no command accepts it as a
+    // flag.
     ...(isTree || setting.alias === undefined || setting.alias === '--standalone-gateway'
       ? []
       : [setting.alias]),

@@ -1,4 +1,4 @@
-/** Who may call the gateway (spec 01 §7.1, §8.2). */
+/** The settings that control who may call the gateway (spec 01 §7.1, §8.2). */
 import { DEFAULT_IDENTITY } from '@grevy/gateway/default-settings';
 import { MAX_CLOCK_SKEW_MS, MAX_TIMER_MS } from '../limits.js';
 import { choice, duration, list, optionalText, text } from '../values/setting-types.js';

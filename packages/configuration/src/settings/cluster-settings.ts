@@ -1,4 +1,4 @@
-/** Partitions, and what the reference configures about several brokers (spec 15 §3, §4, §8). */
+/** The settings for partitions, and Zeebe's settings for a cluster of brokers (spec 15 §3, §4, §8). */
 import { DEFAULT_SETTINGS } from '@grevy/gateway/default-settings';
 import { MAX_PARTITIONS } from '../limits.js';
 import {

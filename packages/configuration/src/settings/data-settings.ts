@@ -1,4 +1,4 @@
-/** What is kept on the disk, and how much space must stay free (spec 15 §5, §6, §8). */
+/** The settings for what is kept on disk, and for how much space must stay free (spec 15 §5, §6, §8). */
 import {
   CHECKPOINT_PERIOD_MS,
   ERASURE_DEADLINE_MS,

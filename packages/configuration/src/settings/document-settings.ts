@@ -81,7 +81,7 @@ export const DOCUMENT_SETTINGS = {
   },
 };
 
-/** Spring takes -1, with any unit, to mean no limit. */
+/** Lets a size setting accept -1, with any unit, which means no limit in Spring. */
 function orUnlimited(setting: ReturnType<typeof dataSize<never>>): typeof setting {
   return {
     ...setting,

@@ -1,4 +1,4 @@
-/** Why settings of Zeebe have no effect here, or stop the start. */
+/** The reasons why some of Zeebe's settings have no effect in Grevy, or stop the start. */
 import type { Effect, NoEffect } from '../values/setting.js';
 
 const none = (reason: string): NoEffect => ({ kind: 'none', reason });
@@ -13,7 +13,7 @@ export const NO_BACKUP_STORES = none('backups go to a directory or to S3');
 export const START_SCRIPT = none('the start script of the image reads it');
 export const NO_COMPRESSION = none('backups are not compressed');
 
-/** An interceptor may be what keeps callers out. */
+/** Configured interceptors stop the start, because one of them may be what enforces access control. */
 export const NO_INTERCEPTORS = {
   kind: 'refused',
   reason: 'this server has none, and calls would not be intercepted',

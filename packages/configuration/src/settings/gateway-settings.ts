@@ -216,7 +216,7 @@ export const GATEWAY_SETTINGS = {
   }),
 };
 
-/** What only a gateway that runs alone needs. */
+/** Returns the settings that only a standalone gateway needs. */
 function alone() {
   return {
     'zeebe.broker.gateway.cluster.initialContactPoints': list({

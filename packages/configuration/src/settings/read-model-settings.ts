@@ -1,4 +1,4 @@
-/** What the server remembers of all that has happened, to answer questions. */
+/** The settings of the read model, which keeps the history for queries. */
 import { DEFAULT_AUDIT_RETENTION_MS, DEFAULT_RETENTION_MS } from '@grevy/read-model/limits';
 import { retention, toggle } from '../values/setting-types.js';
 import { tree } from '../values/setting-tree.js';

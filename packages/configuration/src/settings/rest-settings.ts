@@ -1,4 +1,7 @@
-/** The API `/v2`, and the monitor on its port. `server.ssl` is what Camunda 8.8 calls the TLS of this port. */
+/**
+ * The settings of the REST API `/v2` and of the monitor, which shares its port. `server.ssl` is Camunda 8.8's name for this
+ * port's TLS.
+ */
 import { MAX_PORT } from '../limits.js';
 import { choice, integer, list, optionalText, toggle } from '../values/setting-types.js';
 

@@ -1,4 +1,7 @@
-/** Where the values of `camunda.secrets.NAME` are (spec 36 §7). Every server and standalone gateway that serves workers needs them. */
+/**
+ * The settings that locate the values of `camunda.secrets.NAME` (spec 36 §7). Every server and standalone gateway that serves
+ * workers needs them.
+ */
 import { DEFAULT_SECRET_CACHE_TTL_MS } from '@grevy/gateway/default-settings';
 import { duration, optionalText, toggle } from '../values/setting-types.js';
 

@@ -1,4 +1,7 @@
-/** Who may call, under the names of Camunda 8.8 and later (spec 32 §1 and §2). Their defaults apply once one of them is given. */
+/**
+ * The access control settings under the names of Camunda 8.8 and later (spec 32 §1 and §2). Their defaults apply once one of them
+ * is given.
+ */
 import { MAX_CLOCK_SKEW_MS } from '../limits.js';
 import type { NoEffect } from '../values/setting.js';
 import { tree } from '../values/setting-tree.js';

@@ -1,5 +1,5 @@
 /**
- * The process itself: management endpoints, logs, clock, and what Grevy has beyond the reference (spec 15 §10, §11).
+ * The settings of the server process: management endpoints, logs, the clock, and features that Zeebe lacks (spec 15 §10, §11).
  */
 import { DEFAULT_ORGANIZATION_ID } from '@grevy/broker/default-settings';
 import { MAX_PORT } from '../limits.js';

@@ -33,10 +33,10 @@ export const SETTINGS = {
   ...SERVER_SETTINGS,
 };
 
-/** The prefix of a gateway that runs alone; it means the settings of the gateway of the broker. */
+/** The prefix of a standalone gateway's settings, which is an alias for the prefix of the broker's embedded gateway. */
 export const GATEWAY_ALIAS = { prefix: 'zeebe.gateway.', means: 'zeebe.broker.gateway.' } as const;
 
-/** Names that belong to frameworks of the reference: no mistakes, but without meaning here. */
+/** The prefixes of Zeebe's frameworks. Unknown names below them are not mistakes, but have no meaning in Grevy. */
 export const FOREIGN_PREFIXES: readonly string[] = ['spring.', 'camunda.', 'management.', 'server.'];
 
 export type AnySetting = Setting<unknown> | TreeSetting;

@@ -2,7 +2,7 @@
 
 interface TopicText {
   readonly title: string;
-  /** Markdown, with links that are relative to `docs/reference/`. */
+  /** The section's introduction in Markdown, with links that are relative to `docs/reference/`. */
   readonly introduction: string;
 }
 

@@ -41,7 +41,7 @@ const NAMES: Readonly<Record<string, Path>> = {
   'camunda.identity.base-url': `${IDENTITY}.baseUrl`,
 };
 
-/** Sections whose members kept their names. */
+/** The renamed sections whose settings have kept their own names. */
 export const UNIFIED_SECTIONS: Readonly<Record<string, string>> = {
   'camunda.cluster.network.command-api': `${BROKER}.network.commandApi`,
   'camunda.cluster.network.internal-api': `${BROKER}.network.internalApi`,
@@ -51,7 +51,7 @@ export const UNIFIED_SECTIONS: Readonly<Record<string, string>> = {
   [`${STORAGE}.backup`]: `${BROKER}.data.backup`,
 };
 
-/** The unified names are the same for every kind of node, but a standalone gateway has settings of its own for these. */
+/** The unified names that map to a different setting on a standalone gateway. */
 export const OF_STANDALONE_GATEWAY: Readonly<Record<string, Path>> = {
   [`${BROKER}.cluster.initialContactPoints`]: `${GATEWAY}.cluster.initialContactPoints`,
   [`${BROKER}.cluster.clusterName`]: `${GATEWAY}.cluster.clusterName`,
@@ -67,7 +67,7 @@ export const OF_STANDALONE_GATEWAY: Readonly<Record<string, Path>> = {
 
 export interface UnifiedName {
   readonly name: string;
-  /** Of the setting that it means. */
+  /** The path of the setting that the unified name stands for. */
   readonly path: string;
   readonly setting: AnySetting;
 }

@@ -1,6 +1,6 @@
 /**
- * Settings of environment variables by relaxed binding: dots become `_`, dashes go, everything is upper case
- * (spec 15 §8). `zeebe.broker.data.snapshotPeriod` is `ZEEBE_BROKER_DATA_SNAPSHOTPERIOD`.
+ * Reads settings from environment variables by Spring's relaxed binding: dots become `_`, dashes are dropped, and letters are
+ * upper case (spec 15 §8). `zeebe.broker.data.snapshotPeriod` is `ZEEBE_BROKER_DATA_SNAPSHOTPERIOD`.
  */
 import { GATEWAY_ALIAS, isTreeSetting, SETTING_ENTRIES, type AnySetting } from '../settings/settings.js';
 import { UNIFIED_NAMES } from '../settings/unified-names.js';
@@ -12,7 +12,7 @@ import { flatName, namesOf } from './spelling.js';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
-/** Variables with these prefixes are meant for this server: one that fits no setting gets a warning at least. */
+/** The prefixes of variables that are meant for this server. Such a variable gets at least a warning if it matches no setting. */
 const OWN_PREFIXES = [
   ...['ZEEBE_BROKER', 'ZEEBE_GATEWAY', 'CAMUNDA', 'DOCUMENT'],
   ...['SERVER_SSL', 'SERVER_SERVLET', 'MANAGEMENT_SERVER', 'MANAGEMENT_ENDPOINTS', 'MANAGEMENT_SECURITY'],
@@ -22,13 +22,18 @@ const OWN_PREFIXES = [
   ),
 ];
 
-/** Clients and tools share these prefixes, so only a name that is about security, the cluster or data counts. */
+/**
+ * Matches the prefixes that clients and tools use too. An unknown variable with one counts only if it is about security, the
+ * cluster or data.
+ */
 const SHARED_PREFIX = /^(ZEEBE|GREVY)_/;
 
-/** The name of a setting itself is a variable as well, which containers can have though shells cannot. */
+/**
+ * Matches a variable that is named like the setting itself, with dots. Containers can have such variables, though shells cannot.
+ */
 const WRITTEN_OUT = /^(zeebe|grevy|camunda|spring|server|management)\./i;
 
-/** What follows the id of an exporter, with an underscore between its words. */
+/** Matches the exporter settings whose names contain an underscore, after the exporter's id. */
 const EXPORTER_MEMBER = /(?<=^[^_]+_)(class_name|jar_path|record_format)$/;
 
 interface Named {
@@ -36,13 +41,18 @@ interface Named {
   readonly setting: AnySetting;
 }
 
-/** Every setting by the name of its variable; those of the gateway have two, and some another one. */
+/** Maps each environment variable to its setting. Gateway settings have two variables, and some settings also have an alias. */
 const BY_PROPER_VARIABLE = byVariable(variableOf);
-/** The same with an underscore before each word, which Spring takes too: `ZEEBE_BROKER_DATA_SNAPSHOT_PERIOD`. */
+/**
+ * Maps the variables with an underscore before each word, which Spring accepts too, such as `ZEEBE_BROKER_DATA_SNAPSHOT_PERIOD`.
+ */
 const BY_SPACED_VARIABLE = byVariable(spacedVariableOf);
 const BY_VARIABLE: ReadonlyMap<string, Named> = new Map([...BY_SPACED_VARIABLE, ...BY_PROPER_VARIABLE]);
 
-/** Below `camunda.`, documents mix the spellings within one name: `…_MULTITENANCY_CHECKS_ENABLED`, `…_UNPROTECTED-API`. */
+/**
+ * Maps names without separators to settings. Below `camunda.`, the documentation mixes spellings within one name, as in
+ * `…_MULTITENANCY_CHECKS_ENABLED` and `…_UNPROTECTED-API`.
+ */
 const BY_FLAT_NAME: ReadonlyMap<string, Named> = new Map(
   [...SETTING_ENTRIES, ...UNIFIED_NAMES.map(({ name, setting }) => [name, setting] as const)]
     .filter(([path]) => /^(camunda|management\.server)\./.test(path))
@@ -60,7 +70,7 @@ function byVariable(nameOf: (path: string) => string): ReadonlyMap<string, Named
       const { prefix, means } = GATEWAY_ALIAS;
       const variables = [nameOf(path)];
       if (path.startsWith(means)) variables.push(nameOf(prefix + path.slice(means.length)));
-      // A flag is no variable, so it hurts nobody here.
+      // An alias may be a command-line flag. Adding it is harmless, because no variable has such a name.
       if (!isTreeSetting(setting) && setting.alias !== undefined) variables.push(setting.alias);
       return variables.map((variable) => [variable, named]);
     }),
@@ -77,15 +87,15 @@ function spacedVariableOf(path: string): string {
 }
 
 /**
- * Files of variables are read in several ways: some leave the quotes around a value in it, and what Windows has saved may
- * leave a carriage return behind it.
+ * Cleans up a variable's value. Some readers of env files leave the quotes around a value, and files from Windows may leave a
+ * trailing carriage return.
  */
 function valueIn(text: string): string {
   const line = text.replace(/\r$/, '');
   return /^(["'])(.*)\1$/s.exec(line)?.[2] ?? line;
 }
 
-/** Variables without a value count as not set. Those of other programs are left alone. */
+/** Returns the settings in the environment. Empty variables count as unset, and variables of other programs are ignored. */
 export function settingsOfEnvironment(environment: Environment): readonly GivenSetting[] {
   const given: GivenSetting[] = [];
   for (const [variable, text = ''] of Object.entries(environment).sort(byAliasThenName)) {
@@ -108,7 +118,7 @@ export function settingsOfEmptyVariables(environment: Environment): readonly Giv
   });
 }
 
-/** Spring takes variables in any case. */
+/** Whether a variable is meant for this server. Case is ignored, as in Spring. */
 export function isOwnVariable(variable: string): boolean {
   const name = variable.toUpperCase();
   return WRITTEN_OUT.test(name) || OWN_PREFIXES.some((prefix) => name.startsWith(`${prefix}_`));
@@ -138,14 +148,17 @@ function pathOf(variable: string): readonly string[] | undefined {
   return undefined;
 }
 
-/** `…_CONTACTPOINTS_0` or `…_CONTACTPOINTS_0_`: an item of a list. */
+/** Recognises the variable of a list item, such as `…_CONTACTPOINTS_0` or `…_CONTACTPOINTS_0_`. */
 function listItemOf(variable: string): readonly string[] | undefined {
   const [, list = '', index = ''] = /^(.+)_(\d{1,3})_?$/.exec(variable) ?? [];
   const named = namedBy(list);
   return named?.setting.type === 'list' ? [...named.path, index] : undefined;
 }
 
-/** The proper name of a setting counts most: before the spaced one, and before the prefix of a gateway that runs alone. */
+/**
+ * Sorts variables so that a setting's proper name comes last and wins, both over the spelling with extra underscores and over the
+ * standalone gateway's prefix.
+ */
 function byAliasThenName([a]: readonly [string, unknown], [b]: readonly [string, unknown]): number {
   const rank = (name: string) =>
     (name.startsWith('ZEEBE_GATEWAY_') ? 0 : 2) + (BY_PROPER_VARIABLE.has(name) ? 1 : 0);

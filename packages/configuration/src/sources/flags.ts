@@ -1,11 +1,11 @@
-/** Settings that flags of `grevy start` mean; the table says which. */
+/** Converts the flags of `grevy start` to settings. The table of settings names each setting's flag. */
 import { isTreeSetting, SETTING_ENTRIES } from '../settings/settings.js';
 import type { GivenSetting } from './given-setting.js';
 
-/** Flags as given, such as `{'--port': '0'}`; those that stand alone say `true`. */
+/** The command-line flags, such as `{'--port': '0'}`. A flag without a value has the value `true`. */
 export type Flags = Readonly<Record<string, string | undefined>>;
 
-/** Flags that no setting knows are not this package's business. */
+/** Returns the settings that the flags give. Flags that belong to no setting are ignored. */
 export function settingsOfFlags(flags: Flags): readonly GivenSetting[] {
   return SETTING_ENTRIES.flatMap(([path, setting]): readonly GivenSetting[] => {
     const flag = isTreeSetting(setting) ? undefined : setting.alias;

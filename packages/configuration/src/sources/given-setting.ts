@@ -1,16 +1,16 @@
-/** What a source says about one setting, and where it says so. */
+/** A value that a source gives for one setting, with its origin. */
 import type { RawValue } from '../values/raw-value.js';
 
 export type Origin =
-  /** `file` may also be a variable that holds many settings, and then there are no lines. */
+  /** `file` may also name an environment variable that contains many settings. `line` is then undefined. */
   | { readonly kind: 'file'; readonly file: string; readonly line: number | undefined }
   | { readonly kind: 'environment'; readonly variable: string }
   | { readonly kind: 'flag'; readonly flag: string }
-  /** No source gives the value; it follows from others. */
+  /** The value is derived from other settings, and not given by any source. */
   | { readonly kind: 'derived'; readonly reason: string };
 
 export interface GivenSetting {
-  /** Names as written, from the outermost to the innermost. */
+  /** The segments of the setting's name as they were written, from outermost to innermost. */
   readonly path: readonly string[];
   readonly raw: RawValue;
   readonly origin: Origin;
@@ -36,7 +36,7 @@ export function writtenName({ path, origin }: GivenSetting): string {
   return origin.kind === 'environment' ? origin.variable : path.join('.');
 }
 
-/** The name as the user has written it, and where. */
+/** Returns the setting's name as the user wrote it, followed by its origin. */
 export function nameOf(setting: GivenSetting): string {
   const { origin } = setting;
   return origin.kind === 'environment' ? origin.variable : `${writtenName(setting)} (${originText(origin)})`;

@@ -5,7 +5,7 @@ import { flatName } from './spelling.js';
 
 const INDEX = /^\d{1,3}$/;
 
-/** @param settings of one source, because the list of a later source replaces an earlier one whole */
+/** @param settings the settings of a single source, because a later source's list replaces an earlier list entirely */
 export function withJoinedLists(settings: readonly GivenSetting[]): readonly GivenSetting[] {
   const others: GivenSetting[] = [];
   const lists = new Map<string, GivenSetting[]>();

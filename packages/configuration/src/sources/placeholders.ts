@@ -1,5 +1,6 @@
 /**
- * `${VARIABLE}` and `${VARIABLE:default}` in the values of a file; name and default may hold placeholders themselves.
+ * Resolves `${VARIABLE}` and `${VARIABLE:default}` in the values of a file. The name and the default may contain placeholders
+ * themselves.
  */
 import { MAX_FILE_DEPTH } from '../limits.js';
 import type { Environment } from './environment-variables.js';
@@ -31,12 +32,18 @@ export function withPlaceholders(text: string, environment: Environment, depth =
   return result + text.slice(at);
 }
 
-/** A name with dots and dashes, as settings have it, is also the variable of that setting. */
+/**
+ * Looks up an environment variable. A name with dots or dashes, like a setting's, is also looked up in upper case with
+ * underscores.
+ */
 function variable(name: string, environment: Environment): string | undefined {
   return environment[name] ?? environment[name.replaceAll(/[.-]/g, '_').toUpperCase()];
 }
 
-/** Where the name ends (at the colon, if there is a default) and the closing brace; undefined if there is none. */
+/**
+ * Returns the positions of the end of a placeholder's name (the colon, if it has a default) and of its closing brace, or
+ * undefined if it is not closed.
+ */
 function placeholderAt(
   text: string,
   start: number,

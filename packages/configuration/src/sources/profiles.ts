@@ -1,4 +1,4 @@
-/** Spring's profiles, and the documents of a file that count for some of them only (`spring.config.activate.on-profile`). */
+/** Handles Spring's profiles, and the YAML documents that apply only to some profiles (`spring.config.activate.on-profile`). */
 import { ConfigurationError } from '../configuration-error.js';
 import { itemsOf, originText, type GivenSetting } from './given-setting.js';
 import { flatName, startsWithAny } from './spelling.js';
@@ -8,7 +8,7 @@ const CONDITION = flatName('spring.config.activate.on-profile');
 /** The settings of one YAML document. */
 export type SettingsDocument = readonly GivenSetting[];
 
-/** @param settings of all sources, later ones win */
+/** @param settings the settings of all sources, of which later ones win */
 export function activeProfiles(settings: readonly GivenSetting[]): ReadonlySet<string> {
   for (const { path, origin, unfilled } of settings) {
     if (unfilled === undefined || !startsWithAny(flatName(path), ['spring.profiles'])) continue;
@@ -24,7 +24,7 @@ export function activeProfiles(settings: readonly GivenSetting[]): ReadonlySet<s
   const given = [...lastOf('spring.profiles.active'), ...named('spring.profiles.include').flatMap(itemsOf)];
   const defaults = lastOf('spring.profiles.default');
   const active = new Set(given.length > 0 ? given : defaults.length > 0 ? defaults : ['default']);
-  // The iteration of a set also visits what is added meanwhile, so groups may hold groups.
+  // Iterating a set also visits the items that are added meanwhile, so profile groups may contain other groups.
   for (const profile of active) {
     for (const member of lastOf(`spring.profiles.group.${profile}`)) active.add(member);
   }
@@ -52,7 +52,7 @@ function conditionOf(document: SettingsDocument): GivenSetting | undefined {
   return document.find(({ path }) => flatName(path) === CONDITION);
 }
 
-/** Evaluates `production & !test` or `eu | us`. */
+/** Evaluates a profile expression such as `production & !test` or `eu | us`. */
 function isMet(expression: string, active: ReadonlySet<string>, { origin }: GivenSetting): boolean {
   if (/[()]/.test(expression)) {
     throw new ConfigurationError([

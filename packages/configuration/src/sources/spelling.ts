@@ -1,8 +1,8 @@
 /** Compares names across all spellings: nested or dotted, with dashes, underscores, brackets, and in any case. */
 
 /**
- * A name without its separators. An environment variable does not say which of its underscores stand for dots, so this is
- * all that `CAMUNDA_SECURITY_MULTI_TENANCY` and `camunda.security.multiTenancy` have in common.
+ * Returns a name without its separators, so that `CAMUNDA_SECURITY_MULTI_TENANCY` equals `camunda.security.multiTenancy`. An
+ * environment variable does not show which of its underscores stand for dots.
  */
 export function flatName(name: string | readonly string[]): string {
   return [name]
@@ -18,7 +18,7 @@ export function startsWithAny(flat: string, names: readonly string[]): boolean {
   return names.some((name) => flat.startsWith(flatName(name)));
 }
 
-/** The names in a dotted one. An index in brackets is a name too: `users[0].name` is `users.0.name`. */
+/** Splits a dotted name into its segments. An index in brackets is a segment too, so `users[0].name` equals `users.0.name`. */
 export function namesOf(dotted: string): readonly string[] {
   return dotted.replaceAll(/\[(\d+)\]/g, '.$1').split('.');
 }

@@ -25,7 +25,7 @@ const APPLICATION_JSON = 'SPRING_APPLICATION_JSON';
 const EXTENSIONS = ['.yaml', '.yml', '.properties'];
 const LOCATIONS = ['spring.config.location', 'spring.config.additional-location', 'spring.config.import'];
 
-/** @throws ConfigurationError when `SPRING_APPLICATION_JSON` is no JSON */
+/** @throws ConfigurationError if `SPRING_APPLICATION_JSON` is not valid JSON */
 export function settingsOfJavaVariables(environment: Environment): readonly GivenSetting[] {
   const json = documentsOfYaml(environment[APPLICATION_JSON] ?? '', APPLICATION_JSON, undefined).flat();
   const properties = JAVA_OPTIONS.flatMap((variable) =>
@@ -41,16 +41,16 @@ export function settingsOfJavaVariables(environment: Environment): readonly Give
 }
 
 export interface FurtherFiles {
-  /** The one file that is read. */
+  /** The only configuration file whose settings are applied. */
   readonly file: string | undefined;
   /** Directories in which Spring looks for `application.yaml` and its variants. */
   readonly directories: readonly string[];
-  /** Settings that may name more files. */
+  /** The given settings, which may name further files. */
   readonly settings: readonly GivenSetting[];
   readonly profiles: ReadonlySet<string>;
 }
 
-/** @throws ConfigurationError for a location that cannot be inspected, since it might ask for protection */
+/** @throws ConfigurationError if a location cannot be inspected, because it might contain a security setting */
 export function settingsOfFurtherFiles(further: FurtherFiles): readonly GivenSetting[] {
   const { file, directories, settings, profiles } = further;
   const name = settings.findLast(({ path }) => flatName(path) === flatName('spring.config.name'));
@@ -70,7 +70,7 @@ export function settingsOfFurtherFiles(further: FurtherFiles): readonly GivenSet
     [...usual, ...locationsIn(settings, file)].flatMap(filesAt).map((each) => resolve(each)),
   );
   const found: GivenSetting[] = [];
-  // The iteration of a set also visits what is added meanwhile, so files may import files.
+  // Iterating a set also visits the items that are added meanwhile, so imported files may import further files.
   for (const path of paths) {
     if (!existsSync(path) || (file !== undefined && path === resolve(file))) continue;
     const ofFile = settingsOfFile(path, profiles);
@@ -80,7 +80,7 @@ export function settingsOfFurtherFiles(further: FurtherFiles): readonly GivenSet
   return found;
 }
 
-/** @param file an import is relative to the file that names it, or to the working directory */
+/** @param file the file that contains the settings. An import is relative to this file, or to the working directory. */
 function locationsIn(settings: readonly GivenSetting[], file: string | undefined): readonly string[] {
   return settings
     .filter(({ path }) => startsWithAny(flatName(path), LOCATIONS))
@@ -93,7 +93,7 @@ function locationsIn(settings: readonly GivenSetting[], file: string | undefined
 
 function pathsOf(location: string, setting: GivenSetting, file: string | undefined): readonly string[] {
   const required = location.replace(/^optional:/, '');
-  // The class path holds the defaults of Camunda's distribution, not settings of the user.
+  // Class path locations are skipped, because they contain the defaults of Camunda's distribution and not the user's settings.
   if (required.startsWith('classpath:')) return [];
   const path = required.replace(/^file:(\/\/(?=\/))?/, '');
   const existing = [path, resolve(parse(file ?? '').dir, path)].filter((each) => existsSync(each));

@@ -18,9 +18,9 @@ import { namesOf } from './spelling.js';
 import { isAlias, isMap, isScalar, isSeq, parseYaml } from './yaml-parser.js';
 
 /**
- * @param file name for messages
- * @param environment undefined leaves placeholders as they are
- * @throws ConfigurationError when it is no YAML, nests too deep, or a value has no meaning
+ * @param file the file's name, for messages
+ * @param environment the values for placeholders. If undefined, placeholders are left as they are.
+ * @throws ConfigurationError if the text is not valid YAML, is nested too deeply, or has a meaningless value
  */
 export function documentsOfYaml(
   text: string,
@@ -28,12 +28,12 @@ export function documentsOfYaml(
   environment: Environment | undefined,
 ): readonly SettingsDocument[] {
   if (text === '') return [];
-  // A carriage return alone ends a line too, which the parser does not know.
+  // Line ends are normalised first, because the parser does not treat a lone carriage return as one.
   const { documents, lines } = parseYaml(text.replaceAll(/\r\n?/g, '\n'));
   return documents.map((document) => {
     const [problem] = document.errors;
     if (problem !== undefined) {
-      // The parser goes on to quote the lines around the error, which may hold a secret.
+      // Keep only the first line. The rest quotes the file around the error, which may contain a secret.
       const reason = problem.message.replace(/:?\n.*/s, '');
       throw new ConfigurationError([`${file} is not valid YAML: ${reason}${hiddenCause(text)}`]);
     }
@@ -43,13 +43,13 @@ export function documentsOfYaml(
   });
 }
 
-/** `26_500`: an integer of YAML 1.1, which Spring reads. */
+/** Matches an integer with digit groups, such as `26_500`. That is YAML 1.1, which Spring reads. */
 const GROUPED_INTEGER = /^[-+]?[1-9]\d*(_+\d+)+$/;
 
 class YamlSettings {
   readonly given: GivenSetting[] = [];
   #aliases = 0;
-  /** Of the value that is being read. */
+  /** The reason why a placeholder in the current value could not be filled. */
   #unfilled: string | undefined;
 
   constructor(
@@ -74,7 +74,7 @@ class YamlSettings {
         this.read(asNode(value), [...path, ...names]);
       }
     } else if (isSeq(node)) {
-      // Nothing is given by an empty list: it is what every list is by default.
+      // An empty list counts as not given, because every list is empty by default.
       if (node.items.length === 0 && !isInEntryOfList(path)) return;
       const items = node.items.map(asNode);
       if (items.every((item) => isScalar(item))) {
@@ -98,7 +98,7 @@ class YamlSettings {
     }
   }
 
-  /** The entries of a map, those of merged ones included: its own win, then those of the map that is named first. */
+  /** Returns a map's entries, including merged ones. The map's own entries win, and then those of the first merged map. */
   #entries(map: YAMLMap): readonly Pair[] {
     const isMerge = ({ key }: Pair): boolean => isScalar(key) && key.value === '<<' && key.type === 'PLAIN';
     if (!map.items.some(isMerge)) return map.items;
@@ -115,7 +115,7 @@ class YamlSettings {
     return entries;
   }
 
-  /** What an alias stands for; any other node is itself. */
+  /** Resolves an alias to its node. Any other node is returned unchanged. */
   #resolved(node: Node | null): Node | null {
     if (!isAlias(node)) return node;
     this.#aliases += 1;
@@ -131,7 +131,7 @@ class YamlSettings {
     this.#unfilled = undefined;
   }
 
-  /** The text as written, so that `010` and `1e3` are judged by the type of the setting. */
+  /** Returns a scalar's text as it was written, so that the setting's type decides how `010` and `1e3` are read. */
   #text(value: unknown, node: Node): string {
     const source =
       isScalar(node) && typeof value !== 'string' ? (node.source ?? String(value)) : String(value);
@@ -140,7 +140,8 @@ class YamlSettings {
     try {
       return this.environment === undefined ? written : withPlaceholders(written, this.environment);
     } catch (error) {
-      // Published charts name variables that they do not set, in settings that Grevy does not use.
+      // A missing variable is only recorded here, because published Helm charts use unset variables in settings that Grevy
+      // ignores.
       if (error instanceof MissingVariable) {
         this.#unfilled ??= error.message;
         return written;
@@ -158,7 +159,7 @@ class YamlSettings {
   }
 }
 
-/** An invisible character outside of comments, which may be why a text is not read as it looks. */
+/** Returns a hint about an invisible character outside of comments, which may be the cause of an error, or an empty string. */
 function hiddenCause(text: string): string {
   const lines = text.split(/\r\n|\r|\n/).map((line) => line.replace(/#.*/, ''));
   const line = lines.findIndex((each) => invisibleCharacter(each) !== undefined);
@@ -170,7 +171,10 @@ function nameOf({ key }: Pair): unknown {
   return isScalar(key) ? key.value : key;
 }
 
-/** There, a missing list can mean "all", so an empty one must not be taken for a missing one. */
+/**
+ * Whether a path is inside an entry of a list setting. There, a missing list can mean "all", so an empty list must count as
+ * given.
+ */
 function isInEntryOfList(path: readonly string[]): boolean {
   const located = locate(path);
   return (
@@ -181,7 +185,7 @@ function isInEntryOfList(path: readonly string[]): boolean {
   );
 }
 
-/** Values that the parser has made are nodes or nothing. */
+/** Casts a value from the parser, which is always either a node or empty. */
 function asNode(value: unknown): Node | null {
   return isMap(value) || isSeq(value) || isScalar(value) || isAlias(value) ? value : null;
 }

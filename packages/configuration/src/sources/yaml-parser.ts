@@ -1,6 +1,5 @@
 /**
- * The YAML parser, loaded when a file is read: that takes longer than to read and check all settings, and most servers have
- * no file.
+ * Loads the YAML parser on demand. Loading it takes longer than reading and checking all settings, and most servers have no file.
  */
 import { createRequire } from 'node:module';
 import type * as Yaml from 'yaml';
@@ -14,7 +13,7 @@ function yaml(): typeof Yaml {
 
 export interface ParsedYaml {
   readonly documents: readonly Document[];
-  /** Tells the line of an offset. */
+  /** Maps an offset in the text to its line. */
   readonly lines: LineCounter;
 }
 

@@ -1,4 +1,4 @@
-/** The environment of an application that starts a server as a library, which takes its settings from options alone. */
+/** Checks the environment of an application that embeds a server. An embedded server takes its settings only from options. */
 import { Configuration } from '../configuration.js';
 import { ConfigurationError } from '../configuration-error.js';
 import { locate } from '../known-paths.js';
@@ -9,7 +9,7 @@ import { flatName, startsWithAny } from '../sources/spelling.js';
 import { SettingsJudge } from './judge-settings.js';
 import type { SettingPath } from './newer-names.js';
 
-/** Variables of Spring and of HTTP servers may belong to the application. */
+/** The prefixes that are checked. Variables of Spring and of HTTP servers are not, because they may belong to the application. */
 const FOR_THE_ENGINE = ['zeebe', 'camunda', 'grevy'];
 
 /**
@@ -28,7 +28,7 @@ export function checkEmbeddedEnvironment(
   });
   const given = settingsOfEnvironment(environment).filter(({ path }) => {
     const located = locate(path);
-    // An application may read the other supported variables itself and pass them on as options.
+    // Other supported variables are not checked, because the application may read them itself and pass them on as options.
     const isJudged =
       located.kind !== 'setting' ||
       located.path in protections ||

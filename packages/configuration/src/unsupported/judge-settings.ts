@@ -1,8 +1,8 @@
 /**
  * Decides what happens with settings that do not apply, because Grevy lacks them or does not read their source.
  *
- * Invariants: a setting about security, the shape of the cluster or where data is stored stops the start, unless it asks
- * for what holds anyway. No message repeats a value, since any of them may be a secret.
+ * Invariants: a setting about security, the cluster configuration or where data is stored stops the start, unless it only
+ * requests what already applies. No message repeats a value, because any value may be a secret.
  */
 import { authenticationModeOf, requiresCredentials } from '../authentication-mode.js';
 import type { Configuration } from '../configuration.js';
@@ -34,7 +34,7 @@ const EQUIVALENT_BY_FLAT_NAME = new Map(
 );
 
 const AUTHENTICATION = 'camunda.security.authentication';
-/** With `enabled: false`, nothing else in these sections counts. */
+/** The TLS sections. If one has `enabled: false`, its other settings are ignored. */
 const TLS_SECTIONS = [
   'server.ssl',
   'management.server.ssl',
@@ -43,14 +43,14 @@ const TLS_SECTIONS = [
 ];
 /** Profiles of Camunda that put a sign-in in front of its API or its pages: `identity-auth`, `auth-basic`. */
 const SIGN_IN_PROFILE = /(^|-)auth($|-)/;
-/** These say which documents and files count, which is decided before anything is judged. */
+/** The settings that select documents and files. They have already been applied when the other settings are judged. */
 const ABOUT_SOURCES = ['spring.profiles', 'spring.config'];
 const OFF = /^(false|no|off|0|none|disabled)$/i;
 const ON = /^(true|yes|on|1)$/i;
 const ALL_ADDRESSES = ['0.0.0.0', '::'];
 
 export class SettingsJudge {
-  /** The value that each name has in the end, supported or not. */
+  /** The final value of each name, whether or not it is supported. */
   readonly #values: ReadonlyMap<string, string>;
 
   /** @param given the settings of all sources, later ones win */
@@ -93,9 +93,10 @@ export class SettingsJudge {
     return { kind: 'stop', topic, problem };
   }
 
-  /** The problem with an active profile that asks for another kind of server; undefined for every other profile. */
+  /** Returns the problem if an active profile requests a kind of server that this one is not, and otherwise undefined. */
   problemOfProfile(profile: string): string | undefined {
-    // The compose files of 8.6 and 8.7 always have this profile, and their mode says whether tokens are required.
+    // The compose files of 8.6 and 8.7 always have the profile `identity-auth`, and use the authentication mode to say whether
+    // tokens are required.
     const hasMode = this.configuration.given(SETTINGS[AUTHENTICATION_MODE]) !== undefined;
     if (profile === 'identity-auth' && hasMode) return undefined;
     const name = `The profile ${profile} (spring.profiles.active)`;
@@ -120,7 +121,7 @@ export class SettingsJudge {
 
   #withEquivalent(setting: GivenSetting, path: SettingPath): Verdict {
     const topic = topicOfSetting(path);
-    // An issuer or an audience protects nothing while no token is asked for.
+    // An issuer or an audience protects nothing unless tokens are required.
     const needsTokens = /\.identity\.|\.signIn\./.test(path) && !this.#asksForTokens;
     if (topic === undefined || (!needsTokens && this.#holds(setting, SETTINGS[path]))) {
       return ignored(setting, `${path} decides`);
@@ -128,7 +129,10 @@ export class SettingsJudge {
     return notSupported(setting, topic, `Use ${path} instead.${needsTokens ? ` ${USE_TOKENS}` : ''}`);
   }
 
-  /** Below `camunda.security`, a default proves nothing: it applies only once one of those settings is given. */
+  /**
+   * Whether the server already does what a given setting requests. Below `camunda.security`, a matching default is not enough,
+   * because those defaults apply only once one of the settings is given.
+   */
   #isMet(given: GivenSetting, path: string, setting: AnySetting): boolean {
     if (!path.startsWith('camunda.security.')) return this.#holds(given, setting);
     const applied = this.configuration.given(setting)?.raw;
@@ -136,7 +140,7 @@ export class SettingsJudge {
     return this.#asksForNothingMore(flatName(given.path), valueOf(given));
   }
 
-  /** Whether the value is the one that the supported setting has, or asks for no protection at all. */
+  /** Whether the given value equals that of the supported setting, or requests no protection at all. */
   #holds(given: GivenSetting, setting: AnySetting): boolean {
     if (isTreeSetting(setting)) return false;
     const actual = this.configuration.value(setting);
@@ -156,7 +160,7 @@ export class SettingsJudge {
     );
   }
 
-  /** Whether the server already is at least as protected as the value asks for. */
+  /** Whether the server is already at least as protected as the value requests. */
   #asksForNothingMore(flat: string, value: string): boolean {
     const is = (...names: readonly string[]): boolean => names.some((name) => flat === flatName(name));
     if (is(`${AUTHENTICATION}.unprotected-api`))

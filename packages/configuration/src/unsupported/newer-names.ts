@@ -17,7 +17,7 @@ export const EQUIVALENTS: Readonly<Record<string, SettingPath>> = {
 
 export const USE_TOKENS = `To require a token from callers, set ${AUTHENTICATION_MODE}=identity and ${IDENTITY}.issuerBackendUrl.`;
 
-/** What to use for the names below a prefix that have no exact equivalent. The first match counts. */
+/** The advice for names that have no exact equivalent, by prefix. The first match wins. */
 export const ALTERNATIVES: readonly (readonly [prefixes: readonly string[], advice: string])[] = [
   [
     ['camunda.security.authentication.providers'],
@@ -53,7 +53,9 @@ export const ALTERNATIVES: readonly (readonly [prefixes: readonly string[], advi
   [['grevy.data.dir'], 'Use zeebe.broker.data.directory instead.'],
 ];
 
-/** Names that are safe to ignore although they lie in a section about security, the cluster or data; with the reason. */
+/**
+ * The names that are safe to ignore even though they are in a section about security, the cluster or data, each with the reason.
+ */
 export const HARMLESS: readonly (readonly [prefixes: readonly string[], reason: string])[] = [
   [
     [

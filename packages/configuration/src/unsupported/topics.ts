@@ -12,7 +12,7 @@ type NamesByTopic = readonly (readonly [Topic, readonly string[]])[];
 const BROKER = 'zeebe.broker';
 const GATEWAY = 'zeebe.broker.gateway';
 
-/** Supported settings. The addresses to listen on decide who can reach a port, so they are about security. */
+/** The supported settings of each topic. Listen addresses count as security, because they decide who can reach a port. */
 const SUPPORTED: NamesByTopic = [
   [
     'security',
@@ -90,15 +90,21 @@ const SECTIONS: NamesByTopic = [
   ['notifications', ['grevy.notifications']],
 ];
 
-/** Words that make a name one about security, also when it is misplaced or they are misspelled. */
+/** The words that mark a name as a security setting, even if the name is misplaced or the word is misspelled. */
 const SECURITY_WORDS = ['security', 'authentication', 'authorizations', 'multitenancy', 'interceptors'];
-/** Clients use these short words too, so they count only below the prefixes of a server. */
+/** Short security words. They count only below a server's prefixes, because clients use them too. */
 const SHORT_SECURITY_WORDS = ['ssl', 'tls', 'auth', 'oidc', 'oauth'];
 const SERVER_PREFIXES = [BROKER, 'grevy', 'server', 'management.server', 'camunda.api'];
-/** The first names under which those words count; the last ones are what a lost indentation leaves. */
+/**
+ * The first segments under which the security words count. The words themselves are included, because a lost YAML indentation
+ * moves them to the top level.
+ */
 const ROOTS = ['zeebe', 'camunda', 'grevy', 'server', 'management', 'broker', 'gateway', ...SECURITY_WORDS];
 
-/** Any name may follow a tree, so only its beginning is compared. Short trees would resemble everything that way. */
+/**
+ * The known names for the typo search. A tree with a topic is compared as a prefix, because any name may follow it. Other trees
+ * are not, because a short prefix would resemble everything.
+ */
 const KNOWN_NAMES = [
   ...SETTING_ENTRIES.map(([path, setting]) => ({ name: path, path, setting })),
   ...UNIFIED_NAMES,
@@ -112,7 +118,7 @@ export function topicOfSetting(path: string): Topic | undefined {
   return topicIn(SUPPORTED, flatName(UNIFIED_NAMES.find(({ name }) => name === path)?.path ?? path));
 }
 
-/** The topic of a name that is no supported setting; undefined if it is safe to ignore. */
+/** Returns the topic of an unsupported name, or undefined if the name is safe to ignore. */
 export function topicOfUnknown(path: readonly string[]): Topic | undefined {
   const flat = flatName(path);
   const meant = misspelledSetting(flat);

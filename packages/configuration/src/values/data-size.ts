@@ -11,7 +11,10 @@ const UNIT_BYTES: Readonly<Record<string, number>> = {
 };
 const SIZE = /^([+-]?\d+)\s*([a-z]{0,2})$/i;
 
-/** Bytes. @throws ValueFailure */
+/**
+ * Parses a size, and returns it in bytes.
+ * @throws ValueFailure
+ */
 export function parseDataSizeBytes(text: string): number {
   const [, amount = '', unit = 'none'] = SIZE.exec(text) ?? [];
   const unitBytes = UNIT_BYTES[unit.toUpperCase()];
@@ -20,7 +23,7 @@ export function parseDataSizeBytes(text: string): number {
   throw new ValueFailure(`expected a size such as 512KB, 4MB, 1GB or a number of bytes, but got "${text}"`);
 }
 
-/** In the largest unit that divides the size, such as `4MB`. */
+/** Formats a size in the largest unit that divides it, such as `4MB`. */
 export function formatDataSize(bytes: number): string {
   const [unit, unitBytes] = Object.entries(UNIT_BYTES).findLast(([, each]) => bytes % each === 0) ?? ['B', 1];
   return `${bytes / unitBytes}${unit}`;

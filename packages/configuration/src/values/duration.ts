@@ -37,8 +37,8 @@ export function parseDurationMs(text: string): number {
 }
 
 /**
- * What to write instead of a period that is probably meant to be far longer; undefined for any other text. A bare number counts
- * milliseconds, and `M` means minutes.
+ * Returns a suggested spelling for a period that is probably meant to be far longer, or else undefined. The usual causes are a
+ * bare number, which means milliseconds, and `M`, which means minutes.
  */
 export function adviceOnPeriod(text: string): string | undefined {
   const [, digits, unit] = SIMPLE.exec(text) ?? [];
@@ -51,7 +51,7 @@ export function adviceOnPeriod(text: string): string | undefined {
     : undefined;
 }
 
-/** In the largest unit that divides the duration, such as `2h`. */
+/** Formats a duration in the largest unit that divides it, such as `2h`. */
 export function formatDuration(durationMs: number): string {
   const [unit, unitMs] = Object.entries(UNIT_MS).findLast(([, each]) => durationMs % each === 0) ?? ['ms', 1];
   return `${durationMs / unitMs}${unit}`;

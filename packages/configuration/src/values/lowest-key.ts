@@ -2,13 +2,13 @@
 import { LOWEST_KEY_MARGIN, MAX_FOREIGN_KEY_COUNTER } from '../limits.js';
 import { ValueFailure } from './raw-value.js';
 
-/** The lower 51 bits of a key count, and the bits above them name the partition. */
+/** The lower 51 bits of a key are a counter, and the bits above them are the partition id. */
 const KEYS_OF_PARTITION = 2n ** 51n;
 const KEY_LIMIT = 2n ** 63n;
 
 /** @throws ValueFailure */
 export function parseLowestKey(text: string): number {
-  // From partition 4 on, a key is too large to be an exact number.
+  // The key is parsed as a bigint, because from partition 4 on it is too large for an exact JavaScript number.
   const key = /^\d{16,19}$/.test(text) ? BigInt(text) : 0n;
   if (key < KEYS_OF_PARTITION || key >= KEY_LIMIT) {
     throw new ValueFailure(

@@ -1,17 +1,20 @@
-/** What a source says before anybody knows its type: a text, or a list of them. */
+/** The untyped value of a setting as a source gives it: a string, or a list of strings. */
 import { withoutInvisibleEdges } from '../invisible-character.js';
 
 export type RawValue = string | readonly string[];
 
-/** A text that is no value of its type. */
+/** Thrown when a text is not a valid value of its setting's type. */
 export class ValueFailure extends Error {
   override readonly name = 'ValueFailure';
 }
 
-/** Word processors make them of those that are typed, and they would belong to the value. */
+/**
+ * Matches a value in typographic quotes. Word processors put them in place of plain quotes, and they would become a part of the
+ * value.
+ */
 const TYPOGRAPHIC_QUOTES = /^[“”„«»‘‚].*[“”»«‘’]$/s;
 
-/** @throws ValueFailure for a list, and for quotes that are none */
+/** @throws ValueFailure if the value is a list, or is enclosed in typographic quotes */
 export function oneText(raw: RawValue, expected: string): string {
   if (typeof raw === 'string') {
     const text = withoutInvisibleEdges(raw);

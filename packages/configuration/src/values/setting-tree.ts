@@ -1,8 +1,7 @@
 /**
- * Settings whose names below a prefix are free: the arguments of exporters, the levels of loggers.
+ * Settings with arbitrary names below a prefix, such as the arguments of exporters and the levels of loggers.
  *
- * Names match whatever their case and without dashes, because environment variables know neither; the name that came
- * first is kept.
+ * Names match regardless of case and dashes, because environment variables have neither. The first spelling of a name is kept.
  */
 import type { Topic } from '../settings/topics.js';
 import { APPLIED, type Effect, type Listing } from './setting.js';
@@ -13,16 +12,16 @@ export interface SettingTree {
   readonly [name: string]: RawValue | SettingTree;
 }
 
-/** A prefix of the table. */
+/** An entry in the table of settings that accepts arbitrary names below its prefix. */
 export interface TreeSetting {
   readonly type: 'map';
   readonly documentation: string;
-  /** Undefined for a setting without effect. */
+  /** The section of the reference page that lists the setting. It is undefined for a setting without effect. */
   readonly topic: Topic | undefined;
   readonly effect: Effect;
-  /** How many names a leaf has at most. Further underscores in a variable belong to the last name. */
+  /** The most segments in a leaf's name. Further underscores in an environment variable belong to the last segment. */
   readonly depth: number;
-  /** Whether its first names are the indexes of a list. An empty list in one of its entries then counts as given. */
+  /** Whether the tree's top-level names are the indexes of a list. If so, an empty list inside an entry counts as given. */
   readonly isList: boolean;
 }
 
@@ -37,7 +36,7 @@ export function isTree(value: RawValue | SettingTree | undefined): value is Sett
   return typeof value === 'object' && !Array.isArray(value);
 }
 
-/** The tree with one more leaf; a leaf or branch that is there already gives way. */
+/** Returns the tree with a leaf added. The leaf replaces any existing leaf or branch at its path. */
 export function withLeaf(target: SettingTree, path: readonly string[], leaf: RawValue): SettingTree {
   const [first, ...rest] = path;
   if (first === undefined) return target;
@@ -54,7 +53,7 @@ export function leavesOf(target: SettingTree, prefix = ''): readonly (readonly [
   );
 }
 
-/** What two spellings of a name have in common: `snapshotPeriod`, `snapshot-period`, `SNAPSHOTPERIOD`. */
+/** Normalises a name, so that `snapshotPeriod`, `snapshot-period` and `SNAPSHOTPERIOD` are equal. */
 export function relaxed(name: string): string {
   return name.toLowerCase().replaceAll(/[-_]/g, '');
 }

@@ -9,8 +9,8 @@ import { APPLIED, type JsonSchema, type Listing, type Setting } from './setting.
 type Entry<Field extends string> = Listing & {
   readonly documentation: string;
   /**
-   * The part of the server that uses the value, and the field of its settings: `gateway.longPolling.timeoutMs`. Left out
-   * when that takes more than the value; `@grevy/server` then reads it.
+   * Where the value goes: the part of the server and the field of its settings, such as `gateway.longPolling.timeoutMs`. It is
+   * omitted if the value needs further processing, which `@grevy/server` then does.
    */
   readonly field?: Field;
   readonly alias?: string;
@@ -19,9 +19,9 @@ type Entry<Field extends string> = Listing & {
 interface Bounds {
   readonly min?: number;
   readonly max?: number;
-  /** Text of the error instead of the usual one; `{}` stands for the value. */
+  /** A custom error message for a value that is out of bounds. `{}` stands for the value. */
   readonly boundsError?: string;
-  /** The same for what is too small only. */
+  /** A custom error message for a value that is below the minimum. `{}` stands for the value. */
   readonly minError?: string;
 }
 
@@ -119,7 +119,10 @@ export function decimal<Field extends string = never>(
   );
 }
 
-/** Milliseconds, as are the limits and a default that is a number. A period after which data is deleted is a `retention`. */
+/**
+ * Declares a duration setting. Its value, its limits and a numeric default are in milliseconds. Use `retention` for a period
+ * after which data is deleted.
+ */
 export function duration<Field extends string = never>(
   entry: Entry<Field> & Bounds & { readonly default: string | number; readonly rejectsDoubtfulUnit?: true },
 ): Setting<number, Field> {
@@ -134,8 +137,8 @@ export function duration<Field extends string = never>(
 }
 
 /**
- * A period after which data is deleted, in milliseconds. It is undefined for `unlimited`, and also where the unit is in doubt,
- * which `doubtfulPeriods` reports.
+ * Declares a period after which data is deleted, in milliseconds. The value is undefined for `unlimited`, and also if the unit is
+ * doubtful, which `doubtfulPeriods` reports.
  */
 export function retention<Field extends string = never>(
   entry: Entry<Field> & Bounds & { readonly default: string | number },
@@ -156,7 +159,7 @@ export function retention<Field extends string = never>(
   };
 }
 
-/** Bytes, as are the limits and a default that is a number. */
+/** Declares a size setting. Its value, its limits and a numeric default are in bytes. */
 export function dataSize<Field extends string = never>(
   entry: Entry<Field> & Bounds & { readonly default: string | number },
 ): Setting<number, Field> {
@@ -167,7 +170,7 @@ export function dataSize<Field extends string = never>(
   );
 }
 
-/** A key of another engine; the value is the counter above which Grevy issues its own. */
+/** Declares a setting that takes a key of another engine. Its value is the counter above which Grevy issues its own keys. */
 export function lowestKey<Field extends string = never>(
   entry: Entry<Field>,
 ): Setting<number | undefined, Field> {
@@ -178,7 +181,9 @@ export function lowestKey<Field extends string = never>(
   });
 }
 
-/** One of several words, whatever their case. With `otherwise`, any other word means that one. */
+/**
+ * Declares a setting that takes one of several words, in any case. If `otherwise` is given, it is the value for any unknown word.
+ */
 export function choice<Word extends string, Field extends string = never>(
   words: readonly Word[],
   entry: Entry<Field> & { readonly default: Word; readonly otherwise?: Word },
@@ -199,7 +204,10 @@ export function choice<Word extends string, Field extends string = never>(
   );
 }
 
-/** Some of several words, or `all` or `none`, whatever their case. The default is all of them, unless `isOffByDefault`. */
+/**
+ * Declares a setting that takes any subset of several words, or `all` or `none`, in any case. The default is all words, unless
+ * `isOffByDefault` is set.
+ */
 export function choices<Word extends string, Field extends string = never>(
   words: readonly [Word, ...Word[]],
   { isOffByDefault = false, ...entry }: Entry<Field> & { readonly isOffByDefault?: boolean },
@@ -223,7 +231,7 @@ export function choices<Word extends string, Field extends string = never>(
   );
 }
 
-/** A list; one text is split at commas. */
+/** Declares a list setting. A single string is split at commas. */
 export function list<Field extends string = never>(entry: Entry<Field>): Setting<readonly string[], Field> {
   return setting<readonly string[], Field>(entry, 'list', [], '', LIST_SCHEMA, itemsOf);
 }
@@ -278,7 +286,7 @@ function bounded(
   throw new ValueFailure(`expected ${bound}, but got ${show(value)}`);
 }
 
-/** Numbers may also come as text, as they do from the environment. */
+/** Returns the JSON schema of a number. It also accepts a number as a string, which is how the environment gives it. */
 function numberSchema(type: 'integer' | 'number', { min, max }: Bounds): JsonSchema {
   return {
     type: [type, 'string'],

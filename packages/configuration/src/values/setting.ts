@@ -2,12 +2,12 @@
 import type { Topic } from '../settings/topics.js';
 import type { RawValue } from './raw-value.js';
 
-/** Whether a setting does something. Those without effect are accepted, so that existing files work, and named once. */
+/** Whether a setting does something. A setting without effect is accepted, so that existing files work, and is reported once. */
 export type Effect =
   | { readonly kind: 'applied' }
-  /** `reason` completes "… have no effect: ". */
+  /** The setting is accepted but ignored. `reason` completes the message "… have no effect: ". */
   | { readonly kind: 'none'; readonly reason: string }
-  /** Any value but the default stops the start: going on without it would be unsafe. */
+  /** Any value but the default stops the start, because ignoring the setting would be unsafe. */
   | { readonly kind: 'refused'; readonly reason: string };
 
 export type NoEffect = Extract<Effect, { readonly kind: 'none' }>;
@@ -20,26 +20,29 @@ export type Listing =
 /** A fragment of a JSON schema (draft 2020-12). */
 export type JsonSchema = Readonly<Record<string, unknown>>;
 
-/** `Field` is the type of `field`: the text itself, so that the compiler knows which part gets which value. */
+/**
+ * The description of one setting. `Field` is the literal type of `field`, so that the compiler knows which part of the server
+ * gets which value.
+ */
 export interface Setting<T, Field extends string = string> {
   /** Name of the type in the documentation. */
   readonly type: string;
-  /** What holds when no source says anything. */
+  /** The value that applies if no source gives one. */
   readonly defaultValue: T;
   /** The default in the notation of the type, '' for none. */
   readonly defaultText: string;
   readonly documentation: string;
-  /** Undefined for a setting without effect. */
+  /** The section of the reference page that lists the setting. It is undefined for a setting without effect. */
   readonly topic: Topic | undefined;
   readonly effect: Effect;
-  /** Where the value goes in the settings of the part that uses it; undefined when that takes more than the value. */
+  /** Where the value goes in the settings of the part that uses it. It is undefined if the value needs further processing. */
   readonly field: Field | undefined;
-  /** Environment variable or flag that means this setting besides the names made from its path. */
+  /** An additional environment variable or flag for this setting, besides the names that are derived from its path. */
   readonly alias: string | undefined;
   readonly schema: JsonSchema;
   /** Whether the value is a period after which data is deleted. */
   readonly deletes?: true;
-  /** @throws ValueFailure when the text is no value of the type or out of bounds */
+  /** @throws ValueFailure if the text is not a valid value of the type, or is out of bounds */
   parse(raw: RawValue): T;
 }
 
