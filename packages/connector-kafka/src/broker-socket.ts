@@ -5,7 +5,10 @@ import { Duplex } from 'node:stream';
 import { connect as connectTls, type SecureContext } from 'node:tls';
 import type { Endpoint, Network } from '@grevy/connectors';
 
-/** The library wants its socket at once, and the policy takes time. This stream stands in for the socket until then. */
+/**
+ * The Kafka library needs a socket synchronously, but the address check is asynchronous. This stream stands in for the socket
+ * until that is connected.
+ */
 export class BrokerSocket extends Duplex {
   #socket: Socket | undefined;
 

@@ -19,7 +19,7 @@ const schemaStrategy: Input<void> = (value, path) => {
   if (type !== 'noSchema') throw new ConnectorInputError(`The schema strategy is '${type}'. ${UNSUPPORTED}`);
 };
 
-/** Older templates have `avro.schema` instead of a strategy. */
+/** Rejects `avro.schema`, with which older templates select Avro instead of a schema strategy. */
 const avro: Input<void> = (value, path) => {
   const { schema } = input.object({ schema: input.optional(input.json) })(value, path);
   if (schema !== undefined) throw new ConnectorInputError(UNSUPPORTED);
@@ -36,7 +36,7 @@ export const CLIENT_INPUTS = {
   additionalProperties: input.optional(input.context, {}),
 };
 
-/** `withKafka` adds the password that `sasl.jaas.config` may have. */
+/** The inputs that are masked as credentials. `withKafka` also masks any password in `sasl.jaas.config`. */
 export const CLIENT_CREDENTIALS = [
   'authentication.password',
   'additionalProperties.sasl.password',
@@ -74,7 +74,9 @@ export function propertyOf(properties: JsonObject, name: string): string | undef
   return input.optional(input.text)(properties[name] ?? null, `additionalProperties.${name}`);
 }
 
-/** To ignore these would put messages into the topic that its readers cannot read. */
+/**
+ * Rejects custom serializers and a schema registry. Ignoring them would write messages that the topic's consumers cannot read.
+ */
 function checkSerialization(properties: JsonObject): void {
   for (const name of Object.keys(properties)) {
     const isCustom =
@@ -85,7 +87,9 @@ function checkSerialization(properties: JsonObject): void {
   }
 }
 
-/** Credentials mean SASL PLAIN over TLS, unless the properties say otherwise. */
+/**
+ * Returns the client's security settings. A user name and password mean SASL PLAIN over TLS, unless the properties say otherwise.
+ */
 function securityOf(
   { username, password }: InputValues<typeof CLIENT_INPUTS>['authentication'],
   properties: JsonObject,
@@ -99,7 +103,8 @@ function securityOf(
   }
   const login = { 'security.protocol': 'SASL_SSL', 'sasl.username': username, 'sasl.password': password };
   try {
-    // A model may name no file, or it could use the keys of the server and of other tenants. Its certificates come from secrets.
+    // A model must not name files, or it could use the keys of the server and of other tenants. Its certificates come from
+    // secrets instead.
     const { createTlsContext, ...security } = readClientProperties(
       { ...(username !== undefined && login), ...properties },
       "the input 'additionalProperties'",
@@ -110,7 +115,7 @@ function securityOf(
   }
 }
 
-/** Kafka's own client also takes the name of a listener in front, as in `SASL_SSL://host:9092`. */
+/** Parses a bootstrap server. Like Kafka's own client, it accepts a listener name in front, as in `SASL_SSL://host:9092`. */
 function serverOf(text: string): Endpoint {
   const [, bracketed, plain, port] =
     /^(?:\w+:\/\/)?(?:\[(.+)\]|([^\s:/]+)):(\d{1,5})$/.exec(text.trim()) ?? [];

@@ -5,7 +5,10 @@ import { Decompress } from 'fzstd';
 import kafkajs from 'kafkajs';
 import { MAX_KAFKA_BATCH_BYTES } from './limits.js';
 
-/** Kafka's Java client writes Snappy in blocks behind this header and two version numbers; librdkafka writes one bare block. */
+/**
+ * The header of Snappy data from Kafka's Java client, which is followed by two version numbers and the blocks. librdkafka writes
+ * one bare block instead.
+ */
 const SNAPPY_STREAM = Buffer.from('\x82SNAPPY\0', 'latin1');
 const SNAPPY_HEADER_BYTES = 16;
 
@@ -38,7 +41,10 @@ export async function decompressGzip(compressed: Buffer): Promise<Buffer> {
   return batch.content;
 }
 
-/** The libraries for Snappy and LZ4 have a prebuilt binary for each platform, so each is loaded only for its format. */
+/**
+ * Decompresses Snappy data. The libraries for Snappy and LZ4 have a native binary for each platform, so each is loaded only when
+ * it is needed.
+ */
 export async function decompressSnappy(compressed: Buffer): Promise<Buffer> {
   const { uncompress } = await import('snappy');
   const batch = new Batch();
@@ -58,7 +64,7 @@ function* snappyBlocksOf(compressed: Buffer): Generator<Buffer, void, void> {
   }
 }
 
-/** A block begins with its decompressed length, as a varint of up to five bytes. */
+/** Returns the decompressed length that a Snappy block begins with, as a varint of up to five bytes. */
 function announcedBytesOf(block: Buffer): number {
   return block
     .subarray(0, 5)
@@ -76,7 +82,10 @@ export function decompressZstd(compressed: Buffer): Buffer {
   return batch.content;
 }
 
-/** The library has one table of codecs for the whole process. Grevy's producers compress nothing, but an application's may. */
+/**
+ * Registers the codecs with the Kafka library, which has one table for the whole process. Grevy's producers do not compress, but
+ * an application's own producers may.
+ */
 export function registerCodecs(): void {
   const { CompressionCodecs, CompressionTypes } = kafkajs;
   CompressionCodecs[CompressionTypes.GZIP] = () => ({

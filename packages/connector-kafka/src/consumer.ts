@@ -1,8 +1,8 @@
 /**
  * The inbound Kafka connector (spec 34 §7).
  *
- * Invariant: the offset of a message is committed only after the engine has taken it, and no later message of its
- * partition is handed over before.
+ * Invariant: a message's offset is committed only after the engine has accepted the message, and no later message of its
+ * partition is delivered before that.
  */
 import {
   ConnectorError,
@@ -51,8 +51,8 @@ export const KAFKA_CONSUMER: InboundConnector<typeof INPUTS> = {
 };
 
 /**
- * The library resets an offset that is out of range, and has neither a setting nor an event for that. It logs this line first, so
- * an exception ends the consumer before the reset. `StartOffsets` decides at the next start.
+ * Stops the library from resetting an offset that is out of range, for which it has neither a setting nor an event. It logs a
+ * line first, so throwing from the logger ends the consumer before the reset. `StartOffsets` decides at the next start.
  */
 function preventOffsetReset(message: string): void {
   if (message.startsWith('Offset out of range, resetting'))
@@ -63,8 +63,8 @@ function subscriptionOf(inputs: InputValues<typeof INPUTS>, context: InboundCont
   const { additionalProperties: properties, offsets } = inputs;
   const topic = inputs.topic.topicName;
   const reset = propertyOf(properties, 'auto.offset.reset') ?? inputs.autoOffsetReset;
-  // No version is part of it, or a deployment would read the topic again (spec 34 §8). The topic is, because the
-  // library cannot share out partitions in a group whose members read different topics.
+  // The group id has no version, or each deployment would read the topic again (spec 34 §8). It includes the topic, because the
+  // library cannot assign partitions in a group whose members read different topics.
   const { tenantId, processDefinitionId, deduplicationId, elementId } = context;
   const ownGroup = ['grevy', tenantId, processDefinitionId, deduplicationId ?? elementId, topic].join(':');
   return {
@@ -75,7 +75,7 @@ function subscriptionOf(inputs: InputValues<typeof INPUTS>, context: InboundCont
   };
 }
 
-/** Reads until the first failure. The runtime then starts another, which continues at the committed offsets. */
+/** Reads a topic until the first failure. The runtime then starts a new reader, which continues at the committed offsets. */
 class TopicReader {
   readonly #admin: Admin;
   readonly #consumer: Consumer;
@@ -102,7 +102,7 @@ class TopicReader {
       await Promise.race([whenAborted(stopped), whenAborted(this.#ended.signal)]);
     } finally {
       this.#ended.abort();
-      // A consumer that is stopping commits nothing, so the message in flight would be delivered twice.
+      // Wait for the message in flight first. A stopping consumer commits nothing, so that message would be delivered twice.
       await this.#delivery;
       await Promise.allSettled([this.#consumer.disconnect(), this.#admin.disconnect()]);
     }
@@ -130,14 +130,15 @@ class TopicReader {
       autoCommit: false,
       eachMessage: (payload) => (this.#delivery = this.#deliver(payload).catch(this.#fail)),
     });
-    // It may have joined its group after `run` had disconnected it.
+    // Disconnect again, because the consumer may have joined its group after `run` had disconnected it.
     if (this.#ended.signal.aborted) await consumer.disconnect();
   }
 
   async #deliver(payload: EachMessagePayload): Promise<void> {
     if (this.#ended.signal.aborted) return;
     const { topic, partition, message } = payload;
-    // The engine may take longer than the group waits. The library notices a failed heartbeat at its next own one.
+    // Keep sending heartbeats, because the engine may take longer than the group's timeout. A failure is ignored here, because
+    // the library notices it at its own next heartbeat.
     const heartbeats = setInterval(() => void payload.heartbeat().catch(() => undefined), KAFKA_HEARTBEAT_MS);
     try {
       await this.context.correlate(eventOf(message));

@@ -15,9 +15,9 @@ import {
 export const RETRY = { retries: KAFKA_RETRIES, initialRetryTime: KAFKA_FIRST_RETRY_MS };
 
 /**
- * Closes all connections afterwards.
- * @param work gets a signal that is aborted as soon as the policy refuses an address, or the caller's signal is aborted.
- *   It has to end then, because the library would go on trying.
+ * Runs `work` with a Kafka client, and closes all connections afterwards.
+ * @param work gets a signal that is aborted when the policy rejects an address, or when the caller's signal is aborted. `work`
+ * must end then, because the library would keep retrying.
  * @param onLoggedError gets the errors that the library handles by itself
  */
 export async function withKafka<T>(
@@ -44,13 +44,13 @@ export async function withKafka<T>(
         if (error instanceof ConnectorInputError) stop.abort(error);
         socket.destroy(new Error(messageOf(error)));
       });
-    // Besides what every stream has, the library calls only `unref`.
+    // The cast is safe, because the library calls only stream methods and `unref`.
     return socket as unknown as Socket;
   };
   correctKafkaJs(import.meta.url);
   const kafka = new Kafka({
     ...settings,
-    // The library splits an address at its first colon, which an IPv6 address would not survive.
+    // The host is encoded, because the library splits an address at its first colon, which would break an IPv6 address.
     brokers: servers.map(({ host, port }) => `${encodeURIComponent(host)}:${port}`),
     socketFactory,
     connectionTimeout: KAFKA_CONNECT_TIMEOUT_MS,
@@ -73,7 +73,7 @@ export async function withKafka<T>(
   } finally {
     signal.removeEventListener('abort', onAborted);
     stop.abort();
-    // With an error, so that the library gives up the requests that still wait.
+    // The sockets are destroyed with an error, so that the library abandons its pending requests.
     for (const socket of sockets) socket.destroy(new Error('The connection was closed.'));
   }
 }
@@ -88,7 +88,7 @@ export function whenAborted(signal: AbortSignal): Promise<never> {
   });
 }
 
-/** Kafka's name for the error, such as `MESSAGE_TOO_LARGE`. The library wraps it more than once. */
+/** Returns Kafka's name for an error, such as `MESSAGE_TOO_LARGE`. The library may wrap the error several times. */
 function errorTypeOf(error: unknown): string | undefined {
   if (!(error instanceof Error)) return undefined;
   return 'type' in error && typeof error.type === 'string' ? error.type : errorTypeOf(error.cause);

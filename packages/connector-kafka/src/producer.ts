@@ -23,7 +23,7 @@ export const KAFKA_PRODUCER: Connector<typeof INPUTS> = {
   credentials: CLIENT_CREDENTIALS,
   execute(inputs, context) {
     const { key, value } = inputs.message;
-    // A variable that is misspelt gives null, which would delete the key from a compacted topic.
+    // Null is rejected, because a misspelt variable gives null, which would delete the key from a compacted topic.
     if (value === null) throw invalidInput('message.value', 'a value', value);
     const headers = Object.entries(inputs.headers).filter(([, each]) => each !== null);
     const message = {
@@ -33,7 +33,7 @@ export const KAFKA_PRODUCER: Connector<typeof INPUTS> = {
     };
     return withKafka(clientSettingsOf(inputs), context, (kafka, stopped) => {
       const producer = kafka.producer({
-        // The client's own retries then write no duplicates.
+        // With an idempotent producer, the client's own retries write no duplicates.
         idempotent: true,
         maxInFlightRequests: 1,
         retry: RETRY,

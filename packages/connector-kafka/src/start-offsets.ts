@@ -4,7 +4,7 @@ import type { Admin, Consumer } from 'kafkajs';
 
 export const offsetResetInput = input.optional(input.choice('latest', 'earliest', 'none'), 'latest');
 
-/** One for each partition, as a list or as a text with commas. */
+/** Reads one offset for each partition, given as a list or as a comma-separated string. */
 export const offsetsInput: Input<readonly string[]> = (value, path) => {
   if (value === null || value === '') return [];
   const offsets = input
@@ -28,7 +28,10 @@ export class StartOffsets {
     private readonly byPartition: ReadonlyMap<number, string>,
   ) {}
 
-  /** Read before the consumer joins its group, so that `latest` does not skip what is written in the meantime. */
+  /**
+   * Reads the start offsets. Call this before the consumer joins its group, so that `latest` does not skip messages that are
+   * written meanwhile.
+   */
   static async read(admin: Admin, subscription: Subscription): Promise<StartOffsets> {
     const { topic, reset, offsets } = subscription;
     const partitions = await admin.fetchTopicOffsets(topic);
@@ -44,7 +47,10 @@ export class StartOffsets {
     return new StartOffsets(admin, subscription, new Map(starts));
   }
 
-  /** Without this commit, a consumer that fails at its first message would begin behind it the next time. */
+  /**
+   * Commits the start offsets of the assigned partitions. Otherwise, a consumer that fails at its first message would skip that
+   * message at its next start.
+   */
   async commit(consumer: Consumer, assigned: readonly number[], log: InboundContext['log']): Promise<void> {
     const { topic, groupId, reset } = this.subscription;
     const [group] = await this.admin.fetchOffsets({ groupId, topics: [topic] });
@@ -77,7 +83,7 @@ export class StartOffsets {
         `The group ${groupId} has no committed offset in ${topic}, and 'autoOffsetReset' is none.`,
       );
     }
-    // A partition that was added since is read whole.
+    // A partition that was added after the offsets were read is consumed from its beginning.
     return this.byPartition.get(partition) ?? '0';
   }
 }
