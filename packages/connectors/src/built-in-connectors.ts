@@ -4,7 +4,10 @@ import { loadKafkaPackage } from './kafka-package.js';
 
 export interface LazyConnector {
   readonly type: string;
-  /** The keys of its `inputs`: the worker has to name the variables that it fetches before the connector is loaded. */
+  /**
+   * The keys of the connector's `inputs`. They are repeated here, because the worker has to name the variables to fetch before
+   * the connector is loaded.
+   */
   readonly variables: readonly string[];
   load(options?: { readonly ehloName?: string | undefined }): Promise<Connector>;
 }

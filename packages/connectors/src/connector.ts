@@ -9,30 +9,32 @@ import type { Network } from './network/network.js';
 import type { SecretMask } from './secrets/secret-mask.js';
 
 export interface ConnectorContext {
-  /** Its `elementInstanceKey` is the same in every attempt, which makes it an idempotency key. */
+  /** The job. Its `elementInstanceKey` is the same in every attempt, so it can serve as an idempotency key. */
   readonly job: Omit<ActivatedJob, 'variables' | 'customHeaders'>;
   /** The task headers. */
   readonly headers: Readonly<Record<string, string>>;
   readonly element: DeployedElement;
   /** Aborted when the job has taken too long, was cancelled, or the connectors stop. */
   readonly signal: AbortSignal;
-  /** The only way out that the address policy guards. It ends its calls when `signal` is aborted. */
+  /**
+   * Network access that the address policy guards. No other way of connecting is guarded. Its calls end when `signal` is aborted.
+   */
   readonly network: Network;
   readonly documents: Documents;
-  /** Knows the secrets of the inputs. Add the credentials that you derive from them, such as a fetched token. */
+  /** Masks the secrets of the inputs. Add any credentials that you derive from them, such as a fetched token. */
   readonly mask: SecretMask;
-  /** Its lines are masked. */
+  /** The connector's log. Secrets in its lines are masked. */
   readonly log: Log;
 }
 
 export interface Connector<F extends InputFields = InputFields> {
   /** The job type. */
   readonly type: string;
-  /** By the first part of the targets of the element's input mappings. */
+  /** The connector's inputs, each keyed by the first segment of an input mapping's target. */
   readonly inputs: F;
   /**
-   * The inputs that are sent as credentials, such as `authentication.password`; `*` stands for any one name. They are masked
-   * in results. Other secrets are masked there only if a name such as `token` or `Authorization` shows what they are.
+   * The inputs that are sent as credentials, such as `authentication.password`. `*` matches any one name. These inputs are masked
+   * in results. Other secrets are masked in results only under a name such as `token` or `Authorization`.
    */
   readonly credentials?: readonly string[];
   /** Inputs that are read from the job's variables also if the element does not map them. */
@@ -54,15 +56,15 @@ export function defineConnector<F extends InputFields>(connector: Connector<F>):
 }
 
 export interface CompletionParts {
-  /** Without one, neither the result expression nor the error expression is evaluated. */
+  /** The connector's response. If it is absent, neither the result expression nor the error expression is evaluated. */
   readonly response?: unknown;
-  /** Set besides the output of the result expression, which wins. */
+  /** Variables to set in addition to the output of the result expression. That output wins for equal names. */
   readonly variables?: JsonObject;
-  /** For the job of an ad-hoc sub-process. */
+  /** The result for the job of an ad-hoc sub-process, such as the elements to activate. */
   readonly adHoc?: AdHocResult;
 }
 
-/** An outcome that is more than a response. */
+/** A connector's outcome that can carry variables or an ad-hoc result besides a response. */
 export class Completion {
   static {
     recognizeAcrossCopies(this, 'ConnectorCompletion');

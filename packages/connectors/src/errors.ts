@@ -3,20 +3,20 @@ import type { JsonObject } from '@grevy/client';
 import { recognizeAcrossCopies } from '@grevy/protocol/across-copies';
 
 export interface ConnectorErrorOptions {
-  /** `error.code` */
+  /** The code that error expressions see as `error.code`. */
   readonly code?: string | undefined;
-  /** `error.variables` */
+  /** The details that error expressions see as `error.variables`. */
   readonly variables?: JsonObject | undefined;
-  /** The retries that the job is left with; one less than it has by default. */
+  /** The job's remaining retries after this failure. By default, its retries decrease by one. */
   readonly retries?: number | undefined;
   /** Replaces the `retryBackoff` of the element. */
   readonly retryBackoffMs?: number | undefined;
-  /** The next attempt waits at least so long. Pass the `retryAfterMs` of a response. */
+  /** The minimum delay before the next attempt. Pass the `retryAfterMs` of a response. */
   readonly retryAfterMs?: number | undefined;
   readonly cause?: unknown;
 }
 
-/** The call has failed. The job is tried again while it has retries. */
+/** The error for a failed call. The job is retried while it has retries left. */
 export class ConnectorError extends Error {
   static {
     recognizeAcrossCopies(this, 'ConnectorError');
@@ -39,7 +39,7 @@ export class ConnectorError extends Error {
   }
 }
 
-/** Another attempt would fail in the same way, so the job gets an incident at once. */
+/** The error for a failure that another attempt would repeat. The job gets an incident at once. */
 export class ConnectorInputError extends ConnectorError {
   static {
     recognizeAcrossCopies(this, 'ConnectorInputError');

@@ -6,11 +6,11 @@ import type { Log } from './log.js';
 import type { Network } from './network/network.js';
 import type { SecretMask } from './secrets/secret-mask.js';
 
-/** What the engine has acknowledged of an event. */
+/** The engine's acknowledgement of an event. */
 export interface Correlation {
   /**
-   * `duplicate`: a message with this id is already there. `dropped`: no activation condition holds, and the element has
-   * `consumeUnmatchedEvents`.
+   * What became of the event. `duplicate` means that a message with its id already exists. `dropped` means that no activation
+   * condition is met and the element has `consumeUnmatchedEvents`.
    */
   readonly outcome: 'created' | 'published' | 'correlated' | 'duplicate' | 'dropped';
   readonly tenantId: string;
@@ -26,37 +26,46 @@ export const ACTIVATION_CONDITION_NOT_MET = 'ACTIVATION_CONDITION_NOT_MET';
 export interface InboundContext {
   readonly tenantId: string;
   readonly processDefinitionId: string;
-  /** The first in alphabetical order, if several elements of the newest version share the listener. */
+  /**
+   * The id of the listener's element. If several elements of the newest version share the listener, it is the first in
+   * alphabetical order.
+   */
   readonly elementId: string;
-  /** Only if the element's `deduplicationMode` is `MANUAL`. */
+  /** The element's deduplication id. It is set only if its `deduplicationMode` is `MANUAL`. */
   readonly deduplicationId: string | undefined;
   /** Aborted when no deployed element needs the listener any more, or the connectors stop. */
   readonly signal: AbortSignal;
-  /** The only way out that the address policy guards. It ends its calls when `signal` is aborted. */
+  /**
+   * Network access that the address policy guards. No other way of connecting is guarded. Its calls end when `signal` is aborted.
+   */
   readonly network: Network;
   readonly documents: Documents;
-  /** Knows the secrets of the inputs. Add the credentials that you derive from them, such as a fetched token. */
+  /** Masks the secrets of the inputs. Add any credentials that you derive from them, such as a fetched token. */
   readonly mask: SecretMask;
-  /** Its lines are masked, and name the element. */
+  /** The listener's log. Its lines name the element, and secrets in them are masked. */
   readonly log: Log;
   /**
-   * Resolves when the engine has acknowledged the event. Acknowledge it to its source only then.
-   * @throws ConnectorInputError if this event will never be taken: no activation condition holds, or an expression fails
-   * @throws GatewayError if the engine rejects it or cannot be reached
+   * Delivers an event, and resolves when the engine has acknowledged it. Acknowledge the event to its source only then.
+   * @throws ConnectorInputError if the event will never be accepted, because no activation condition is met or an expression
+   * fails
+   * @throws GatewayError if the engine rejects the event or cannot be reached
    */
   correlate(event: JsonValue): Promise<Correlation>;
-  /** Says why the listener is down while it keeps trying by itself; without a problem, that it is up again. */
+  /** Reports why the listener is down while it retries by itself. Passing undefined reports that it is up again. */
   reportProblem(problem: string | undefined): void;
 }
 
 export interface InboundConnector<F extends InputFields = InputFields> {
-  /** The property `inbound.type` of its elements. */
+  /** The value of the property `inbound.type` on this connector's elements. */
   readonly type: string;
-  /** By the first part of the names of the element's properties. Those that begin with `=` are evaluated as FEEL. */
+  /**
+   * The connector's inputs, each keyed by the first segment of a property's name. Values that begin with `=` are evaluated as
+   * FEEL.
+   */
   readonly inputs: F;
   /**
-   * The inputs that are sent as credentials, such as `authentication.password`; `*` stands for any one name. They are masked
-   * in events. Other secrets are masked there only if a name such as `token` or `Authorization` shows what they are.
+   * The inputs that are sent as credentials, such as `authentication.password`. `*` matches any one name. These inputs are masked
+   * in events. Other secrets are masked in events only under a name such as `token` or `Authorization`.
    */
   readonly credentials?: readonly string[];
   /**

@@ -1,4 +1,4 @@
-/** `grevy/connectors`: runs the connectors that Grevy has, and one's own. */
+/** `grevy/connectors`: runs the built-in connectors and custom ones. */
 export type { JsonObject, JsonValue } from '@grevy/client';
 export {
   Completion,

@@ -7,12 +7,13 @@ import { ConnectorInputError } from './errors.js';
 import { isJsonList, isJsonObject } from './json.js';
 
 /**
- * Checks and converts one input. Any function will do, such as one that calls a validation library.
- * @param value null if it is missing
- * @param path its name for messages, such as `authentication.token`
+ * Validates and converts one input. Any function will do, such as one that calls a validation library.
+ * @param value the input's value, or null if it is missing
+ * @param path the input's name for messages, such as `authentication.token`
  */
 export type Input<T> = ((value: JsonValue, path: string) => T) & {
-  // Every function has this. With a plain function type, TypeScript types `execute` before it has inferred the inputs.
+  // Every function has a `name`. It is declared only to help inference: with a plain function type, TypeScript types `execute`
+  // before it has inferred the inputs.
   readonly name: string;
 };
 
@@ -32,7 +33,7 @@ export function invalidInput(path: string, expected: string, value: JsonValue): 
   );
 }
 
-/** The Modeler writes a field that was cleared as an empty string. */
+/** Whether an input is missing. An empty string counts as missing, because the Modeler writes one for a cleared field. */
 function isMissing(value: JsonValue): boolean {
   return value === null || value === '';
 }
@@ -85,7 +86,8 @@ function list<T>(item: Input<T>): Input<readonly T[]> {
 
 function object<F extends InputFields>(fields: F): Input<InputValues<F>> {
   return (value, path) => {
-    // The message about a missing field says more than one about its missing parent.
+    // A missing context is read as an empty one, because an error about a missing field is more helpful than one about its
+    // parent.
     const given = isMissing(value) ? {} : context(value, path);
     const entries = Object.entries(fields).map(([name, read]) => {
       const field = Object.hasOwn(given, name) ? given[name] : null;
@@ -116,9 +118,9 @@ export const input = {
   context,
   /** Any value; null if it is missing. */
   json,
-  /** Null and the empty string count as missing, and give the fallback. */
+  /** Makes an input optional. Null and the empty string count as missing, and give the fallback. */
   optional,
-  /** One of these words, in upper or lower case. */
+  /** One of the given words, in upper or lower case. */
   choice,
   list,
   object,

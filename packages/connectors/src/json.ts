@@ -48,7 +48,7 @@ export function jsonText(value: unknown): string {
   try {
     return JSON.stringify(value ?? null);
   } catch {
-    // The slower writer knows bigints, and explains what else is wrong.
+    // Fall back to the slower writer, which supports bigints and gives a better error for other invalid values.
     return EXACT_JSON.stringify([value]).slice(1, -1);
   }
 }

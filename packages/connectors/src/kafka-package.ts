@@ -1,4 +1,4 @@
-/** Loads the Kafka connectors, which are installed beside Grevy by those who need them. */
+/** Loads the Kafka connectors, which users install separately beside Grevy. */
 import { messageOf } from '@grevy/protocol/message-of';
 import type { Connector } from './connector.js';
 import { ConnectorInputError } from './errors.js';
@@ -9,7 +9,7 @@ export interface KafkaPackage {
   readonly KAFKA_CONSUMER: InboundConnector;
 }
 
-/** @param name a parameter, so that the bundler does not follow the import */
+/** @param name the package's name. It is a parameter so that the bundler does not follow the import. */
 export async function loadKafkaPackage(name = '@grevy/connector-kafka'): Promise<KafkaPackage> {
   try {
     return (await import(name)) as KafkaPackage;

@@ -1,4 +1,4 @@
-/** Where connectors write what operators should know. A logger of pino and `console` both fit. */
+/** The log that connectors write to for operators. Both a pino logger and `console` satisfy it. */
 import { SimilarLines } from '@grevy/runtime/log-rate';
 import { SYSTEM_RUNTIME } from '@grevy/runtime/system-runtime';
 
@@ -19,7 +19,10 @@ export function rewritingLog(log: Log, rewrite: (message: string) => string): Lo
   };
 }
 
-/** A service that is down fails every job alike, so similar warnings and errors are counted after the first few. */
+/**
+ * Wraps a log so that similar warnings and errors are only counted after the first few. A service that is down fails every job in
+ * the same way.
+ */
 export function rateLimited(log: Log, stopped: AbortSignal): Log {
   const lines = new SimilarLines(SYSTEM_RUNTIME);
   stopped.addEventListener('abort', () => lines.flush());

@@ -1,4 +1,4 @@
-/** Health probes and metrics of a process that runs connectors, at the paths that a broker has them (ADR 160). */
+/** Serves the health probes and metrics of a connector runtime, at the same paths as a broker (ADR 160). */
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { messageOf } from '@grevy/protocol/message-of';
@@ -6,7 +6,10 @@ import type { EventCount, ListenerStatus } from './inbound/inbound-options.js';
 import { type Endpoint, formatEndpoint } from '@grevy/runtime/outgoing/host-pattern';
 
 export interface ManagedConnectors {
-  /** A listener that is down does not count, because one faulty model must not take the webhooks of all others out of service. */
+  /**
+   * Whether the runtime is ready. Listeners that are down do not affect this, because one faulty model must not take all other
+   * webhooks out of service.
+   */
   readonly isReady: boolean;
   readonly listeners: readonly ListenerStatus[];
   readonly eventCounts: readonly EventCount[];

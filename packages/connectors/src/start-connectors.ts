@@ -30,40 +30,40 @@ import type { ConnectorServices } from './services.js';
 export interface ConnectorsOptions extends AddressOptions, SecretOptions, WorkerOptions, InboundOptions {
   /** The addresses of the gateway, and the credentials for gRPC and REST alike. */
   readonly client?: ClientOptions | undefined;
-  /** One's own. Each replaces a built-in connector of its type. */
+  /** Custom connectors. Each replaces the built-in connector of its type. */
   readonly connectors?: readonly Connector[] | undefined;
   /** The job types and inbound types to run; all by default. */
   readonly types?: readonly string[] | undefined;
-  /** Further ports of Grevy, besides the two that the client calls and the default management port. */
+  /** Further ports of Grevy that connectors must not call, besides the client's two ports and the default management port. */
   readonly ownEndpoints?: readonly Endpoint[] | undefined;
-  /** The port of health probes and metrics; 0 takes a free one. Without it, there are none. */
+  /** The port for health probes and metrics, or 0 for a free one. If it is absent, they are not served. */
   readonly managementPort?: number | undefined;
-  /** Loopback by default. */
+  /** The address of the management port; loopback by default. */
   readonly managementHost?: string | undefined;
-  /** `console` by default. */
+  /** The log of the connectors; `console` by default. */
   readonly log?: Log | undefined;
   /** Keeps the error messages of jobs and instances out of the log, because they can repeat masked variables. */
   readonly hidesErrorMessages?: boolean | undefined;
 }
 
 export interface RunningConnectors {
-  /** The job types and inbound types that it runs. */
+  /** The job types and inbound types that are running. */
   readonly types: readonly string[];
-  /** What is in front of `/inbound`; undefined until the port of webhooks is open. */
+  /** Returns the base URL in front of `/inbound`, or undefined until the webhook port is open. */
   webhookUrl(): string | undefined;
-  /** What is in front of `/actuator`; undefined without `managementPort`. */
+  /** The base URL in front of `/actuator`, or undefined without `managementPort`. */
   readonly managementUrl: string | undefined;
   /** The listeners of the inbound elements that are deployed, and why any is down. */
   listeners(): readonly ListenerStatus[];
-  /** Takes no more jobs, and gives those that run `timeoutMs` to finish. */
+  /** Stops activating jobs, and gives the running ones `timeoutMs` to finish. */
   stop(timeoutMs?: number): Promise<void>;
 }
 
 const DEFAULT_MANAGEMENT_PORT = 9600;
 
 /**
- * It does not wait for the gateway: the workers keep trying until it responds.
- * @throws TypeError for an option that is not valid
+ * Starts the connectors without waiting for the gateway. The workers keep retrying until it responds.
+ * @throws TypeError if an option is invalid
  */
 export async function startConnectors(options: ConnectorsOptions = {}): Promise<RunningConnectors> {
   if (options.ehloName !== undefined && !isEhloName(options.ehloName))
@@ -75,7 +75,7 @@ export async function startConnectors(options: ConnectorsOptions = {}): Promise<
   setMaxListeners(0, stopping.signal);
   const own = [...(options.ownEndpoints ?? [])];
   const services = servicesOf(options, own, stopping.signal);
-  // A model must not call a port that relies on being reachable from this machine only.
+  // The connectors' own ports are protected too, because they may rely on being reachable only from this machine.
   const onListening = (endpoint: Endpoint): void =>
     void own.push(endpoint, { ...endpoint, host: '127.0.0.1' });
   let management: ManagementServer | undefined;
@@ -143,7 +143,7 @@ function connectorsOf({ connectors = [], inboundConnectors = [], types }: Connec
   };
 }
 
-/** @param own gets the ports that the client calls; the address policy also sees what is added to it later */
+/** @param own a list to which the client's ports are added. The address policy also sees later additions to it. */
 function servicesOf(options: ConnectorsOptions, own: Endpoint[], stopped: AbortSignal): ConnectorServices {
   const proxies = new Proxies(options.environment ?? process.env);
   const log = rateLimited(options.log ?? console, stopped);

@@ -13,12 +13,12 @@ type FinalErrorCode =
   | 'AD_HOC_SUB_PROCESS_XML_FETCH_ERROR'
   | 'AD_HOC_TOOL_DEFINITION_INVALID';
 
-/** Another call of the language model may succeed, so the job uses its retries. */
+/** Returns a retryable error, because another call of the language model may succeed. */
 export function modelError(code: ModelErrorCode, message: string, variables?: JsonObject): ConnectorError {
   return new ConnectorError(message, { code, variables });
 }
 
-/** A retry would fail in the same way. */
+/** Returns an error that is not retried, because a retry would fail in the same way. */
 export function finalError(code: FinalErrorCode, message: string): ConnectorError {
   return new ConnectorInputError(message, { code });
 }

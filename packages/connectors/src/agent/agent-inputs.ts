@@ -14,7 +14,7 @@ export const positiveInteger: Input<number> = (value, path) => {
 export const duration: Input<number> = (value, path) =>
   durationMs(`the input '${path}'`, input.text(value, path));
 
-/** A prompt that is a context or a list is sent as JSON. */
+/** Reads a prompt. A context or a list is sent as JSON. */
 const prompt: Input<string> = (value) => (value === null ? '' : plainText(value));
 
 /** A form's file picker without a file gives null, also as an item of a list. */
@@ -29,7 +29,7 @@ const limit = input.optional(positiveInteger);
 const readFields = input.object({
   systemPrompt: input.object({ prompt, parameters }),
   userPrompt: input.object({ prompt, parameters, documents }),
-  /** Only for the task, as is `tools`. */
+  /** Only the agent task has the inputs `context` and `tools`. The sub-process does not. */
   context: input.json,
   tools: input.object({ containerElementId: input.optional(input.text), toolCallResults: input.json }),
   memory: input.object({
@@ -58,7 +58,10 @@ const readFields = input.object({
   }),
 });
 
-/** The preview of the task has `memory.maxMessages` and `guardrails` for its limits (spec 34 §6.6). */
+/**
+ * Reads the agent's input `data`. The task's preview version gives its limits as `memory.maxMessages` and `guardrails`
+ * (spec 34 §6.6).
+ */
 export function readAgentData(value: JsonValue, path: string) {
   const { systemPrompt, userPrompt, memory, limits, guardrails, ...others } = readFields(value, path);
   return {

@@ -7,10 +7,10 @@ import { modelError } from './agent-errors.js';
 import type { AgentStep } from './agent-step.js';
 import type { AgentJob } from './model-calls.js';
 
-/** Language models often put JSON into a Markdown code block. */
+/** Matches a Markdown code block, in which language models often wrap their JSON. */
 const CODE_BLOCK = /^```(?:json)?([^]*)```$/i;
 
-/** All of the result but `context` and `toolCalls`. */
+/** Returns the fields of the agent's result, except `context` and `toolCalls`. */
 export function answerFields({ answered, calls }: AgentStep, { data }: AgentJob): JsonObject {
   if (answered === undefined) return {};
   const { answer, finishReason, inputTokens, outputTokens } = answered;
@@ -45,7 +45,10 @@ export function answerFields({ answered, calls }: AgentStep, { data }: AgentJob)
   );
 }
 
-/** The template of the sub-process writes no result header, and its output mapping reads `agent`. */
+/**
+ * Returns the response as the variable `agent` if the element has no result header. The sub-process's template has none, and its
+ * output mapping reads `agent`.
+ */
 export function defaultOutput(response: JsonObject, { context: { headers } }: AgentJob): JsonObject {
   const hasHeader = ['resultVariable', 'resultExpression'].some(
     (name) => settingOf(headers, name) !== undefined,

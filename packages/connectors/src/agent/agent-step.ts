@@ -1,4 +1,4 @@
-/** What one job of an agent does, as a sub-process or as a task: from its memory and the tools' results to the next step. */
+/** Runs one job of an agent, whether sub-process or task: it computes the next step from the memory and the tools' results. */
 import { isJsonObject } from '../json.js';
 import { MAX_TOOL_CALLS_PER_ANSWER } from '../limits.js';
 import { finalError, modelError } from './agent-errors.js';
@@ -19,9 +19,12 @@ import type { Toolbox } from './toolbox.js';
 
 export interface AgentStep {
   readonly memory: Memory;
-  /** The elements to activate. Without any, the agent has its answer. */
+  /** The elements to activate. If there are none, the agent has its final answer. */
   readonly calls: readonly ElementCall[];
-  /** Undefined if the model was not called, because gateway elements first have to list their tools. */
+  /**
+   * The call of the language model, with its answer. It is undefined if no call was made, because MCP gateway elements first have
+   * to list their tools.
+   */
   readonly answered?: AnsweredCall;
 }
 
@@ -34,7 +37,7 @@ export function missingResults(memory: Memory, { contents }: ToolResults): reado
   return awaited.filter((id) => !contents.has(id));
 }
 
-/** The memory with a result for each open call; one that is not among the results was cancelled. */
+/** Adds a result for each open tool call to the memory. A call without a result is recorded as cancelled. */
 export function withResults(memory: Memory, { contents }: ToolResults): Memory {
   const discovered = memory.discovering.flatMap((elementId) => {
     const content = contents.get(discoveryId(elementId));
@@ -52,7 +55,7 @@ export function withResults(memory: Memory, { contents }: ToolResults): Memory {
   };
 }
 
-/** Tool calls that have no result yet count as cancelled. */
+/** Computes the agent's next step. Tool calls that have no result yet count as cancelled. */
 export async function nextStep(
   loaded: Memory,
   results: ToolResults,
@@ -74,7 +77,10 @@ export async function nextStep(
   return converse({ ...memory, messages }, [...toolbox.tools, ...servers.flatMap(toolsOfServer)], agent);
 }
 
-/** The model is told of a call that cannot be made, and asked again if no call is left. `askModel` ends this loop. */
+/**
+ * Calls the language model until it gives an answer or a valid tool call. An invalid call is reported back to it. `askModel` ends
+ * the loop at its limit.
+ */
 async function converse(first: Memory, tools: readonly Tool[], agent: AgentJob): Promise<AgentStep> {
   for (let memory = first; ;) {
     const answered = await askModel(memory, tools, agent);

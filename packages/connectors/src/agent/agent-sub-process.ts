@@ -33,19 +33,19 @@ export const AGENT_SUB_PROCESS = defineConnector({
       data.events.behavior === 'INTERRUPT_TOOL_CALLS' &&
       results.events.length > 0 &&
       memory.discovering.length === 0;
-    // The results stay in their variable, and the next tool that ends makes a new job.
+    // Wait for the running tools. The results stay in their variable, and the next tool that ends creates a new job.
     if (hasRunningTools && !isInterrupted) return new Completion({ adHoc: {} });
 
     const step = await nextStep(memory, results, toolbox, agent);
     const answer = answerFields(step, agent);
     const saved = await saveMemory(step.memory, data.memory.storage, context);
-    // Events stay in the list until the model has been told of them.
+    // The results are cleared only after a call of the language model, so that events are kept until it has seen them.
     const variables = { agentContext: saved, ...(step.answered && { toolCallResults: [] }) };
     const cancellation = { isCancelRemainingInstances: hasRunningTools };
     if (step.calls.length > 0) {
       const activateElements = step.calls.map((toolCall) => ({
         elementId: toolCall._meta.name,
-        // A local result keeps tools that run at the same time from overwriting each other's.
+        // Each tool gets a local `toolCallResult`, so that concurrent tools do not overwrite each other's result.
         variables: { toolCall, toolCallResult: null },
       }));
       return new Completion({ variables, adHoc: { activateElements, ...cancellation } });
@@ -65,7 +65,10 @@ export const AGENT_SUB_PROCESS_WITH_BACKEND = defineConnector({
   inputs: { ...AGENT_SUB_PROCESS.inputs, provider: readProviderWithBackend },
 });
 
-/** The conversation of another element instance is continued only if the model asks for it, and its tools no longer run. */
+/**
+ * Loads the agent's memory. Another element instance's conversation is continued only if the BPMN model maps `agentContext`. Its
+ * open tool calls then count as cancelled.
+ */
 async function memoryOf(value: JsonValue, { element, job, documents }: ConnectorContext): Promise<Memory> {
   const memory = await loadMemory(value, 'agentContext', documents);
   if (memory.savedBy?.elementInstanceKey === job.elementInstanceKey) return memory;
@@ -73,7 +76,10 @@ async function memoryOf(value: JsonValue, { element, job, documents }: Connector
   return isMapped ? withResults(memory, { contents: new Map(), events: [] }) : newMemory();
 }
 
-/** Otherwise no result would ever arrive, and the agent would wait without an incident. */
+/**
+ * Checks that the sub-process collects its tools' results in `toolCallResults`. Otherwise, no result would arrive, and the agent
+ * would wait without an incident.
+ */
 function checkOutputCollection({ id, xml }: DeployedElement): void {
   if (extensionOf(xml, 'adHoc')?.attribute('outputCollection')?.trim() === 'toolCallResults') return;
   throw new ConnectorInputError(

@@ -21,7 +21,8 @@ export const AGENT_TASK = defineConnector({
     const toolbox =
       containerElementId === undefined ? EMPTY_TOOLBOX : toolboxOf(context.element.model, containerElementId);
     const memory = await loadMemory(data.context, 'data.context', context.documents);
-    // The list stays in the process after its round, so an entry without an id would be told again in each later one.
+    // Entries without an id (events) are dropped. The list stays in the process after its round, so they would be repeated in
+    // every later round.
     const results = { ...readToolResults(toolCallResults, RESULTS_INPUT), events: [] };
     const missing = missingResults(memory, results);
     if (missing.length > 0) {

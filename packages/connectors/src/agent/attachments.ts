@@ -11,20 +11,23 @@ export type Part =
   | { readonly kind: 'text'; readonly text: string }
   | { readonly kind: 'file'; readonly mediaType: string; readonly fileName: string; readonly base64: string };
 
-/** A message as it is sent. */
+/** A message in the form that is sent to the language model. */
 export type PromptMessage =
   Exclude<Message, UserMessage> | { readonly role: 'user'; readonly parts: readonly Part[] };
 
 const TEXT = /^(text\/.+|application\/(.+\+)?(json|xml|yaml|x-yaml))$/;
 const FILE = /^(image\/(jpeg|png|gif|webp)|application\/pdf)$/;
 
-/** Not every API takes files in the result of a tool, so they follow the results of a round as a user message. */
+/**
+ * Attaches the content of documents to the messages. Not every API accepts files in a tool result, so those files follow the
+ * round's results as a user message.
+ */
 export async function withAttachments(
   messages: readonly Message[],
   context: ConnectorContext,
 ): Promise<readonly PromptMessage[]> {
   const reader = new DocumentReader(context);
-  // The element's own documents are read first, so that those of tools cannot take their room.
+  // The element's own documents are read first, so that the tools' documents cannot use up the size limit.
   const attached = new Map<Message, readonly Part[]>();
   for (const message of messages) {
     if (message.role === 'user' && message.isEvent !== true)
@@ -52,7 +55,7 @@ export async function withAttachments(
   return prompt;
 }
 
-/** Reads the documents of one call, within its limit. */
+/** Reads the documents for one call of the language model, within the call's size limit. */
 class DocumentReader {
   readonly #context: ConnectorContext;
   #bytes = 0;
@@ -67,7 +70,10 @@ class DocumentReader {
     return parts;
   }
 
-  /** Nobody could resolve an incident about what a tool has returned, so the model is told why a document is missing. */
+  /**
+   * Reads the documents that a tool has returned. An unreadable one becomes a note to the language model, because no operator
+   * could resolve an incident about it.
+   */
   async reported(references: readonly JsonValue[] = []): Promise<readonly Part[]> {
     const parts: Part[] = [];
     for (const reference of references) {

@@ -1,4 +1,7 @@
-/** The tools behind a gateway element: the agent activates it once to list them, and then for each call (spec 34 §6.2). */
+/**
+ * The tools behind an MCP gateway element. The agent activates the element once to list them, and then once for each call
+ * (spec 34 §6.2).
+ */
 import type { JsonValue } from '@grevy/client';
 import { input } from '../input.js';
 import { isJsonList, isJsonObject, plainText } from '../json.js';

@@ -1,4 +1,7 @@
-/** What an agent remembers between its jobs. All of it is in the agent's context, or in a document that this names (ADR 161). */
+/**
+ * The memory that an agent keeps between its jobs. It is stored in the agent's context, or in a document that the context refers
+ * to (ADR 161).
+ */
 import { randomUUID } from 'node:crypto';
 import type { JsonObject, JsonValue } from '@grevy/client';
 import type { ConnectorContext } from '../connector.js';
@@ -13,14 +16,14 @@ import { type McpServer, readMcpServer } from './mcp-tools.js';
 
 export interface Memory {
   readonly id: string;
-  /** Counts the jobs that have saved it. The monitor finds the newest copy by it. */
+  /** The number of jobs that have saved the memory. The monitor uses it to find the newest copy. */
   readonly revision: number;
-  /** Of the job that saved it; undefined in a new conversation. */
+  /** Identifies the job that saved the memory. It is undefined in a new conversation. */
   readonly savedBy: ReturnType<typeof readAuthor> | undefined;
   readonly metrics: ReturnType<typeof readMetrics>;
-  /** The elements that were its tools when it was saved. */
+  /** The ids of the elements that were the agent's tools when the memory was saved. */
   readonly toolElementIds: readonly string[];
-  /** The gateway elements that were asked for their tools and have not answered yet. */
+  /** The MCP gateway elements that were activated to list their tools and have not responded yet. */
   readonly discovering: readonly string[];
   readonly mcpServers: readonly McpServer[];
   readonly messages: readonly Message[];
@@ -108,8 +111,9 @@ export async function saveMemory(
 }
 
 /**
- * Processes read the `content` of a message, and the workers of the previous release its `text`. If a variable has no room
- * for both, `text` is left out, and `mcpServers` gets another name so that those workers reject the conversation (ADR 161).
+ * Serialises the conversation. Each message has both `content`, which processes read, and `text`, which the previous release's
+ * workers read. If both do not fit into a variable, `text` is left out, and `mcpServers` is renamed so that those workers reject
+ * the conversation (ADR 161).
  */
 function conversationJson({ messages, mcpServers }: Memory, storage: Storage): string {
   const written = messages.map((message) => ({ ...message, content: contentOf(message) }));
@@ -119,7 +123,7 @@ function conversationJson({ messages, mcpServers }: Memory, storage: Storage): s
   return jsonText({ messages: written.map((each) => ({ ...each, text: undefined })), gateways: mcpServers });
 }
 
-/** Fails before a call is paid for whose answer could not be kept. */
+/** Throws if the memory is too large, so that no call is paid for whose answer could not be stored. */
 export function checkMemorySize({ messages, mcpServers }: Memory, storage: Storage): void {
   if (storage.type !== 'in-process') return;
   const bytes = Buffer.byteLength(jsonText({ messages, mcpServers }));
@@ -131,7 +135,10 @@ export function checkMemorySize({ messages, mcpServers }: Memory, storage: Stora
   );
 }
 
-/** Each revision is a new document: the job may be replaced, and its successor has to find the previous one. */
+/**
+ * Stores the conversation as a new document for each revision, because the job may be replaced, and its successor needs the
+ * previous revision.
+ */
 function store(content: string, storage: Storage, documents: Documents): Promise<JsonObject> {
   const { timeToLive, customProperties } = storage;
   return documents.create({

@@ -4,9 +4,9 @@ import { type Input, input } from '../input.js';
 
 export interface ToolCall {
   readonly id: string;
-  /** As the language model knows the tool. */
+  /** The tool's name as the language model knows it. */
   readonly name: string;
-  /** A context, or the text that the language model wrote instead of one. */
+  /** The call's arguments: a context, or the raw text if the language model did not write a valid one. */
   readonly arguments: JsonValue;
   readonly providerFields?: JsonObject | undefined;
 }
@@ -19,9 +19,9 @@ export interface SystemMessage {
 export interface UserMessage {
   readonly role: 'user';
   readonly text: string;
-  /** References. The content is read for each call, so that it takes no room in the memory. */
+  /** References to the message's documents. Their content is read again for each call, so that it is not stored in the memory. */
   readonly documents?: readonly JsonValue[] | undefined;
-  /** It comes from an event sub-process. */
+  /** Whether the message comes from an event sub-process. */
   readonly isEvent?: boolean | undefined;
 }
 
@@ -29,7 +29,7 @@ export interface AssistantMessage {
   readonly role: 'assistant';
   readonly text: string;
   readonly toolCalls: readonly ToolCall[];
-  /** What the provider wants back unchanged, such as signed reasoning. */
+  /** Data that the provider needs to get back unchanged, such as signed reasoning. */
   readonly providerFields?: JsonObject | undefined;
 }
 
@@ -38,7 +38,7 @@ export interface ToolMessage {
   readonly toolCallId: string;
   readonly text: string;
   readonly isError?: boolean | undefined;
-  /** The references that stand anywhere in the result. */
+  /** The references to documents that occur anywhere in the tool's result. */
   readonly documents?: readonly JsonValue[] | undefined;
 }
 
@@ -80,8 +80,8 @@ export function openToolCalls(messages: readonly Message[]): readonly ToolCall[]
 }
 
 /**
- * The system prompt and the newest messages, `size` in all. Providers reject a result without its call, so both leave together.
- * The first and the latest prompt of the user always stay, as does what the model has not seen yet, also beyond the size.
+ * Returns the system prompt and the newest messages, `size` in all. A tool call and its result are dropped together, because
+ * providers reject a result alone. The first and the latest user prompt, and all unseen messages, are kept even beyond `size`.
  */
 export function contextWindow(messages: readonly Message[], size: number): readonly Message[] {
   const system = messages.filter(({ role }) => role === 'system');
@@ -98,7 +98,7 @@ export function contextWindow(messages: readonly Message[], size: number): reado
   return [...system, ...rest.filter((_message, index) => index >= start || prompts.has(index))];
 }
 
-/** An empty text keeps the system prompt that the conversation has. */
+/** Sets the conversation's system prompt. An empty text keeps the existing one. */
 export function withSystemPrompt(messages: readonly Message[], text: string): readonly Message[] {
   if (text.trim() === '') return messages;
   return [{ role: 'system', text }, ...messages.filter(({ role }) => role !== 'system')];

@@ -20,7 +20,7 @@ export interface AgentJob {
 }
 
 export interface AnsweredCall extends Omit<Answer, 'message'> {
-  /** With the answer. */
+  /** The agent's memory, including the new answer. */
   readonly memory: Memory;
   readonly answer: AssistantMessage;
 }
@@ -55,8 +55,8 @@ export async function askModel(
 }
 
 /**
- * An event replaces the job of a sub-process, and the replaced job cannot save its call. A timer that is faster than the model
- * would thus cause calls without end, so this worker counts such jobs too.
+ * Counts a call of the language model against the agent's limit, including the calls of replaced jobs. An event replaces a
+ * sub-process's job before it can save its call, so a fast timer would otherwise cause endless calls.
  */
 function countCall({ metrics, revision }: Memory, { data, context: { element, job } }: AgentJob): void {
   const watched = CALLING_JOBS.get(element) ?? new RecentCache<string, Set<string>>(MAX_WATCHED_AGENTS);
@@ -74,7 +74,10 @@ function countCall({ metrics, revision }: Memory, { data, context: { element, jo
   jobs.add(job.key);
 }
 
-/** Without a schema, Anthropic has no setting for JSON, and OpenAI requires that a message asks for it. */
+/**
+ * Adds an instruction to answer in JSON if no schema is given. Anthropic then has no setting for JSON, and OpenAI requires a
+ * message that mentions it.
+ */
 function withFormatInstruction(
   messages: readonly Message[],
   { type, schema }: AgentData['response']['format'],
@@ -84,7 +87,10 @@ function withFormatInstruction(
   return withSystemPrompt(messages, `${system}\n\n${JSON_INSTRUCTION}`.trim());
 }
 
-/** Results find their calls by id, and some servers give no ids, or the same ones in each answer. */
+/**
+ * Gives each tool call a unique id. Results are matched to calls by id, but some servers send no ids, or the same ones in each
+ * answer.
+ */
 function withUniqueCallIds(answer: AssistantMessage, earlier: readonly Message[]): AssistantMessage {
   const calls = earlier.flatMap((message) => (message.role === 'assistant' ? message.toolCalls : []));
   const taken = new Set(['', ...calls.map(({ id }) => id)]);

@@ -7,7 +7,7 @@ import { mcpResultOf } from './mcp-tools.js';
 import type { ToolCall, ToolMessage, UserMessage } from './messages.js';
 
 export interface ToolResults {
-  /** By the id of the call. */
+  /** The content of each result, by the id of its tool call. */
   readonly contents: ReadonlyMap<string, JsonValue>;
   readonly events: readonly UserMessage[];
 }
@@ -21,7 +21,7 @@ const readEntries = input.optional(
   [],
 );
 
-/** An event sub-process has no `toolCall`, so its entry has no id. */
+/** Reads the variable `toolCallResults`. An entry without an id is an event, because an event sub-process has no `toolCall`. */
 export function readToolResults(value: JsonValue, path: string): ToolResults {
   const entries = readEntries(value, path);
   return {
@@ -37,7 +37,7 @@ export function readToolResults(value: JsonValue, path: string): ToolResults {
   };
 }
 
-/** @param content undefined if the call was cancelled */
+/** @param content the tool's result, or undefined if the call was cancelled */
 export function resultMessage(call: ToolCall, content: JsonValue | undefined, isMcp: boolean): ToolMessage {
   if (content === undefined) return errorMessage(call, CANCELLED);
   const mcp = isMcp ? mcpResultOf(content) : undefined;
@@ -54,7 +54,7 @@ export function errorMessage({ id }: ToolCall, text: string): ToolMessage {
   return { role: 'tool', toolCallId: id, text, isError: true };
 }
 
-/** Each document once, however often the result names it. */
+/** Returns the documents that a tool's result refers to, without duplicates. */
 function documentsOf(content: JsonValue): Pick<ToolMessage, 'documents'> {
   const references = new Map(referencesIn(content).map((reference) => [jsonText(reference), reference]));
   return references.size === 0 ? {} : { documents: [...references.values()] };
@@ -65,7 +65,7 @@ function referencesIn(value: JsonValue): readonly JsonValue[] {
   return isDocumentReference(value) ? [value] : childrenOf(value).flatMap(([, item]) => referencesIn(item));
 }
 
-/** Providers reject a message without text. */
+/** Returns the content as text, or the fallback if it is blank, because providers reject a message without text. */
 function textOr(content: JsonValue, fallback: string): string {
   const text = content === null ? '' : plainText(content);
   return text.trim() === '' ? fallback : text;

@@ -6,10 +6,10 @@ import { MAX_TOOL_NAME_CHARACTERS } from '../limits.js';
 export interface Tool {
   readonly name: string;
   readonly description: string;
-  /** The JSON Schema of its arguments. */
+  /** The JSON Schema of the tool's arguments. */
   readonly inputSchema: JsonObject;
   readonly elementId: string;
-  /** Its name on the MCP server, if the element is a gateway. */
+  /** The tool's name on the MCP server, if its element is an MCP gateway. */
   readonly mcpName?: string;
 }
 
@@ -20,11 +20,14 @@ export function elementCall(tool: Tool, id: string, given: JsonObject): ElementC
   const { elementId, mcpName } = tool;
   const fields =
     mcpName === undefined ? given : { method: 'tools/call', params: { name: mcpName, arguments: given } };
-  // It comes last, so that no argument of the language model chooses the element.
+  // `_meta` comes last, so that no argument from the language model can override the element to activate.
   return { ...fields, _meta: { id, name: elementId } };
 }
 
-/** Providers take fewer characters than BPMN ids and MCP allow. A hash keeps names apart that had to be changed. */
+/**
+ * Converts a name to a valid tool name. Providers allow fewer characters than BPMN ids and MCP do, so a changed name gets a hash
+ * to stay unique.
+ */
 export function toolName(wanted: string): string {
   const allowed = wanted.replace(/[^\w-]/g, '_');
   if (allowed === wanted && wanted.length <= MAX_TOOL_NAME_CHARACTERS) return wanted;

@@ -10,9 +10,9 @@ import { type Tool, toolName } from './tool.js';
 
 export interface Toolbox {
   readonly tools: readonly Tool[];
-  /** The elements that each stand for the tools of an MCP server. */
+  /** The ids of the MCP gateway elements, each of which stands for the tools of one MCP server. */
   readonly gatewayIds: readonly string[];
-  /** Of both kinds. */
+  /** The ids of all elements, both tools and MCP gateways. */
   readonly elementIds: readonly string[];
 }
 
@@ -30,7 +30,7 @@ const readParameter = input.object({
   schema: input.optional(input.context, {}),
   options: input.object({ required: input.optional(input.boolean, true) }),
 });
-/** The form of `adHocSubProcessElements` (spec 30 §4.6). */
+/** Reads one entry of the variable `adHocSubProcessElements` (spec 30 §4.6). */
 const readDescription = input.object({
   elementId: input.text,
   elementName: input.optional(input.text),

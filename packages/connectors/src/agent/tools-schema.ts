@@ -10,7 +10,7 @@ export const TOOLS_SCHEMA = defineConnector({
   execute({ data }, { element }) {
     const { tools, gatewayIds } = toolboxOf(element.model, data.containerElementId);
     return Promise.resolve({
-      // The process activates the element by this name.
+      // A tool's name is its element id, because the process activates the element by this name.
       toolDefinitions: tools.map(({ elementId: name, description, inputSchema }) => ({
         name,
         description,

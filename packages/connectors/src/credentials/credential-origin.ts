@@ -1,4 +1,4 @@
-/** A stored credential that has a URL goes to no other origin that a variable has chosen (spec 34 §3.5). */
+/** Ensures that a stored credential with a URL is not sent to another origin that a variable has chosen (spec 34 §3.5). */
 import { unescape } from 'node:querystring';
 import type { JsonObject } from '@grevy/client';
 import type { CredentialReference } from '@grevy/protocol/stored-credentials';
@@ -18,7 +18,7 @@ export interface Destination {
 }
 
 export class ForeignOriginError extends ConnectorInputError {
-  /** For the monitor's page of a listener, which must not show what comes from variables. */
+  /** The message without the origin, for the monitor's page of a listener, which must not show values from variables. */
   readonly messageWithoutOrigin: string;
 
   constructor(name: string, origin: string, chooser: string) {
@@ -31,8 +31,8 @@ export class ForeignOriginError extends ConnectorInputError {
 }
 
 /**
- * Checks the request before anything is sent, and installs the check of its redirects.
- * @param writtenAt the texts that the model itself writes into an input of the request
+ * Checks a request's destination before it is sent, and installs a check for its redirects.
+ * @param writtenAt returns the literal texts that the model itself puts into an input of the request
  * @throws ForeignOriginError
  */
 export function confineCredential(
@@ -54,7 +54,7 @@ export function confineCredential(
   const url = httpUrl(request.url);
   if (!isAllowed(url) && !isWritten(url, ['url']))
     throw new ForeignOriginError(name, url.origin, 'a variable');
-  // A proxy or a server with several sites chooses the receiver by this header.
+  // The `Host` header is checked too, because a proxy or a server with several sites routes by it.
   for (const [header, value] of Object.entries(request.headers)) {
     if (header.toLowerCase() !== 'host' || value === null) continue;
     const scheme = `${url.protocol}//`;
@@ -62,7 +62,7 @@ export function confineCredential(
     if (site.origin !== url.origin && !isAllowed(site) && !isWritten(site, ['headers', header], scheme))
       throw new ForeignOriginError(name, site.origin, "a variable in the header 'Host'");
   }
-  // A redirect takes no headers to another origin, but its address may repeat a key from the query.
+  // A redirect to another origin drops the headers, but its URL may repeat an API key from the query, so that case needs a check.
   const authentication = readAuthenticationType(credential.authentication, 'authentication');
   if (authentication.type !== 'apiKey' || authentication.apiKeyLocation !== 'query') return;
   secrets.checkRedirect = (target) => {

@@ -6,17 +6,20 @@ import { hasMasks } from '../frame/masked-values.js';
 import type { RestGateway } from '../gateway/rest-gateway.js';
 import type { ServerSecrets } from '../secrets/server-secrets.js';
 
-/** The code of the error for a credential that cannot be used. Its message has only names. */
+/** The error code for a credential that cannot be used. The error's message contains only names, and no values. */
 export const INVALID_CREDENTIAL = 'INVALID_CREDENTIAL';
 
 export interface CredentialVariable {
-  /** As JSON, with the references to its secrets. */
+  /** The variable's value as JSON, with its secret references unresolved. */
   readonly value: string;
-  /** Undefined unless the variable has the kind SECRET_REFERENCE. It throws for a secret that does not exist. */
+  /**
+   * Returns the value of a secret, and throws if the secret does not exist. It is undefined unless the variable has the kind
+   * SECRET_REFERENCE.
+   */
   readonly secretOf: ((name: string) => string) | undefined;
 }
 
-/** Rejects with the reason if the tenant has no such credential, or if it cannot be read. */
+/** Reads a stored credential. It rejects with the reason if the tenant has no such credential, or if that cannot be read. */
 export type CredentialSource = (
   reference: CredentialReference,
   tenantId: string,
@@ -28,9 +31,9 @@ export interface ClusterVariable {
 }
 
 /**
- * The variable that an expression of the tenant would read.
- * @param find gets null for the global variable
- * @param advice for the error that is thrown if there is none
+ * Returns the cluster variable that an expression of the tenant would read.
+ * @param find looks up the variable of a tenant, or the global one for null
+ * @param advice is added to the error that is thrown if there is no such variable
  */
 export function visibleVariable(
   { scope }: CredentialReference,
@@ -53,7 +56,7 @@ export function credentialsOfServer(rest: RestGateway, secrets: ServerSecrets): 
     type Found = ClusterVariable & { readonly tenantId: string | null };
     for await (const each of rest.search<Found>('/cluster-variables/search?truncateValues=false', query))
       found.set(each.tenantId, each);
-    // A search finds nothing instead of failing if the permission is missing.
+    // The advice mentions the permission, because a search without it finds nothing instead of failing.
     const advice = 'Create it, or give the connectors the permission READ on that CLUSTER_VARIABLE.';
     const { kind, value } = visibleVariable(reference, tenantId, (owner) => found.get(owner), advice);
     if (mayHaveHiddenPart(value) && (await hasMasks(rest)))

@@ -1,4 +1,4 @@
-/** The stored credential that the element of a job has chosen, in the place of the element's own fields (spec 34 §3.5). */
+/** Applies the stored credential that a job's element has chosen, in place of the element's own fields (spec 34 §3.5). */
 import type { JsonObject, JsonValue } from '@grevy/client';
 import { CAMUNDA_VARIABLE } from '@grevy/feel';
 import {
@@ -26,7 +26,9 @@ import { writtenTextsOf } from './written-texts.js';
 export interface JobCredential {
   /** The job's variables without the fields that the credential replaces, which are neither validated nor given secrets. */
   readonly variables: JsonObject;
-  /** Puts the credential into an input. It follows the replacement of connector secrets, which only the model may name. */
+  /**
+   * Puts the credential into an input. It runs after connector secrets have been replaced, because only the model may name those.
+   */
   applyTo(name: string, value: JsonValue): JsonValue;
   /** @throws ForeignOriginError if the inputs, as the connector has read them, would take the credential to another origin */
   confine(inputs: Readonly<Record<string, unknown>>): void;
@@ -40,7 +42,7 @@ interface Job {
 }
 
 /**
- * @returns undefined if the model has chosen none
+ * @returns undefined if the model has not chosen a stored credential
  * @throws ConnectorInputError
  */
 export async function credentialOfJob(
@@ -52,7 +54,8 @@ export async function credentialOfJob(
   const urlPath = JOB_TYPES_WITH_CREDENTIAL.get(job.type);
   const reference = credentialReferenceOf(sourceOf(CREDENTIAL_INPUT));
   if (urlPath === undefined || reference === undefined) return undefined;
-  // Anybody may have set this variable, and it may have supplied the element's URL as well as the credential.
+  // A process variable named `camunda` is rejected, because anybody can set it, and it could supply both the element's URL and
+  // the credential.
   if (Object.hasOwn(variables, CAMUNDA_VARIABLE)) {
     throw unusableCredential(
       reference,
@@ -86,8 +89,8 @@ export async function credentialOfJob(
 }
 
 /**
- * The copy that the input mapping made when the task began. Without a usable one, the caller asks the server, so that a retry
- * succeeds once the credential has been created or corrected.
+ * Returns the credential's copy that the input mapping made when the task began. If that is unusable, the caller reads it from
+ * the server, so that a retry succeeds once the credential has been created or corrected.
  */
 function usableCopy(
   copy: JsonValue,

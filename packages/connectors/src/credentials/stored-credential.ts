@@ -13,7 +13,7 @@ import { type CredentialVariable, INVALID_CREDENTIAL } from './credential-source
 export interface StoredCredential {
   readonly authentication: JsonObject;
   readonly url: string | undefined;
-  /** The names of the secrets in it. */
+  /** The names of the secrets that the credential refers to. */
   readonly secretNames: readonly string[];
 }
 
@@ -41,7 +41,7 @@ export function unusableCredential({ name }: CredentialReference, reason: string
 }
 
 /**
- * @param value with the values of its secrets
+ * @param value the credential, with its secrets already resolved
  * @throws ConnectorInputError
  */
 export function credentialOf(
@@ -69,8 +69,9 @@ export function credentialOf(
 }
 
 /**
- * The element's URL wins unless it is blank. A concatenation that gives null lacks a variable, and does not mean the credential's URL.
- * @param source the element's URL as the model has it
+ * Returns the element's URL, or the credential's if the element's is blank. A concatenation that gives null does not count as
+ * blank, because it means that a variable is missing.
+ * @param source the expression of the element's URL in the model
  */
 export function urlWith({ url }: StoredCredential, own: JsonValue, source = ''): JsonValue {
   const hasFailed = own === null && source.includes('+');
@@ -81,7 +82,10 @@ function isBlank(value: JsonValue): boolean {
   return value === null || (typeof value === 'string' && value.trim() === '');
 }
 
-/** The types of inputs speak of input mappings, which a cluster variable does not have. */
+/**
+ * Runs `read`, and rewords its errors to name fields. The input types' messages mention input mappings, which a cluster variable
+ * does not have.
+ */
 function withFieldNames<T>(read: () => T): T {
   try {
     return read();

@@ -14,7 +14,10 @@ type Path = readonly string[];
 /** Gives the texts at a path that begins with the name of a variable. */
 type Scope = (path: Path) => readonly string[];
 
-/** Stands for text from a variable. A question mark ends the host of a URL, so the text after it cannot become a host. */
+/**
+ * Stands for unknown text from a variable. It is a question mark because that ends a URL's host, so no text after it can become a
+ * host.
+ */
 const UNKNOWN = ['?'];
 
 /** A mapping, or an entry of a context. */
@@ -23,7 +26,10 @@ interface Definition {
   readonly textsAt: (below: Path) => readonly string[];
 }
 
-/** A secret of the server appears in the texts as `{{secrets.NAME}}`, like a connector secret. */
+/**
+ * Returns the texts that the mappings can write to an input. A server secret appears in them as `{{secrets.NAME}}`, like a
+ * connector secret.
+ */
 export function writtenTextsOf(mappings: readonly InputMapping[], input: Path): readonly string[] {
   const definitions = mappings.map(({ source, target }): Definition => ({
     target: target.split('.').map((name) => name.trim()),
@@ -43,7 +49,7 @@ function scopeOf(definitions: readonly Definition[], outer: Scope): Scope {
   };
 }
 
-/** Traces each path once. Mappings may also read each other in a circle, as `url` to `url` does. */
+/** Wraps `trace` so that each path is traced only once. This also ends cycles, such as a mapping from `url` to `url`. */
 function once(trace: Definition['textsAt']): Definition['textsAt'] {
   const traced = new Map<string, readonly string[]>();
   let isActive = false;
@@ -87,7 +93,7 @@ function inNode(node: Node, path: Path, scope: Scope): readonly string[] {
   return scopeOf(entries, () => UNKNOWN)(path);
 }
 
-/** A function may return any text of its arguments, as `get value` does from a table of hosts. */
+/** Traces all parts of a node. A function may return any text from its arguments, as `get value` does from a table of hosts. */
 function inParts(parent: object, scope: Scope): readonly string[] {
   return Object.values(parent).flatMap((part: unknown) => {
     if (typeof part !== 'object' || part === null) return [];

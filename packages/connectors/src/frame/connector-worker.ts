@@ -1,4 +1,4 @@
-/** The job worker of one connector: it reads the job's model, runs the job, and tells the engine. */
+/** The job worker of one connector. It reads the job's model, runs the job, and reports the outcome to the engine. */
 import {
   type ActivatedJob,
   GatewayError,
@@ -22,13 +22,18 @@ import { variableOf } from './lacking-inputs.js';
 import { type ConnectorJob, runJob } from './run-job.js';
 
 export interface WorkerOptions {
-  /** Jobs of each connector that run at the same time; 48 by default. One process gets two thirds of them. */
+  /**
+   * The most jobs of each connector that run at the same time; 48 by default. A single BPMN process can use two thirds of them.
+   */
   readonly concurrency?: number | undefined;
   /** How long a job stays locked after its worker has died; a minute by default. */
   readonly leaseMs?: number | undefined;
-  /** By default, all tenants that the client's credentials are assigned to. */
+  /** The tenants whose jobs are activated. By default, these are all tenants that the client's credentials are assigned to. */
   readonly tenantIds?: readonly string[] | undefined;
-  /** The name with which the e-mail connector greets; by default the fully qualified host name, or else the sender's domain. */
+  /**
+   * The host name that the e-mail connector sends in the SMTP greeting. By default, it is the fully qualified host name, or else
+   * the sender's domain.
+   */
   readonly ehloName?: string | undefined;
 }
 
@@ -49,9 +54,9 @@ export function openConnectorWorker(
   const { client, log } = services;
   const tenantIds = options.tenantIds ?? client.settings.workerDefaults.tenantIds;
   const isBuiltIn = BUILT_IN_CONNECTORS.includes(entry);
-  // One's own connector of the same type may well have what the built-in one lacks.
+  // Lacking inputs apply only to built-in connectors, because a custom connector of the same type may support them.
   const lacking = isBuiltIn ? lackingInputsOf(entry.type) : [];
-  // A variable named `camunda` could pose as a stored credential, so the job has to show whether there is one.
+  // The variable `camunda` is fetched too, because a process variable of that name could pose as a stored credential.
   const checked = lacking.flatMap(({ name, exceptCredential }) =>
     exceptCredential ? [name, CAMUNDA_VARIABLE] : variableOf(name),
   );
@@ -64,21 +69,21 @@ export function openConnectorWorker(
   const worker: JobWorker = client.openWorker({
     type: entry.type,
     name: CONNECTOR_WORKER,
-    // An empty list would fetch every variable.
+    // A dummy name is used if no variable is needed, because an empty list would fetch every variable.
     fetchVariables: variables.length > 0 ? variables : ['-'],
     maxJobsActive: slots.maxJobsActive,
     pollThreshold: slots.pollThreshold / slots.maxJobsActive,
     timeoutMs: options.leaseMs ?? DEFAULT_LEASE_MS,
-    // Each job ends at the timeout of its connector.
+    // The lease is renewed without limit, because the connector's own timeout ends each job.
     renewLeaseForMs: Number.POSITIVE_INFINITY,
     ...(tenantIds === undefined ? { tenantFilter: 'ASSIGNED' } : { tenantIds }),
     onError: (error, job) => {
-      // The client says once for all workers that the gateway is down.
+      // This error is logged only at debug level, because the client reports an unreachable gateway once for all workers.
       const isGatewayDown =
         job === undefined && error instanceof GatewayError && error.code === 'UNAVAILABLE';
       if (isGatewayDown) services.definitions.forgetAll();
       const message = messageOf(error);
-      // A restored copy rejects every poll for as long as it runs.
+      // A restored copy rejects every poll for as long as it runs, so that error is logged as a warning only once.
       const isCopy = message.endsWith(COPY_NOTICE);
       log[isGatewayDown || (isCopy && hasReportedCopy) ? 'debug' : 'warn'](
         `Connector ${entry.type}: ${message}`,
@@ -88,7 +93,7 @@ export function openConnectorWorker(
     handler: async (job, context) => {
       const turn = await slots.turnOf(job);
       if (turn.kind === 'yield') {
-        // A job whose lease is lost may be running elsewhere.
+        // The job is failed only while this worker has its lease, because otherwise it may be running elsewhere.
         if (!context.signal.aborted)
           await context.fail({
             retries: job.retries,

@@ -1,4 +1,4 @@
-/** Tells the engine the outcome of a connector's job. */
+/** Reports the outcome of a connector's job to the engine. */
 import {
   type ActivatedJob,
   type AdHocResult,
@@ -11,10 +11,13 @@ import { messageOf } from '@grevy/protocol/message-of';
 import { jsonText } from '../json.js';
 import type { JobReport } from './job-report.js';
 
-/** The engine may have taken the report. */
+/** The statuses that do not prove a rejection, because the engine may have accepted the report. */
 const NOT_REJECTED: ReadonlySet<StatusName> = new Set(['CANCELLED', 'UNAVAILABLE', 'DEADLINE_EXCEEDED']);
 
-/** A report that the engine rejects becomes an incident. Otherwise the job would time out, and call again for ever. */
+/**
+ * Sends a job's report. If the engine rejects it, the job gets an incident. Otherwise, it would time out and repeat its call
+ * forever.
+ */
 export async function deliver(
   report: JobReport,
   job: ActivatedJob,
@@ -36,13 +39,17 @@ export async function deliver(
       throw error;
     const errorMessage = `The engine rejected the result of the connector. The call was made, and is not repeated. ${messageOf(error)}`;
     await client.failJob({ jobKey: job.key, retries: 0, errorMessage }).catch((refusal: unknown) => {
-      // Only this tells a job that has ended or was replaced from a result that names an unknown element.
+      // NOT_FOUND here means that the job has ended or was replaced. The first rejection could also have meant that the result
+      // names an unknown element.
       if (!(refusal instanceof GatewayError && refusal.code === 'NOT_FOUND')) throw refusal;
     });
   }
 }
 
-/** After `ignoreError`, an ad-hoc sub-process has to end: without a result it would wait, and get no further job. */
+/**
+ * Returns the result that ends an ad-hoc sub-process after `ignoreError`. Without a result, the sub-process would wait and get no
+ * further job.
+ */
 function defaultAdHocResult({ kind }: ActivatedJob): AdHocResult | undefined {
   if (kind !== 'AD_HOC_SUB_PROCESS') return undefined;
   return { isCompletionConditionFulfilled: true, isCancelRemainingInstances: true };

@@ -9,7 +9,10 @@ import { decodeText } from '../network/http-message.js';
 import { durationMs, evaluateExpression, type ExpressionRuntime } from './expressions.js';
 
 export const FUNCTION_KEY = 'camunda.function.type';
-/** The authentication of a REST call evaluates this one, because only it knows which GitHub is meant. */
+/**
+ * The function that creates a GitHub app token. A REST call's authentication evaluates it, because only that knows which GitHub
+ * server is meant.
+ */
 export const GITHUB_APP_FUNCTION = 'createGithubAppInstallationToken';
 
 type DocumentFunction = (
@@ -63,7 +66,7 @@ export async function callDocumentFunctions(
   if (typeof value !== 'object' || value === null) return value;
   const entries: [string, JsonValue][] = [];
   for (const [key, item] of childrenOf(value)) {
-    // A call could otherwise compute the type `external` for data that has passed `markUntrusted`.
+    // The document type is never evaluated, or a call could compute the type `external` for data that has passed `markUntrusted`.
     entries.push([
       key,
       key === TYPE_KEY ? item : await callDocumentFunctions(item, `${path}.${key}`, documents, runtime),

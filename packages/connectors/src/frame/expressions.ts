@@ -53,9 +53,9 @@ function errorFunction(
 }
 
 /**
- * @param name of the header or property, for messages
- * @param text with or without its `=`
- * @throws ConnectorInputError if it is no FEEL
+ * @param name the name of the header or property, for messages
+ * @param text the expression, with or without its `=`
+ * @throws ConnectorInputError if the text is not valid FEEL
  */
 export function compileExpression(name: string, text: string): FeelExpression {
   const compiled = COMPILED.get(text, () => compile(text.trim().replace(/^=/, '')));
@@ -63,7 +63,7 @@ export function compileExpression(name: string, text: string): FeelExpression {
   return compiled.expression;
 }
 
-/** @throws ConnectorInputError if it fails */
+/** @throws ConnectorInputError if the evaluation fails */
 export function evaluateExpression(
   name: string,
   text: string,

@@ -1,4 +1,7 @@
-/** What the engine is told about a job: the outcome of its call after the error expression (spec 34 §2.2, §2.3). */
+/**
+ * Builds the report of a job for the engine: the outcome of its call, after the error expression has been applied (spec 34 §2.2,
+ * §2.3).
+ */
 import { type AdHocResult, EXACT_JSON, type JsonObject, type JsonValue } from '@grevy/client';
 import { errorMessageOf, messageWithCauses } from '@grevy/protocol/error-text';
 import { messageOf } from '@grevy/protocol/message-of';
@@ -18,7 +21,7 @@ export type JobReport =
   | {
       readonly kind: 'failed';
       readonly errorMessage: string;
-      /** With none, the job gets an incident. */
+      /** The job's remaining retries. With 0, the job gets an incident. */
       readonly retries: number;
       readonly retryBackoffMs: number;
       readonly variables: JsonObject;
@@ -30,7 +33,7 @@ export type JobReport =
       readonly variables: JsonObject;
     };
 
-/** Models compare `error.type` with the names of these Java classes. */
+/** The values of `error.type`. They are the names of Camunda's Java classes, because models compare with those. */
 const FAILED_CALL = 'io.camunda.connector.api.error.ConnectorException';
 const BAD_INPUT = 'io.camunda.connector.api.error.ConnectorInputException';
 
@@ -47,7 +50,10 @@ const readDecision = input.variants('errorType', {
   ignoreError: { variables },
 });
 
-/** Results and errors are masked before an expression sees them, so no expression can carry a credential out in another form. */
+/**
+ * Builds the report of a job. Results and errors are masked before an expression sees them, so no expression can leak a
+ * credential in another form.
+ */
 export class JobReporter {
   constructor(
     private readonly headers: Settings,
@@ -58,8 +64,9 @@ export class JobReporter {
   ) {}
 
   /**
-   * @param outcome what the connector has returned
-   * @param isBuiltIn a built-in connector passes on data from outside, whereas one's own may name an external document itself
+   * @param outcome the value that the connector has returned
+   * @param isBuiltIn whether the connector is built in. A built-in one passes on untrusted data, whereas a custom one may name an
+   * external document itself.
    */
   ofSuccess(outcome: unknown, isBuiltIn: boolean): JobReport {
     const parts = outcome instanceof Completion ? outcome.parts : { response: outcome ?? null };
@@ -67,10 +74,11 @@ export class JobReporter {
     let output: JsonObject | undefined;
     let completed: JobReport;
     try {
-      // Unlike `jsonText`, this rejects a promise or a Map in the result of one's own connector.
+      // Unlike `jsonText`, this rejects a promise or a Map in the result of a custom connector.
       if (!isBuiltIn) EXACT_JSON.stringify(parts);
       response = parts.response === undefined ? undefined : this.#masked(parts.response);
-      // An agent marks the answers of its language model, because its memory also has the documents that the BPMN model names.
+      // A `Completion` is not marked here. The agent marks its language model's answers itself, because its memory also has
+      // trusted documents from the BPMN model.
       if (response !== undefined && isBuiltIn && !(outcome instanceof Completion))
         response = markUntrusted(response);
       output = response === undefined ? undefined : outputOf(this.headers, response, this.runtime);
@@ -80,7 +88,7 @@ export class JobReporter {
         ...(parts.adHoc && { adHoc: this.#maskedActivations(parts.adHoc) }),
       };
     } catch (error) {
-      // The call was made, and its result would be as unusable the next time.
+      // The job is not retried, because the call was made, and another result would be just as unusable.
       return this.ofFailure(
         error instanceof ConnectorError
           ? error
@@ -113,12 +121,12 @@ export class JobReporter {
     );
   }
 
-  /** A fault of the model, which its error expression does not see. */
+  /** Returns the report for a mistake in the model. The error expression is not evaluated for it. */
   ofInvalidModel(thrown: unknown): JobReport {
     return failed(this.#errorOf(new ConnectorInputError(messageOf(thrown))), 0, 0);
   }
 
-  /** Undefined if the incident says no more than `error.message`. */
+  /** Returns the incident's detailed message, or undefined if it would say no more than `error.message`. */
   #incidentMessage(thrown: unknown, showsCauses: boolean): string | undefined {
     if (thrown instanceof FailedCall)
       return thrown.incidentMessage(this.secrets.incidentMask()).slice(0, MAX_ERROR_MESSAGE_CHARACTERS);
@@ -154,12 +162,12 @@ export class JobReporter {
     try {
       return markUntrusted(this.secrets.mask.value(parseJson(jsonText(details))));
     } catch {
-      // The failure matters more than details that are circular or nested too deeply.
+      // Circular or too deeply nested details are dropped, so that the failure itself is still reported.
       return null;
     }
   }
 
-  /** Undefined if the job goes on as it would without an error expression. */
+  /** Evaluates the error expression. Returns undefined if there is none, or if it does not change the job's outcome. */
   #decide(names: JsonObject): JobReport | undefined {
     const expression = settingOf(this.headers, 'errorExpression');
     if (expression === undefined) return undefined;
@@ -196,7 +204,7 @@ function failed(
     retryBackoffMs,
     variables: { error },
   } as const;
-  // A large error page must not cost the job its retries.
+  // If the report is too large, its details are dropped, so that a large error page does not cost the job its retries.
   return sizeOf(report) <= MAX_RESULT_BYTES
     ? report
     : { ...report, variables: { error: { ...error, variables: null } } };
@@ -211,7 +219,7 @@ function decisionOf(result: JsonValue, mask: UsedSecrets['mask']): JobReport | u
   }
   const decision = readDecision(result, 'errorExpression');
   if (decision.errorType === 'ignoreError') return { kind: 'completed', variables: decision.variables };
-  // The message may quote a response, which has the secrets that are no credentials.
+  // The message is masked, because it may quote a response, in which only credentials and no other secrets have been masked.
   const message = mask.text(decision.errorMessage).slice(0, MAX_ERROR_MESSAGE_CHARACTERS);
   if (decision.errorType === 'bpmnError') {
     const { errorCode } = decision;
@@ -240,7 +248,9 @@ function tooLarge(report: JobReport): ConnectorInputError {
   );
 }
 
-/** The engine would reject a report that is too large, and the job would time out and make its call again. */
+/**
+ * Enforces the size limit of a report. The engine would reject a larger one, and the job would then time out and repeat its call.
+ */
 function bounded(report: JobReport): JobReport {
   if (sizeOf(report) <= MAX_RESULT_BYTES) return report;
   return failed({ type: BAD_INPUT, message: tooLarge(report).message }, 0, 0);

@@ -21,7 +21,7 @@ export type Turn =
 /** A tenant or a process. */
 interface Owner {
   running: number;
-  /** The number of its last start among all starts. */
+  /** The sequence number of this owner's most recent job start. */
   lastStart: number;
 }
 
@@ -31,9 +31,9 @@ interface Tenant extends Owner {
 
 interface Process extends Owner {
   readonly tenant: Tenant;
-  /** The highest priority first, and then the oldest. */
+  /** The jobs that wait for a slot, by descending priority and then oldest first. */
   readonly waiting: WaitingJob[];
-  /** When the job that was yielded last comes back. */
+  /** The time at which the most recently yielded job becomes activatable again. */
   lastReturnMs: number;
   /** Whether a job was yielded since the last start. */
   hasYielded: boolean;
@@ -46,9 +46,9 @@ interface WaitingJob {
 }
 
 export class JobSlots {
-  /** Running and waiting jobs together. */
+  /** The most jobs that may be running or waiting for a slot. */
   readonly maxJobsActive: number;
-  /** The worker has to poll whenever it has no more jobs than these. */
+  /** The worker must poll whenever it has at most this many active jobs. */
   readonly pollThreshold: number;
   readonly #tenants = new Map<string, Tenant>();
   #running = 0;
@@ -113,7 +113,7 @@ export class JobSlots {
     this.onExtraSlots(Math.max(0, this.#running - this.slots));
   }
 
-  /** A concurrency that is too low to be shared is meant to protect a target, and is never exceeded. */
+  /** Whether jobs may run beyond the slots. A very low concurrency is meant to protect a target, so it is never exceeded. */
   get #hasExtraSlots(): boolean {
     return this.slots > RUNNING_JOBS_PER_FREE_SLOT.tenant;
   }
@@ -146,7 +146,7 @@ export class JobSlots {
     process.waiting.shift()?.resolve({ kind: 'run', release });
   }
 
-  /** Only while a job behind the backlog could get a slot. */
+  /** Yields the waiting jobs of stalled processes, but only while another process's job could get a slot. */
   #yieldBacklog(processes: readonly Process[]): void {
     if (this.#running === this.slots && !this.#hasExtraSlots) return;
     const active = processes.reduce(
@@ -162,7 +162,10 @@ export class JobSlots {
     }
   }
 
-  /** Yielded jobs come back a little faster than the stalled processes can run them, however many they are. */
+  /**
+   * Returns the backoff for a yielded job. It paces the jobs to return a little faster than all stalled processes together can
+   * run them.
+   */
   #backoffMs(process: Process, stalledProcesses: number): number {
     const nowMs = Date.now();
     const pacedMs = process.lastReturnMs - nowMs + (STALLED_AFTER_MS * stalledProcesses) / this.slots;

@@ -1,4 +1,4 @@
-/** A setting that a built-in connector does not implement stops its job or its listener (spec 34 §2.6). */
+/** Rejects the settings that a built-in connector does not implement, which stops its job or its listener (spec 34 §2.6). */
 import type { JsonObject, JsonValue } from '@grevy/client';
 import {
   type LackingInput,

@@ -7,10 +7,13 @@ import { ConnectorInputError } from '../errors.js';
 import type { RestGateway } from '../gateway/rest-gateway.js';
 import { isJsonList, isJsonObject, parseJson } from '../json.js';
 
-/** The code of the error for an expression that reads a masked value. Its message has only names. */
+/** The error code for an expression that reads a masked value. The error's message contains only names, and no values. */
 export const MASKED_VARIABLE = 'MASKED_VARIABLE';
 
-/** Unlike the placeholder, it cannot occur in an event, which the same expressions read. */
+/**
+ * Replaces a masked value. Unlike the server's placeholder, it is random, so it cannot occur in an event that the same
+ * expressions read.
+ */
 const MARKER = `(hidden ${randomUUID()})`;
 
 /** Marks the masked parts of a variable that a search has returned. */
@@ -21,8 +24,8 @@ export function markMasked(value: JsonValue): JsonValue {
 }
 
 /**
- * A variable for FEEL. An expression may use its other parts, but reading a marked one throws a `ConnectorInputError`.
- * @param property whose expression reads the variable
+ * Converts a variable for FEEL so that reading a masked part throws a `ConnectorInputError`. Its other parts can be read.
+ * @param property the property whose expression reads the variable
  */
 export function guardedVariable(property: string, name: string, json: string): FeelValue {
   const value = fromJson(json);
@@ -64,7 +67,7 @@ class GuardedContext extends FeelContext {
   }
 }
 
-/** Whether the placeholder may stand for a masked value. It may unless the server says that it has no masks, which 1.5 cannot say. */
+/** Whether the server may mask variables. That is assumed unless the server denies it, which version 1.5 cannot do. */
 export async function hasMasks(rest: RestGateway): Promise<boolean> {
   try {
     const health = parseJson((await rest.send({ method: 'GET', path: '/grevy/health' })).body.toString());

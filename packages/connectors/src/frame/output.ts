@@ -9,7 +9,7 @@ import { evaluateExpression, type ExpressionRuntime } from './expressions.js';
 /** Task headers, or the properties of an inbound element. */
 export type Settings = Readonly<Record<string, string | undefined>>;
 
-/** A blank setting counts as missing. */
+/** Returns a setting's value. A blank setting counts as missing. */
 export function settingOf(settings: Settings, name: string): string | undefined {
   const text = settings[name]?.trim();
   return text === '' || text === '=' ? undefined : text;
@@ -21,7 +21,7 @@ export function namesOf(response: JsonValue): JsonObject {
 }
 
 /**
- * @returns undefined if there is neither setting
+ * @returns the output variables, or undefined if neither `resultVariable` nor `resultExpression` is set
  * @throws ConnectorInputError
  */
 export function outputOf(
@@ -33,7 +33,8 @@ export function outputOf(
   const expression = settingOf(settings, 'resultExpression');
   if (expression === undefined) return variable === undefined ? undefined : { [variable]: response };
   const result = evaluateExpression('resultExpression', expression, namesOf(response), runtime) ?? {};
-  // A reference inside of a string was not marked when the response arrived.
+  // `from json` can produce document references that were inside a string, and so were not marked as untrusted when the response
+  // arrived.
   const parsesText = /from\s+json/.test(expression) && !expression.includes(TYPE_KEY);
   const entries = parsesText ? markUntrusted(result) : result;
   if (!isJsonObject(entries)) {

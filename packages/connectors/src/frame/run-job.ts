@@ -30,9 +30,9 @@ export interface JobServices {
   readonly networks: { of(tenantId: string): Pick<GuardedNetwork, 'scoped'> };
   readonly secrets: SecretStore;
   readonly log: Log;
-  /** Only the built-in connectors take stored credentials. */
+  /** The source of stored credentials. Only built-in connectors get one. */
   readonly credentials?: CredentialSource;
-  /** The time and the random numbers of this machine by default. */
+  /** The clock and the random numbers for expressions. By default, they are this machine's. */
   readonly expressionRuntime?: ExpressionRuntime;
   documents(scope: DocumentScope): Documents;
 }
@@ -43,13 +43,13 @@ export interface ConnectorJob {
   readonly headers: Readonly<Record<string, string>>;
   readonly element: DeployedElement;
   readonly isBuiltIn: boolean;
-  /** What the connector does not implement, if it is a built-in one. */
+  /** The inputs that a built-in connector does not implement. */
   readonly lacking?: readonly LackingInput[];
-  /** Aborted when nobody waits for the report any more. */
+  /** Aborted when the job's report is not needed any more. */
   readonly signal: AbortSignal;
 }
 
-/** Never throws: every failure becomes a report. */
+/** Runs a job and returns its report. It never throws, because every failure becomes a report. */
 export async function runJob(
   connector: Connector,
   given: ConnectorJob,
@@ -97,8 +97,8 @@ export async function runJob(
 }
 
 /**
- * Finds the faults of the headers before anything is called.
- * @returns the backoff in ms
+ * Validates the task headers before the connector makes any call.
+ * @returns the retry backoff in ms
  */
 function checkHeaders(headers: ConnectorJob['headers']): number {
   for (const name of ['resultExpression', 'errorExpression']) {
@@ -115,7 +115,10 @@ interface InputSources {
   readonly expressionRuntime: ExpressionRuntime | undefined;
 }
 
-/** A process variable that happens to be named `body` or `headers` is no input (spec 34 §8). */
+/**
+ * Reads a connector's inputs from the mapped variables. A process variable that happens to be named `body` or `headers` is not an
+ * input (spec 34 §8).
+ */
 async function readInputs(
   connector: Connector,
   given: ConnectorJob,
@@ -123,7 +126,8 @@ async function readInputs(
 ): Promise<Readonly<Record<string, unknown>>> {
   const { element } = given;
   const { variables } = credential ?? given;
-  // As with secrets, only the model can call a function. In an element that names none, such a context is data.
+  // Only the model may call a document function. If the element's mappings name none, a context that looks like a call is plain
+  // data.
   const hasFunctions = element.inputs.some(({ source }) => namesDocumentFunction(source));
   const targets = element.inputs.map(({ target }) => target);
   const inputs: Record<string, unknown> = {};

@@ -25,7 +25,7 @@ export class Definitions {
     );
   }
 
-  /** A server that starts empty, or from a backup, gives the keys that it has forgotten to other models. */
+  /** Clears the cache. A server that restarts empty or from a backup may reuse definition keys for other models. */
   forgetAll(): void {
     this.#models.clear();
   }

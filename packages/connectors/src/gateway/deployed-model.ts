@@ -1,11 +1,14 @@
-/** What connectors read of a deployed BPMN file. It is what a person has deployed, whereas variables come from anybody. */
+/**
+ * The parts of a deployed BPMN file that connectors read. They are trusted, because a person has deployed them, whereas anybody
+ * can set variables.
+ */
 import { descendantsOf, parseXml, type XmlElement } from '@grevy/xml';
 
 const BPMN_NAMESPACE = 'http://www.omg.org/spec/BPMN/20100524/MODEL';
 const ZEEBE_NAMESPACE = 'http://camunda.org/schema/zeebe/1.0';
 
 export interface InputMapping {
-  /** FEEL if it begins with `=`; empty if the mapping has no source. */
+  /** The mapping's source, which is FEEL if it begins with `=`. It is empty if the mapping has no source. */
   readonly source: string;
   readonly target: string;
 }
@@ -13,7 +16,7 @@ export interface InputMapping {
 export interface DeployedElement {
   readonly id: string;
   readonly inputs: readonly InputMapping[];
-  /** Its `zeebe:properties`. */
+  /** The element's `zeebe:properties`. */
   readonly properties: Readonly<Record<string, string>>;
   readonly xml: XmlElement;
   readonly model: DeployedModel;
@@ -27,7 +30,7 @@ export class DeployedModel {
   readonly #byId = new Map<string, XmlElement>();
   readonly #elements = new Map<string, DeployedElement>();
 
-  /** @throws Error if the text is no XML */
+  /** @throws Error if the text is not valid XML */
   constructor(xml: string) {
     // The gateway has decoded the file, so the encoding that it declares no longer applies.
     this.bytes = Buffer.from(xml.replace(/^\uFEFF?<\?xml[^>]*\?>/, ''));
@@ -40,7 +43,7 @@ export class DeployedModel {
     }
   }
 
-  /** Any BPMN element of the file, also a process or a message. */
+  /** Returns the BPMN element with this id, which may also be a process or a message. */
   element(id: string): DeployedElement | undefined {
     const xml = this.#byId.get(id);
     if (xml === undefined) return undefined;

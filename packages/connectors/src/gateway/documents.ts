@@ -21,24 +21,27 @@ export interface NewDocument {
   readonly content: Uint8Array | string;
   readonly contentType?: string | undefined;
   readonly fileName?: string | undefined;
-  /** An ISO 8601 date and time; by default the store decides. */
+  /** When the document expires, as an ISO 8601 date and time. By default, the store decides. */
   readonly expiresAt?: string | undefined;
   readonly customProperties?: JsonObject | undefined;
-  /** By default the store chooses a random id. */
+  /** The document's id. By default, the store chooses a random one. */
   readonly documentId?: string | undefined;
 }
 
 export interface Documents {
-  /** @throws ConnectorInputError if the value is no reference to a document */
+  /** @throws ConnectorInputError if the value is not a reference to a document */
   read(reference: JsonValue): Promise<DocumentContent>;
-  /** Credentials are masked if the content is text. @returns the reference */
+  /**
+   * Stores a document. If its content is text, credentials in it are masked.
+   * @returns the reference to the document
+   */
   create(document: NewDocument): Promise<JsonObject>;
   /** A URL from which anybody can download the document. */
   link(reference: JsonValue, timeToLiveMs: number): Promise<string>;
 }
 
 export interface DocumentScope {
-  /** For external documents. */
+  /** The network over which external documents are fetched. */
   readonly network: Network;
   readonly mask: CredentialMask;
   /** The instance that new documents belong to. */
@@ -66,7 +69,9 @@ export function isDocumentReference(value: JsonValue): value is JsonObject & Rec
   return isJsonObject(value) && typeof value[TYPE_KEY] === 'string';
 }
 
-/** Knows the kinds of references, and masks what is stored. A subclass reaches the store. */
+/**
+ * The base class for document access. It resolves each kind of reference and masks what is stored. Subclasses talk to the store.
+ */
 export abstract class StoredDocuments implements Documents {
   constructor(private readonly scope: DocumentScope) {}
 
@@ -166,7 +171,7 @@ function referenceOf(value: JsonValue): Reference {
 
 function pathOf(reference: StoredReference, below: string): string {
   const { documentId, storeId, contentHash } = reference;
-  // A URL would resolve these, and the request would go to another operation.
+  // The ids `.` and `..` are rejected, because the URL would resolve them and the request would reach another operation.
   if (/^\.\.?$/.test(documentId)) throw new ConnectorInputError(`No document has the id '${documentId}'.`);
   const query = new URLSearchParams({ ...(storeId && { storeId }), ...(contentHash && { contentHash }) });
   return `/documents/${encodeURIComponent(documentId)}${below}?${query.toString()}`;

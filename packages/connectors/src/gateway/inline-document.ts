@@ -12,7 +12,7 @@ export const INLINE_FIELDS = {
   contentType: input.optional(input.text),
 };
 
-/** The content is always text, so these are the formats that it can have. */
+/** The content types by file extension. Only text formats are listed, because inline content is always text. */
 const CONTENT_TYPES = new Map([
   ['csv', 'text/csv'],
   ['htm', 'text/html'],

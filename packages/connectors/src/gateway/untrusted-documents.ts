@@ -7,7 +7,10 @@ export const TYPE_KEY = 'camunda.document.type';
 /** The type that an external document gets when it arrives as data. No connector reads such a document. */
 export const UNTRUSTED = 'untrusted-external';
 
-/** The value is marked and not rejected, because one rejected message would stop a whole partition of a Kafka topic. */
+/**
+ * Marks the external documents in a value as untrusted. Rejecting the value instead would let one message block a whole partition
+ * of a Kafka topic.
+ */
 export function markUntrusted(value: JsonValue): JsonValue {
   if (isJsonList(value)) return value.map(markUntrusted);
   if (!isJsonObject(value)) return value;

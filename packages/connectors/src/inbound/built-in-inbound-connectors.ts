@@ -4,7 +4,7 @@ import type { ListeningConnector } from './listener-context.js';
 
 export interface LazyInboundConnector {
   readonly type: string;
-  /** Grevy's own, of which it is known what they lack. */
+  /** Whether the connector is built into Grevy, so that its unsupported properties are known. */
   readonly isBuiltIn?: boolean;
   load(): Promise<ListeningConnector>;
 }

@@ -17,14 +17,14 @@ export interface Delivery {
 export interface DeliveryOptions {
   /** The latest version that the verdicts take into account. The engine rejects the event if there is a later one. */
   readonly latestDefinitionKey: string | undefined;
-  /** Whether a sender waits for the response. It is then the response of the version whose instance waits for the event. */
+  /** Whether a sender waits for a response. If so, it gets the response of the version whose instance waits for the event. */
   readonly hasSender: boolean;
 }
 
 const NOBODY_WAITS: IsAwaited = () => false;
 
 /**
- * @param verdicts of one process, at least one
+ * @param verdicts at least one verdict, all for elements of the same process
  * @throws the error of a rejection, or a GatewayError
  */
 export async function deliver(
@@ -53,7 +53,8 @@ export async function deliver(
   const awaited = acceptances.filter(({ element, message }) => isAwaited(element, message?.correlationKey));
   if (awaited.length === 0) await checkObjections(rest, acceptances, objections, isAwaited);
 
-  // A further message that nobody waits for would be buffered, and give the event to a second instance later.
+  // If an instance waits for the event, messages for other catch events are not sent. They would be buffered, and deliver the
+  // event to a second instance later.
   const wanted = acceptances.filter(({ element }) => awaited.length === 0 || element.kind !== 'catch');
   const receivers = byMessage([...awaited, ...acceptances]).filter((group) =>
     group.some((each) => awaited.includes(each) || wanted.includes(each)),
@@ -61,7 +62,7 @@ export async function deliver(
   return sendAll(rest, receivers, sorted, options);
 }
 
-/** The newest version says why. */
+/** Handles an event that no element has accepted. The newest version's rejection gives the reason. */
 function withoutReceiver(rejections: readonly Rejection[]): Delivery {
   const newest = rejections[0]?.element.definition.version;
   const ofNewest = rejections.filter(({ element }) => element.definition.version === newest);
@@ -91,8 +92,8 @@ function needsSearch(
 }
 
 /**
- * No instance is known to wait for the event. It must not be acknowledged if it is meant for a version that has rejected it: one whose
- * instance waits for its key, or the newest.
+ * Called when no instance is known to wait for the event. It throws if the event is meant for a version that has rejected it: one
+ * with an instance that waits for the key, or a newer one than those that accepted it.
  */
 async function checkObjections(
   rest: RestGateway,
@@ -113,7 +114,7 @@ async function checkObjections(
   throw ofNewer.error;
 }
 
-/** The elements that share a message's name and correlation key. A process gets each message once. */
+/** Groups the accepting elements by message name and correlation key, because a process receives each message only once. */
 function byMessage(acceptances: readonly Acceptance[]): readonly Receivers[] {
   const groups = new Map<string, [Acceptance, ...Acceptance[]]>();
   for (const acceptance of new Set(acceptances)) {
@@ -125,7 +126,10 @@ function byMessage(acceptances: readonly Acceptance[]): readonly Receivers[] {
   return [...groups.values()];
 }
 
-/** An instance is created last, because that alone cannot be repeated safely if a message is rejected. */
+/**
+ * Sends the event to all receivers. An instance is created last, because only that step cannot be repeated safely if a message is
+ * rejected.
+ */
 async function sendAll(
   rest: RestGateway,
   receivers: readonly Receivers[],
@@ -143,7 +147,7 @@ async function sendAll(
           ? await createInstance(rest, first)
           : await sendMessage(rest, first.message, group, {
               verdicts,
-              // An event that is partly delivered must not be read again.
+              // The version check applies only to the first command, because a partly delivered event must not be handled again.
               latestDefinitionKey: delivery === undefined ? latestDefinitionKey : undefined,
             });
       delivery ??= { element: first.element, correlation };
@@ -165,7 +169,7 @@ async function createInstance(
   const created = await rest.post<{ processInstanceKey: string; variables: JsonObject }>(
     '/process-instances',
     { processDefinitionKey, tenantId, variables, ...waiting },
-    // The gateway's own timeout has to come first, because its message says what has happened.
+    // This timeout is longer than the gateway's, so that the gateway's more informative error arrives first.
     awaitCompletion ? 2 * SYNCHRONOUS_RESULT_TIMEOUT_MS : undefined,
   );
   return {

@@ -3,10 +3,13 @@ import { settingOf } from '../frame/output.js';
 import { competeForEvents, hasKnownSource } from './event-sources.js';
 import { type InboundElement, processOf } from './inbound-element.js';
 
-/** The newest version comes first, and its first element gives the listener its settings. */
+/** The elements that share a listener, newest version first. The first element gives the listener its settings. */
 export type ElementGroup = readonly [InboundElement, ...InboundElement[]];
 
-/** These say what becomes of an event, not where it comes from. */
+/**
+ * The properties that say how an event is handled, and not where it comes from. Elements that share a listener may differ in
+ * them.
+ */
 const PROPERTIES_OF_THE_ELEMENT: ReadonlySet<string> = new Set([
   'activationCondition',
   'inbound.activationCondition',
@@ -24,7 +27,7 @@ const PROPERTIES_OF_THE_ELEMENT: ReadonlySet<string> = new Set([
   'deduplicationModeManualFlag',
 ]);
 
-/** The key of a group stays the same for as long as its listener can keep running. */
+/** Groups the elements that share a listener. A group's key stays the same for as long as its listener can keep running. */
 export function groupElements(elements: readonly InboundElement[]): ReadonlyMap<string, ElementGroup> {
   const byProcess = new Map<string, [InboundElement, ...InboundElement[]][]>();
   const sorted = [...elements].sort(
@@ -42,7 +45,10 @@ export function groupElements(elements: readonly InboundElement[]): ReadonlyMap<
   return new Map(all.map((group) => [identityOf(group[0]) + listenerSettingsOf(group[0]), group]));
 }
 
-/** Within a version, the model says who shares a listener. Across versions, all do that get their events in the same way. */
+/**
+ * Whether an element may join a group. Within one version, the model decides. Across versions, elements that get their events in
+ * the same way share a listener.
+ */
 function mayJoin(element: InboundElement, first: InboundElement): boolean {
   const isSameIdentity = identityOf(element) === identityOf(first);
   if (element.definition.version === first.definition.version) return isSameIdentity;

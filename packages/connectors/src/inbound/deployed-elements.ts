@@ -1,4 +1,4 @@
-/** Asks the gateway which inbound elements are active (spec 34 §4.1). */
+/** Queries the gateway for the active inbound elements (spec 34 §4.1). */
 import { GatewayError } from '@grevy/client';
 import { DeployedModel } from '../gateway/deployed-model.js';
 import type { RestGateway } from '../gateway/rest-gateway.js';
@@ -20,9 +20,12 @@ export interface ActiveElements {
 }
 
 export interface Seniority {
-  /** Of a process definition. */
+  /** The key of the earliest process definition since which the process has had the element. */
   readonly key: bigint;
-  /** False if the version before that definition was deleted, so that the process may have had the element for longer. */
+  /**
+   * Whether `key` is certain. It is not if the preceding version was deleted, because the process may have had the element for
+   * longer.
+   */
   readonly isExact: boolean;
 }
 
@@ -35,7 +38,7 @@ interface VersionStatistics {
 const DEFINITIONS = '/process-definitions/search';
 
 export class DeployedElements {
-  /** By the key of each active definition. A definition never changes, so its model is read once. */
+  /** The inbound elements of each active definition, by its key. A definition never changes, so its model is read only once. */
   #known = new Map<string, Elements>();
   /** By the key of a latest version: the versions of its process that have running instances. */
   #running = new Map<string, readonly string[]>();
@@ -44,11 +47,12 @@ export class DeployedElements {
   constructor(private readonly rest: RestGateway) {}
 
   /**
-   * Those of the latest versions, and the catch events of older versions whose instances wait for messages or may yet do so.
+   * Returns the inbound elements of the latest versions, and the catch events of older versions whose instances wait or may yet
+   * wait for messages.
    * @throws GatewayError
    */
   async active(): Promise<ActiveElements> {
-    // A failure leaves nothing cached: a server that comes back empty gives the same keys to other models.
+    // Nothing stays cached after a failure, because a server that restarts empty reuses the same keys for other models.
     const known = this.#known;
     const knownRunning = this.#rounds++ % OLDER_VERSIONS_ROUNDS === 0 ? undefined : this.#running;
     this.#known = new Map();
@@ -106,7 +110,7 @@ export class DeployedElements {
     return keys;
   }
 
-  /** The first version since which, up to this one, the process has always had such an element. */
+  /** Returns the earliest version since which the process has continuously had such an element, up to the given version. */
   async seniorityOf(
     { processDefinitionId, tenantId, version, processDefinitionKey }: ProcessDefinition,
     matches: (element: InboundElement) => boolean,
@@ -135,8 +139,8 @@ export class DeployedElements {
   }
 
   /**
-   * Most models have no inbound element, so they are neither parsed nor put into the cache that jobs use.
-   * @returns undefined if the gateway does not have the model, which must not hold up the other processes
+   * Reads a definition's inbound elements. Most models have none, and are neither parsed nor added to the cache that jobs use.
+   * @returns undefined if the gateway does not have the model, so that other processes are not blocked
    */
   async #read(definition: ProcessDefinition): Promise<Elements | undefined> {
     const path = `/process-definitions/${definition.processDefinitionKey}/xml`;

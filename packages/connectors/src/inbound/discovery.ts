@@ -1,4 +1,4 @@
-/** Reads again and again what is deployed, and at once when the engine says that there is a newer version (ADR 160). */
+/** Polls for deployed inbound elements, and also reads them at once when the engine reports a newer version (ADR 160). */
 import { setTimeout as pause } from 'node:timers/promises';
 import { GatewayError } from '@grevy/client';
 import { backoffMs } from '@grevy/protocol/backoff';
@@ -9,7 +9,7 @@ import type { DeployedElements } from './deployed-elements.js';
 import { type InboundElement, type ProcessDefinition, processOf } from './inbound-element.js';
 import { isOutdated } from './inbound-message.js';
 
-/** The key of the latest version of a definition's process whose listeners exist. */
+/** Returns the key of the latest version of a definition's process for which listeners have been created. */
 export type LatestKeyOf = (definition: ProcessDefinition) => string;
 
 export class Discovery {
@@ -31,7 +31,10 @@ export class Discovery {
     return this.#isCurrent;
   }
 
-  /** While the gateway does not respond, `update` is not called, so the listeners stay as they are. */
+  /**
+   * Polls until the connectors stop. While the gateway does not respond, `update` is not called, so the listeners stay as they
+   * are.
+   */
   async run(update: (elements: readonly InboundElement[]) => Promise<void>): Promise<void> {
     const { log, stopped } = this.services;
     const isStopped = (): boolean => stopped.aborted;
@@ -55,8 +58,8 @@ export class Discovery {
   }
 
   /**
-   * Handles an event again if the engine has rejected it because of a version that the listeners did not have yet.
-   * @param retired ends the attempts
+   * Runs `handle`, and retries it if the engine rejects the event because of a version that the listeners did not know yet.
+   * @param retired stops the retries when it is aborted
    */
   async withLatestVersions<T>(
     handle: (latestKeyOf: LatestKeyOf) => Promise<T>,
@@ -80,7 +83,7 @@ export class Discovery {
       const round = new Promise<void>((resolve) => this.#waitingForRound.push(resolve));
       this.#waking.abort();
       await round;
-      // Searches lag behind the engine.
+      // Back off before reading again, because searches lag behind the engine.
       if (attempt > 1) await pause(backoffMs(attempt - 2, FIRST_DEFINITION_RETRY_MS));
     }
   }

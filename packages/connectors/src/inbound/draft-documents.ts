@@ -1,4 +1,7 @@
-/** An event is first read with drafts of its documents, so that the files of an event that no element takes are never stored. */
+/**
+ * Drafts stand in for an event's documents while the event is first evaluated, so that nothing is stored for an event that no
+ * element accepts.
+ */
 import { createHash } from 'node:crypto';
 import type { JsonObject } from '@grevy/client';
 import type { NewDocument } from '../gateway/documents.js';
@@ -24,7 +27,7 @@ export function draftOf({
   };
 }
 
-/** Whether the element takes the event, and would hand one of its documents to the process. */
+/** Whether an element accepts the event and would pass one of its draft documents to the process. */
 export function usesDraft(verdict: Verdict): boolean {
   return isAcceptance(verdict) && jsonText([verdict.variables, { ...verdict.message }]).includes(DRAFT_ID);
 }

@@ -11,8 +11,9 @@ import { replaceReferences } from '../secrets/server-secrets.js';
 import { PLACEHOLDER, type UsedSecrets } from '../secrets/used-secrets.js';
 
 /**
- * Secrets are replaced in the model's text before it is evaluated, so nothing that an expression reads can name one. They
- * are looked up at every use, so a rotated secret needs no restart. A mistake is a `ConnectorInputError`.
+ * The properties of an inbound element. Secrets are replaced in the model's text before it is evaluated, so data that an
+ * expression reads cannot name a secret. They are looked up at every use, so a rotated secret needs no restart. Mistakes throw a
+ * `ConnectorInputError`.
  */
 export class ElementProperties {
   constructor(
@@ -28,7 +29,7 @@ export class ElementProperties {
   expression(name: string): string | undefined {
     const text = settingOf(this.settings, name);
     if (text === undefined) return undefined;
-    // A placeholder stands in a string literal, which a quote in the secret must not end.
+    // The secret is escaped, because its placeholder is inside a string literal, which a quote in the secret would end.
     const replaced = text.replace(PLACEHOLDER, (placeholder) =>
       JSON.stringify(this.secrets.replaceIn(placeholder, text)).slice(1, -1),
     );
@@ -48,13 +49,16 @@ export class ElementProperties {
     this.checkExpressions(name);
   }
 
-  /** Null if the element does not have the property. */
+  /** Evaluates a property as an expression. Returns null if the element does not have the property. */
   evaluate(name: string, variables: JsonObject): JsonValue {
     const text = this.expression(name);
     return text === undefined ? null : evaluateExpression(name, text, variables);
   }
 
-  /** For an expression that looks for credentials, and fails if they are not there. */
+  /**
+   * Like `evaluate`, but returns null if the expression fails. It is for expressions that look for credentials, which may be
+   * absent.
+   */
   evaluateOrNull(name: string, variables: JsonObject): JsonValue {
     try {
       return this.evaluate(name, variables);
@@ -64,7 +68,7 @@ export class ElementProperties {
     }
   }
 
-  /** One property, by its full name. */
+  /** Reads one property by its full name. */
   read<T>(name: string, type: Input<T>): T {
     return checked(type, this.#valueOf(name, {}), name);
   }
@@ -74,7 +78,7 @@ export class ElementProperties {
     return text === undefined ? undefined : durationMs(name, text);
   }
 
-  /** The properties nested by the dots in their names, as input mappings would give them. */
+  /** Reads the properties as inputs, nested by the dots in their names, as input mappings would nest them. */
   inputs<F extends InputFields>(fields: F, variables: JsonObject = {}): InputValues<F> {
     let values: JsonValue = {};
     for (const name of Object.keys(this.settings)) {
@@ -107,7 +111,10 @@ function withValue(parent: JsonValue, [name, ...below]: readonly string[], value
   return { ...entries, [name]: withValue(child ?? null, below, value) };
 }
 
-/** The types of inputs speak of input mappings, which an inbound element does not have. */
+/**
+ * Reads a value with an input type, and rewords its errors. Their messages mention input mappings, which an inbound element does
+ * not have.
+ */
 function checked<T>(type: Input<T>, value: JsonValue, path: string): T {
   try {
     return type(value, path);

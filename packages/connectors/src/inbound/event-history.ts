@@ -1,4 +1,4 @@
-/** What has become of the last events of a listener. Nothing of an event's content is kept (ADR 160). */
+/** Records the outcomes of a listener's most recent events. It keeps nothing of an event's content (ADR 160). */
 import { GatewayError } from '@grevy/client';
 import { ForeignOriginError } from '../credentials/credential-origin.js';
 import { INVALID_CREDENTIAL } from '../credentials/credential-source.js';
@@ -24,7 +24,7 @@ const REASONS = new Map([
   [INVALID_ELEMENT, 'The element is not valid.'],
 ]);
 
-/** The search for the variables of a waiting instance has failed, so there has been no event yet. */
+/** Thrown when the search for a waiting instance's variables fails, which happens before there is any event. */
 export class VariableSearchError extends Error {
   override readonly name = 'VariableSearchError';
 
@@ -34,7 +34,7 @@ export class VariableSearchError extends Error {
 }
 
 export class EventHistory {
-  /** The newest first. */
+  /** The recorded events, newest first. */
   #events: readonly ListenerEvent[] = [];
 
   constructor(private readonly onEvent: (outcome: EventOutcome) => void) {}
@@ -57,7 +57,7 @@ export class EventHistory {
     this.#add({ outcome: isUnmatched ? 'REJECTED' : 'FAILED', reason: reasonOf(error) });
   }
 
-  /** A flood of equal events must not push out all others. */
+  /** Records an event. Equal events in a row share one entry, so that a flood of them does not push out all others. */
   #add(event: Omit<ListenerEvent, 'date' | 'count'>): void {
     this.onEvent(event.outcome);
     const [last, ...earlier] = this.#events;
@@ -71,7 +71,9 @@ export class EventHistory {
   }
 }
 
-/** The message of an error may quote the event, so it goes to the log alone. */
+/**
+ * Returns a reason for an error that is safe to show. The error's own message may quote the event, so it goes only to the log.
+ */
 export function reasonOf(error: unknown): string {
   if (error instanceof VariableSearchError)
     return `The variables of the instance cannot be searched (${error.cause.code}).`;

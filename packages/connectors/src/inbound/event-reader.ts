@@ -1,4 +1,4 @@
-/** What each element makes of an event, by the settings of its own version (spec 34 §4.2, ADR 160). */
+/** Evaluates an event for each element, with the settings of that element's own version (spec 34 §4.2, ADR 160). */
 import type { JsonObject, JsonValue } from '@grevy/client';
 import { ConnectorInputError, errorOf } from '../errors.js';
 import { evaluateExpression } from '../frame/expressions.js';
@@ -19,13 +19,16 @@ export const RESULT_TOO_LARGE = 'RESULT_TOO_LARGE';
 export const INVALID_ELEMENT = 'INVALID_ELEMENT';
 
 export interface EventOptions {
-  /** Further names for the condition, the key and the id. Those of the event win. */
+  /** Extra variables for the activation condition, the correlation key and the message id. The event's own fields win. */
   readonly variables?: JsonObject;
-  /** What the result is made of, if that must not have all of the event. */
+  /** The data from which the result is computed, if the result must not contain all of the event. */
   readonly storedEvent?: JsonValue;
-  /** Applies if the element has no `messageTtl`. */
+  /** The message's time to live if the element has no `messageTtl`. */
   readonly defaultTimeToLiveMs?: number;
-  /** For a source that may repeat the event. It is then always published, with this id unless the element has its own. */
+  /**
+   * Set for a source that may repeat the event. The event is then always published, with this message id unless the element has
+   * its own.
+   */
   readonly repetition?: { readonly messageId: string; readonly timeToLiveOfStartMs: number };
   /** For an event with drafts of documents: stores the documents, and gives the event with their references. */
   readonly storeDocuments?: () => Promise<JsonValue>;
@@ -42,7 +45,7 @@ export interface Acceptance {
   readonly element: InboundElement;
   readonly variables: JsonValue;
   readonly isSynchronous: boolean;
-  /** Undefined for a none start event. */
+  /** The message to send, or undefined for a none start event. */
   readonly message: InboundMessage | undefined;
 }
 
@@ -50,8 +53,8 @@ export interface Rejection {
   readonly element: InboundElement;
   readonly error: Error;
   /**
-   * `consumed`: its condition is not met, and it has `consumeUnmatchedEvents`. `failed`: an expression has failed. `barred`: the element
-   * is down, or has not let the sender in.
+   * Why the element has not accepted the event. `consumed`: its condition is not met, and it has `consumeUnmatchedEvents`.
+   * `failed`: an expression has failed. `barred`: the element is down, or has not authenticated the sender.
    */
   readonly kind: 'consumed' | 'unmatched' | 'failed' | 'barred';
 }
@@ -59,9 +62,12 @@ export interface Rejection {
 export type Verdict = Acceptance | Rejection;
 
 const CONDITIONS = ['activationCondition', 'inbound.activationCondition'];
-/** The first templates have the second name. */
+/** The properties that can contain the result expression. The earliest templates use `inbound.variableMapping`. */
 const RESULT_EXPRESSIONS = ['resultExpression', 'inbound.variableMapping'];
-/** Several catch events of one version may take one event if they would all publish the same message. */
+/**
+ * The properties that determine the message. Several catch events of one version may accept the same event if they agree in
+ * these.
+ */
 const MESSAGE_PROPERTIES = [
   'correlationKeyExpression',
   'messageIdExpression',
@@ -81,7 +87,10 @@ export function barred(elements: readonly InboundElement[], error: unknown): rea
 }
 
 export class EventReader {
-  /** @param isBuiltIn one's own connector may well have what the built-in one of its type lacks */
+  /**
+   * @param isBuiltIn whether to reject the properties that the built-in connector lacks. A custom connector of the same type may
+   * support them.
+   */
   constructor(
     private readonly secrets: UsedSecrets,
     private readonly isBuiltIn: boolean,

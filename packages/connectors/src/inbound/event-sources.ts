@@ -4,11 +4,11 @@ import type { InboundElement } from './inbound-element.js';
 
 interface EventSource {
   /**
-   * Two listeners that agree in these properties would take events away from each other, so all versions share one. Without the list,
-   * versions share a listener only if all its settings are equal.
+   * The properties that identify the source. Versions that agree in them share one listener, because two listeners would take
+   * events from each other. If absent, versions share a listener only if all their settings are equal.
    */
   readonly identifiedBy?: readonly string[];
-  /** For people. It has the model's text, so a secret stays a placeholder. */
+  /** Returns the source's address for display. It uses the model's text, so a secret remains a placeholder. */
   address(setting: (name: string) => string, webhookUrl: string): string;
 }
 
@@ -16,7 +16,10 @@ const WEBHOOK: EventSource = {
   address: (setting, webhookUrl) => `${webhookUrl}/inbound/${setting('inbound.context').replace(/^\/+/, '')}`,
 };
 
-/** Both may hold credentials. A question mark begins the query unless it stands in a password, which is no port number. */
+/**
+ * Matches a URL's query or login, both of which may contain credentials. A question mark begins the query unless it is in a
+ * password, which is distinguished from a port by not being a number.
+ */
 const QUERY_OR_LOGIN = /\?.*|(?<=\/\/)(?:[^/?:]*:(?!\d+\?)[^/]*|[^/?]*)@/gs;
 
 const MAIL_HOST = 'data.imapConfig.imapHost';
@@ -58,7 +61,7 @@ export function competeForEvents(one: InboundElement, other: InboundElement): bo
   return names?.every((name) => textOf(one.properties, name) === textOf(other.properties, name)) === true;
 }
 
-/** @param webhookUrl what callers have in front of `/inbound`; empty if that is not known */
+/** @param webhookUrl the public base URL in front of `/inbound`, or an empty string if it is unknown */
 export function addressOf({ type, properties }: InboundElement, webhookUrl: string): string | undefined {
   return SOURCES.get(type)?.address((name) => textOf(properties, name), webhookUrl);
 }

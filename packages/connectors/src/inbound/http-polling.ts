@@ -36,20 +36,20 @@ interface Subscription {
 interface WaitingInstance {
   readonly element: InboundElement;
   readonly subscription: Subscription;
-  /** In monotonic time. It is infinite while a request runs. */
+  /** When the next request is due, in monotonic time. It is infinite while a request is running. */
   dueAt: number;
-  /** It has been sent its message, and is left alone unless the next search still finds it. */
+  /** Whether the instance has been sent its message. It is then not polled again, unless the next search still finds it. */
   isAnswered?: boolean;
-  /** Undefined unless the last request has failed. */
+  /** The failure of the last request, if it has failed. */
   failure?: Failure | undefined;
 }
 
 interface Failure {
-  /** It is logged when it changes. */
+  /** The error message, which is logged whenever it changes. */
   readonly message: string;
-  /** For the monitor, which must not show what a message quotes from variables or a response. */
+  /** The reason that the monitor shows. Unlike `message`, it quotes nothing from variables or a response. */
   readonly reason: string;
-  /** Of the consecutive failures. */
+  /** The number of consecutive failures. */
   readonly count: number;
   /** The monotonic time from which the failure is a problem of the listener. */
   readonly lastingAt: number;
@@ -67,12 +67,13 @@ export const HTTP_POLLING: ListeningConnector = {
     }
     const intervalMs = properties.durationMs('httpRequestInterval') ?? DEFAULT_POLLING_INTERVAL_MS;
     if (intervalMs === 0) throw new ConnectorInputError('Expected httpRequestInterval to be longer than 0.');
-    // The first template has the second name.
+    // The earliest template calls this property `operatePollingInterval`.
     const searchIntervalMs =
       properties.durationMs('processPollingInterval') ?? properties.durationMs('operatePollingInterval');
     if (searchIntervalMs === 0)
       throw new ConnectorInputError('Expected processPollingInterval to be longer than 0.');
-    // A search finds nothing instead of failing if the permission is missing, so this cannot be an error.
+    // A missing permission cannot be detected, because a search then finds nothing instead of failing. So this hint is always
+    // logged.
     context.log.info(
       'It polls for the waiting instances that the connectors may read (READ_PROCESS_INSTANCE, which the role connectors has).',
     );
@@ -120,7 +121,9 @@ class Poller {
     this.#waiting = waiting;
   }
 
-  /** Names one instance only, so that the text does not change with every further one. */
+  /**
+   * Describes a lasting failure of polling. It names only one instance, so that the text does not change with each further one.
+   */
   lastingFailure(): string | undefined {
     const now = performance.now();
     for (const { subscription, failure } of this.#waiting.values()) {
@@ -133,7 +136,7 @@ class Poller {
   startDueRequests(): void {
     const now = performance.now();
     this.#credentials.clear();
-    // The one that has been due for longest is taken from the end.
+    // The list is consumed from its end, so the longest overdue instance is sorted last.
     this.#due = [...this.#waiting.values()]
       .filter(({ dueAt, isAnswered }) => dueAt <= now && isAnswered !== true)
       .sort((a, b) => b.dueAt - a.dueAt);
@@ -154,11 +157,11 @@ class Poller {
     }
   }
 
-  /** @returns the pause that the target asks for, or 0 */
+  /** @returns the delay that the target requests before the next poll, or 0 */
   async #poll(instance: WaitingInstance): Promise<number> {
     const { element, subscription } = instance;
     const { services, signal, tenantId, log, onMasked, history } = this.context;
-    // Each request has a mask of its own, which would otherwise collect every token that was ever fetched.
+    // Each request gets its own mask. A shared mask would collect every token that was ever fetched.
     const secrets = new UsedSecrets(services.secrets, tenantId, onMasked);
     secrets.credentials.declare(REST_CREDENTIALS);
     const { mask } = secrets;
@@ -173,7 +176,8 @@ class Poller {
         mask,
         documents: services.documents({ network, mask: secrets.resultMask }),
       });
-      // The subscription is open, and a buffered response would be stale when the instance next waits here.
+      // The message has no time to live. The subscription is already open, and a buffered response would be stale when the
+      // instance next waits here.
       const verdicts = new EventReader(secrets, true).read([element], response, {
         variables,
         defaultTimeToLiveMs: 0,
@@ -209,7 +213,8 @@ class Poller {
     this.#credentials.set(source, variable);
     const credential = await readCredential(reference, variable, secrets);
     secrets.credentials.inInput('authentication', credential.authentication);
-    // The element's own authentication is neither validated nor given secrets.
+    // The stored credential replaces the element's own authentication, so that input is not validated and its secrets are not
+    // resolved.
     const { authentication: readAuthentication, ...fields } = REST_INPUTS;
     if (credential.url === undefined && !properties.has('url'))
       throw unusableCredential(reference, 'It has no URL, and neither has the element.');

@@ -15,14 +15,17 @@ export interface InboundElement {
   readonly type: string;
   readonly id: string;
   readonly definition: ProcessDefinition;
-  /** `catch` is whatever waits inside an instance, also a receive task and the start of an event sub-process. */
+  /**
+   * The kind of element. `catch` covers everything that waits inside an instance, including a receive task and the start event of
+   * an event sub-process.
+   */
   readonly kind: 'noneStart' | 'messageStart' | 'catch';
-  /** Whether it keeps waiting after a message, as an event does that does not interrupt. */
+  /** Whether the element keeps waiting after a message, as a non-interrupting event does. */
   readonly isRepeating: boolean;
-  /** As the model has it, which may be FEEL. */
+  /** The message name as written in the model, which may be FEEL. */
   readonly messageName: string | undefined;
   readonly properties: Settings;
-  /** The engine knows the element by it (ADR 160). */
+  /** The fingerprint by which the engine identifies the element (ADR 160). */
   readonly fingerprint: string;
   readonly xml: XmlElement;
 }
@@ -74,7 +77,7 @@ export function describeElement({ id, definition }: InboundElement): string {
   return `'${id}' of the process '${definition.processDefinitionId}', version ${definition.version}`;
 }
 
-/** The same for all versions of a process. */
+/** Returns a key that identifies a process across all of its versions. */
 export function processOf({
   tenantId,
   processDefinitionId,

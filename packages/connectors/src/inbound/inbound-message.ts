@@ -6,7 +6,7 @@ import type { Correlation } from '../inbound-connector.js';
 import { jsonText } from '../json.js';
 import { type Acceptance, type InboundMessage, isAcceptance, type Verdict } from './event-reader.js';
 
-/** The first decides whether the outcome is awaited. */
+/** The elements that receive one message. The first one decides whether the outcome is awaited. */
 export type Receivers = readonly [Acceptance, ...Acceptance[]];
 
 interface Knowledge {
@@ -48,7 +48,8 @@ export async function sendMessage(
   try {
     return await send(inboundEventOf(receivers, knowledge), timeToLive).catch((error: unknown) => {
       if (!isUnsupported(error)) throw error;
-      // Such a message reaches every version, so it must not be sent if one of them has not let the sender in.
+      // The fallback is a plain message, which reaches every version, so it must not be sent if any version has barred the
+      // sender.
       const bar = knowledge.verdicts.find((each) => !isAcceptance(each) && each.kind === 'barred');
       if (bar === undefined) return send(undefined, timeToLive);
       throw new GatewayError(
@@ -85,7 +86,10 @@ function inboundEventOf(receivers: Receivers, { verdicts, latestDefinitionKey }:
   };
 }
 
-/** The cluster is being upgraded, or the gateway is of a release that does not know the field. */
+/**
+ * Whether the gateway rejects the field `inbound`, because the cluster is being upgraded or the gateway's release does not know
+ * it.
+ */
 function isUnsupported(error: unknown): boolean {
   return (
     error instanceof GatewayError &&

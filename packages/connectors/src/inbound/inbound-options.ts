@@ -5,32 +5,38 @@ export const DEFAULT_WEBHOOK_HOST = '127.0.0.1';
 export const DEFAULT_WEBHOOK_PORT = 8086;
 
 export interface WebhookOptions {
-  /** Loopback by default. */
+  /** The address on which webhooks listen; loopback by default. */
   readonly webhookHost?: string | undefined;
-  /** A port that is given is opened at once, and 0 takes a free one. Otherwise 8086 is opened for the first webhook. */
+  /**
+   * The port for webhooks. A given port is opened at once, and 0 picks a free one. By default, 8086 is opened when the first
+   * webhook is deployed.
+   */
   readonly webhookPort?: number | undefined;
-  /** What callers have in front of `/inbound`, if a proxy changes it. Signatures with the scope `URL` cover it. */
+  /** The public base URL in front of `/inbound`, if a proxy changes it. Signatures with the scope `URL` cover this URL. */
   readonly webhookPublicUrl?: string | undefined;
   /** Tenants by webhook ID. Each ID is moved to its tenant, and stays there when the entry is removed. */
   readonly webhookTenants?: Readonly<Record<string, string>> | undefined;
 }
 
 export interface InboundOptions extends WebhookOptions {
-  /** One's own. Each replaces a built-in inbound connector of its type. */
+  /** Custom inbound connectors. Each replaces the built-in connector of its type. */
   readonly inboundConnectors?: readonly InboundConnector[] | undefined;
-  /** How often the gateway is asked what is deployed; 2 s by default. */
+  /** How often the gateway is polled for deployed elements; 2 s by default. */
   readonly discoveryIntervalMs?: number | undefined;
 }
 
-/** `REJECTED`: the sender was not let in, or the event does not meet the condition. The others are as in `Correlation`. */
+/**
+ * The outcome of an event. `REJECTED` means that the sender was not authenticated, or that the activation condition is not met.
+ * The others are as in `Correlation`.
+ */
 export type EventOutcome =
   'CREATED' | 'PUBLISHED' | 'CORRELATED' | 'DUPLICATE' | 'DROPPED' | 'REJECTED' | 'FAILED';
 
-/** It has nothing of the event's content. */
+/** An entry in a listener's event history. It contains nothing of the event's content. */
 export interface ListenerEvent {
   readonly date: string;
   readonly outcome: EventOutcome;
-  /** Equal events in a row are one entry, with the date of the last. */
+  /** The number of equal events in a row that this entry stands for. Its date is that of the last one. */
   readonly count: number;
   readonly version?: number | undefined;
   readonly processInstanceKey?: string | undefined;
@@ -50,10 +56,10 @@ export interface ListenerStatus {
   readonly tenantId: string;
   readonly processDefinitionId: string;
   readonly elements: readonly { readonly elementId: string; readonly version: number }[];
-  /** Where it listens, as the model says it. Undefined for one's own connector. */
+  /** The address of the event source, as written in the model. It is undefined for a custom connector. */
   readonly address: string | undefined;
-  /** The newest first. */
+  /** The listener's most recent events, newest first. */
   readonly events: readonly ListenerEvent[];
-  /** Why it is down. */
+  /** Why the listener is down, or undefined if it is up. */
   readonly problem: string | undefined;
 }

@@ -16,12 +16,12 @@ import type { WebhookServer } from './webhook/webhook-server.js';
 
 export interface InboundSetup extends InboundOptions {
   readonly connectors: readonly LazyInboundConnector[];
-  /** Elements of other types are left to another process, and not reported as down. */
+  /** Whether elements of other types are left to another connector process, instead of being reported as down. */
   readonly ignoresOtherTypes: boolean;
-  /** All by default. */
+  /** The tenants whose elements are served, or undefined for all tenants. */
   readonly tenantIds: readonly string[] | undefined;
   readonly onListening: (endpoint: Endpoint) => void;
-  /** See `restored-copy.ts`. */
+  /** Returns whether the server is a restored copy, for which no listener runs (see `restored-copy.ts`). */
   readonly isCopy?: () => Promise<boolean>;
 }
 
@@ -29,7 +29,7 @@ export class InboundRuntime {
   readonly #services: InboundServices;
   readonly #connectors: ReadonlyMap<string, LazyInboundConnector>;
   readonly #listeners = new Map<string, Listener>();
-  /** Also those that are retired and still closing. */
+  /** The runs of all listeners, including retired ones that are still closing. */
   readonly #running = new Set<Promise<void>>();
   readonly #eventCounts = new Map<string, EventCount>();
   readonly #reporter: StatusReporter;
@@ -63,7 +63,7 @@ export class InboundRuntime {
   }
 
   get listeners(): readonly ListenerStatus[] {
-    // Callers cannot use an address that stands for all interfaces.
+    // An address that stands for all interfaces is not shown, because callers cannot use it.
     const own = this.webhookUrl?.replace(/^http:\/\/(0\.0\.0\.0|\[::\]):.*/, '') ?? '';
     const webhookUrl = this.setup.webhookPublicUrl?.replace(/\/+$/, '') ?? own;
     return [...this.#listeners.values()].map((listener) => listener.status(webhookUrl));
@@ -93,7 +93,10 @@ export class InboundRuntime {
     this.#reporter.start();
   }
 
-  /** Call it after `stopped` was aborted. Events that are on their way to the engine get `timeoutMs` to arrive. */
+  /**
+   * Stops all listeners. Call it after `stopped` was aborted. Events that are on their way to the engine get `timeoutMs` to
+   * arrive.
+   */
   async stop(timeoutMs: number): Promise<void> {
     const reported = this.#reporter.stop();
     const closing = this.#loadingServer?.then((server) => server.close(timeoutMs));
@@ -132,10 +135,13 @@ export class InboundRuntime {
     );
   }
 
-  /** With its code at hand, a webhook takes over its path before the next request is read. */
+  /**
+   * Loads the connectors of these elements in advance, so that a new webhook can take over its path before the next request is
+   * read.
+   */
   async #loadConnectorsOf(elements: readonly InboundElement[]): Promise<void> {
     const types = new Set(elements.map(({ type }) => type));
-    // Its listeners report a connector that cannot be loaded.
+    // Failures are ignored here, because the listeners report a connector that cannot be loaded.
     await Promise.allSettled([...types].map((type) => this.#connectorOf(type).load()));
   }
 

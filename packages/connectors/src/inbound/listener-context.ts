@@ -1,4 +1,4 @@
-/** What Grevy's own inbound connectors get besides the context that every inbound connector has. */
+/** The extended context that built-in inbound connectors get, beyond the context of every inbound connector. */
 import type { JsonValue } from '@grevy/client';
 import type { Correlation, InboundContext } from '../inbound-connector.js';
 import type { InputFields, InputValues } from '../input.js';
@@ -13,12 +13,12 @@ import type { InboundElement } from './inbound-element.js';
 import type { EventOutcome } from './inbound-options.js';
 import type { Guard } from './webhook/guard.js';
 
-/** Guards are made for each request, so that they have the present values of secrets. */
+/** Creates a webhook's guards. It is called for each request, so that the guards have the current values of secrets. */
 export type GuardsOf = (context: ListenerContext) => Promise<readonly Guard[]>;
 
 /** The port that all webhooks share, as a listener uses it. */
 export interface WebhookPort {
-  /** Undefined until the port is open. */
+  /** The base URL of the webhook port, or undefined until the port is open. */
   readonly url: string | undefined;
   readonly routes: {
     claim(context: ListenerContext): void;
@@ -31,7 +31,7 @@ export interface InboundServices extends ConnectorServices {
   readonly deployed: DeployedElements;
   readonly discovery: Discovery;
   countEvent(element: InboundElement, outcome: EventOutcome): void;
-  /** It is loaded for the first webhook. */
+  /** Returns the shared webhook server, which is loaded when the first webhook needs it. */
   webhookServer(): Promise<WebhookPort>;
 }
 
@@ -45,15 +45,18 @@ export interface ListenerContext extends InboundContext {
   correlateWith(event: JsonValue, options: EventOptions): Promise<Correlation>;
   /** Logs that a credential was masked in an event. */
   readonly onMasked: () => void;
-  /** Aborted when the listener ends for good. It is the same in every attempt, whereas `signal` ends with each. */
+  /** Aborted when the listener ends permanently. Unlike `signal`, which ends with each attempt, it spans all attempts. */
   readonly retired: AbortSignal;
 }
 
-/** Every `InboundConnector` is one. */
+/** The internal interface of an inbound connector. Every `InboundConnector` satisfies it. */
 export interface ListeningConnector {
   readonly inputs: InputFields;
   readonly credentials?: readonly string[];
-  /** Runs before the elements are checked, for what a listener holds even while it is down. `listen` then reports when it is up. */
+  /**
+   * Reserves resources that the listener keeps even while it is down. It runs before the elements are checked. If it is set,
+   * `listen` must report when the listener is up.
+   */
   readonly reserve?: (context: ListenerContext) => Promise<void>;
   readonly listen: (inputs: InputValues<InputFields>, context: ListenerContext) => Promise<void>;
 }

@@ -27,7 +27,10 @@ import type { InboundServices, ListenerContext, ListeningConnector } from './lis
 export class Listener {
   /** Resolves when the connector has closed what it opened. */
   readonly ended: Promise<void>;
-  /** Resolves when it has failed, or takes part in the events of the source that it shares with other listeners. */
+  /**
+   * Resolves when the listener has started, or its first attempt has failed. A listener that shares a source with others has
+   * started once it takes part in that source's events.
+   */
   readonly started: Promise<void>;
   readonly #retiring = new AbortController();
   readonly #secrets: UsedSecrets;
@@ -41,7 +44,7 @@ export class Listener {
   #problem: string | undefined;
   /** Why the newest version is not served, while older ones are. */
   #problemOfNewest: string | undefined;
-  /** A connector's problem may repeat the message of this error, which may quote an event. */
+  /** The last error of an event. A problem that the connector reports may repeat its message, which may quote the event. */
   #lastEventError: unknown;
   #isReportedByConnector = false;
 
@@ -77,7 +80,10 @@ export class Listener {
     };
   }
 
-  /** The listener's settings are the same, but a new version may have corrected a mistake in an element, or made one. */
+  /**
+   * Updates the listener's elements. Its settings stay the same, but it restarts if a new version may have fixed a mistake or has
+   * made one.
+   */
   serve(group: ElementGroup): void {
     const isNewVersion = group[0].definition.version !== this.#group[0].definition.version;
     this.#group = group;
@@ -105,7 +111,8 @@ export class Listener {
       this.#report(problem);
       const lastedMs = performance.now() - startedAt;
       if (lastedMs > MAX_LISTENER_RETRY_MS) retries = 0;
-      // A consumer takes seconds to reach the message that stops it again, and must not count as up meanwhile.
+      // The next attempt counts as up only after twice this one's duration, because a consumer takes seconds to reach the message
+      // that stops it again.
       recoveryMs = Math.max(FIRST_LISTENER_RETRY_MS, retries === 0 ? 0 : 2 * lastedMs);
       const pauseMs = backoffMs(retries++, FIRST_LISTENER_RETRY_MS, MAX_LISTENER_RETRY_MS);
       await pause(pauseMs, undefined, { signal }).catch(() => undefined);
@@ -118,7 +125,7 @@ export class Listener {
     this.#secrets.credentials.declare(connector.credentials);
     const attempt = new AbortController();
     restarting.addEventListener('abort', () => attempt.abort());
-    // An attempt that fails at once for the same reason is not worth two more lines in the log.
+    // Recovery is reported only after a delay, so that an attempt that fails at once for the same reason logs nothing.
     const recovery = setTimeout(() => {
       if (!this.#isReportedByConnector) this.#report(undefined);
     }, recoveryMs);
@@ -139,7 +146,10 @@ export class Listener {
     }
   }
 
-  /** A mistake in one version must keep neither its correction down, nor the instances of older versions waiting. */
+  /**
+   * Checks the newest version for mistakes. A mistake in one version must block neither a corrected version nor the instances of
+   * older versions.
+   */
   #checkNewest(connector: ListeningConnector, usable: InboundElement | undefined): void {
     const [newest] = this.#group;
     const conflicting = conflictingElementOf(this.#group);
@@ -179,7 +189,7 @@ export class Listener {
     return secrets.ofServer.load(names, this.#group[0].definition.tenantId, rest);
   }
 
-  /** @param first gives the listener its settings */
+  /** @param first the element that gives the listener its settings */
   #contextOf(first: InboundElement, signal: AbortSignal): ListenerContext {
     setMaxListeners(0, signal);
     const { services } = this;
@@ -218,7 +228,8 @@ export class Listener {
     try {
       const delivery = await discovery.withLatestVersions(async (latestKeyOf) => {
         const group = this.#group;
-        // The listener that has replaced this one knows the new version, and gets the event from its source.
+        // A retired listener does not claim to know a newer version. Its replacement knows that version, and gets the event from
+        // the source again.
         const latestDefinitionKey = this.#retiring.signal.aborted
           ? group[0].definition.processDefinitionKey
           : latestKeyOf(group[0].definition);

@@ -3,7 +3,10 @@ import { GatewayError } from '@grevy/client';
 import { COPY_NOTICE } from '@grevy/protocol/restored-copy';
 import type { ConnectorServices } from '../services.js';
 
-/** The result is called in each round of the discovery, and throws `GatewayError` while the gateway cannot tell. */
+/**
+ * Returns a function that checks whether the server is a restored copy. Each round of the discovery calls it. It throws
+ * `GatewayError` while the gateway cannot determine that.
+ */
 export function copyCheck({
   client,
   log,

@@ -10,7 +10,7 @@ import type { ListenerStatus } from './inbound-options.js';
 
 export interface ReportSetup {
   readonly tenantIds: readonly string[] | undefined;
-  /** How often it checks whether there is something new to report. */
+  /** How often the reporter checks whether there is something new to report. */
   readonly checkIntervalMs: number;
   listeners(): readonly ListenerStatus[];
 }
@@ -26,7 +26,7 @@ export class StatusReporter {
     private readonly setup: ReportSetup,
   ) {}
 
-  /** Whether the gateway has responded to the last report, be it with a rejection. */
+  /** Whether the gateway has responded to the last report, even if with a rejection. */
   get reachesGateway(): boolean {
     return this.#reachesGateway;
   }
@@ -35,7 +35,7 @@ export class StatusReporter {
     this.#reporting = this.#run();
   }
 
-  /** Call it after `stopped` was aborted, and before the listeners are retired. */
+  /** Stops reporting. Call it after `stopped` was aborted, and before the listeners are retired. */
   async stop(): Promise<void> {
     const listeners = this.setup.listeners();
     const last = async (): Promise<void> => {
@@ -77,5 +77,5 @@ export class StatusReporter {
   }
 }
 
-/** The gateway is of an older release, or a permission is missing. */
+/** The rejections that a retry will not fix, because the gateway is of an older release or a permission is missing. */
 const LASTING_REJECTIONS: readonly string[] = ['NOT_FOUND', 'PERMISSION_DENIED', 'INVALID_ARGUMENT'];

@@ -20,7 +20,7 @@ interface Subscription {
   readonly messageSubscriptionState: string;
 }
 
-/** Whether an instance waits at the element; without a key, with any of those that were searched. */
+/** Whether an instance waits at the element with this correlation key. Without a key, any of the searched keys matches. */
 export type IsAwaited = (element: InboundElement, correlationKey?: string) => boolean;
 
 /** @throws GatewayError */
@@ -60,7 +60,7 @@ export async function mayYetBeReached(rest: RestGateway, element: InboundElement
   const count = async (path: string, filter: object): Promise<number> =>
     (await rest.post<{ page: { totalItems: number } }>(path, { filter, page: { limit: 1 } })).page.totalItems;
   const { processDefinitionKey } = element.definition;
-  // In this order, an instance that arrives between the two searches is not missed.
+  // The waiting instances are counted first, so that an instance that arrives between the two searches is not missed.
   const waiting = await count(SUBSCRIPTIONS, subscriptionFilterOf(element));
   return (await count('/process-instances/search', { processDefinitionKey, state: 'ACTIVE' })) > waiting;
 }

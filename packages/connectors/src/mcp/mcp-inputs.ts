@@ -19,7 +19,7 @@ export interface McpInputs {
   readonly operation: McpOperation;
   /** The `_meta` of the request. */
   readonly meta: JsonObject | undefined;
-  /** A language model has chosen the call, and is told if it was a wrong one. */
+  /** Whether a language model has chosen the call. If so, an invalid call is reported back to that model. */
   readonly isAgentTool: boolean;
   /** @param name for a resource, its URI or the template of its URI */
   allows(kind: 'tools' | 'resources' | 'prompts', name: string): boolean;
@@ -53,7 +53,10 @@ const SERVER = {
 };
 const readServer = input.object({ ...SERVER, url: input.text });
 
-/** What an agent passes as `method` and `params`, or what the model states as `type` and the fields after it. */
+/**
+ * Reads an operation, which an agent passes as `method` and `params`, and which a BPMN model states as `type` with further
+ * fields.
+ */
 const readOperationFields = input.object({
   method: input.optional(input.text),
   params: input.object({ name: input.json, arguments: input.json }),
@@ -87,7 +90,7 @@ function operationOf(methods: readonly McpOperation['method'][]): Input<McpOpera
   };
 }
 
-/** An agent's element has filters only for tools, so it gets nothing else. */
+/** An agent's element is limited to tool operations, because it has filters only for tools. */
 const readToolOperation = operationOf(TOOL_METHODS);
 
 const readUse = input.object({
@@ -99,7 +102,7 @@ const readUse = input.object({
     standaloneModeFilters: filters,
     meta: input.optional(input.context),
   }),
-  // Older templates have no modes.
+  // Older templates have no `connectorMode`, and give the operation here.
   operation: input.optional(readToolOperation),
   tools: filter,
 });

@@ -11,8 +11,8 @@ const INVALID_PARAMS: number = ProtocolErrorCode.InvalidParams;
 
 /**
  * Applies the element's filters before the server is called.
- * @returns the response for an agent that has called a tool which it may not use
- * @throws ConnectorInputError if the model itself names something that is filtered out
+ * @returns a response for an agent that has called a forbidden tool, or undefined if the call may proceed
+ * @throws ConnectorInputError if the BPMN model itself names something that is filtered out
  */
 export function filteredCall(data: McpInputs): JsonObject | undefined {
   const { operation } = data;
@@ -88,7 +88,7 @@ export async function runOperation(client: Client, data: McpInputs, documents: D
   }
 }
 
-/** The SDK has only doubles. A string keeps all the digits of a larger integer. */
+/** Converts bigints to strings, which keep all their digits. The MCP SDK supports only doubles. */
 function withoutBigints(given: JsonObject): JsonObject {
   const text = JSON.stringify(given, (_key, value: unknown) =>
     typeof value === 'bigint' ? String(value) : value,
@@ -96,7 +96,7 @@ function withoutBigints(given: JsonObject): JsonObject {
   return input.context(parseJson(text), 'arguments');
 }
 
-/** The arguments of a prompt can only be strings. */
+/** Converts the values to strings, because the arguments of a prompt can only be strings. */
 function asStrings(given: JsonObject): Record<string, string> {
   return Object.fromEntries(
     Object.entries(given).flatMap(([name, value]) => (value === null ? [] : [[name, plainText(value)]])),
@@ -109,7 +109,7 @@ async function inTurn<T>(items: readonly T[], map: (item: T) => Promise<JsonValu
   return mapped;
 }
 
-/** Images, sound and files become documents: as base64 they would fill the variables and the model's context. */
+/** Stores images, audio and files as documents. As base64, they would fill the variables and the language model's context. */
 async function withDocument(given: object, documents: Documents): Promise<JsonObject> {
   const part = input.context(parseJson(jsonText(given)), 'content');
   const { data, blob = data, mimeType } = isJsonObject(part.resource) ? part.resource : part;

@@ -39,7 +39,7 @@ async function inSession<T>(
   const forgetToken = await authenticate(request, server.authentication, {}, context);
   let networkFailure: unknown;
   const fetch: Network['fetch'] = async (url, init) => {
-    // The SDK wraps what `fetch` throws, and the reason for a refused address would be lost.
+    // The original error is kept, because the SDK wraps what `fetch` throws, and the reason for a refused address would be lost.
     const response = await context.network.fetch(url, init).catch((error: unknown) => {
       networkFailure = error;
       throw error;
@@ -58,7 +58,7 @@ async function inSession<T>(
     {
       versionNegotiation: { mode: kind === 'http' ? 'auto' : 'legacy' },
       listMaxPages: MAX_MCP_LIST_PAGES,
-      // The SDK would write what the server sent to the console, without masking.
+      // The SDK's logging is switched off, because it would write the server's messages to the console without masking.
       logger: {},
     },
   );
@@ -71,7 +71,7 @@ async function inSession<T>(
     const message = `The request to the MCP server ${request.url.host} failed: ${messageOf(error)}`;
     throw new ConnectorError(message, { code: 'MCP_CLIENT_ERROR', cause: error });
   } finally {
-    // A session that cannot be ended expires on the server, and must not cost the result.
+    // A failure to end the session is ignored. The session then expires on the server, and the job keeps its result.
     if (transport instanceof StreamableHTTPClientTransport)
       await within(MCP_SESSION_END_TIMEOUT_MS, transport.terminateSession()).catch(() => undefined);
     await client.close();
@@ -79,7 +79,9 @@ async function inSession<T>(
   }
 }
 
-/** The SDK's timeout covers its requests, but not the opening of an event stream or the end of a session. */
+/**
+ * Applies a timeout to `work`. The SDK's own timeout covers its requests, but not opening an event stream or ending a session.
+ */
 function within<T>(timeoutMs: number, work: Promise<T>): Promise<T> {
   let timer: NodeJS.Timeout | undefined;
   const timeout = new Promise<never>((_resolve, reject) => {

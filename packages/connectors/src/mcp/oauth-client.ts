@@ -6,7 +6,7 @@ const readPlace = input.optional(
   input.choice('BASIC_AUTH_HEADER', 'CREDENTIALS_BODY', 'basicAuthHeader', 'credentialsBody'),
 );
 
-/** Gives the spelling of REST. */
+/** Reads `clientAuthentication`, and converts it to the REST connector's spelling. */
 export const readClientAuthentication: Input<string> = (value, path) => {
   const place = readPlace(value, path);
   return place === 'CREDENTIALS_BODY' || place === 'credentialsBody' ? 'credentialsBody' : 'basicAuthHeader';

@@ -11,7 +11,7 @@ import {
   parseHostPattern,
 } from '@grevy/runtime/outgoing/host-pattern';
 
-/** The IP addresses of a name. */
+/** Resolves a host name to its IP addresses. */
 export type Resolver = (host: string) => Promise<readonly string[]>;
 
 export interface AddressOptions {
@@ -19,7 +19,7 @@ export interface AddressOptions {
   readonly allow?: readonly string[] | undefined;
   /** Refuses public addresses too, unless `allow` lists them. */
   readonly isListedOnly?: boolean | undefined;
-  /** The system's by default. */
+  /** The DNS resolver. By default, it is that of the operating system. */
   readonly resolve?: Resolver | undefined;
 }
 
@@ -33,8 +33,8 @@ export class AddressGuard {
   readonly #allowed: readonly HostPattern[];
 
   /**
-   * @param own where Grevy listens
-   * @throws TypeError for an entry of `allow` that is no host
+   * @param own the endpoints on which Grevy listens
+   * @throws TypeError if an entry of `allow` is not a valid host
    */
   constructor(
     private readonly options: AddressOptions,
@@ -56,7 +56,7 @@ export class AddressGuard {
     throw new ConnectorInputError(refusals[0], { code: ADDRESS_NOT_ALLOWED });
   }
 
-  /** Whether `allow` has the endpoint by its name, so that it may be called wherever the name leads. */
+  /** Whether `allow` lists the endpoint by name, so that it may be called at any address that the name resolves to. */
   listsName(endpoint: Endpoint): boolean {
     return this.#allowed.some(
       (pattern) => typeof pattern.host === 'string' && matchesHost(pattern, endpoint),
@@ -67,7 +67,9 @@ export class AddressGuard {
     return isIP(host) === 0 ? (this.options.resolve ?? systemResolver)(host) : [host];
   }
 
-  /** Made for each connection, because the addresses of the gateway and of this machine can change. */
+  /**
+   * Builds the policy. It is rebuilt for each connection, because the addresses of the gateway and of this machine can change.
+   */
   async #policy(port: number): Promise<AddressPolicy> {
     const ownHosts = await Promise.all(
       this.own.filter((own) => own.port === port).map(({ host }) => this.#resolve(host)),
@@ -86,7 +88,7 @@ export class AddressGuard {
 /** The option `lookup` of a socket that may only connect to these addresses. */
 export function fixedLookup(addresses: readonly [string, ...string[]]): LookupFunction {
   const all = addresses.map((address) => ({ address, family: isIP(address) }));
-  // A socket has no listener for errors yet while it is being created.
+  // The callback is deferred, because a socket has no error listener yet while it is being created.
   return (_host, options, callback) =>
     setImmediate(() =>
       options.all === true ? callback(null, all) : callback(null, addresses[0], isIP(addresses[0])),

@@ -11,7 +11,9 @@ export interface AddressPolicy {
   readonly allowed: readonly HostPattern[];
   /** Whether public addresses have to be listed too. */
   readonly isListedOnly: boolean;
-  /** Where Grevy listens, by IP address. It trusts its own machine, so a model must not reach it by accident. */
+  /**
+   * The IP addresses and ports on which Grevy listens. Grevy trusts its own machine, so a model must not reach them by accident.
+   */
   readonly own: readonly Endpoint[];
   /** The addresses of this machine's network interfaces. */
   readonly localAddresses: readonly string[];
@@ -29,7 +31,8 @@ export function refusalOf(policy: AddressPolicy, endpoint: Endpoint, address: st
     `Connectors may not call ${target}: ${reason}. To permit it, start them with --allow ${target}.`;
   const entries = policy.allowed.filter((pattern) => matchesHost(pattern, endpoint, address));
   if (policy.own.some((own) => own.port === endpoint.port && isSameMachine(policy, parseIp(own.host), ip))) {
-    // Whoever lists `localhost` for a service of their own does not mean to open the engine.
+    // Grevy's own ports need an entry with a port. An operator who allows `localhost` for another service does not mean to expose
+    // the engine.
     return entries.some(({ port }) => port !== undefined)
       ? undefined
       : refusal('it is a port of Grevy itself');

@@ -5,7 +5,9 @@ import { messageOf } from '@grevy/protocol/message-of';
 import { ConnectorInputError } from '../errors.js';
 import type { ClientTls } from './http-message.js';
 
-/** A text field or an environment variable often loses the line breaks, or has them as `\n`. */
+/**
+ * Restores the line breaks of a PEM text. Text fields and environment variables often lose them, or escape them with a backslash.
+ */
 export function pemOf(text: string): string {
   const unescaped = text.replace(/(\\r)?\\n/g, '\n');
   return unescaped.replace(
@@ -21,7 +23,7 @@ export function secureContextOf({ certificate, privateKey, password, trusted }: 
     throw new ConnectorInputError('Expected both a client certificate and its private key, or neither.');
   const ca = trusted?.map(pemOf);
   try {
-    // Node would skip a text that is no certificate, and then trust nobody.
+    // Each certificate is parsed first, because Node.js would silently skip an invalid one, and then trust no server.
     for (const pem of ca ?? []) new X509Certificate(pem);
   } catch (error) {
     throw new ConnectorInputError(

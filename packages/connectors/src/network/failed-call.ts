@@ -6,13 +6,13 @@ import type { HttpResponse } from './http-message.js';
 import { excerptOf } from './response-excerpt.js';
 
 export class FailedCall extends ConnectorError {
-  // These fields are private, so that a logged error does not print the response.
+  // These fields are private, so that logging the error does not print the response.
   readonly #description: string;
   readonly #quoted: HttpResponse | undefined;
 
   /**
-   * @param description takes the place of the message in the incident, and names the method and the host
-   * @param quoted the response whose beginning follows the description
+   * @param description replaces the message in the incident, and names the method and the host
+   * @param quoted the response whose beginning the incident quotes after the description
    */
   constructor(message: string, options: ConnectorErrorOptions, description: string, quoted?: HttpResponse) {
     super(message, options);
@@ -26,7 +26,10 @@ export class FailedCall extends ConnectorError {
   }
 }
 
-/** The error for a status that reports a failure. A message that says more than the reason phrase begins the incident. */
+/**
+ * Returns the error for a response with a failure status. If `message` says more than the reason phrase, the incident begins with
+ * it.
+ */
 export function rejectedCall(
   message: string,
   response: HttpResponse,
@@ -36,12 +39,12 @@ export function rejectedCall(
   return new FailedCall(message, options, explanation + statusLineOf(response), response);
 }
 
-/** As in `POST bank.example.com responded with 400 Bad Request`. */
+/** Describes a response, such as `POST bank.example.com responded with 400 Bad Request`. */
 export function statusLineOf(response: HttpResponse): string {
   return `${response.call ?? 'The server'} responded with ${response.status} ${reasonOf(response)}`;
 }
 
-/** Many servers send no reason phrase. */
+/** Returns a response's reason phrase, or the standard one for its status, because many servers send none. */
 export function reasonOf({ reason, status }: HttpResponse): string {
   return reason === '' ? (STATUS_CODES[status] ?? `Status ${status}`) : reason;
 }

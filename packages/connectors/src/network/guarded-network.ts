@@ -11,7 +11,7 @@ import type { Network } from './network.js';
 import { Proxies } from '@grevy/runtime/outgoing/proxies';
 
 export interface NetworkScope {
-  /** Ends the requests, and the connections that are still being opened. */
+  /** Aborts the requests, and the connections that are still being opened. */
   readonly signal?: AbortSignal;
   readonly secrets?: {
     /** Throws for an endpoint that must not get the secrets which are in use. */
@@ -24,7 +24,7 @@ export interface NetworkScope {
 export class GuardedNetwork {
   #http: Promise<HttpClient> | undefined;
 
-  /** @param proxies for HTTP; none by default */
+  /** @param proxies the HTTP proxies; none by default */
   constructor(
     private readonly guard: AddressGuard,
     private readonly proxies = new Proxies(),
@@ -50,7 +50,7 @@ export class GuardedNetwork {
     (await this.#http)?.close();
   }
 
-  /** The client is loaded at the first request. */
+  /** Returns the HTTP client, which is loaded at the first request. */
   #client(): Promise<HttpClient> {
     const { guard, proxies } = this;
     return (this.#http ??= import('./http-client.js').then(
@@ -93,7 +93,10 @@ export class GuardedNetwork {
   }
 }
 
-/** Checks a request before it is sent, and tells the masks its credentials. @throws ConnectorInputError */
+/**
+ * Checks a request before it is sent, and registers its credentials for masking.
+ * @throws ConnectorInputError
+ */
 export function checkedUrlOf(request: HttpRequest, { secrets }: NetworkScope): URL {
   checkHeaders(request);
   const url = httpUrl(request.url);

@@ -9,18 +9,19 @@ export function guardedRoutes(guard: AddressGuard): RouteGuard {
   return {
     lookupFor: async (target) => fixedLookup(await guard.addressesOf(target)),
     mayForward: (target) => isIP(target.host) !== 0 || guard.listsName(target),
-    // A proxy might resolve a name to another address than the one that was checked, so it gets only the names that are listed.
+    // A proxy gets a host name only if `allow` lists it, and otherwise the checked IP address, because it might resolve the name
+    // differently.
     async hostForProxy(target) {
       const isListed = guard.listsName(target);
       const advice = `To have the proxy resolve the name, start the connectors with --allow ${target.host}.`;
       try {
         const addresses = await guard.addressesOf(target);
-        // Many proxies have no route for IPv6.
+        // An IPv4 address is preferred, because many proxies have no route for IPv6.
         const host = addresses.find((address) => isIP(address) === 4) ?? addresses[0];
         return isListed || host === target.host ? target : { host, advice };
       } catch (error) {
         if (error instanceof ConnectorInputError) throw error;
-        // Behind a proxy, often only the proxy can resolve public names.
+        // A listed name that cannot be resolved here is passed on, because often only the proxy can resolve public names.
         if (isListed) return target;
         throw new Error(`${messageOf(error)}. ${advice}`, { cause: error });
       }

@@ -21,7 +21,10 @@ import { type ClientTls, type HttpRequest, HttpResponse } from './http-message.j
 
 export class HttpClient {
   readonly #pool: ConnectionPool;
-  /** A connection that has shown a client certificate serves only requests with the same settings. */
+  /**
+   * The connection pools by TLS settings. A connection that has presented a client certificate serves only requests with the same
+   * settings.
+   */
   readonly #tlsPools = new RecentCache<string, ConnectionPool>(MAX_CACHED_TLS_CLIENTS);
 
   constructor(guard: AddressGuard, proxies: Proxies) {
@@ -39,7 +42,7 @@ export class HttpClient {
     const { method = 'GET' } = request;
     let { tls } = request;
     let url = new URL(first);
-    // Credentials are sent only as headers, which the masks have seen.
+    // Credentials in the URL are removed. They are sent only as headers, which have been registered for masking.
     url.username = url.password = '';
     const poolFor = (target: URL): ConnectionPool => {
       checkTarget(target);
@@ -73,7 +76,7 @@ export class HttpClient {
     }
   }
 
-  /** The body streams, and fails when it exceeds the limit. */
+  /** Fetches a URL. The response's body is streamed, and fails when it exceeds the size limit. */
   fetch(url: URL, init: RequestInit, signals: readonly AbortSignal[]): Promise<Response> {
     const options = {
       ...init,

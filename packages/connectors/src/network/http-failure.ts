@@ -11,7 +11,7 @@ interface Call {
   readonly url: URL;
 }
 
-/** Models know every timeout and every connection that is refused or broken under this code. */
+/** Returns the error for a timeout, or for a refused or broken connection. Models expect the code 408 for all of these. */
 function unreachable({ method, url }: Call, reason: string, cause?: unknown): ConnectorError {
   const failure = `request to ${url.host} failed: ${reason}`;
   return new FailedCall(`The ${failure}`, { code: '408', cause }, `The ${method} ${failure}`);
@@ -22,7 +22,10 @@ function unusable({ method, url }: Call, fault: string, options: ConnectorErrorO
   return new FailedCall(`${subject} ${fault}`, options, `${subject} to a ${method} request ${fault}`);
 }
 
-/** The target has done its work, and would send as much again, so there is no retry. */
+/**
+ * Returns the error for a response that is too large. It is not retried, because the target has done its work and would send as
+ * much again.
+ */
 function responseTooLarge(call: Call, maxBytes: number): ConnectorError {
   return unusable(
     call,
@@ -34,7 +37,7 @@ function responseTooLarge(call: Call, maxBytes: number): ConnectorError {
 export function failureOf(call: Call, error: unknown, maxBytes: number): ConnectorError {
   if (error instanceof ConnectorError) return error;
   if (!(error instanceof HttpFailure)) return unreachable(call, messageOf(error), error);
-  // The address guard has refused the connection.
+  // A `ConnectorError` as the cause means that the address guard has refused the connection.
   if (error.cause instanceof ConnectorError) return error.cause;
   switch (error.kind) {
     case 'invalid':
@@ -44,7 +47,7 @@ export function failureOf(call: Call, error: unknown, maxBytes: number): Connect
     case 'unreadable':
       return unusable(call, `cannot be read: ${error.reason}`, { code: '500', cause: error });
     case 'timeout':
-      // Error expressions may test for these words.
+      // The wording is fixed, because error expressions may test for it.
       return unreachable(
         call,
         error.reason.replace(SILENCE, 'it timed out after $1 without a response'),

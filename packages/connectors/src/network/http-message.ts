@@ -3,46 +3,54 @@ import { retryAfterMsOf } from '@grevy/runtime/outgoing';
 import { asWindows1252 } from '@grevy/xml';
 import { MAX_RETRY_AFTER_MS } from '../limits.js';
 
-/** Certificates and keys are PEM texts. */
+/** The TLS settings of a request. Certificates and keys are PEM texts. */
 export interface ClientTls {
   readonly certificate?: string | undefined;
   readonly privateKey?: string | undefined;
-  /** Of the private key, if that is encrypted. */
+  /** The password of the private key, if that is encrypted. */
   readonly password?: string | undefined;
-  /** They take the place of the authorities that are trusted by default. */
+  /** The certificate authorities to trust, instead of the default ones. */
   readonly trusted?: readonly string[] | undefined;
 }
 
 export interface HttpRequest {
-  /** `http:` or `https:` */
+  /** The URL to call, with the scheme `http:` or `https:`. */
   readonly url: string | URL;
-  /** GET by default. */
+  /** The HTTP method; GET by default. */
   readonly method?: string | undefined;
   readonly headers?: Readonly<Record<string, string>> | undefined;
   readonly body?: string | Uint8Array | undefined;
-  /** Off by default. Another origin gets none of the headers but those that describe the content. */
+  /**
+   * Whether to follow redirects; off by default. A redirect to another origin keeps only the headers that describe the content.
+   */
   readonly followRedirects?: boolean | undefined;
-  /** 20 s by default. */
+  /** The timeout for connecting; 20 s by default. */
   readonly connectTimeoutMs?: number | undefined;
-  /** How long the target may be silent; 20 s by default, and 0 for as long as the request may take. */
+  /** How long the target may be silent; 20 s by default. With 0, only the time limit of the whole request applies. */
   readonly readTimeoutMs?: number | undefined;
-  /** Of the body, also after decompression; 50 MB by default. */
+  /** The size limit of the response's body, which also applies after decompression; 50 MB by default. */
   readonly maxResponseBytes?: number | undefined;
-  /** For mutual TLS and for a private authority. A redirect to another origin goes without the client certificate. */
+  /**
+   * The settings for mutual TLS or a private certificate authority. A redirect to another origin does not use the client
+   * certificate.
+   */
   readonly tls?: ClientTls | undefined;
 }
 
-/** Every status is a response, also 500. */
+/** An HTTP response. Error statuses such as 500 are responses too, and are not thrown. */
 export class HttpResponse {
-  /** The pause that the server asks for with `Retry-After`. It is optional, because mocks that were written for 1.0 lack it. */
+  /**
+   * The delay that the server requests with `Retry-After`. The field is optional, because mocks that were written for 1.0 lack
+   * it.
+   */
   readonly retryAfterMs?: number | undefined;
 
   constructor(
     readonly status: number,
     readonly reason: string,
-    /** In the server's order and spelling. */
+    /** The response's headers, in the server's order and spelling. */
     readonly headers: readonly (readonly [name: string, value: string])[],
-    /** Decompressed. */
+    /** The response's body, after decompression. */
     readonly body: Buffer,
     /** The method and the host of the request, as in `POST example.com`, for messages. */
     readonly call?: string,
@@ -50,7 +58,7 @@ export class HttpResponse {
     this.retryAfterMs = retryAfterMsOf((name) => this.header(name), MAX_RETRY_AFTER_MS);
   }
 
-  /** The first header of this name, in any spelling. */
+  /** Returns the first header with this name, ignoring case. */
   header(name: string): string | undefined {
     return this.headers.find(([each]) => each.toLowerCase() === name.toLowerCase())?.[1];
   }
@@ -60,7 +68,7 @@ export class HttpResponse {
   }
 }
 
-/** In the charset that the content type names; in UTF-8 if it names none, or an unknown one. */
+/** Decodes bytes in the charset that the content type names, or in UTF-8 if it names none or an unknown one. */
 export function decodeText(bytes: Uint8Array, contentType = ''): string {
   try {
     const decoder = new TextDecoder(/charset="?([\w.:-]+)/i.exec(contentType)?.[1]);

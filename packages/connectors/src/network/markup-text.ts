@@ -1,6 +1,9 @@
 /** The text of an HTML page or an XML document. Error pages are seldom well-formed, so no parser reads them. */
 
-/** In this order: a script or a style, a comment, character data, a tag, and text. What is not closed reaches to the end. */
+/**
+ * Matches one token of markup: a script or style, a comment, character data, a tag, or text. An unclosed token extends to the
+ * end.
+ */
 const TOKEN =
   /<(script|style)\b[^]*?(?:<\/\1\s*>|$)|<!--[^]*?(?:-->|$)|<!\[CDATA\[([^]*?)(?:\]\]>|$)|<[a-z/!?][^>]*>?|([^][^<]*)/gi;
 
@@ -10,7 +13,7 @@ const CHARACTERS = new Map(
   Object.entries({ amp: '&', lt: '<', gt: '>', quot: '"', apos: "'", nbsp: ' ', szlig: 'ß', oslash: 'ø' }),
 );
 
-/** The entity of a letter with an accent is the letter and one of these names, as in `&uuml;`. */
+/** The accents in HTML entities. Such an entity is a letter followed by one of these names, as in `&uuml;`. */
 const ACCENTS = new Map(
   Object.entries({
     grave: '\u0300',
@@ -26,8 +29,8 @@ const ACCENTS = new Map(
 const MAX_CODE_POINT = 0x10ffff;
 
 /**
- * A document that has only attributes keeps its tags.
- * @param enoughCharacters the text ends with the element in which it gets longer than this
+ * Extracts the text of a document. An XML document without any text, which has only attributes, keeps its tags.
+ * @param enoughCharacters the extraction stops after the element in which the text exceeds this length
  */
 export function markupText(markup: string, enoughCharacters: number): string {
   let text = '';

@@ -27,7 +27,7 @@ export function multipartBody(parts: readonly FormPart[]): {
   return { contentType: `multipart/form-data; boundary=${boundary}`, body: Buffer.concat(bytes) };
 }
 
-/** Escaped as browsers do it, so that a name cannot end its header. */
+/** Quotes a name and escapes it as browsers do, so that it cannot end its header. */
 function quoted(name: string): string {
   return `"${name.replace(/["\r\n]/g, encodeURIComponent)}"`;
 }

@@ -1,4 +1,4 @@
-/** The one way from a connector to the network. Whatever passes it is checked by the address policy. */
+/** A connector's only access to the network. The address policy checks every connection that is made through it. */
 import type { Socket } from 'node:net';
 import type { Endpoint } from '@grevy/runtime/outgoing/host-pattern';
 import type { HttpRequest, HttpResponse } from './http-message.js';
@@ -7,9 +7,12 @@ import type { HttpRequest, HttpResponse } from './http-message.js';
 export interface Network {
   /** @throws ConnectorError with the code `408` for a timeout or a failed connection */
   request(request: HttpRequest): Promise<HttpResponse>;
-  /** For libraries that take a `fetch`, and for responses that stream. It follows no redirect. */
+  /** A guarded `fetch`, for libraries that take one and for streamed responses. It follows no redirects. */
   readonly fetch: (url: string | URL, init?: RequestInit) => Promise<Response>;
-  /** An IP address for a library that connects by itself. Give it this address, and the host as TLS `servername`. */
+  /**
+   * Returns an allowed IP address, for a library that connects by itself. Give the library this address, and the host as the TLS
+   * `servername`.
+   */
   checkedAddress(endpoint: Endpoint): Promise<string>;
   /** A connected TCP socket, which the caller encrypts and closes. */
   connect(endpoint: Endpoint, timeoutMs?: number): Promise<Socket>;

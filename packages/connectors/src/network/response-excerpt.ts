@@ -1,6 +1,6 @@
 /**
- * The beginning of a response, for people to read. Secrets are masked before the text is cut, because half a secret would not be
- * found. Values keep their characters and blanks, and escapes are decoded, so that the server recognizes masked variables.
+ * Builds a readable excerpt of a response. Secrets are masked before the text is truncated, because half a secret would not be
+ * found. Values keep their characters and blanks, and escapes are decoded, so that the server can recognize masked variables.
  */
 import type { JsonValue } from '@grevy/client';
 import { isCredentialName } from '@grevy/runtime/secrets/credential-names';
@@ -12,14 +12,17 @@ import type { HttpResponse } from './http-message.js';
 import { markupText } from './markup-text.js';
 
 const CONTROL_CHARACTER = /[^\P{Cc}\t\n\r]/gu;
-/** A text with a wrong charset has some such characters too, but far fewer than an image or an archive. */
+/**
+ * Matches the characters that indicate binary data. A text in a wrong charset has some of them too, but far fewer than an image
+ * or an archive.
+ */
 const UNREADABLE_CHARACTER = /[^\P{Cc}\t\n\r]|\ufffd/gu;
 const BINARY_SHARE = 0.2;
 const BINARY_TYPE = /^(?:image\/(?!svg)|audio\/|video\/|font\/|application\/(?:pdf|zip|gzip))/i;
-/** A string of JSON, whose closing quote is captured if the string has one. */
+/** Matches a JSON string, and captures its closing quote if it has one. */
 const JSON_STRING = /"(?:[^"\\]|\\.?)*(")?/g;
 
-/** Empty for a response without a body. */
+/** Returns the masked beginning of a response's body, or an empty string if there is no body. */
 export function excerptOf(response: HttpResponse, mask: SecretMask): string {
   const text = response.text().trim();
   const type = response.header('content-type')?.split(';', 1)[0]?.trim() ?? '';
@@ -30,7 +33,7 @@ export function excerptOf(response: HttpResponse, mask: SecretMask): string {
   if (json !== undefined) return cutJson(mask.text(jsonText(withoutCredentials(mask.value(json)))));
   const masked = mask.text(text);
   const isMarkup = /html|xml/i.test(type) || /^<[a-z!?]/i.test(text);
-  // An entity may have disguised a secret.
+  // The text is masked again after decoding, because an HTML entity may have disguised a secret.
   const readable = isMarkup ? mask.text(markupText(masked, MAX_EXCERPT_CHARACTERS)) : masked;
   return cut(readable).replace(CONTROL_CHARACTER, ' ');
 }
@@ -50,7 +53,10 @@ function jsonIn(text: string): JsonValue | undefined {
   }
 }
 
-/** The response may issue a token that no mask knows yet. A sentence under such a name, as in `password: is too short`, stays. */
+/**
+ * Masks values under names of credentials, because a response may issue a token that no mask knows yet. A sentence under such a
+ * name, as in `password: is too short`, is kept.
+ */
 function withoutCredentials(value: JsonValue, name = ''): JsonValue {
   if (isJsonList(value)) return value.map((item) => withoutCredentials(item, name));
   if (isJsonObject(value))
@@ -61,14 +67,17 @@ function withoutCredentials(value: JsonValue, name = ''): JsonValue {
   return isCredential && /^(?:(?:basic|bearer) )?\S+$/i.test(value) ? MASK : value;
 }
 
-/** A string that was cut is closed, because incidents are grouped by their messages without the quoted parts. */
+/** Truncates JSON. A string that was cut is closed, because incidents are grouped by their messages without the quoted parts. */
 function cutJson(json: string): string {
   const excerpt = cut(json);
   const lastString = [...excerpt.matchAll(JSON_STRING)].at(-1);
   return lastString !== undefined && lastString[1] === undefined ? `${excerpt}"` : excerpt;
 }
 
-/** Cuts between words if it can. The ellipsis makes the server hide the beginning of a masked value that stands before it. */
+/**
+ * Truncates a text, between words if possible. The ellipsis signals the cut, so that the server also hides a masked value that
+ * was cut there.
+ */
 function cut(text: string): string {
   if (text.length <= MAX_EXCERPT_CHARACTERS) return text;
   const wholeWords = text.slice(0, MAX_EXCERPT_CHARACTERS + 1).replace(/[^\p{L}\p{N}]?[\p{L}\p{N}]*$/u, '');

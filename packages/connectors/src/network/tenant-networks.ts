@@ -6,10 +6,13 @@ import type { Proxies } from '@grevy/runtime/outgoing/proxies';
 
 export class TenantNetworks {
   readonly #common: GuardedNetwork;
-  /** An address is checked when a connection is opened, so tenants with different hosts must not share connections. */
+  /**
+   * Each tenant's network. An address is checked only when a connection is opened, so tenants with different allowed hosts must
+   * not share connections.
+   */
   readonly #byTenant = new Map<string, GuardedNetwork>();
 
-  /** @throws TypeError for an entry of `allow` that is no host */
+  /** @throws TypeError if an entry of `allow` is not a valid host */
   constructor(options: AddressOptions, own: readonly Endpoint[], proxies?: Proxies) {
     const common: string[] = [];
     const byTenant = new Map<string, readonly string[]>();

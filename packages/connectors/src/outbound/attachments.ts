@@ -6,7 +6,7 @@ import { type Input, invalidInput } from '../input.js';
 import { isJsonList } from '../json.js';
 import { MAX_ATTACHMENT_BYTES } from '../limits.js';
 
-/** A list of references, a single one, or nothing. A path or a URL is no reference. */
+/** Reads a list of document references, a single one, or nothing. A path or a URL is not accepted as a reference. */
 export const attachmentsInput: Input<readonly JsonValue[]> = (value, path) => {
   if (value === null || value === '') return [];
   const references = isJsonList(value) ? value : [value];

@@ -12,7 +12,7 @@ export interface Mailbox {
   readonly address: string;
 }
 
-/** A line break would let a variable add headers or recipients. */
+/** Rejects a text with a line break, which would let a variable add headers or recipients. */
 function singleLine(text: string, subject: string): string {
   if (!/[\r\n\0]/.test(text)) return text;
   throw new ConnectorInputError(`${subject} has a line break, which the headers of an e-mail cannot hold.`);
@@ -21,13 +21,14 @@ function singleLine(text: string, subject: string): string {
 /** The text of one header. */
 const headerText: Input<string> = (value, path) => singleLine(input.text(value, path), `The input '${path}'`);
 
-/** A list, or a text with commas. Each may have a name, as in `"Doe, Jo" <jo@example.com>`. */
+/** Reads e-mail addresses from a list or a comma-separated string. Each may have a name, as in `"Doe, Jo" <jo@example.com>`. */
 const mailboxes: Input<Mailbox[]> = (value, path) => {
   const texts = (isJsonList(value) ? value : [value]).filter((each) => each !== null && each !== '');
   return texts
     .flatMap((each) => addressparser(headerText(each, path), { flatten: true }))
     .map(({ name, address }) => {
-      // The parser takes the second of two addresses without a comma for a name, and it would get no mail.
+      // If the comma between two addresses is missing, the parser reads the second as a display name, and that recipient would
+      // get no mail.
       const hasLostAddress = name.includes('@') && !texts.some((each) => plainText(each).includes('<'));
       if (/^.+@[^\s@]+$/.test(address) && !hasLostAddress) return { name, address };
       throw invalidInput(path, 'e-mail addresses, as a list or with commas between them', value);
@@ -63,7 +64,10 @@ export const messageInput = input.object({
   attachments: attachmentsInput,
 });
 
-/** It holds only strings and bytes: the library would read a file or a URL for an object with `path` or `href`. */
+/**
+ * Composes the message from strings and bytes only, because the library would read a file or a URL for an object with `path` or
+ * `href`.
+ */
 export async function composeMessage(
   { contentType, body, htmlBody, attachments, ...fields }: ReturnType<typeof messageInput>,
   documents: Documents,

@@ -23,7 +23,7 @@ import {
   withMailLogin,
 } from './mail-authentication.js';
 
-/** The template says `TLS` for STARTTLS, and `SSL` for TLS from the first byte. */
+/** The options for each kind of encryption. The template says `TLS` for STARTTLS, and `SSL` for TLS from the first byte. */
 const ENCRYPTIONS = {
   NONE: { defaultPort: 25, options: { secure: false, ignoreTLS: true } },
   TLS: { defaultPort: 587, options: { secure: false, requireTLS: true } },
@@ -100,7 +100,7 @@ export const emailConnector = (ehloName?: string): Connector =>
     },
   });
 
-/** The library gets a connected socket, so it neither resolves the host nor chooses an address. */
+/** Sends a message. The library gets a connected socket, so it neither resolves the host nor chooses an address. */
 async function send(
   message: SendMailOptions,
   { encryption, ehloName, ...endpoint }: MailServer,
@@ -109,7 +109,7 @@ async function send(
 ): Promise<SMTPSentMessageInfo> {
   const connection = await network.connect(endpoint);
   const abort = (): void => void connection.destroy();
-  // The library reports errors through its result, but it begins to listen for them only later.
+  // This listener covers the time before the library adds its own, after which the library reports errors through its result.
   connection.on('error', abort);
   signal.addEventListener('abort', abort);
   const options: SMTPTransportOptions = {
@@ -130,7 +130,7 @@ async function send(
   }
 }
 
-/** The code is the server's reply code, or `408` as for HTTP if there was no reply. */
+/** Converts a failure to a connector error. Its code is the server's reply code, or `408`, as for HTTP, if there was no reply. */
 function failureOf(error: unknown, server: MailServer): ConnectorError {
   if (error instanceof ConnectorError) return error;
   const reply = error instanceof Error && 'responseCode' in error ? error.responseCode : undefined;

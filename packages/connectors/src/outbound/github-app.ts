@@ -17,7 +17,10 @@ export interface GitHubApp {
   readonly installationId: string;
 }
 
-/** GitHub advises to allow for clocks that differ by a minute, and takes at most ten minutes into the future. */
+/**
+ * The JWT is backdated, because GitHub advises allowing for a minute of clock skew. GitHub accepts an expiry of at most ten
+ * minutes ahead.
+ */
 const JWT_BACKDATING_SECONDS = 60;
 const JWT_LIFETIME_SECONDS = 300;
 

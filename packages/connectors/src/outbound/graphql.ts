@@ -52,7 +52,8 @@ export const GRAPHQL_CONNECTOR = defineConnector({
         clientTls: inputs.clientTls,
         documentReturnFormat: request.documentReturnFormat ?? inputs.documentReturnFormat,
         queryParameters: isGet ? { query, ...(variables && { variables: jsonText(variables) }) } : {},
-        // As text, so that a reference to a document stays one.
+        // The body is serialised here, so that a reference to a document is sent as it is, and not replaced by the document's
+        // content.
         body: jsonText({ query, variables }),
         ignoreNullValues: false,
         followRedirects: false,

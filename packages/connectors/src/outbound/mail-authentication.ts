@@ -28,7 +28,10 @@ export const readMailAuthentication: Input<MailAuthentication> = (value, path) =
   return { ...readVariant({ ...input.context(value, path), type }, path), username };
 };
 
-/** If `use` fails, a fetched token is dropped: it may have been revoked, and would then fail every retry until it expires. */
+/**
+ * Runs `use` with a login. If it fails, a fetched token is dropped, because a revoked token would fail every retry until it
+ * expires.
+ */
 export async function withMailLogin<T>(
   authentication: MailAuthentication,
   { network, mask }: Pick<ConnectorContext, 'network' | 'mask'>,

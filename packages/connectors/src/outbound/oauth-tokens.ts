@@ -48,7 +48,7 @@ interface RefreshGrant extends OAuthClient {
   readonly refreshToken: string;
 }
 
-/** The refresh tokens that descend from a configured one. Each may be good for one use only. */
+/** The chain of refresh tokens that descends from a configured one. A provider may accept each of them only once. */
 interface Rotation {
   newest: string;
   /** Settles when the last request has ended. */
@@ -73,7 +73,10 @@ export async function tokenForClient(client: ClientCredentials, call: TokenCall)
   return (await requestToken(client, form, headers, call)).token;
 }
 
-/** RFC 6749 §6. Elements that differ only in their scopes share the refresh token, and so take turns. */
+/**
+ * Exchanges a refresh token for an access token (RFC 6749 §6). Elements that differ only in their scopes share the refresh token,
+ * so their requests are serialised.
+ */
 export function tokenForRefreshToken(grant: RefreshGrant, call: TokenCall): Promise<Token> {
   const { oauthTokenEndpoint, clientId, clientSecret, refreshToken } = grant;
   const rotation = ROTATIONS.get(
@@ -92,7 +95,7 @@ export function tokenForRefreshToken(grant: RefreshGrant, call: TokenCall): Prom
       ...(clientSecret !== undefined && { client_secret: clientSecret }),
     };
     const { token, body } = await requestToken(grant, form, {}, call).catch((error: unknown) => {
-      // Some providers keep the configured token valid, so the next attempt tries that one.
+      // After a rejection, the next attempt uses the configured token again, because some providers keep it valid.
       if (isInvalidGrant(error)) rotation.newest = refreshToken;
       throw error;
     });

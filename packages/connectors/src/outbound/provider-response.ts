@@ -5,7 +5,7 @@ import { isJsonObject, parseJson } from '../json.js';
 import { rejectedCall } from '../network/failed-call.js';
 import type { HttpResponse } from '../network/http-message.js';
 
-/** Empty if the body is no JSON object, as when a proxy has responded. */
+/** Returns a response's JSON object, or an empty object if the body is something else, such as a proxy's error page. */
 export function jsonBodyOf(response: HttpResponse): JsonObject {
   try {
     const body = parseJson(response.text());
@@ -15,7 +15,7 @@ export function jsonBodyOf(response: HttpResponse): JsonObject {
   }
 }
 
-/** The next attempt waits for as long as a rate limit asks. */
+/** Returns the error for a failure status. The job's next attempt waits as long as a rate limit requests. */
 export function statusError(
   provider: string,
   response: HttpResponse,

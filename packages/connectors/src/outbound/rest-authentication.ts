@@ -12,7 +12,7 @@ import { cachedToken, forgetToken, hashOf, type Token, type TokenCall } from './
 const bearerToken: Input<string | GitHubApp> = (value, path) =>
   isJsonObject(value) ? readGitHubApp(value, path) : input.text(value, path);
 
-/** Unlike `readAuthentication`, it requires the type. */
+/** Reads an authentication. Unlike `readAuthentication`, it requires the field `type`. */
 export const readAuthenticationType = input.variants('type', {
   noAuth: {},
   basic: { username: input.text, password: input.optional(input.text, '') },
@@ -31,12 +31,12 @@ export const readAuthentication: Input<Authentication> = input.optional(readAuth
   type: 'noAuth',
 });
 
-/** @param path of an input that `readAuthentication` reads */
+/** @param path the name of an input that `readAuthentication` reads */
 export function credentialsBelow(path: string): readonly string[] {
   return ['password', 'token', 'value', 'clientSecret', 'refreshToken'].map((name) => `${path}.${name}`);
 }
 
-/** @returns for a token that was fetched, a function that drops it */
+/** @returns a function that drops the token from the cache, if a token was fetched */
 export async function authenticate(
   request: RestRequest,
   authentication: Authentication,
@@ -85,7 +85,10 @@ export async function authenticate(
   }
 }
 
-/** An API with a private certificate often takes the tokens of a public provider. */
+/**
+ * Also trusts the public certificate authorities for a token request, because an API with a private certificate often uses a
+ * public token provider.
+ */
 function withPublicAuthorities(options: TokenCall['options']): TokenCall['options'] {
   const { tls } = options;
   if (tls?.trusted === undefined) return options;

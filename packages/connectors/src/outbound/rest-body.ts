@@ -13,7 +13,7 @@ export interface EncodedBody {
 
 type ReadDocument = (reference: JsonValue) => Promise<DocumentContent>;
 
-/** Undefined if there is no body. */
+/** Encodes a request's body for its content type. Returns undefined if there is no body. */
 export async function encodeBody(
   value: JsonValue,
   contentType = 'application/json',
@@ -34,14 +34,14 @@ export async function encodeBody(
   return { contentType, body: jsonText(inlined) };
 }
 
-/** A list repeats its field, and null leaves it out. */
+/** Returns the fields of a form. A list becomes a repeated field, and null is left out. */
 function fieldsOf(form: JsonObject): readonly (readonly [string, JsonValue])[] {
   return Object.entries(form).flatMap(([name, value]) =>
     (isJsonList(value) ? value : [value]).flatMap((item) => (item === null ? [] : [[name, item] as const])),
   );
 }
 
-/** A document is a file, and any other context is JSON. */
+/** Returns the parts of a multipart form. A document becomes a file, and any other context becomes JSON. */
 async function partsOf(form: JsonObject, read: ReadDocument): Promise<readonly FormPart[]> {
   const parts: FormPart[] = [];
   for (const [name, value] of fieldsOf(form)) {
@@ -55,7 +55,7 @@ async function partsOf(form: JsonObject, read: ReadDocument): Promise<readonly F
   return parts;
 }
 
-/** Each document becomes its content in base64. */
+/** Replaces each document reference with the document's content in base64. */
 async function withDocumentsInlined(
   value: JsonValue,
   ignoresNulls: boolean,
@@ -72,7 +72,10 @@ async function withDocumentsInlined(
   return Object.fromEntries(ignoresNulls ? entries.filter(([, item]) => item !== null) : entries);
 }
 
-/** A short list of references could stand for more than fits into memory. */
+/**
+ * Returns a reader that limits the total size of documents, because a short list of references could stand for more than fits
+ * into memory.
+ */
 function boundedReader(documents: Documents): ReadDocument {
   let bytes = 0;
   return async (reference) => {

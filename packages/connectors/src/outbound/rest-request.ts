@@ -3,18 +3,18 @@ import type { JsonValue } from '@grevy/client';
 import { isJsonList, plainText } from '../json.js';
 import { httpUrl } from '../network/guarded-network.js';
 
-/** A URL parser leaves these as they are, but strict servers reject them. */
+/** Matches the characters that a URL parser leaves unencoded, but that strict servers reject. */
 const UNSAFE_CHARACTERS = /[[\]{}|^`\\]|%(?![\da-f]{2})/gi;
-/** They describe the bytes on the connection, which only the HTTP client knows. */
+/** The headers that describe the framing on the connection, which only the HTTP client may set. */
 const FRAMING_HEADERS = /^(content-length|transfer-encoding|connection|keep-alive|expect)$/;
 
 export class RestRequest {
   readonly url: URL;
-  /** By the name in lower case. */
+  /** The request's headers, by lower-case name. */
   readonly #headers = new Map<string, readonly [string, string]>();
 
   /**
-   * What is percent-encoded already stays so: `%2F` does not become a slash.
+   * Parses the URL. Existing percent escapes are kept, so `%2F` does not become a slash.
    * @throws ConnectorInputError
    */
   constructor(url: string, isEncoded: boolean) {
@@ -32,13 +32,13 @@ export class RestRequest {
     return this.#headers.get(name.toLowerCase())?.[1];
   }
 
-  /** Replaces a header of that name in any spelling. */
+  /** Sets a header, and replaces any header with the same name in another case. */
   setHeader(name: string, value: string): void {
     const key = name.toLowerCase();
     if (!FRAMING_HEADERS.test(key)) this.#headers.set(key, [name, value]);
   }
 
-  /** Null gives the bare name, and a list repeats it. */
+  /** Adds a query parameter. Null gives the name without a value, and a list repeats the parameter. */
   addParameter(name: string, value: JsonValue): void {
     const added = (isJsonList(value) ? value : [value]).map((item) =>
       item === null ? encoded(name) : `${encoded(name)}=${encoded(plainText(item))}`,
@@ -47,7 +47,7 @@ export class RestRequest {
   }
 }
 
-/** The way through UTF-8 replaces half a surrogate pair, for which `encodeURIComponent` throws. */
+/** Percent-encodes a text. The round trip through UTF-8 replaces lone surrogates, for which `encodeURIComponent` would throw. */
 function encoded(text: string): string {
   return encodeURIComponent(Buffer.from(text).toString());
 }

@@ -50,7 +50,7 @@ export function statusError(response: HttpResponse, prefix = '', suffix = ''): C
   });
 }
 
-/** A JSON object or array is parsed, whatever the content type says; all else is a string. */
+/** Returns a response's body. A JSON object or array is parsed regardless of the content type, and anything else is a string. */
 export function bodyOf(response: HttpResponse): JsonValue {
   if (response.body.length === 0) return null;
   const text = response.text();
@@ -61,7 +61,7 @@ export function bodyOf(response: HttpResponse): JsonValue {
   }
 }
 
-/** Names keep the server's spelling, and a repeated header is a list. */
+/** Returns a response's headers as a context. Names keep the server's spelling, and a repeated header becomes a list. */
 function headersOf({ headers }: HttpResponse): JsonObject {
   const byName = new Map<string, readonly [string, string[]]>();
   for (const [name, value] of headers) {

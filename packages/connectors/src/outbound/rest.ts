@@ -105,7 +105,7 @@ export async function callRest(inputs: RestInputs, context: RestContext): Promis
     followRedirects: inputs.followRedirects,
     ...options,
   });
-  // A token that was revoked would fail every retry until it expires.
+  // The cached token is dropped, because a revoked token would fail every retry until it expires.
   if (response.status === 401) forgetToken?.();
   if (response.status >= 400) throw statusError(response);
   const { choice = inputs.storeResponse ? 'DOCUMENT' : 'JSON', encoding } = inputs.documentReturnFormat;

@@ -9,7 +9,7 @@ import { jsonBodyOf, statusError } from './provider-response.js';
 
 const mailbox = input.object({ email: input.text, name: input.optional(input.text) });
 
-/** A context whose fields are all empty counts as missing. */
+/** Returns an optional input for a context. A context whose fields are all empty counts as missing. */
 function section<T>(read: Input<T>): Input<T | undefined> {
   return (value, path) => {
     const fields = isJsonObject(value) ? Object.values(value) : [value];
@@ -48,7 +48,7 @@ export const SENDGRID_CONNECTOR = defineConnector({
     const files = (await readAttachments(attachments, documents)).map((file) => ({
       content: file.content.toString('base64'),
       filename: file.fileName,
-      // SendGrid rejects a type with parameters.
+      // Parameters are removed from the content type, because SendGrid rejects them.
       type: file.contentType.replace(/\s*;.*/s, ''),
       disposition: 'attachment',
     }));

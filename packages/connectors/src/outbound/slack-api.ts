@@ -9,7 +9,7 @@ import { jsonBodyOf, statusError } from './provider-response.js';
 
 type Arguments = Readonly<Record<string, JsonValue | undefined>>;
 
-/** Names of channels have no capital letters. */
+/** Matches a channel id. It cannot match a channel's name, because names have no capital letters. */
 const CHANNEL_ID = /^[CDG][A-Z\d]+$/;
 
 export class SlackApi {
@@ -52,7 +52,8 @@ export class SlackApi {
       return textAt(await this.call('users.lookupByEmail', { email: user }), 'user', 'id');
     }
     const users = await (this.#users ??= this.#list('users.list', 'members'));
-    // Only the handle is unique, so a message is not sent to one of two people with the same name.
+    // Only the handle is unique, so it is tried first. An ambiguous name is an error, so that no message goes to the wrong
+    // person.
     for (const field of [['name'], ['real_name'], ['profile', 'display_name']]) {
       const found = users.filter((each) => each.deleted !== true && textAt(each, ...field) === user.slice(1));
       if (found.length === 1) return textAt(found[0], 'id');
@@ -79,7 +80,7 @@ export class SlackApi {
     });
   }
 
-  /** Nobody sees the file before `files.completeUploadExternal` is called with the result. */
+  /** Uploads a file. It stays invisible until `files.completeUploadExternal` is called with the result. */
   async upload({ content, fileName }: DocumentContent): Promise<JsonObject> {
     const target = await this.call('files.getUploadURLExternal', {
       filename: fileName,
@@ -108,7 +109,7 @@ export class SlackApi {
   }
 }
 
-/** Empty if there is no string at this path. */
+/** Returns the string at a path, or an empty string if there is none. */
 export function textAt(value: JsonValue | undefined, ...path: readonly string[]): string {
   const found = path.reduce((parent, name) => (isJsonObject(parent) ? parent[name] : undefined), value);
   return typeof found === 'string' ? found : '';

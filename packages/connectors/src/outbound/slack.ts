@@ -13,11 +13,14 @@ type Method = (data: JsonValue, slack: SlackApi, documents: Documents) => Promis
 
 const trimmed: Input<string> = (value, path) => input.text(value, path).trim();
 
-/** A message's id looks like a number, but would lose its last zeros as one. */
+/** Reads a message's timestamp, which is its id. If it was given as a number, its trailing zeros are restored. */
 const timestamp: Input<string> = (value, path) =>
   typeof value === 'number' ? value.toFixed(6) : trimmed(value, path);
 
-/** Slack's Block Kit Builder gives `{blocks: […]}`. A string is JSON, and Slack checks it. */
+/**
+ * Reads a message's blocks. It also accepts `{blocks: […]}`, as Slack's Block Kit Builder gives it. A string is passed on as JSON
+ * for Slack to check.
+ */
 const blocks: Input<JsonValue> = (value, path) => {
   const list = isJsonObject(value) ? value.blocks : value;
   if (isJsonList(list) || (typeof list === 'string' && list !== '')) return list;
@@ -68,7 +71,7 @@ const postMessage: Method = async (data, slack, documents) => {
   return { ts: textAt(posted, 'ts'), channel, message: postedMessageOf(posted.message ?? null) };
 };
 
-/** Models know Slack's `app_id` and `bot_id` under these names. */
+/** Adds `appID` and `botID` to a posted message, because models expect Slack's `app_id` and `bot_id` under those names. */
 function postedMessageOf(message: JsonValue): JsonValue {
   if (!isJsonObject(message)) return message;
   return { ...message, appID: message.app_id ?? null, botID: message.bot_id ?? null };

@@ -11,7 +11,7 @@ import { checkCredentialLength } from '../secrets/credential-mask.js';
 
 export interface Token {
   readonly value: string;
-  /** On the monotonic clock. */
+  /** When the token must be renewed, on the monotonic clock. */
   readonly renewAtMs: number;
 }
 
@@ -20,16 +20,22 @@ export interface TokenCall extends Pick<ConnectorContext, 'network' | 'mask'> {
   readonly options: Pick<HttpRequest, 'connectTimeoutMs' | 'readTimeoutMs' | 'tls'>;
 }
 
-/** By a hash of all that was sent to get the token, so that only who knows the client's secret is given it. */
+/**
+ * The cached tokens, keyed by a hash of the whole token request, so that only a job that knows the client's secret gets the
+ * token.
+ */
 const TOKENS = new RecentCache<string, { token?: Promise<Token> }>(MAX_CACHED_TOKENS);
 
-/** @param lifetimeMs NaN if it is not known; such a token is used once */
+/** @param lifetimeMs the token's lifetime, or NaN if it is unknown, in which case the token is used only once */
 export function tokenOf(value: string, lifetimeMs: number): Token {
   checkCredentialLength('The fetched token', value);
   return { value, renewAtMs: performance.now() + (lifetimeMs || 0) - TOKEN_EXPIRY_MARGIN_MS };
 }
 
-/** The incident does not quote such a response, because it may have the token under another name or in another format. */
+/**
+ * Returns the error for a response without a token. The incident does not quote the response, which may contain the token under
+ * another name or in another format.
+ */
 export function missingToken(message: string, response: HttpResponse): ConnectorError {
   return new FailedCall(message, { code: 'OAUTH_TOKEN_ERROR' }, `${message} ${statusLineOf(response)}`);
 }
@@ -38,7 +44,10 @@ export function hashOf(credentials: unknown): string {
   return createHash('sha256').update(jsonText(credentials)).digest('base64');
 }
 
-/** Jobs that arrive together wait for one request. If that fails, it may be for a reason of its own job. */
+/**
+ * Returns a cached token, or fetches one. Concurrent jobs share one request. If that fails, a waiting job fetches again, because
+ * the cause may be specific to the first job.
+ */
 export async function cachedToken(key: string, fetch: () => Promise<Token>): Promise<Token> {
   const entry = TOKENS.get(key, () => ({}));
   const seen = entry.token;

@@ -13,22 +13,25 @@ import { isJsonList, isJsonObject } from '../json.js';
 import { MAX_MASKED_CREDENTIALS } from '../limits.js';
 import { checkCredentialLength, type CredentialMask } from './credential-mask.js';
 
-/** Whatever a connector puts into such a header is a credential, also a token that it has fetched itself. */
+/** Matches the headers whose values are always credentials, even a token that the connector has fetched itself. */
 const AUTHORIZATION = /(authorization|token|api-?key)$/i;
 const WORD_CHARACTER = /[\p{L}\d_-]/u;
-/** Long, without blanks, and with both letters and digits. */
+/** Matches a value that looks generated: long, without blanks, and with both letters and digits. */
 const GENERATED = /^(?=.*\d)(?=.*[a-z])[\w+/=.~-]{16,}$/i;
 
 export class CredentialFinder {
-  /** Undefined for a connector that does not declare its credentials. */
+  /** The paths of the inputs that the connector declares as credentials, or undefined if it declares none. */
   #declared: readonly (readonly string[])[] | undefined;
-  /** Credentials that stand in the model or in a variable. They can be read there anyway, so results keep them. */
+  /**
+   * The credentials that are written in the model or in a variable. They are readable there anyway, so they are not masked in
+   * results.
+   */
   readonly #readable = new Set<string>();
   readonly #sent = new Set<string>();
 
   /**
-   * @param secrets the values of all secrets in use, as they are added
-   * @param maskInErrors is called for the declared credentials
+   * @param secrets the live set of the values of all secrets in use
+   * @param maskInErrors is called for each declared credential
    */
   constructor(
     private readonly mask: CredentialMask,
@@ -36,7 +39,7 @@ export class CredentialFinder {
     private readonly maskInErrors: (credential: string) => void,
   ) {}
 
-  /** What the last requests have sent under the name of a credential, whether or not it is a secret. */
+  /** The values that the most recent requests have sent under the name of a credential, whether or not they are secrets. */
   get sent(): ReadonlySet<string> {
     return this.#sent;
   }
@@ -53,7 +56,7 @@ export class CredentialFinder {
     );
   }
 
-  /** A token may be a part of a URL's path, where only the name of its secret tells what it is. */
+  /** Treats a secret as a credential if its name suggests one. For a token in a URL's path, that name is the only evidence. */
   inSecret(name: string, value: string): void {
     if (isCredentialName(name) && !isOrdinary(value) && !/^https?:/i.test(value)) this.mask.add(value);
   }
@@ -61,7 +64,8 @@ export class CredentialFinder {
   /** @param path the input's name, with dots */
   inInput(path: string, value: JsonValue): void {
     if (isJsonList(value)) for (const item of value) this.inInput(path, item);
-    // The ids that follow the app's private key are no credentials, and GitHub's responses have them.
+    // Only the first parameter, the app's private key, is a credential. The ids after it are not, and they occur in GitHub's
+    // responses.
     else if (isJsonObject(value) && value[FUNCTION_KEY] === GITHUB_APP_FUNCTION && isJsonList(value.params))
       this.inInput(path, value.params[0] ?? null);
     else if (isJsonObject(value))
@@ -98,7 +102,7 @@ export class CredentialFinder {
   #inField(steps: readonly string[], text: string): void {
     const name = steps.at(-1) ?? '';
     const isDeclared = this.isDeclared(steps);
-    // Inside other data, `key` is usually that of a record or a message.
+    // A nested field named `key` is not a credential, because it is usually the key of a record or a message.
     const isCredential = isDeclared || (isCredentialName(name) && (name !== 'key' || steps.length === 1));
     if (isDeclared) {
       checkCredentialLength(`The input '${steps.join('.')}'`, text);
@@ -116,7 +120,10 @@ export class CredentialFinder {
       this.mask.add(text);
   }
 
-  /** Only secrets are looked for, because a name alone is weak evidence: a `token` from a variable may be business data. */
+  /**
+   * Finds the secrets that a text uses as credentials. Other values are ignored, because a name alone is weak evidence: a `token`
+   * from a variable may be business data.
+   */
   #inText(text: string, isCredentialField: boolean): void {
     if (this.secrets.has(text) && isCredentialField) return this.mask.add(text);
     for (const secret of this.secrets) {
@@ -141,7 +148,7 @@ export class CredentialFinder {
     if (this.#readable.has(password) && !this.secrets.has(username)) return;
     this.mask.addUserName(username);
     if (!this.#readable.has(password)) this.mask.add(password);
-    // Base64 mixes the first and last bits of the password with those of its neighbours.
+    // The pair is masked too, because base64 mixes the password's first and last bits with those of the neighbouring characters.
     this.mask.add(`${username}:${password}`);
   }
 }

@@ -14,7 +14,10 @@ import { MAX_CREDENTIAL_CHARACTERS, MAX_MASKED_CREDENTIALS } from '../limits.js'
 
 export const MASK = '***';
 
-/** For a credential from a response or a variable. @throws ConnectorInputError if it is too long to be masked */
+/**
+ * Checks the length of a credential that comes from a response or a variable.
+ * @throws ConnectorInputError if it is too long to be masked
+ */
 export function checkCredentialLength(subject: string, credential: string): void {
   if (credential.length <= MAX_CREDENTIAL_CHARACTERS) return;
   throw new ConnectorInputError(
@@ -23,7 +26,7 @@ export function checkCredentialLength(subject: string, credential: string): void
 }
 
 export class CredentialMask {
-  /** In the order of their last use. */
+  /** The credentials to mask, in the order of their last use. */
   readonly #credentials = new Set<string>();
   readonly #userNames = new Set<string>();
   #masked: readonly MaskedSecret[] | undefined;
@@ -44,7 +47,10 @@ export class CredentialMask {
     if (this.#credentials.size > MAX_MASKED_CREDENTIALS) this.#credentials.delete(oldest);
   }
 
-  /** A password that is the same word, as with `admin` and `admin`, is masked only under a name such as `password`. */
+  /**
+   * Registers a user name. A password that equals it, as with `admin` and `admin`, is masked only under a name such as
+   * `password`.
+   */
   addUserName(value: string): void {
     if (isOrdinary(value) && this.#userNames.size < MAX_MASKED_CREDENTIALS) this.#userNames.add(value);
   }
@@ -55,7 +61,7 @@ export class CredentialMask {
     return masked;
   }
 
-  /** The keys of contexts always stay. */
+  /** Masks the credentials in a value. The keys of contexts are never masked. */
   value(value: JsonValue): JsonValue {
     if (this.#credentials.size === 0) return value;
     let changes = 0;
@@ -78,7 +84,7 @@ export class CredentialMask {
     return this.#credentials.has(digits) && isEchoedNumber(digits, name) ? MASK : number;
   }
 
-  /** @param name the key under which the text stands */
+  /** @param name the key whose value the text is */
   #maskedText(text: string, name: string): string {
     this.#masked ??= [...this.#credentials].map((value) => ({ value, replacement: MASK }));
     const isUserName = this.#userNames.has(text) && !isCredentialName(name);

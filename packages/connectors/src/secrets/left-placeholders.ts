@@ -10,9 +10,9 @@ const LOGIN = /^(authentication|connection)$/;
 const REQUEST_FIELDS = /^(headers|queryParameters)$/;
 
 /**
- * @param name of an input or of an inbound property
- * @param value after its secrets were replaced
- * @param fields the names that the element itself sets. Whatever lies deeper is data, which may have any text.
+ * @param name the name of an input or of an inbound property
+ * @param value the value after its secrets were replaced
+ * @param fields the names that the element itself sets. Anything nested deeper is data, which may contain any text.
  * @throws ConnectorInputError
  */
 export function rejectLeftPlaceholders(
@@ -37,7 +37,7 @@ export function rejectLeftPlaceholders(
       for (const [key, item] of childrenOf(part)) visit(item, [...path, key]);
     if (typeof part !== 'string' || !part.includes('secrets.')) return;
     for (const [placeholder, braced] of part.matchAll(PLACEHOLDER)) {
-      // Without braces it may be the name of a host or a user.
+      // A match without braces is not rejected, because it may be the name of a host or a user.
       if (braced === undefined || secrets.isPartOfValue(placeholder) || !isGuarded(path)) continue;
       throw new ConnectorInputError(
         `The input '${path.join('.')}' still has the placeholder ${placeholder}, so nothing was sent. A secret is replaced only where the model names it, and this text came from a variable. Name the secret in the element's own field.`,

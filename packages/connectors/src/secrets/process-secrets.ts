@@ -13,11 +13,11 @@ interface Definition {
   readonly seenFrom: XmlElement | undefined;
   /** For local variables, the element in which they exist. */
   readonly localTo?: XmlElement;
-  /** The variable gets one item of the mapping's value. */
+  /** Whether the variable gets one item of the mapping's value, rather than the whole value. */
   readonly isItem?: boolean;
 }
 
-/** What the input mappings of this element see. */
+/** Returns the scope that the element's input mappings see. */
 export function scopeAround(element: XmlElement): Scope {
   const definitions = definitionsAround(element);
   if (!definitions.some(({ mappings }) => mappings.some(({ source }) => source.includes('secrets.'))))
@@ -32,14 +32,14 @@ export function scopeAround(element: XmlElement): Scope {
   const placesOf = (definition: Definition): readonly SecretPlace[] => {
     const known = traced.get(definition);
     if (known !== undefined) return known;
-    // Mappings may read each other in a circle, as `token` to `token` does.
+    // This placeholder ends cycles, such as a mapping from `token` to `token`.
     traced.set(definition, []);
     const places = secretPlacesOf(definition.mappings, scopeIn(definition.seenFrom, definition.localTo));
     traced.set(definition, places);
     return places;
   };
 
-  /** @param iterated the element whose input element is seen, although its input mappings are not */
+  /** @param iterated the element whose input element is visible, although its input mappings are not */
   const scopeIn =
     (innermost: XmlElement | undefined, iterated?: XmlElement): Scope =>
     (name) =>
@@ -72,7 +72,9 @@ function definitionsAround(element: XmlElement): readonly Definition[] {
   return process === undefined ? [] : [...descendantsOf(process)].flatMap(definitionsOf);
 }
 
-/** Anybody may have changed the variable since, so only the model's very text counts. */
+/**
+ * Requires a static source to match the model's text exactly, because anybody may have changed the variable since it was written.
+ */
 function exactly(place: SecretPlace): SecretPlace {
   return place.position === 'static' ? { ...place, position: 'whole' } : place;
 }
@@ -97,7 +99,7 @@ function mappingIn(extension: XmlElement | undefined, from: string, to: string):
   return source === undefined || target === undefined ? [] : [{ source, target }];
 }
 
-/** The element itself comes first. */
+/** Returns the element and its ancestors, innermost first. */
 function ancestorsOf(element: XmlElement | undefined): readonly XmlElement[] {
   return element === undefined ? [] : [element, ...ancestorsOf(element.parent)];
 }

@@ -74,14 +74,18 @@ function markAnchored(candidate: Candidate, places: readonly SecretPlace[]): voi
       pieces.set(0, piece);
     if (position === 'end' && text.endsWith(piece)) pieces.set(text.length - piece.length, piece);
     if (position !== 'static') continue;
-    // The engine interprets the escapes of a static source, and an operator may have corrected the value.
+    // A static source is matched by its placeholders and not by its whole text, because the engine interprets its escapes, and an
+    // operator may have corrected the value.
     const named = new Set(piece.match(PLACEHOLDER));
     for (const match of text.matchAll(PLACEHOLDER))
       if (named.has(match[0])) pieces.set(match.index, match[0]);
   }
 }
 
-/** A piece without a fixed position is the model's if it occurs no more often than the model has it. */
+/**
+ * Marks the pieces that have no fixed position. Such a piece counts as the model's text only if it occurs no more often than in
+ * the model.
+ */
 function markFloating(candidates: readonly Candidate[], places: readonly SecretPlace[]): void {
   const floating = places.filter(({ position }) => position === 'inside' || position === 'below');
   const groups = new Map<string, { readonly places: Set<SecretPlace>; readonly found: Set<string> }>();

@@ -1,4 +1,4 @@
-/** Replaces secrets by `***`. Errors and log lines lose every secret; results lose only credentials (ADR 157). */
+/** Replaces secrets with `***`. In errors and log lines every secret is masked, but in results only credentials are (ADR 157). */
 import type { JsonValue } from '@grevy/client';
 import { MIN_MASKED_PART_CHARACTERS, withoutSecrets } from '@grevy/runtime/secrets/secret-masking';
 import { isJsonList, isJsonObject } from '../json.js';
@@ -10,14 +10,14 @@ export interface SecretMask {
   add(secret: string): void;
   /** Masks every secret, as for an error or a log line. */
   text(text: string): string;
-  /** Masks strings, keys, and numbers that are a secret, as for the details of an error. */
+  /** Masks secrets in the strings, keys and numbers of a value, such as the details of an error. */
   value(value: JsonValue): JsonValue;
 }
 
 export class ErrorMask implements SecretMask {
   /**
-   * @param credentials the mask of results
-   * @param secrets the other values to mask, as they are added
+   * @param credentials the mask that is applied to results
+   * @param secrets the live set of further values to mask
    */
   constructor(
     private readonly credentials = new CredentialMask(() => undefined),

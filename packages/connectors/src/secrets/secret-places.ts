@@ -19,16 +19,16 @@ export interface SecretPlace {
   /** Text of the model with at least one placeholder. */
   readonly text: string;
   /**
-   * Where it stands in the string at the path. `static` is a source without `=`, into which no variable gets. `below` is
-   * in any string at or below the path: a function has rearranged the value.
+   * The text's position in the string at the path. `static` is a source without `=`, which contains no variables. `below` means
+   * any string at or below the path, because a function has rearranged the value.
    */
   readonly position: 'static' | 'whole' | 'start' | 'end' | 'inside' | 'below';
 }
 
-/** The places in the value of a name. */
+/** Returns the places of secrets in the value of a variable. */
 export type Scope = (name: string) => readonly SecretPlace[];
 
-/** As the engine nests them: a source, or the targets below. */
+/** The mapping targets, nested as the engine nests them. Each name maps to a source, or to the targets below it. */
 type Targets = Map<string, string | Targets>;
 
 export function secretPlacesOf(mappings: readonly InputMapping[], outer: Scope): readonly SecretPlace[] {
@@ -55,7 +55,7 @@ function inTarget(target: string | Targets, scope: Scope): readonly SecretPlace[
   return parsed.ok ? inNode(parsed.node, scope) : [];
 }
 
-/** An entry of a context sees those before it. */
+/** Traces the entries of a context in order, because each entry can see the entries before it. */
 function inEntries<T>(
   entries: Iterable<readonly [string, T]>,
   outer: Scope,
@@ -115,7 +115,7 @@ function inParts(part: unknown, scope: Scope): readonly SecretPlace[] {
   return isLeaf ? inNode(part as Node, scope) : Object.values(part).flatMap((each) => inParts(each, scope));
 }
 
-/** Only one branch is taken, so a place that both have counts once. */
+/** Merges the places of two branches. Only one branch is taken, so a place that both have counts once. */
 export function inEither(
   first: readonly SecretPlace[],
   second: readonly SecretPlace[],
@@ -161,7 +161,10 @@ function joined(place: SecretPlace, isFirst: boolean, isLast: boolean): SecretPl
   return { ...place, position: isLast && (isWhole || position === 'end') ? 'end' : 'inside' };
 }
 
-/** A function may change the text around a placeholder, so only the placeholder is looked for. */
+/**
+ * Returns the places after a function call. A function may change the text around a placeholder, so only the placeholder itself
+ * is searched for.
+ */
 function anywhere(places: readonly SecretPlace[]): readonly SecretPlace[] {
   return places.flatMap(({ text }) =>
     [...text.matchAll(PLACEHOLDER)].map(([placeholder]): SecretPlace => ({

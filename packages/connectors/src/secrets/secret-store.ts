@@ -1,4 +1,6 @@
-/** The connectors' own secrets: variables of the environment and files, apart for each tenant (spec 34 §2.4). */
+/**
+ * The connectors' own secrets, which come from environment variables and files, and are separate for each tenant (spec 34 §2.4).
+ */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import {
@@ -15,22 +17,25 @@ import { type HostPattern, parseHostPattern } from '@grevy/runtime/outgoing/host
 import { ServerSecrets } from './server-secrets.js';
 
 export interface SecretOptions {
-  /** Has the secrets as `SECRET_NAME`, and the variables that name proxies; the environment of the process by default. */
+  /**
+   * The environment with the secrets, as `SECRET_NAME`, and with the proxy variables. By default, it is the environment of the
+   * process.
+   */
   readonly environment?: Readonly<Record<string, string | undefined>> | undefined;
-  /** Has a file for each secret, as Docker and Kubernetes mount them. The environment wins. */
+  /** A directory with one file for each secret, as Docker and Kubernetes mount them. A secret in the environment wins. */
   readonly secretsDirectory?: string | undefined;
-  /** By the name of a secret, the only `HOST[:PORT]` that a job may call which uses it. */
+  /** For each secret's name, the only `HOST[:PORT]` entries that a job may call if it uses that secret. */
   readonly secretHosts?: Readonly<Record<string, readonly string[]>> | undefined;
 }
 
 export const DEFAULT_TENANT = '<default>';
 
 export class SecretStore {
-  /** Those that models name as `camunda.secrets.NAME`. */
+  /** The server's secrets, which models name as `camunda.secrets.NAME`. */
   readonly ofServer = new ServerSecrets();
   readonly #hosts: ReadonlyMap<string, readonly HostPattern[]>;
 
-  /** @throws TypeError for an entry of `secretHosts` that is no host */
+  /** @throws TypeError if an entry of `secretHosts` is not a valid host */
   constructor(private readonly options: SecretOptions) {
     this.#hosts = new Map(
       Object.entries(options.secretHosts ?? {}).map(([name, hosts]) => [name, hosts.map(parseHostPattern)]),
@@ -38,7 +43,7 @@ export class SecretStore {
   }
 
   /**
-   * A file is read each time, so that a rotated secret needs no restart.
+   * Returns a secret's value. Its file is read each time, so that a rotated secret needs no restart.
    * @throws ConnectorInputError if the file is not text
    */
   valueOf(name: string, tenantId: string): string | undefined {
@@ -59,7 +64,7 @@ export class SecretStore {
     }
   }
 
-  /** Undefined if the secret may go to any host. */
+  /** Returns the hosts that a secret is bound to, or undefined if it may be sent to any host. */
   hostsOf(name: string): readonly HostPattern[] | undefined {
     return this.#hosts.get(name);
   }

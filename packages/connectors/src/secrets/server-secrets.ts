@@ -15,7 +15,7 @@ import type { RestGateway } from '../gateway/rest-gateway.js';
 import { isJsonList, isJsonObject } from '../json.js';
 import { SECRETS_PER_REQUEST } from '../limits.js';
 
-/** A string literal of FEEL, in which nothing is a reference, or a reference with its name in backticks or plain. */
+/** Matches a FEEL string literal, so that its content is skipped, or a reference to a secret, whose name may be in backticks. */
 const LITERAL_OR_REFERENCE =
   /"[^"\\]*(?:\\.[^"\\]*)*"|(?<![\w.])camunda\s*\.\s*secrets\s*\.\s*(?:`([^`]+)`|(\w+))/g;
 
@@ -64,11 +64,11 @@ interface Resolution {
 
 type Known = { readonly value: string } | { readonly problem: string };
 
-/** What the listeners have read from the server. */
+/** Caches the secrets that the listeners have read from the server. */
 export class ServerSecrets {
   readonly #known = new Map<string, Known>();
 
-  /** Never rejects. While the server cannot be reached, the values that are known stay. */
+  /** Loads secrets from the server, and never rejects. While the server is unreachable, the known values are kept. */
   async load(names: readonly string[], tenantId: string, rest: Pick<RestGateway, 'post'>): Promise<void> {
     const all = [...new Set(names)].map(secretReferenceOf);
     for (let first = 0; first < all.length; first += SECRETS_PER_REQUEST) {

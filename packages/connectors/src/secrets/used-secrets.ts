@@ -15,12 +15,12 @@ import type { SecretStore } from './secret-store.js';
 export const PLACEHOLDER = /\{\{\s*secrets\.([^\s{}]+)\s*\}\}|(?<![\w./-])secrets\.(\w+(?:[./-]\w+)*)/g;
 
 export class UsedSecrets {
-  /** For errors and log lines. */
+  /** The mask for errors and log lines. */
   readonly mask: SecretMask;
-  /** For results, events and documents. */
+  /** The mask for results, events and documents. */
   readonly resultMask: CredentialMask;
   readonly credentials: CredentialFinder;
-  /** Set by a stored credential that travels in the URL. It throws for a redirect that must not be followed. */
+  /** Throws for a redirect that must not be followed. It is set for a stored credential that is sent in the URL. */
   checkRedirect: ((target: URL) => void) | undefined;
   readonly #byName = new Map<string, string>();
   readonly #values = new Set<string>();
@@ -40,9 +40,9 @@ export class UsedSecrets {
   }
 
   /**
-   * Replaces in one pass, so a value that looks like a placeholder stays as it is.
-   * @param modelText must stand in the deployed model: text from a variable or a response never names a secret
-   * @param whole the string of which it is a piece
+   * Replaces the placeholders in one pass, so a secret whose value looks like a placeholder stays as it is.
+   * @param modelText text from the deployed model. Text from a variable or a response must never name a secret.
+   * @param whole the string that `modelText` is a part of
    * @throws ConnectorInputError if a secret does not exist
    */
   replaceIn(modelText: string, whole = modelText): string {
@@ -52,7 +52,7 @@ export class UsedSecrets {
         const name = braced ?? bare ?? '';
         const value = this.store.valueOf(name, this.tenantId);
         if (value === undefined) {
-          // Without braces it may be prose, such as the name of the file secrets.yaml.
+          // An unknown name without braces is left as it is, because it may be prose, such as the file name secrets.yaml.
           if (braced === undefined && placeholder !== whole.trim()) return placeholder;
           throw new ConnectorInputError(
             `The secret '${name}' does not exist. Give the connectors the environment variable ${secretVariableOf(name, this.tenantId)}, or a file in their directory of secrets.`,
@@ -68,7 +68,10 @@ export class UsedSecrets {
     return this.note(name, this.store.ofServer.valueOf(name, this.tenantId));
   }
 
-  /** From now on the value is masked, and binds the calls to the hosts of its secret. Returns it. */
+  /**
+   * Records that a secret is in use, and returns its value. The value is then masked, and calls are limited to the secret's
+   * hosts.
+   */
   note(name: string, value: string): string {
     this.#byName.set(name, value);
     if (value.trim() !== '') this.#values.add(value);
@@ -78,8 +81,8 @@ export class UsedSecrets {
   }
 
   /**
-   * For the incident of a failed HTTP call. It masks more than `mask` does, which cannot change because models read its results: the
-   * credentials that come from the model or from variables, and the pieces into which a URL splits a secret.
+   * Returns the mask for the incident of a failed HTTP call. Beyond `mask`, it hides credentials from the model or from
+   * variables, and the pieces into which a URL splits a secret. `mask` itself cannot hide those, because models read its output.
    */
   incidentMask(): SecretMask {
     const sent = [...this.credentials.sent].filter(({ length }) => length <= MAX_CREDENTIAL_CHARACTERS);
@@ -122,7 +125,10 @@ export class UsedSecrets {
   }
 }
 
-/** A URL has its host in small letters. Of a secret that is a whole URL, a server knows and quotes only the path and the query. */
+/**
+ * Returns the pieces of a secret as a URL would contain them. A host is in lower case, and of a whole URL, a server sees and
+ * quotes only the path and the query.
+ */
 function urlPiecesOf(secret: string): readonly string[] {
   const [, target] = /^https?:\/\/[^/?#]*(.*)/i.exec(secret.trim()) ?? [];
   if (target === undefined) return [secret.toLowerCase()];

@@ -31,7 +31,7 @@ export class MemoryDocuments implements Documents {
       : Promise.reject(new ConnectorError('The test has no such document.'));
   }
 
-  /** A `data:` URL, which does not expire. */
+  /** Returns the document as a `data:` URL, which does not expire. */
   async link(reference: JsonValue): Promise<string> {
     const { content, contentType } = await this.read(reference);
     return `data:${contentType};base64,${content.toString('base64')}`;

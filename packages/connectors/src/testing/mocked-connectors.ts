@@ -51,7 +51,10 @@ export interface MockedConnectorsOptions {
   /** @param tenantId null for a global variable */
   readonly clusterVariableOf: (tenantId: string | null, name: string) => ClusterVariable | undefined;
   readonly expressionRuntime: ExpressionRuntime;
-  /** What it throws is a fault of the test. The job gets an incident, and no error expression can hide it. */
+  /**
+   * Returns the mocked response. An exception counts as a bug in the test: the job gets an incident, which no error expression
+   * can hide.
+   */
   readonly respond: (request: SentRequest) => CallOutcome;
   readonly onFault: (error: unknown) => void;
 }
@@ -63,7 +66,7 @@ const SILENT: Log = {
   error: () => undefined,
 };
 
-/** The workers end when the client is closed. */
+/** Opens the workers of the mocked connectors. They end when the client is closed. */
 export function openMockedConnectors(options: MockedConnectorsOptions): void {
   const { client, tenantIds } = options;
   const environment = Object.fromEntries(

@@ -15,14 +15,14 @@ import { MemoryDocuments } from './memory-documents.js';
 export interface TestJob extends AddressOptions {
   /** The values of the element's input mappings. They count as the model's text, so their placeholders are replaced. */
   readonly inputs?: JsonObject;
-  /** `resultVariable`, `resultExpression`, `errorExpression`, `retryBackoff` and one's own. */
+  /** The task headers: `resultVariable`, `resultExpression`, `errorExpression`, `retryBackoff` and custom ones. */
   readonly headers?: Readonly<Record<string, string>>;
-  /** By name, without `SECRET_`. The environment is not read. */
+  /** The secrets by name, without the prefix `SECRET_`. The environment is not read. */
   readonly secrets?: Readonly<Record<string, string>>;
-  /** 3 by default. */
+  /** The job's retries; 3 by default. */
   readonly retries?: number;
   readonly documents?: Documents;
-  /** `console` by default. */
+  /** The connector's log; `console` by default. */
   readonly log?: Log;
 }
 
@@ -40,8 +40,8 @@ const JOB = {
 };
 
 /**
- * By default the connector may call this machine and nothing else.
- * @returns what the engine would be told
+ * Runs one job of a connector. By default, the connector may call only this machine.
+ * @returns the report that would be sent to the engine
  */
 export async function testConnector(connector: Connector, test: TestJob = {}): Promise<JobReport> {
   const {

@@ -9,7 +9,7 @@ export interface EndpointChoice {
   /** The environment variable with which an operator replaces the provider's own endpoint. */
   readonly variable: string;
   readonly standard: string;
-  /** The element asks for the installation's credentials, instead of bringing its own. */
+  /** Whether the element uses the installation's credentials instead of its own. */
   readonly isAmbient: boolean;
 }
 

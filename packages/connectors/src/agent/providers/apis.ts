@@ -1,4 +1,7 @@
-/** The wire formats, which the AI SDK writes and reads (ADR 161), and what Grevy has to know of each besides. */
+/**
+ * The APIs of language models. The AI SDK handles their wire formats (ADR 161), and this file describes the quirks that Grevy has
+ * to handle itself.
+ */
 import type { LanguageModelV3, SharedV3ProviderOptions } from '@ai-sdk/provider';
 import type { JsonValue } from '@grevy/client';
 import { isJsonList, isJsonObject, plainText } from '../../json.js';
@@ -10,7 +13,7 @@ import {
   createOpenAICompatible,
 } from './libraries.js';
 
-/** With all of these given, the library reads no environment variable and opens no connection. */
+/** The settings for the AI SDK. With all of them given, it reads no environment variable and opens no connection itself. */
 export interface LibrarySettings {
   readonly baseURL: string;
   readonly apiKey: string;
@@ -20,17 +23,17 @@ export interface LibrarySettings {
 export interface Api {
   open(settings: LibrarySettings, model: string): LanguageModelV3;
   readonly options?: SharedV3ProviderOptions;
-  /** It can be asked for JSON without a schema. */
+  /** Whether the API can produce JSON without a schema. */
   readonly hasJsonMode?: boolean;
-  /** Unless it is told otherwise, it makes all parameters of a tool required. */
+  /** Whether the API treats all parameters of a tool as required by default. */
   readonly isStrictByDefault?: boolean;
-  /** It takes few characters in the name of a file, and no name twice. */
+  /** Whether the API rejects file names that repeat or that contain unusual characters. */
   readonly rejectsFileNames?: boolean;
-  /** The words with which the model has declined to answer, which the library does not report. */
+  /** Extracts the text with which the model has declined to answer, which the library does not report. */
   refusalIn?(response: JsonValue): JsonValue;
-  /** How the response has ended, for an API that gives a finish reason only in some cases. */
+  /** Extracts the response's status, for an API that gives a finish reason only in some cases. */
   statusIn?(response: JsonValue): string;
-  /** Brings the response of a server that deviates from the API into the form that the library takes. */
+  /** Converts the response of a server that deviates from the API to the form that the library expects. */
   normalized?(response: JsonValue): JsonValue;
 }
 
@@ -40,14 +43,15 @@ export const CHAT_METADATA = 'openaiCompatible';
 export const CHAT_COMPLETIONS: Api = {
   open: (settings, model) =>
     createOpenAICompatible({ ...settings, name: CHAT_METADATA, supportsStructuredOutputs: true })(model),
-  // The strict mode rejects every schema that has an optional property.
+  // Strict mode is switched off, because it rejects every schema with an optional property.
   options: { [CHAT_METADATA]: { strictJsonSchema: false } },
   hasJsonMode: true,
   refusalIn: (response) => at(response, 'choices', 0, 'message', 'refusal'),
   normalized(response) {
     const choice = at(response, 'choices', 0);
     if (!isJsonObject(choice) || !isJsonObject(choice.message)) return response;
-    // Servers that call their reasoning `reasoning` reject it when it comes back as `reasoning_content`.
+    // The field `reasoning` is dropped, because servers that use this name reject it when the library sends it back as
+    // `reasoning_content`.
     const message = {
       ...choice.message,
       reasoning: null,
@@ -87,7 +91,7 @@ export const VERTEX_GENERATE_CONTENT: Api = {
   hasJsonMode: true,
 };
 
-/** Some compatible servers give the arguments as an object, or leave them out. */
+/** Converts a tool call's arguments to a string. Some compatible servers send them as an object, or omit them. */
 function withTextArguments(call: JsonValue): JsonValue {
   if (!isJsonObject(call) || !isJsonObject(call.function)) return call;
   return { ...call, function: { ...call.function, arguments: plainText(call.function.arguments ?? {}) } };

@@ -35,7 +35,7 @@ const readCredentials = input.object({
   sessionToken: input.optional(input.text),
 });
 
-/** @param region where roles are assumed */
+/** @param region the AWS region in which roles are assumed */
 export async function defaultAwsCredentials(
   region: string,
   { network, mask }: ConnectorContext,
@@ -56,7 +56,7 @@ export async function defaultAwsCredentials(
   return { credentials, forget: () => forgetToken(key) };
 }
 
-/** The requests to the token services STS and SSO. */
+/** Sends a request of the AWS SDK to the token service STS or SSO. */
 async function send(given: SdkRequest, network: Network) {
   const { method, protocol, hostname, port, path, query = {}, body } = given;
   const request = new RestRequest(

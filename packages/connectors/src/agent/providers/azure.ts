@@ -15,7 +15,7 @@ import {
 } from './language-model.js';
 
 const PUBLIC_SCOPE = 'https://cognitiveservices.azure.com/.default';
-/** The national clouds, by the hosts of their authorities. */
+/** The token scopes of Azure's national clouds, by the host of their login authority. */
 const SCOPES = new Map([
   ['login.microsoftonline.us', 'https://cognitiveservices.azure.us/.default'],
   ['login.chinacloudapi.cn', 'https://cognitiveservices.azure.cn/.default'],
@@ -63,7 +63,8 @@ export function azureHost({
   endpoint,
   authentication,
 }: Resource): Pick<LanguageModel, 'baseUrl' | 'authorize'> {
-  // The portal also shows the URL of a deployment, with the version of the older API.
+  // The endpoint is reduced to the v1 base URL, because users may paste a deployment's URL from the portal, which has an older
+  // API's path and version.
   const baseUrl = withPath(
     httpUrl(endpoint.trim()),
     (path) => `${path.replace(/\/openai(\/(v1|deployments|responses)\b.*)?$/, '')}/openai/v1`,

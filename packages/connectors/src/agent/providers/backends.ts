@@ -153,7 +153,7 @@ function customAuthorizer(
     : asForRest(oauthClientOf(authentication));
 }
 
-/** @throws ConnectorInputError that names the settings which have a value and which `read` does not know */
+/** @throws ConnectorInputError that names each setting which has a value but is unknown to `read` */
 function complete<T>(read: Input<T>, value: JsonValue, path: string): T {
   const settings = read(value, path);
   const unread = unreadIn(value, settings, path);

@@ -16,14 +16,15 @@ import {
 } from './language-model.js';
 import { AwsV4Signer } from './libraries.js';
 
-/** The partitions with a domain of their own, by the first part of their regions. */
+/** The domains of the AWS partitions that have their own, by the first part of the region's name. */
 const DOMAINS = new Map([
   ['cn', 'amazonaws.com.cn'],
   ['eusc', 'amazonaws.eu'],
 ]);
 
 export const readBedrockSettings = input.object({
-  // With a "region" such as s3, the host would be somebody's bucket.
+  // The format is checked because the region becomes a part of the host. With a "region" such as s3, the host could be a
+  // stranger's bucket.
   region: textLike(/^[a-z]{2,4}(-[a-z]+)+-\d+$/, 'a region of AWS, such as eu-central-1'),
   endpoint: optionalText,
   authentication: input.variants('type', {

@@ -17,25 +17,28 @@ import { markedJson, unmarked } from './large-integers.js';
 import { assistantMessageOf, callOptionsOf, jsonOrText, type Prompt } from './library-prompt.js';
 
 export interface Answer {
-  /** It has a text or a tool call. The ids of its tool calls may be empty or repeat. */
+  /** The language model's message. It has a text or a tool call, and the ids of its tool calls may be empty or duplicated. */
   readonly message: AssistantMessage;
   readonly finishReason: FinishReason;
   readonly inputTokens: number;
   readonly outputTokens: number;
 }
 
-/** The library learns neither the address nor a credential. No host has a name below `invalid` (RFC 6761 §6.4). */
+/**
+ * The library gets placeholders instead of the real address and credential. No real host has a name below `invalid` (RFC 6761
+ * §6.4).
+ */
 const PLACEHOLDERS = { baseURL: 'https://provider.invalid', apiKey: 'placeholder' };
-/** The library's other headers hold the placeholder, or describe this machine. */
+/** The library's headers that are passed on. Its other headers contain the placeholder key, or describe this machine. */
 const API_HEADERS = /^(content-type|anthropic-.+)$/;
 
-/** Exactly one request: only the job's retries repeat it. */
+/** Calls the language model with exactly one request. Only the job's retries repeat the call. */
 export async function callModel(
   model: LanguageModel,
   prompt: Prompt,
   context: ConnectorContext,
 ): Promise<Answer> {
-  // The library wraps what `fetch` throws.
+  // The original error is kept here, because the library wraps any error that `fetch` throws.
   let failure: ConnectorError | undefined;
   let status: string | undefined;
   const send: typeof fetch = async (url, init) => {
@@ -114,7 +117,7 @@ function failedCall(error: unknown): ConnectorError {
   return new ConnectorError(message, { code: 'FAILED_MODEL_CALL', retries: known?.retries, cause: error });
 }
 
-/** The library has rejected the prompt, or cannot read a response that was reported as a success. */
+/** Returns the error for a prompt that the library has rejected, or for a successful response that it cannot read. */
 function unusable({ baseUrl }: LanguageModel, error: unknown): ConnectorError {
   return modelError(
     'FAILED_MODEL_CALL',
@@ -122,7 +125,7 @@ function unusable({ baseUrl }: LanguageModel, error: unknown): ConnectorError {
   );
 }
 
-/** The library leaves out a setting that the chosen model is known to reject. */
+/** Formats a warning of the library, such as that it has left out a setting which the chosen model rejects. */
 function formatWarning(warning: SharedV3Warning): string {
   const text = warning.type === 'other' ? warning.message : (warning.details ?? warning.feature);
   return `The request to the language model was adapted: ${text}`;

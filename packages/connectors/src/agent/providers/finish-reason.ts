@@ -1,15 +1,15 @@
-/** Whether the answer of a language model is whole. Only a finish reason that is known to be good says so (spec 34 §6.8). */
+/** Decides whether a language model's answer is complete. Only known good finish reasons count as complete (spec 34 §6.8). */
 import type { LanguageModelV3FinishReason } from '@ai-sdk/provider';
 import { ConnectorError } from '../../errors.js';
 import { modelError } from '../agent-errors.js';
 import type { AssistantMessage } from '../messages.js';
 
-/** Models compare `finishReason` with these names. */
+/** The values of `finishReason` that BPMN models compare with. */
 export type FinishReason = 'STOP' | 'LENGTH' | 'TOOL_EXECUTION';
 
 /**
- * The providers' own words, in lower case. One list serves all APIs, because compatible servers pass on the words of other providers.
- * The library's classes do not suffice: it reports Anthropic's `pause_turn` as a normal end.
+ * The providers' own finish reasons for a complete answer, in lower case. One list serves all APIs, because compatible servers
+ * pass on other providers' values. The library's categories are not enough: it reports Anthropic's `pause_turn` as a normal end.
  */
 const WHOLE = new Set([
   'stop',
@@ -30,7 +30,7 @@ const CUT_OFF = new Set([
   'model_context_window_exceeded',
 ]);
 
-/** @throws ConnectorError unless the answer is whole, or is a text that was cut off at a limit of tokens */
+/** @throws ConnectorError unless the answer is complete, or is a text that was cut off at a token limit */
 export function checkedFinishReason(
   { text, toolCalls }: AssistantMessage,
   { unified, raw = 'no finish reason' }: LanguageModelV3FinishReason,
@@ -57,7 +57,10 @@ export function checkedFinishReason(
   return 'TOOL_EXECUTION';
 }
 
-/** The same prompt would be judged in the same way, so there is no retry. */
+/**
+ * Returns the error for an answer that was declined or filtered. It is not retried, because the same prompt would get the same
+ * result.
+ */
 export function withheld(finishReason: string, responseText: string): ConnectorError {
   return new ConnectorError(
     `The language model declined to answer, or the provider has filtered the answer (${finishReason}). Any text that came is in error.variables.responseText.`,

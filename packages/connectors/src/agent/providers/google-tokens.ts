@@ -22,7 +22,7 @@ export interface GoogleToken {
   readonly accessToken: string;
   /** The project that a user's own login is billed to. */
   readonly quotaProject?: string | undefined;
-  /** Drops it from the cache. */
+  /** Removes the token from the cache. */
   readonly forget: () => void;
 }
 
@@ -35,7 +35,9 @@ const SERVICE_ACCOUNT = {
   private_key_id: optionalText,
   token_uri: tokenUri,
 };
-/** Other types name files to read and programs to run, which a model must not do. */
+/**
+ * Only service account keys are accepted. Other key types name files to read and programs to run, which a BPMN model must not do.
+ */
 const readKey = input.variants('type', { service_account: SERVICE_ACCOUNT });
 const readCredentialsFile = input.variants('type', {
   service_account: SERVICE_ACCOUNT,
@@ -97,7 +99,10 @@ function credentialsFile(): string | undefined {
   return existsSync(file) ? file : undefined;
 }
 
-/** It has an address rule of its own: if `--allow` had to list this host, every REST task could fetch the token. */
+/**
+ * Fetches a token from Google's metadata server. It uses its own address guard, because listing this host in `--allow` would let
+ * every REST task fetch the token.
+ */
 async function askMetadataServer(): Promise<Token> {
   const host = process.env.GCE_METADATA_HOST || 'metadata.google.internal';
   const network = new GuardedNetwork(new AddressGuard({ allow: [host], isListedOnly: true }, []));

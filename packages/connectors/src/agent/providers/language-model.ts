@@ -1,4 +1,4 @@
-/** What the settings of a provider come to: an API, the place where it is served, and a way to authenticate there. */
+/** The result of reading a provider's settings: an API, the URL at which it is served, and a way to authenticate there. */
 import type { JsonObject, JsonValue } from '@grevy/client';
 import type { ConnectorContext } from '../../connector.js';
 import { type Input, input, invalidInput } from '../../input.js';
@@ -11,7 +11,7 @@ import type { Api } from './apis.js';
 
 /**
  * Adds the credentials to a request that is otherwise complete.
- * @returns a function that drops a cached token, which is called if the provider rejects it
+ * @returns a function that drops the cached token, to be called if the provider rejects the token
  */
 export type Authorizer = (
   request: RestRequest,
@@ -21,7 +21,7 @@ export type Authorizer = (
 
 export interface LanguageModel {
   readonly api: Api;
-  /** The API appends the path of its operation. */
+  /** The base URL, to which the API appends the path of its operation. */
   readonly baseUrl: URL;
   readonly model: string;
   readonly timeoutMs: number;
@@ -34,7 +34,7 @@ export interface LanguageModel {
   readonly authorize: Authorizer;
   readonly headers?: JsonObject;
   readonly queryParameters?: JsonObject;
-  /** They are set in the body of the request, over those of the API. */
+  /** Extra properties for the request's body. They override those that the API sets. */
   readonly bodyProperties?: Readonly<Record<string, JsonValue | undefined>>;
 }
 
@@ -46,7 +46,10 @@ export const readTimeouts = input.object({
   timeout: input.optional(duration, DEFAULT_MODEL_CALL_TIMEOUT_MS),
 });
 
-/** For a value that becomes a part of a host or a path, where other characters could lead elsewhere. */
+/**
+ * Returns an input that must match a pattern. It is for values that become a part of a host or a path, where other characters
+ * could redirect the request.
+ */
 export function textLike(pattern: RegExp, expected: string): Input<string> {
   return (value, path) => {
     const text = input.text(value, path).trim();
@@ -55,7 +58,7 @@ export function textLike(pattern: RegExp, expected: string): Input<string> {
   };
 }
 
-/** @param pathOf the base path, from the endpoint's path without its last slash */
+/** @param pathOf computes the base path from the endpoint's path, which it gets without a trailing slash */
 export function withPath(endpoint: URL, pathOf: (path: string) => string): URL {
   const url = new URL(endpoint);
   url.pathname = pathOf(url.pathname.replace(/\/+$/, ''));

@@ -1,8 +1,14 @@
-/** The library has only doubles. An integer above 2^53 passes through it as a marked string, so that it keeps its digits. */
+/**
+ * Passes large integers through the AI SDK, which supports only doubles. An integer above 2^53 travels as a marked string, so
+ * that it keeps its digits.
+ */
 import { randomUUID } from 'node:crypto';
 
 const MARK = `integer-${randomUUID()}:`;
-/** The quotes are escaped where JSON stands within a JSON string, as the arguments of a tool call do. */
+/**
+ * Matches a marked integer in JSON. Its quotes are escaped if the JSON is nested in a JSON string, as the arguments of a tool
+ * call are.
+ */
 const MARKED = new RegExp(String.raw`\\?"${MARK}(-?\d+)\\?"`, 'g');
 
 export function markedJson(value: unknown): string {

@@ -1,6 +1,6 @@
 /**
- * All that the agent uses of other packages. The bundles keep this module in a file of its own, which the first job of an
- * agent loads (ADR 161).
+ * Re-exports the third-party packages that the agent uses. Bundles keep this module in a separate file, which an agent's first
+ * job loads (ADR 161).
  */
 export { createAmazonBedrock } from '@ai-sdk/amazon-bedrock';
 export { createAnthropic } from '@ai-sdk/anthropic';

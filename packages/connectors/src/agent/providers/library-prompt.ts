@@ -85,7 +85,7 @@ function partOf(part: Part, api: Api): LanguageModelV3TextPart | LanguageModelV3
   return { type: 'file', mediaType, data, ...(api.rejectsFileNames !== true && { filename }) };
 }
 
-/** Stored conversations have Anthropic's reasoning also as `thinking`, in the form of its API. */
+/** Returns a message's stored reasoning. Anthropic's reasoning may also be stored as `thinking`, in the format of its API. */
 function reasoningOf({ providerFields = {} }: AssistantMessage): LanguageModelV3ReasoningPart[] {
   const { reasoning, thinking, reasoning_content: plain } = providerFields;
   const parts = [
@@ -109,7 +109,8 @@ function toolCallPartOf(call: ToolCall): LanguageModelV3ToolCallPart {
     type: 'tool-call',
     toolCallId: call.id,
     toolName: call.name,
-    // Providers reject the whole request if the arguments of an earlier call are no object.
+    // Invalid arguments are replaced, because providers reject the whole request if an earlier call's arguments are not an
+    // object.
     input: isJsonObject(call.arguments) ? marked(call.arguments) : {},
     providerOptions: optionsOf(options ?? { [CHAT_METADATA]: chatFields }),
   };
@@ -119,19 +120,20 @@ function objectsIn(value: JsonValue | undefined): readonly JsonObject[] {
   return isJsonList(value) ? value.filter(isJsonObject) : [];
 }
 
-/** The library has written these, and validates them when it reads them. */
+/** Casts stored provider options. That is safe, because the library wrote them and validates them when it reads them. */
 function optionsOf(stored: unknown): SharedV3ProviderOptions {
   return marked(stored ?? {}) as SharedV3ProviderOptions;
 }
 
-/** The ids of its tool calls may be empty or repeat. */
+/** Converts the library's answer to a message. The ids of its tool calls may be empty or duplicated. */
 export function assistantMessageOf(content: readonly LanguageModelV3Content[]): AssistantMessage {
   const text = content.map((part) => (part.type === 'text' ? unmarked(part.text) : '')).join('');
   const toolCalls = content
     .filter((part) => part.type === 'tool-call')
     .filter(({ providerExecuted }) => providerExecuted !== true)
     .map(toolCallOf);
-  // Providers want their reasoning back only while its tool calls are being answered.
+  // Reasoning is kept only for a message with tool calls, because providers need it back only while those calls are being
+  // answered.
   const reasoning = toolCalls.length === 0 ? [] : content.filter((part) => part.type === 'reasoning');
   if (reasoning.length === 0) return { role: 'assistant', text, toolCalls };
   const providerFields = reasoning.some(({ providerMetadata }) => providerMetadata !== undefined)

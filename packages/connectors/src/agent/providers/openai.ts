@@ -59,7 +59,7 @@ export function accountHeaders(account: ReturnType<typeof readOpenAiSettings>['a
   };
 }
 
-/** Users also paste the whole URL of the operation. */
+/** Returns the API's base URL. It removes the operation's path, because users also paste the whole URL. */
 export function openAiBaseUrl(endpoint: string): URL {
   return withPath(httpUrl(endpoint.trim()), (path) => path.replace(/\/(chat\/completions|responses)$/, ''));
 }

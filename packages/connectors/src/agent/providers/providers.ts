@@ -27,7 +27,7 @@ export const readProvider = oneOf({
   'google-vertex-ai': readVertex,
 });
 
-/** For the job types of version 2. */
+/** Reads the input `provider` for the job types of version 2. */
 export const readProviderWithBackend = oneOf({
   openai: readOpenAiBackend,
   anthropic: readAnthropicBackend,

@@ -14,7 +14,7 @@ import {
   withPath,
 } from './language-model.js';
 
-/** Other regions are a prefix of the host. */
+/** The hosts of special regions. For any other region, the region's name is a prefix of the host. */
 const HOSTS = new Map([
   ['global', 'aiplatform.googleapis.com'],
   ['eu', 'aiplatform.eu.rep.googleapis.com'],

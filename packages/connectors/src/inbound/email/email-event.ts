@@ -13,11 +13,14 @@ import { RESULT_TOO_LARGE } from '../event-reader.js';
 
 export interface ReceivedEmail {
   readonly source: Buffer;
-  /** When the mail server has received it. */
+  /** When the mail server received the e-mail. */
   readonly receivedAt: Date;
 }
 
-/** The event has only drafts of the attachments. @throws ConnectorInputError if the e-mail cannot be read */
+/**
+ * Converts an e-mail to an event, which has only drafts of the attachments.
+ * @throws ConnectorInputError if the e-mail cannot be read
+ */
 export async function eventOfEmail({
   source,
   receivedAt,
@@ -51,9 +54,9 @@ export async function eventOfEmail({
 }
 
 /**
- * An e-mail is read again after a rejection or a crash, and by every runtime. Its attachments then get the same ids, and are
- * stored only once.
- * @param identity of the e-mail and its listener
+ * Stores attachments under deterministic ids, so that they are stored only once, even though an e-mail is read again after a
+ * rejection or a crash, and by every runtime.
+ * @param identity identifies the e-mail and its listener
  * @throws GatewayError
  */
 export async function storeAttachments(
@@ -69,7 +72,7 @@ export async function storeAttachments(
     const documentId = REPEATABLE_ID_PREFIX + hash.digest('hex').slice(0, 32);
     references.push(
       await documents.create({ ...attachment, documentId }).catch((error: unknown) => {
-        // A server before 1.1 rejects the repetition.
+        // A server before 1.1 rejects a repeated id, so the attachment is stored under a random one.
         if (error instanceof GatewayError && error.code === 'ALREADY_EXISTS')
           return documents.create(attachment);
         throw error;
@@ -80,8 +83,8 @@ export async function storeAttachments(
 }
 
 /**
- * The parser uses the platform's decoder, which may read windows-1252 as ISO-8859-1, and does not report the charset of a text.
- * Every text is corrected, because the control codes that this replaces have no use in an e-mail.
+ * Repairs a text that the parser has decoded. The decoder of Node.js may read windows-1252 as ISO-8859-1, and the parser does not
+ * report the charset. Repairing every text is safe, because the replaced control codes have no use in an e-mail.
  */
 function textOf(parsed: string | null | undefined): string | null {
   return typeof parsed === 'string' ? asWindows1252(parsed) : null;

@@ -1,8 +1,8 @@
 /**
  * Receives e-mail by IMAP (spec 34 §4.6, ADR 160).
  *
- * Invariant: an e-mail is marked, moved or deleted only after the engine has taken it. Its message has an id, so the engine takes it
- * once, although a crash between the two steps repeats it, and several processes may read the same folder.
+ * Invariant: an e-mail is marked, moved or deleted only after the engine has accepted it. Its message has an id, so the engine
+ * accepts it only once, even if a crash repeats it or several processes read the same folder.
  */
 import { createHash } from 'node:crypto';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -75,7 +75,10 @@ class FolderReader {
     this.#handling = handlingOf(inputs);
   }
 
-  /** Connects for each round, so that no connection is lost while idle, and a changed password is read. */
+  /**
+   * Reads and publishes new e-mails. It connects anew for each round, so that no idle connection is lost, and a changed password
+   * takes effect.
+   */
   async readNewEmails(): Promise<void> {
     const { context } = this;
     const { network, signal } = context;
@@ -106,7 +109,7 @@ class FolderReader {
     }
   }
 
-  /** False if no element will take the e-mail, which must not hold up those behind it. */
+  /** Publishes one e-mail. Returns false if no element will ever accept it, so that it does not block later e-mails. */
   async #publish(folder: MailFolder, uid: number, messageId: string): Promise<boolean> {
     const { context } = this;
     let isRead = false;
@@ -154,7 +157,7 @@ function accountOf({ data: { imapConfig } }: Inputs, login: MailLogin): MailAcco
   };
 }
 
-/** It rejects the settings with which an e-mail would be found again in every round. */
+/** Returns what to do with a processed e-mail. It rejects settings with which the e-mail would be found again in every round. */
 function handlingOf({ data }: Inputs): Handling {
   const { handlingStrategy: strategy, targetFolder = '' } = data.pollingConfig;
   if (strategy === 'READ' && data.pollingConfigDiscriminator === 'allPollingConfig')

@@ -23,11 +23,14 @@ const BY_UID = { uid: true };
 export class MailFolder {
   private constructor(
     private readonly client: ImapFlow,
-    /** Together with a UID, it names one e-mail for good. */
+    /** Identifies the folder. Together with a UID, it identifies one e-mail permanently. */
     readonly identity: string,
   ) {}
 
-  /** The library gets an address that the policy has checked, so it resolves no host. @throws ConnectorError */
+  /**
+   * Connects and opens a folder. The library gets an IP address that the policy has checked, so it resolves no host itself.
+   * @throws ConnectorError
+   */
   static async open(
     account: MailAccount,
     name: string,
@@ -47,7 +50,7 @@ export class MailFolder {
       connectionTimeout: DEFAULT_CONNECT_TIMEOUT_MS,
       socketTimeout: IMAP_TIMEOUT_MS,
     });
-    // The command that is under way fails with the same error.
+    // The event is ignored, because the running command fails with the same error.
     client.on('error', () => undefined);
     const abort = (): void => client.close();
     signal.addEventListener('abort', abort);
@@ -69,7 +72,7 @@ export class MailFolder {
     }
   }
 
-  /** The oldest first. */
+  /** Returns the UIDs of the folder's e-mails, oldest first. */
   async uids(isUnseenOnly: boolean): Promise<readonly number[]> {
     const found = await this.client.search({ deleted: false, ...(isUnseenOnly && { seen: false }) }, BY_UID);
     if (!Array.isArray(found))
@@ -78,8 +81,8 @@ export class MailFolder {
   }
 
   /**
-   * Does not mark the e-mail as seen. Undefined if it has gone since.
-   * @throws ConnectorInputError if it is too large
+   * Reads an e-mail without marking it as seen. Returns undefined if the e-mail is gone.
+   * @throws ConnectorInputError if the e-mail is too large
    */
   async read(uid: number): Promise<ReceivedEmail | undefined> {
     const query = { internalDate: true, source: { start: 0, maxLength: MAX_EMAIL_BYTES + 1 } };
@@ -110,7 +113,7 @@ export class MailFolder {
     this.client.close();
   }
 
-  /** The library reports a rejected command as false. */
+  /** Marks, moves or deletes e-mails. Returns false if the server rejects the command, as the library does. */
   async #apply(range: string, handling: Handling): Promise<boolean> {
     const { client } = this;
     if (handling.strategy !== 'MOVE') {
@@ -126,7 +129,10 @@ export class MailFolder {
   }
 }
 
-/** Models write `.` or `/` between the levels, whatever the server has. A folder of exactly this name comes first. */
+/**
+ * Returns the server's path of a folder. Models may write `.` or `/` between levels, whatever delimiter the server uses. An exact
+ * match of the name wins.
+ */
 async function pathOf(client: ImapFlow, name: string): Promise<string> {
   if (!/[./]/.test(name)) return name;
   const folders = await client.list();

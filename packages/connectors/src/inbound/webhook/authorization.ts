@@ -1,4 +1,4 @@
-/** The credentials that a webhook asks for: a password, an API key or a JSON Web Token (spec 34 §5). */
+/** Checks the credentials that a webhook requires: a password, an API key or a JSON Web Token (spec 34 §5). */
 import { input } from '../../input.js';
 import type { ElementProperties } from '../element-properties.js';
 import type { ListenerContext } from '../listener-context.js';

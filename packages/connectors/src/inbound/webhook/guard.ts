@@ -1,4 +1,4 @@
-/** What decides whether a caller may use a webhook. */
+/** A guard decides whether a caller may use a webhook. */
 import { createHash, timingSafeEqual } from 'node:crypto';
 import type { WebhookRequest } from './webhook-request.js';
 
@@ -7,15 +7,15 @@ export interface Guard {
   check(request: WebhookRequest): Promise<void> | void;
   /** Whether the check has to parse the body. Such a guard runs after the others. */
   readonly parsesBody?: boolean;
-  /** The headers that carry the proof. They are kept out of variables. */
+  /** The headers that carry the caller's credentials or signature. They are kept out of variables. */
   readonly headers?: readonly string[];
-  /** A credential that may stand anywhere in the request. It is kept out of variables. */
+  /** A credential that may occur anywhere in the request. It is kept out of variables. */
   readonly credential?: string;
-  /** For the log, when the webhook starts. */
+  /** A warning that is logged when the webhook starts. */
   readonly warning?: string;
 }
 
-/** The time that it takes tells nothing about the content or the length of either. */
+/** Compares two values in constant time, so that timing reveals neither their content nor their length. */
 export function equalsInConstantTime(one: string | Buffer, other: string | Buffer): boolean {
   const digest = (value: string | Buffer): Buffer => createHash('sha256').update(value).digest();
   return timingSafeEqual(digest(one), digest(other));

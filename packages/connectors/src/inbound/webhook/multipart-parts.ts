@@ -5,7 +5,7 @@ import { WebhookRejection } from './webhook-response.js';
 
 export interface Part {
   readonly name: string;
-  /** Undefined for a field that is no file. */
+  /** The part's file name, or undefined for a plain form field. */
   readonly fileName: string | undefined;
   readonly contentType: string;
   readonly content: Buffer;
@@ -28,7 +28,9 @@ export async function partsOf(bytes: Buffer, contentType: string): Promise<reado
   }
 }
 
-/** A worker may save the document under this name, which must not lead out of its folder. */
+/**
+ * Removes the directories from a file name, so that a worker that saves the document under it cannot be led outside its folder.
+ */
 function withoutFolders(path: string): string {
   return path.replace(/^.*[/\\]/s, '').replace(/^\.\.?$/, '');
 }

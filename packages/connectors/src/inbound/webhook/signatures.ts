@@ -11,7 +11,7 @@ import { WebhookRejection } from './webhook-response.js';
 
 type SignedData = (request: WebhookRequest) => Promise<string | Buffer> | string | Buffer;
 
-/** By the sorted scopes, without `TIMESTAMP`. */
+/** The data that a signature covers, keyed by the sorted scopes other than `TIMESTAMP`. */
 const SIGNED_DATA = new Map<string, SignedData>([
   ['', ({ bytes }) => bytes],
   ['BODY', ({ bytes }) => bytes],
@@ -57,7 +57,10 @@ export function hmacGuardOf(properties: ElementProperties): Guard | undefined {
   };
 }
 
-/** As "Verifying requests from Slack" in Slack's documentation describes it. @throws ConnectorInputError */
+/**
+ * Returns the guard for Slack's signatures, as "Verifying requests from Slack" in Slack's documentation describes them.
+ * @throws ConnectorInputError
+ */
 export function slackGuardOf(properties: ElementProperties): Guard {
   const secret = properties.read('inbound.slackSigningSecret', input.text);
   return {

@@ -12,7 +12,9 @@ import { WebhookRejection } from './webhook-response.js';
 
 const PERMISSIONS = 'inbound.auth.jwt.permissionsExpression';
 
-/** Each keeps its keys for ten minutes, and fetches them earlier for a token that names an unknown key. */
+/**
+ * The key set of each listener. It caches its keys for ten minutes, and refetches them earlier for a token with an unknown key.
+ */
 const KEY_SETS = new WeakMap<ListenerContext, Jose.JWTVerifyGetKey>();
 
 /** @throws ConnectorInputError */

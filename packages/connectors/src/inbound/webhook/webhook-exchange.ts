@@ -48,7 +48,7 @@ export async function respondTo(
     const mask = (text: string): string =>
       webhooks.reduce((rest, each) => each.context.mask.text(rest), text);
     const rejection = rejectionOf(error, mask);
-    // Strangers must not be able to fill the log.
+    // Routine rejections are logged only at debug level, so that strangers cannot fill the log.
     const isRoutine =
       error instanceof WebhookRejection ||
       (error instanceof ConnectorInputError && error.code === ACTIVATION_CONDITION_NOT_MET) ||
@@ -63,14 +63,17 @@ export async function respondTo(
   }
 }
 
-/** A provider checks that the address is meant for it. This comes before authentication, and starts nothing. */
+/**
+ * Responds to a provider's verification challenge for the webhook's address. This runs before authentication, and starts no
+ * instance.
+ */
 async function verification(
   request: WebhookRequest,
   { context: { properties, log }, guardsOf }: Webhook,
 ): Promise<WebhookResponse | undefined> {
   if (guardsOf === undefined || !properties.has(VERIFICATION)) return undefined;
   const needsBody = mayReadBody(properties.expression(VERIFICATION));
-  // An unreadable body is no challenge. It is rejected after the credentials have been checked.
+  // An unreadable body is not treated as a challenge. It is rejected later, after the credentials have been checked.
   const value = await requestValueOf(request, needsBody).catch(() => undefined);
   if (value === undefined) return undefined;
   try {
@@ -91,7 +94,8 @@ async function checkedGuards(
   if (method !== 'ANY' && method !== request.method)
     throw new WebhookRejection(405, `This webhook takes only ${method}.`, { allow: method });
   const guards = await guardsOf(context).catch((error: unknown) => {
-    // A secret has been removed since the start, which is none of the caller's business.
+    // A secret has been removed since the listener started. The error becomes a plain one, so that its message is not shown to
+    // the caller.
     throw new Error(messageOf(error));
   });
   for (const guard of guards) await guard.check(request);
@@ -111,7 +115,8 @@ async function correlate(
   );
   let storedEvent: JsonObject = {};
   if (first !== undefined) {
-    // The credential of one version must not get into the variables of another, whose condition may need it all the same.
+    // The stored event omits the credentials of all versions, so that none leaks into another version's variables. A version's
+    // condition may still need them.
     const allGuards = admitted.flatMap(({ guards }) => guards);
     const readWith = async (documents: readonly JsonObject[]): Promise<readonly Verdict[]> => {
       storedEvent = await eventOf(request, allGuards, documents, first.context);
@@ -126,7 +131,7 @@ async function correlate(
     const parts = await documentsOf(request, allGuards);
     const drafted = await readWith(parts.map(draftOf));
     const stored = [];
-    // The response may name the documents even if no variable does.
+    // The documents are stored for any accepted event, because the response may refer to them even if no variable does.
     if (drafted.some(isAcceptance))
       for (const part of parts) stored.push(await first.context.documents.create(part));
     verdicts.push(...(stored.length === 0 ? drafted : await readWith(stored)));
@@ -143,7 +148,7 @@ async function correlate(
 
 function correlationValueOf({ outcome, processInstanceKey, messageKey, ...others }: Correlation): JsonValue {
   if (outcome === 'duplicate' || outcome === 'dropped') return null;
-  // Models of Camunda get the keys as numbers.
+  // The keys are numbers, because Camunda gives them to models as numbers.
   return {
     ...(processInstanceKey !== undefined && { processInstanceKey: BigInt(processInstanceKey) }),
     ...(messageKey !== undefined && { messageKey: BigInt(messageKey) }),

@@ -9,26 +9,26 @@ import { WebhookRejection } from './webhook-response.js';
 
 export interface WebhookContent {
   readonly kind: 'json' | 'form' | 'text' | 'documents';
-  /** `request.body` */
+  /** The value that expressions see as `request.body`. */
   readonly body: JsonValue;
   readonly documents?: readonly NewDocument[];
 }
 
 export interface WebhookRequestParts {
   readonly method: string;
-  /** As the caller has it, without the query. */
+  /** The URL as the caller has addressed it, without the query. */
   readonly url: string;
   readonly query: URLSearchParams;
-  /** By lower-case name. */
+  /** The request's headers, by lower-case name. */
   readonly headers: Readonly<Record<string, string>>;
   readonly bytes: Buffer;
 }
 
 export interface WebhookRequest extends WebhookRequestParts {
-  /** Of a repeated parameter the first, which is the one that a signature covers. */
+  /** The query parameters. A repeated parameter has only its first value, which is the one that a signature covers. */
   readonly parameters: ReadonlyMap<string, string>;
   /**
-   * It is parsed when first needed, which for most callers who are rejected is never.
+   * Returns the parsed body. It is parsed on first use, so most rejected requests are never parsed.
    * @throws WebhookRejection
    */
   content(): Promise<WebhookContent>;
@@ -41,7 +41,10 @@ export function webhookRequestOf(parts: WebhookRequestParts): WebhookRequest {
   return { ...parts, parameters, content: () => (content ??= contentOf(parts)) };
 }
 
-/** False if the FEEL text reads only headers and parameters, so that a stranger's body need not be parsed for it. */
+/**
+ * Whether a FEEL text may read the body. If it reads only headers and parameters, an unauthenticated body need not be parsed for
+ * it.
+ */
 export function mayReadBody(expression = ''): boolean {
   return /\bbody\b|\brequest\b(?!-|\s*\.\s*(headers|params)\b)/.test(expression);
 }
@@ -80,7 +83,7 @@ async function contentOf({ bytes, headers }: WebhookRequestParts): Promise<Webho
   return { kind: 'text', body: text };
 }
 
-/** Every part is a document, and those that are no files are also the fields of the body. */
+/** Parses a multipart body. Every part becomes a document, and parts that are not files also become fields of the body. */
 async function multipartContentOf(bytes: Buffer, contentType: string): Promise<WebhookContent> {
   const parts = await partsOf(bytes, contentType);
   const documents = parts.map(({ name, fileName, ...part }) => ({ ...part, fileName: fileName ?? name }));
@@ -92,19 +95,22 @@ async function multipartContentOf(bytes: Buffer, contentType: string): Promise<W
   };
 }
 
-/** `URLSearchParams` reads all escapes as UTF-8. */
+/** Re-encodes a form's percent escapes as UTF-8, because `URLSearchParams` supports no other charset. */
 function withUtf8Escapes(form: string, contentType: string): string {
   return form.replace(/%[89a-f][\da-f](?:%[\da-f]{2})*/gi, (escapes) =>
     encodeURIComponent(fieldText(Buffer.from(escapes.replaceAll('%', ''), 'hex'), contentType)),
   );
 }
 
-/** Senders of forms often name no charset, or name ISO-8859-1 and send UTF-8. The legacy default of browsers is windows-1252. */
+/**
+ * Decodes a form field as UTF-8 if it is valid UTF-8, because senders often name no charset or a wrong one. The fallback is
+ * windows-1252, the legacy default of browsers.
+ */
 function fieldText(bytes: Buffer, contentType: string): string {
   return isUtf8(bytes) ? bytes.toString() : decodeText(bytes, `${contentType}; charset=windows-1252`);
 }
 
-/** A repeated field becomes a list. */
+/** Converts form fields to a context. A repeated field becomes a list. */
 function fieldsOf(fields: Iterable<readonly [string, string]>): JsonValue {
   const byName = new Map<string, [string, ...string[]]>();
   for (const [name, value] of fields) {

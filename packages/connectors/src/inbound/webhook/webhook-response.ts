@@ -1,4 +1,4 @@
-/** What a webhook responds: the result of an expression, or the reason why it has rejected a request (spec 34 §5). */
+/** Builds a webhook's response: the result of an expression, or the reason why the request was rejected (spec 34 §5). */
 import { STATUS_CODES, validateHeaderName, validateHeaderValue } from 'node:http';
 import { GatewayError, type JsonValue, type StatusName } from '@grevy/client';
 import { ConnectorInputError } from '../../errors.js';
@@ -7,12 +7,12 @@ import { INVALID_ELEMENT, RESULT_TOO_LARGE } from '../event-reader.js';
 
 export interface WebhookResponse {
   readonly status: number;
-  /** By lower-case name. */
+  /** The response's headers, by lower-case name. */
   readonly headers: Readonly<Record<string, string>>;
   readonly body: string;
 }
 
-/** A request that is rejected. The caller may be anybody, and reads the message. */
+/** The rejection of a request. Its message is sent to the caller, who may be anybody. */
 export class WebhookRejection extends Error {
   constructor(
     readonly status: number,
@@ -35,7 +35,10 @@ export function webhookIsDown(): WebhookRejection {
   return new WebhookRejection(503, 'The webhook is down. The log of the connectors says why.', RETRY_SOON);
 }
 
-/** The gateway's own messages name its address and the model, so they go to the log only. */
+/**
+ * The status and message that a caller gets for each rejection by the engine. The gateway's own messages reveal its address and
+ * the model, so they go only to the log.
+ */
 const ENGINE_REJECTIONS: Partial<Record<StatusName, readonly [status: number, message: string]>> = {
   INVALID_ARGUMENT: [400, 'The engine has rejected the event as not valid.'],
   NOT_FOUND: [404, 'Nothing in the engine waits for this event.'],
@@ -46,7 +49,7 @@ const ENGINE_REJECTIONS: Partial<Record<StatusName, readonly [status: number, me
   DEADLINE_EXCEEDED: [504, 'The engine has not responded in time. It may have taken the event.'],
 };
 
-/** The server computes these. */
+/** The headers that the HTTP server computes itself, so that an expression cannot set them. */
 const FRAMING_HEADERS = /^(content-length|transfer-encoding|connection)$/;
 
 /** @param mask hides secrets in a message */
@@ -61,8 +64,8 @@ export function rejectionOf(error: unknown, mask: (text: string) => string): Web
 }
 
 /**
- * @param name of the expression, for messages
- * @param result `{statusCode?, headers?, body?}` or null
+ * @param name the name of the expression, for messages
+ * @param result the expression's result: `{statusCode?, headers?, body?}` or null
  * @throws ConnectorInputError
  */
 export function responseOf(name: string, result: JsonValue): WebhookResponse {
@@ -112,7 +115,10 @@ const ENTITIES: Readonly<Record<string, string>> = {
   "'": '&#39;',
 };
 
-/** A body often repeats what the caller has sent, which a browser must not take for markup. */
+/**
+ * Serialises a response's body. The body often repeats the caller's input, so a browser must not be able to interpret that as
+ * markup.
+ */
 function textOf(body: JsonValue, contentType: string): string {
   if (typeof body !== 'string') {
     const isJson = /^[^;]*[/+]json\s*(;|$)/i.test(contentType);

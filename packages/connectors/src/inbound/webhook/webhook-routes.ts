@@ -1,6 +1,6 @@
 /**
- * Which listeners have a path (spec 34 §5). Within the tenant that owns the path (ADR 160), it belongs to the process that has had it
- * for longest, and there to one listener of each version. All processes that run connectors agree on that (ADR 160).
+ * Routes each webhook path to its listeners (spec 34 §5). Within the tenant that owns a path, it belongs to the BPMN process that
+ * has had it for longest, and there to one listener for each version. All connector runtimes reach the same result (ADR 160).
  */
 import { messageOf } from '@grevy/protocol/message-of';
 import type { Seniority } from '../deployed-elements.js';
@@ -11,22 +11,22 @@ import type { WebhookTenants } from './webhook-tenants.js';
 
 export interface Webhook {
   readonly context: ListenerContext;
-  /** Those of the versions for which this listener has the path. */
+  /** The elements of the versions for which this listener owns the path. */
   readonly elements: readonly InboundElement[];
-  /** Undefined while the listener is down. */
+  /** Creates the guards for a request. It is undefined while the listener is down. */
   readonly guardsOf: GuardsOf | undefined;
 }
 
-/** Of one process, the newest version first. */
+/** The webhooks of one process at one path, newest version first. */
 export type Webhooks = readonly [Webhook, ...Webhook[]];
 
 interface Claim {
   readonly path: string;
   context: ListenerContext;
   guardsOf?: GuardsOf | undefined;
-  /** It is only read if processes compete. */
+  /** Since which version the process has had the path. It is read only if several processes compete for the path. */
   since?: Seniority;
-  /** Why the listener does not have the path. */
+  /** Why the listener does not own the path. */
   problem?: string | undefined;
 }
 
@@ -48,7 +48,10 @@ export class WebhookRoutes {
     return this.#byPath.has(path);
   }
 
-  /** A listener that is down has its claim too, so that its callers get 503 and reach no other process. */
+  /**
+   * Registers a listener's claim to its path. A listener that is down keeps its claim, so that its callers get 503 instead of
+   * reaching another process.
+   */
   claim(context: ListenerContext): void {
     const { retired } = context;
     if (retired.aborted || this.#byListener.has(retired)) return;
@@ -77,7 +80,8 @@ export class WebhookRoutes {
   }
 
   /**
-   * Undefined if no listener has the path. It tells the other listeners why they do not have it.
+   * Returns the webhooks that own a path, or undefined if there are none. It also reports to the other listeners why they do not
+   * own it.
    * @throws GatewayError
    */
   async webhooksOf(path: string): Promise<Webhooks | undefined> {
@@ -117,12 +121,12 @@ export class WebhookRoutes {
     return first && [first, ...others];
   }
 
-  /** Has the owner of each path stored, also if the path gets no request or its listener is down. */
+  /** Makes the engine store the owner of each path, even if the path gets no requests or its listener is down. */
   reviewAll(): void {
     for (const path of this.#byPath.keys()) this.#review(path);
   }
 
-  /** Null if another tenant may have had the path earlier, in a version that was deleted. */
+  /** Returns the tenant that had the path first, or null if another tenant may have had it earlier in a deleted version. */
   async #firstTenantOf(path: string): Promise<string | null> {
     await this.listenersStarted();
     const [senior, ...others] = await this.#bySeniority(path, () => true);
@@ -146,12 +150,15 @@ export class WebhookRoutes {
   }
 
   #review(path: string): void {
-    // If the gateway does not respond, the next request decides.
+    // A failure is ignored, because the next request to the path repeats the lookup.
     this.webhooksOf(path).catch(() => undefined);
   }
 }
 
-/** By version, the newest first: the listener that is up and has the first element in alphabetical order. */
+/**
+ * Returns the listener that owns the path for each version, newest version first. A listener that is up wins, and then the
+ * alphabetically first element.
+ */
 function ownersOfVersions(claims: readonly Claim[]): ReadonlyMap<number, Claim> {
   const candidates = claims
     .flatMap((claim) =>
@@ -188,7 +195,9 @@ async function readSeniority(claim: Claim): Promise<void> {
   );
 }
 
-/** A listener that is down has a problem of its own. */
+/**
+ * Reports why a listener does not own its path. A listener that is down is skipped, because it already reports its own problem.
+ */
 function report(claim: Claim, problem: string | undefined): void {
   if (claim.guardsOf === undefined || claim.problem === problem) return;
   claim.problem = problem;

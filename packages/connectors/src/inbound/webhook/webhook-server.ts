@@ -21,7 +21,10 @@ import { WebhookTenants, type WebhookTenantsOptions } from './webhook-tenants.js
 export interface WebhookServerOptions extends WebhookTenantsOptions {
   readonly listenersStarted: () => Promise<unknown>;
   readonly discovery: Discovery;
-  /** Whether the routes are all that are deployed. Until then a 404 would make senders give up. */
+  /**
+   * Returns whether all deployed webhooks have their routes. Until then, the server must not respond with 404, which would make
+   * senders give up.
+   */
   readonly isComplete: () => boolean;
   readonly onListening: (endpoint: Endpoint) => void;
 }
@@ -50,17 +53,17 @@ export class WebhookServer {
     this.#server.maxConnections = MAX_WEBHOOK_CONNECTIONS;
   }
 
-  /** Undefined until the port is open. */
+  /** The server's base URL, or undefined until the port is open. */
   get url(): string | undefined {
     return this.#url;
   }
 
-  /** @throws TypeError if the port cannot be opened; it may be tried again */
+  /** @throws TypeError if the port cannot be opened. The call may then be repeated. */
   async open(): Promise<void> {
     if (!this.#isClosed) await (this.#opening ??= this.#listen());
   }
 
-  /** Requests that are being handled get `timeoutMs` to finish. */
+  /** Closes the server. Requests in progress get `timeoutMs` to finish. */
   async close(timeoutMs: number): Promise<void> {
     this.#isClosed = true;
     await this.#opening?.catch(() => undefined);
@@ -119,7 +122,7 @@ export class WebhookServer {
     const query = new URLSearchParams(url.slice(path.length));
     return this.#withBody(request, (bytes) => {
       const received = webhookRequestOf({ method, url: base + path, query, headers, bytes });
-      // A version may have been deployed while the body arrived.
+      // The webhooks are looked up again, because a new version may have been deployed while the body arrived.
       return this.options.discovery.withLatestVersions(async (latestKeyOf) =>
         respondTo(received, await this.#webhooksOf(path), latestKeyOf),
       );

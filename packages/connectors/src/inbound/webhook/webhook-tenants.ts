@@ -11,9 +11,9 @@ export interface WebhookTenantsOptions extends WebhookOptions, Pick<ConnectorSer
 }
 
 interface Owner {
-  /** Null if an operator has to choose one. */
+  /** The tenant that owns the path, or null if an operator has to choose one. */
   readonly tenantId: string | null;
-  /** For an owner that the engine has not stored: the monotonic time of the next attempt. */
+  /** The monotonic time of the next attempt to store the owner. It is set only if the engine has not stored it. */
   readonly retryAtMs?: number;
 }
 
@@ -45,7 +45,10 @@ export class WebhookTenants {
     return (await claiming).tenantId;
   }
 
-  /** For a path that no listener has any more. The engine is asked again later, because it may have been purged. */
+  /**
+   * Drops the cached owner of a path that no listener has any more. A later claim queries the engine again, which may have been
+   * purged meanwhile.
+   */
   forget(path: string): void {
     if (this.#owners.get(path)?.retryAtMs === undefined) this.#owners.delete(path);
   }
@@ -56,7 +59,7 @@ export class WebhookTenants {
     const tenantId = this.#chosen.get(path) ?? (known === undefined ? await propose() : known.tenantId);
     try {
       return await rest.post<Owner>('/grevy/connectors/webhook-claims', {
-        // The path may have a connector secret, which the server never sees.
+        // Only a hash is sent, because the path may contain a connector secret, which the server must never see.
         webhookId: createHash('sha256').update(path).digest('hex'),
         tenantId: tenantId ?? undefined,
         tenantIds,
@@ -73,7 +76,10 @@ export class WebhookTenants {
   }
 }
 
-/** The cluster is of an older release or is being upgraded, or the credentials were set up only to deliver events. */
+/**
+ * Whether the engine cannot store an owner, because the cluster is of an older release or is being upgraded, or because the
+ * credentials only permit delivering events.
+ */
 function cannotStore(error: unknown): error is GatewayError {
   return (
     error instanceof GatewayError &&

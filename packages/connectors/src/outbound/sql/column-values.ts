@@ -16,7 +16,10 @@ function unreadable(problem: string): ConnectorError {
   );
 }
 
-/** Connectors pass decimals on as doubles. A string in place of a longer decimal would make every comparison with a number fail. */
+/**
+ * Rejects a decimal that a double cannot represent. Passing it on as a string instead would make every comparison with a number
+ * fail.
+ */
 function checkDigits(number: string): void {
   const digitsOf = (text: string): string => /[1-9](\d*[1-9])?/.exec(text.replace(/e.*|\D/gi, ''))?.[0] ?? '';
   if (/^-?\d+$/.test(number) || digitsOf(String(Number(number))) === digitsOf(number)) return;
@@ -25,7 +28,7 @@ function checkDigits(number: string): void {
   );
 }
 
-/** `NaN` and `Infinity` stay strings. */
+/** Reads a decimal. `NaN` and `Infinity` stay strings. */
 const decimal: Reader = (text) => (/^-?\d/.test(text) ? json(text.replace(/\.0*$/, '')) : text);
 
 const json: Reader = (text) => {
@@ -34,7 +37,10 @@ const json: Reader = (text) => {
   return parseJson(text);
 };
 
-/** The statement itself can change a format, and a connection pooler can run the statement in another session. */
+/**
+ * Wraps a reader with a check of the value's format. The statement itself can change a format, and a connection pooler can run it
+ * in another session.
+ */
 function inFormat(format: RegExp, setting: string, read: Reader): Reader {
   return (text) => {
     if (!format.test(text)) throw unreadable(`a value in an unknown format. Leave ${setting} at its default`);
@@ -44,7 +50,7 @@ function inFormat(format: RegExp, setting: string, read: Reader): Reader {
 
 const float: Reader = (text) => (Number.isFinite(Number(text)) ? Number(text) : text);
 
-/** ISO 8601, as FEEL's `date and time()` and `time()` read it. */
+/** Converts a time to ISO 8601, as FEEL's `date and time()` and `time()` read it. */
 const temporal: Reader = (text) =>
   text.replace(/^(\d{4}-\d\d-\d\d) /, '$1T').replace(/(:[\d.]+[+-]\d\d)$/, '$1:00');
 
@@ -80,7 +86,7 @@ const TYPES: Readonly<Record<string, readonly [oid: number, arrayOid: number, re
 };
 
 const TEXT_ARRAY_OID = 1009;
-/** The driver's declarations list no array types, although it has their parsers. */
+/** The cast is needed because the driver's type declarations omit the array types, although it has parsers for them. */
 const parserOf = pg.types.getTypeParser as (oid: number) => (text: string) => TextArray;
 const parseTextArray = parserOf(TEXT_ARRAY_OID);
 
@@ -96,7 +102,7 @@ function itemsOf(array: TextArray, read: Reader): JsonValue {
   return typeof array === 'string' ? read(array) : array.map((item) => itemsOf(item, read));
 }
 
-/** Every other type is given as its text. */
+/** Returns the reader for a column's type. A value of an unknown type is returned as its text. */
 export function readerOf(oid: number): Reader {
   return READERS.get(oid) ?? asText;
 }

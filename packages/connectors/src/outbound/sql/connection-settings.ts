@@ -17,7 +17,7 @@ import {
 import type { Endpoint } from '@grevy/runtime/outgoing/host-pattern';
 import type { ClientTls } from '../../network/http-message.js';
 
-/** `master` and `slave` are the older names. */
+/** The values of `targetServerType`. `master` and `slave` are the older names of `primary` and `secondary`. */
 const SERVER_TYPES = [
   'any',
   'primary',
@@ -32,7 +32,7 @@ const SERVER_TYPES = [
 export type ServerType = (typeof SERVER_TYPES)[number];
 
 export interface ConnectionSettings {
-  /** In the order in which they are tried. */
+  /** The database's hosts, in the order in which they are tried. */
   readonly endpoints: readonly Endpoint[];
   readonly targetServerType: ServerType;
   readonly channelBinding: 'disable' | 'prefer' | 'require';
@@ -77,7 +77,7 @@ const PROPERTIES = {
   sslkey: pem,
   sslpassword: text,
   channelBinding: binding,
-  // The spelling of `psql`, which the URLs of hosted databases have.
+  // This is `psql`'s spelling of `channelBinding`, which the URLs of hosted databases use.
   channel_binding: binding,
   targetServerType: input.optional(input.choice(...SERVER_TYPES), 'any'),
   connectTimeout: seconds,
@@ -85,7 +85,7 @@ const PROPERTIES = {
   socketTimeout: seconds,
 };
 
-/** These tune the JDBC driver, and make no difference to one statement on a new connection. */
+/** The properties that only tune the JDBC driver. They make no difference to a single statement on a new connection. */
 const TUNING = new Set([
   'assumeMinServerVersion',
   'binaryTransfer',
@@ -190,7 +190,7 @@ function settingsOf({ endpoints, database, properties }: Address, path: string):
     currentSchema === undefined ? [] : `-c search_path=${currentSchema.replace(/[\s\\]/g, '\\$&')}`,
     given.readOnly ? '-c default_transaction_read_only=on' : [],
   ].flat();
-  // The startup message ends each of these at a NUL, so the rest would become further settings.
+  // A NUL is rejected, because it ends a value in the startup message, and the rest would become further settings.
   if ([user, database, given.ApplicationName, ...options].some((each) => each?.includes('\0') === true))
     throw new ConnectorInputError(`The input '${path}' must not have a NUL character.`);
   const bindings = [given.channelBinding, given.channel_binding];

@@ -3,17 +3,17 @@ import type { JsonValue } from '@grevy/client';
 import { ConnectorInputError } from '../../errors.js';
 import { isJsonList, isJsonObject, jsonText } from '../../json.js';
 
-/** The driver writes a list as an array. */
+/** The value of a parameter as the driver takes it. The driver sends a list as an array. */
 export type Parameter = string | null | readonly Parameter[];
 
 export interface ParameterType {
-  /** As in `pg_type`. For a domain it is the name of the base type, and for an array that of the elements. */
+  /** The type's name in `pg_type`. For a domain it is the name of the base type, and for an array that of the element type. */
   readonly name: string;
   readonly isArray: boolean;
 }
 
 export interface Placeholder {
-  /** For messages. */
+  /** The type's name as it is shown in messages. */
   readonly label: string;
   readonly value: JsonValue;
   /** Whether the placeholder is an item of `IN (…)`. */
@@ -27,13 +27,13 @@ const TEXT_TYPES = new Set(['text', 'varchar', 'bpchar']);
 const DATE_TYPES = new Set(['date', 'timestamp', 'timestamptz']);
 const TIME_TYPES = new Set(['time', 'timetz']);
 
-/** The setting `DateStyle` decides which of these numbers is the day. */
+/** Matches a date whose day and month are ambiguous, because the setting `DateStyle` decides their order. */
 const AMBIGUOUS_DATE = /^\s*\d{1,2}[-/. ]\d{1,2}[-/. ]\d/;
-/** The offset or the zone behind a time. */
+/** Matches the offset or the zone after a time. */
 const ZONE = /:\d\d(?:\.\d+)? ?([+-]\d[\d:]*|@.+)/;
 const UTC = /^([+-][0:]+|@(Etc\/)?(UTC|GMT))$/;
 
-/** PostgreSQL ignores the offset of a value for a type without a time zone. */
+/** Whether a time has an offset, which PostgreSQL would ignore for a type without a time zone. */
 export function hasOffset(value: JsonValue): boolean {
   const zone = typeof value === 'string' ? ZONE.exec(value)?.[1] : undefined;
   return zone !== undefined && !UTC.test(zone);
@@ -49,7 +49,7 @@ export function parameterOf(placeholder: Placeholder, type: ParameterType): Para
   if (isJsonList(value) && type.isArray) {
     return value.map((item) => {
       if (isJson && item !== null) return jsonText(item);
-      // Like the items of IN, the elements of an array are compared, so the JSON text of a context is of no use there.
+      // An array's elements are treated like the items of IN: they are compared, so a context is not accepted as JSON text there.
       return parameterOf(
         { ...placeholder, value: item, isInList: true },
         { ...type, isArray: isJsonList(item) },

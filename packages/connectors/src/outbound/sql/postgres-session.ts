@@ -28,7 +28,7 @@ type SessionSettings = ConnectionSettings & Endpoint;
 
 export interface StatementResult {
   readonly rows: readonly JsonObject[];
-  /** The rows that the statement has changed or returned. */
+  /** The number of rows that the statement has changed or returned. */
   readonly count: number;
 }
 
@@ -54,7 +54,7 @@ export class PostgresSession {
       port: settings.port,
       user: settings.user,
       database: settings.database,
-      // Without a function, the driver would fall back to PGPASSWORD and ~/.pgpass of this machine.
+      // The password is a function, because the driver would otherwise fall back to this machine's PGPASSWORD and ~/.pgpass.
       password: () => {
         if (settings.password !== undefined) return settings.password;
         throw new ConnectorInputError("The database asks for a password, but 'connection' has none.");
@@ -68,7 +68,7 @@ export class PostgresSession {
       connectionTimeoutMillis: settings.connectTimeoutMs,
     });
     catchParserErrors(this.#client.connection);
-    // The statement that is running gets the same error.
+    // The event is ignored, because the running statement gets the same error.
     this.#client.on('error', () => undefined);
     this.#client.connection.once('backendKeyData', (key: { processID: number; secretKey: number }) => {
       this.#backendKey = [key.processID, key.secretKey];
@@ -147,10 +147,10 @@ export class PostgresSession {
     setTimeout(() => stream.destroy(), SQL_CANCEL_TIMEOUT_MS).unref();
   }
 
-  /** @param readsRows a column that cannot be read must not fail a job that does not ask for it */
+  /** @param readsRows whether to convert the columns. If not, an unreadable column cannot fail a job that does not need it. */
   #execute(statement: BoundStatement, readsRows = true): Promise<StatementResult> {
     const types = { getTypeParser: readsRows ? readerOf : () => String };
-    // The extended protocol takes only one statement, also if that has no parameters.
+    // The extended protocol is used even without parameters, because it accepts only a single statement.
     const config = { ...statement, types, rowMode: 'array', queryMode: 'extended' };
     return this.#send(new pg.Query(config));
   }
@@ -163,7 +163,7 @@ export class PostgresSession {
     let bytes = 0;
     let isCancelled = false;
     let giveUp: NodeJS.Timeout | undefined;
-    // Closing the connection would not stop the statement, which could then commit while its retry runs.
+    // The statement is cancelled explicitly. Closing the connection would not stop it, so it could commit while its retry runs.
     const cancel = (): void => {
       isCancelled = true;
       this.#requestCancel();
@@ -204,7 +204,7 @@ export class PostgresSession {
     }
   }
 
-  /** The protocol's `CancelRequest`. Unlike the setting `statement_timeout`, it also passes a connection pooler. */
+  /** Sends the protocol's `CancelRequest`. Unlike the setting `statement_timeout`, it also works through a connection pooler. */
   #requestCancel(): void {
     const message = Buffer.alloc(16);
     for (const [at, number] of [message.length, CANCEL_REQUEST_CODE, ...this.#backendKey].entries())
@@ -219,7 +219,10 @@ export class PostgresSession {
   }
 }
 
-/** The modes are those of PostgreSQL's own clients, for which `require` verifies only if it is given a root certificate. */
+/**
+ * Returns the TLS options for an `sslmode`. As in PostgreSQL's own clients, `require` verifies the server only if a root
+ * certificate is given.
+ */
 function tlsOptionsOf({ host, sslMode, tls }: SessionSettings): ConnectionOptions {
   return {
     secureContext: secureContextOf(tls),
@@ -247,7 +250,7 @@ function timedOut(timeoutMs: number, cause: Error): Error {
   });
 }
 
-/** The code is the SQLSTATE, or `408` as for HTTP if the server gave none. */
+/** Converts a failure to a connector error. Its code is the SQLSTATE, or `408`, as for HTTP, if the server gave none. */
 function failureOf(error: unknown, settings: SessionSettings): ConnectorError {
   if (error instanceof ConnectorError) return error;
   if (!(error instanceof pg.DatabaseError)) {

@@ -4,8 +4,8 @@ import { input } from '../../input.js';
 import type { BoundStatement } from './statement.js';
 
 /**
- * The formats that `column-values.ts` reads. A server, a database, a role or the property `options` may have chosen others.
- * They are not sent at the login, where a connection pooler would reject them.
+ * Sets the output formats that `column-values.ts` reads, because a server, a database, a role or the property `options` may have
+ * chosen others. They are not sent at login, where a connection pooler would reject them.
  */
 export const SET_FORMATS: BoundStatement = {
   text: `SELECT set_config('DateStyle', 'ISO', false), set_config('IntervalStyle', 'postgres', false),
@@ -14,7 +14,10 @@ export const SET_FORMATS: BoundStatement = {
   values: [],
 };
 
-/** As for the JDBC driver, a secondary is a server that takes no writes. The connection's own `readOnly` does not count. */
+/**
+ * Queries whether the server is a secondary, which, as in the JDBC driver, means that it accepts no writes. The connection's own
+ * `readOnly` does not count.
+ */
 export const SELECT_IS_SECONDARY: BoundStatement = {
   text: `SELECT pg_is_in_recovery() OR (setting = 'on' AND source <> 'client') AS "isSecondary"
     FROM pg_catalog.pg_settings WHERE name = 'default_transaction_read_only'`,
@@ -37,7 +40,7 @@ export function selectTypes(oids: readonly number[]): BoundStatement {
   };
 }
 
-/** Has the server parse a statement without executing it. The driver has no call for that. */
+/** Returns a query that makes the server parse a statement without executing it. The driver has no call for that. */
 export function describeQuery(text: string, onTypes: (oids: readonly number[]) => void): pg.Query {
   const query = new pg.Query(text);
   query.submit = (connection) => {

@@ -19,7 +19,7 @@ export interface BoundStatement {
 
 type Variables = JsonObject | readonly JsonValue[] | undefined;
 
-/** What has to be recognized as a whole, by the lexical rules of PostgreSQL. The rest is skipped. */
+/** Matches the tokens that must be recognized as a whole, by PostgreSQL's lexical rules. All other text is skipped. */
 const TOKEN = new RegExp(
   [
     /--[^\n\r]*/,
@@ -31,7 +31,7 @@ const TOKEN = new RegExp(
     /\$\d+/,
     /[a-zA-Z_\x80-\uffff][\w$\x80-\uffff]*/,
     /::|\?\??|[()]/,
-    // After a name or a number, the colon is that of a slice, as in `tags[1:n]`.
+    // A colon after a name or a number belongs to an array slice, as in `tags[1:n]`, and is not a placeholder.
     /(?<![\w\])]):[a-zA-Z_\x80-\uffff][\w\x80-\uffff]*/,
   ]
     .map(({ source }) => source)
@@ -101,7 +101,7 @@ export class Statement {
   }
 
   /**
-   * @param types of the parameters, as the database has described them
+   * @param types the types of the parameters, as the database has described them
    * @throws ConnectorInputError if a value does not fit its type
    */
   bind(types: readonly ParameterType[]): BoundStatement {
@@ -120,9 +120,9 @@ export class Statement {
   }
 
   /**
-   * Gives the type of its value to a parameter whose type does not follow from its place, as in `? IS NULL`.
-   * @param position from 1
-   * @returns false if that parameter has a type already
+   * Declares a parameter's type from its value, for when the database cannot infer it, as in `? IS NULL`.
+   * @param position the parameter's position, counting from 1
+   * @returns false if the parameter already has a type
    */
   declareType(position: number): boolean {
     const value = this.#placeholders[position - 1]?.value;
@@ -131,7 +131,10 @@ export class Statement {
     return true;
   }
 
-  /** Undefined if the token is no placeholder. With a context, `?` is an operator; with a list, `:name` is a slice. */
+  /**
+   * Returns a placeholder's value, or undefined if the token is not a placeholder. If the variables are a context, `?` is an
+   * operator. If they are a list, `:name` is a slice.
+   */
   #valueFor(token: string, variables: Variables): JsonValue | undefined {
     if (/^\$\d/.test(token) && variables !== undefined && Object.keys(variables).length > 0)
       throw new ConnectorInputError(`The query has the parameter ${token}. Write ? or :name instead.`);
@@ -158,7 +161,7 @@ export class Statement {
   }
 }
 
-/** Block comments and dollar-quoted strings are left out. */
+/** Yields the tokens of a query, skipping block comments and dollar-quoted strings. */
 function* tokensOf(query: string): Generator<readonly [token: string, start: number]> {
   const pattern = new RegExp(TOKEN);
   for (let match = pattern.exec(query); match !== null; match = pattern.exec(query)) {
@@ -171,7 +174,7 @@ function* tokensOf(query: string): Generator<readonly [token: string, start: num
   }
 }
 
-/** Comments nest. */
+/** Returns the end of a block comment. In PostgreSQL, block comments can be nested. */
 function endOfComment(query: string, start: number): number {
   const delimiter = /\/\*|\*\//g;
   delimiter.lastIndex = start;
@@ -183,7 +186,10 @@ function endOfComment(query: string, start: number): number {
   return delimiter.lastIndex;
 }
 
-/** Numbers and booleans have a type, as with JDBC. The server infers that of all others, so a string can be a date or a UUID. */
+/**
+ * Returns the SQL type of a number or a boolean, as JDBC would. The server infers the type of other values, so a string can be a
+ * date or a UUID.
+ */
 function typeOf(value: JsonValue): string | undefined {
   if (typeof value === 'boolean') return 'boolean';
   if (typeof value !== 'number' && typeof value !== 'bigint') return undefined;

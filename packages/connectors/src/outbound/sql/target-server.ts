@@ -6,7 +6,7 @@ import { ConnectorError, ConnectorInputError } from '../../errors.js';
 import type { ConnectionSettings, ServerType } from './connection-settings.js';
 import { PostgresSession } from './postgres-session.js';
 
-/** The roles that are looked for, one after the other. */
+/** For each `targetServerType`, the server roles to look for, in order of preference. */
 const ROLES: Readonly<Record<ServerType, readonly ('primary' | 'secondary' | 'any')[]>> = {
   any: ['any'],
   primary: ['primary'],
@@ -20,7 +20,7 @@ const ROLES: Readonly<Record<ServerType, readonly ('primary' | 'secondary' | 'an
 
 const UNABLE_TO_CONNECT = '08001';
 
-/** @throws ConnectorError, which leaves the job its retries if a failover may still bring the right server */
+/** @throws ConnectorError, which is retryable if a failover may still provide a suitable server */
 export async function openTargetServer(
   settings: ConnectionSettings,
   context: Pick<ConnectorContext, 'network' | 'signal'>,
