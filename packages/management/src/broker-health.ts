@@ -11,11 +11,11 @@ export interface PostgresqlProblem {
 }
 
 export interface ObservedBroker {
-  /** Undefined until it has started. */
+  /** Returns the broker, or undefined until it has started. */
   broker(): ManagedBroker | undefined;
   /** Why a read model of this broker cannot be written or read at present. */
   readModelFailure?(): string | undefined;
-  /** Why the export of the history to PostgreSQL gets no further; undefined without that export. */
+  /** Returns why the export of the history to PostgreSQL is stuck, or undefined if that export is not configured. */
   postgresqlProblems?(): readonly PostgresqlProblem[] | undefined;
   /** The files of this broker that hold refused records. */
   ownRefusedRecords?(): Promise<readonly RefusedRecordsFile[]> | undefined;
@@ -24,7 +24,8 @@ export interface ObservedBroker {
 export async function brokerHealth(observed: ObservedBroker): Promise<ComponentHealth> {
   const broker = observed.broker();
   if (broker === undefined) return upOrDown(false);
-  // Read before the files: an exporter stops being blocked only after it has written them.
+  // The health is read before the files of refused records, because an exporter stops being blocked only after it has written
+  // those files.
   const { isHealthy, stalls = [] } = broker;
   const exporters = exporterProblems(broker);
   const hungPartitions = broker.partitions
@@ -46,7 +47,10 @@ export async function brokerHealth(observed: ObservedBroker): Promise<ComponentH
   return Object.keys(details).length === 0 ? upOrDown(isHealthy) : { status: 'DOWN', details };
 }
 
-/** Without the target's own words: they may quote a record, and anybody who reaches the port may ask for health. */
+/**
+ * Lists the exporters that have a problem. The target's error messages are left out, because they may quote a record, and anybody
+ * who reaches the port can read the health.
+ */
 function exporterProblems({ partitions }: ManagedBroker): readonly object[] {
   return partitions.flatMap(({ partitionId, status: { exporting } }) =>
     exporting.exporters

@@ -1,16 +1,16 @@
-/** Logs every request that may change something, so that no endpoint has to (ADR 156). */
+/** Logs every request that may change something, so that the endpoints need not log it themselves (ADR 156). */
 import type { IncomingMessage } from 'node:http';
 import type { ManagementResponse } from './endpoint.js';
 import { MAX_LOGGED_TEXT_LENGTH } from './limits.js';
 
 export interface ChangeLogger {
-  /** Gets the changes. No log level and no rate limit should apply to it. */
+  /** Logs a change. No log level and no rate limit should apply to these lines. */
   info(fields: object, message: string): void;
-  /** Gets the denied requests, which anybody can send in any number. */
+  /** Logs a denied request. Anybody can send any number of those. */
   warn(fields: object, message: string): void;
 }
 
-/** The first line is written before the change, which may hang or end the process. */
+/** Runs a change and logs it. The first line is written beforehand, because the change may hang or end the process. */
 export async function loggedChange(
   logger: ChangeLogger,
   request: IncomingMessage,
@@ -39,7 +39,7 @@ export function logDenial(
   logger.warn({ ...fieldsOf(request), status }, 'A request to the management port was denied');
 }
 
-/** The URL is not shortened, because padding such as `/./` would then hide the endpoint. */
+/** Returns the request's log fields. The URL is not truncated, because padding such as `/./` could then hide the endpoint. */
 function fieldsOf({ method, url, socket, headers }: IncomingMessage): object {
   return {
     method,

@@ -1,13 +1,13 @@
-/** What an endpoint of the management server is: a path, and what it answers. It knows nothing of HTTP's mechanics. */
+/** The interface of a management endpoint: a path, and a handler for its requests. It is independent of the HTTP server. */
 
 export interface ManagementRequest {
   readonly method: string;
-  /** Names of the path below the endpoint's own. */
+  /** The segments of the request's path after the endpoint's own path. */
   readonly below: readonly string[];
   readonly query: URLSearchParams;
   /** The JSON of the body; undefined for an empty one. */
   readonly body: unknown;
-  /** Whether it comes from this machine, and no proxy says otherwise. */
+  /** Whether the request comes from this machine, and has no proxy headers. */
   readonly isLocal: boolean;
 }
 
@@ -18,21 +18,24 @@ export interface ManagementResponse {
 }
 
 export interface Endpoint {
-  /** Names the endpoint in the settings; probes have none, since they cannot be switched off. */
+  /** The endpoint's name in the settings. Probes have none, because they cannot be switched off. */
   readonly id?: string;
-  /** Such as `/actuator/clock`; what lies below it belongs to it. */
+  /** The endpoint's path, such as `/actuator/clock`. The endpoint also handles all paths below it. */
   readonly path: string;
-  /** Whether probes or scrapers call it. They need no token and may name the server in any way, so it must only report. */
+  /**
+   * Whether probes or scrapers call the endpoint. They need no token and may use any host name, so the endpoint must be
+   * read-only.
+   */
   readonly isMonitoring?: true;
-  /** Methods that it takes. */
+  /** The HTTP methods that the endpoint accepts. */
   readonly methods: readonly ('GET' | 'POST' | 'PATCH' | 'DELETE')[];
   answer(request: ManagementRequest): ManagementResponse | Promise<ManagementResponse>;
 }
 
-/** The status of successful work without anything to say. */
+/** The response for a successful request without a body. */
 export const NO_CONTENT: ManagementResponse = { status: 204 };
 export const NOT_FOUND: ManagementResponse = { status: 404 };
-/** The broker is starting or has stopped. */
+/** The response while the broker is starting, or after it has stopped. */
 export const NOT_STARTED: ManagementResponse = json({ message: 'The broker has not started yet.' }, 503);
 
 export function json(content: unknown, status = 200): ManagementResponse {

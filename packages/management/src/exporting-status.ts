@@ -1,4 +1,4 @@
-/** What can be seen of exporting from outside: for health, metrics and the trimming of the log. */
+/** The externally visible status of exporting, which health, metrics and log compaction use. */
 import type { ValueType } from '@grevy/protocol';
 
 /**
@@ -9,7 +9,7 @@ import type { ValueType } from '@grevy/protocol';
  */
 export type ExporterPhase = 'EXPORTING' | 'PAUSED' | 'SOFT_PAUSED' | 'CLOSED';
 
-/** A record that an exporter refuses again and again. */
+/** A record that an exporter repeatedly fails to export. */
 export interface BlockedExport {
   readonly position: number;
   /** Failed attempts so far. */
@@ -19,42 +19,51 @@ export interface BlockedExport {
 
 export interface ExporterStatus {
   readonly id: string;
-  /** Last record handed over, or passed by because the exporter does not want it; -1 if none. */
+  /**
+   * The position of the last record that was passed to the exporter, or skipped because the exporter does not want it; -1 if
+   * none.
+   */
   readonly exportedPosition: number;
-  /** Last position that the exporter acknowledged and that counts; -1 if none. */
+  /** The last position that the exporter has acknowledged and that has taken effect; -1 if none. */
   readonly acknowledgedPosition: number;
-  /** Last position that survives a crash; -1 if none. */
+  /** The last acknowledged position that is stored durably; -1 if none. */
   readonly storedPosition: number;
   /** An earlier position from which a restart needs the log, to rebuild output collections (ADR 244). */
   readonly basePosition?: number | undefined;
   readonly blocked: BlockedExport | undefined;
-  /** Records that the target has refused for good since the start; they are in the file of refused records. */
+  /** The number of records that the target has permanently refused since the start. They are in the file of refused records. */
   readonly refusedRecords?: number;
-  /** Refused records that nobody has retried or discarded. This count is stored with the position, so it outlives their files. */
+  /**
+   * The number of refused records that have been neither retried nor discarded. It is stored with the position, so it outlives
+   * their files.
+   */
   readonly unresolvedRecords?: number;
-  /** Why this exporter has stopped until the partition is opened again; the others go on. */
+  /** Why this exporter has stopped. It stays stopped until the partition is reopened, while the other exporters continue. */
   readonly failure?: string | undefined;
-  /** The log no longer keeps records for it, because it was too far behind. */
+  /** Whether the exporter was given up because it was too far behind. The log then does not retain records for it. */
   readonly isGivenUp?: boolean;
-  /** Which part of the records that the log may keep for this exporter it does keep; 1 is the bound. */
+  /** The exporter's lag, as a share of the most that the log may retain for it. At 1, the limit is reached. */
   readonly lagShare?: number;
 }
 
 export interface ExportingStatus {
   readonly phase: ExporterPhase;
   readonly exporters: readonly ExporterStatus[];
-  /** Records offered to the exporters, and records that none of them could want. */
+  /**
+   * The number of records that were offered to the exporters, by value type. The next field counts the records that no exporter
+   * could want.
+   */
   readonly exported: Readonly<Partial<Record<ValueType, number>>>;
   readonly skipped: Readonly<Partial<Record<ValueType, number>>>;
-  /** Why positions cannot be stored at present, which is tried again and again; exporting goes on. */
+  /** Why positions cannot be stored at present. Storing is retried, and exporting continues meanwhile. */
   readonly storeFailure: string | undefined;
   /** Why exporting as a whole has stopped, until the partition is opened again. */
   readonly failure: string | undefined;
 }
 
 /**
- * The position up to which every exporter's work is durable: -1 if one has none, infinite without exporters. Those that
- * were given up do not count.
+ * Returns the position up to which every exporter's work is durable: -1 if one has no position, and infinity without exporters.
+ * Exporters that were given up are ignored.
  */
 export function lowestStoredPosition(exporters: readonly ExporterStatus[]): number {
   return exporters.reduce(
@@ -64,14 +73,14 @@ export function lowestStoredPosition(exporters: readonly ExporterStatus[]): numb
   );
 }
 
-/** Why an exporter gets no further; undefined while it does. */
+/** Returns why an exporter is stuck, or undefined if it makes progress. */
 export function exporterProblem(exporter: ExporterStatus, exporting: ExportingStatus): string | undefined {
   const givenUp =
     exporter.isGivenUp === true ? 'It was too far behind and is disabled until the next start.' : undefined;
   return exporter.failure ?? exporting.failure ?? exporter.blocked?.message ?? givenUp;
 }
 
-/** Whether exporting does what it should: it does not while the log would grow without end. */
+/** Whether exporting is healthy. It is not while any failure or blocked exporter could make the log grow without limit. */
 export function isHealthy(exporting: ExportingStatus): boolean {
   const { exporters, storeFailure, failure } = exporting;
   return (

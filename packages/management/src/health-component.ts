@@ -1,4 +1,4 @@
-/** The parts that health consists of, with the names and rules of the reference (spec 01 §8.7). */
+/** The components that make up the health status, with Zeebe's names and rules (spec 01 §8.7). */
 
 export type HealthState = 'UP' | 'DOWN' | 'OUT_OF_SERVICE' | 'UNKNOWN';
 
@@ -13,7 +13,7 @@ export function upOrDown(isUp: boolean): ComponentHealth {
   return { status: isUp ? 'UP' : 'DOWN' };
 }
 
-/** The worst of several. */
+/** Returns the worst state among the components. */
 export function aggregated(components: readonly ComponentHealth[]): HealthState {
   const states = components.map(({ status }) => status);
   return (['DOWN', 'OUT_OF_SERVICE', 'UP'] as const).find((state) => states.includes(state)) ?? 'UNKNOWN';

@@ -1,4 +1,4 @@
-/** `@grevy/management`: what operators see and do over HTTP, for brokers and gateways alike, and the tools of metrics. */
+/** `@grevy/management`: the HTTP endpoints for operators, for brokers and gateways alike, and helpers for metrics. */
 export {
   BackupRefusal,
   type BackupInfo,

@@ -1,4 +1,4 @@
-/** What the management endpoints need of a broker. A gateway alone has none. */
+/** The interface of a broker that the management endpoints use. A standalone gateway has no broker. */
 import type {
   ClockValue,
   ClusterTopology,
@@ -14,7 +14,10 @@ export interface ManagedPartition {
   readonly status: PartitionStatus;
   /** Takes a checkpoint now, or waits for the one that is being taken. */
   checkpoint(): Promise<void>;
-  /** Resolves when the partition acts accordingly. @throws Error when a pause cannot be stored */
+  /**
+   * Applies an operation, and resolves when it has taken effect on the partition.
+   * @throws Error if a pause cannot be stored
+   */
   operate(operation: PartitionOperation): Promise<void>;
 }
 
@@ -30,20 +33,23 @@ export interface ManagedClock {
 }
 
 export interface ManagedBroker {
-  /** All partitions are there; those of a full disk may take no commands for the time being. */
+  /**
+   * Whether the broker is ready, which requires all of its partitions. With a full disk, a ready broker may still reject
+   * commands.
+   */
   readonly isReady: boolean;
-  /** All partitions take commands, and no exporter is blocked or has failed. */
+  /** Whether all partitions accept commands, and no exporter is blocked or has failed. */
   readonly isHealthy: boolean;
-  /** See `ProgressMonitor.stalls`. */
+  /** One sentence for each lasting stall (see `ProgressMonitor.stalls`). */
   readonly stalls?: readonly string[];
   readonly partitions: readonly ManagedPartition[];
-  /** Undefined when the time cannot be moved. */
+  /** The clock that tests can adjust, or undefined if the time cannot be changed. */
   readonly adjustableClock: ManagedClock | undefined;
   readonly bus: { topology(): ClusterTopology | undefined };
   readonly jobStreams: Iterable<JobStreamSpec & { readonly streamId: number }>;
   readonly metrics: { exposition(): Promise<string> };
-  /** Has all leaders of the cluster give way that are not the preferred ones. It does not wait for it. */
+  /** Requests that all leaders in the cluster which are not the preferred ones step down. It does not wait for them. */
   rebalance(): void;
-  /** Has every partition do something; resolves when all have. */
+  /** Applies an operation to every partition, and resolves when all have applied it. */
   operateAll(operation: PartitionOperation): Promise<void>;
 }

@@ -1,12 +1,18 @@
-/** What the management endpoints do in a whole cluster, at whichever broker or gateway they are asked. */
+/** The cluster-wide operations of the management endpoints. They work at any broker or gateway. */
 import type { Key } from '@grevy/protocol';
 import type { PartitionOperation } from './partition-operation.js';
 
 export type ExportingOperation = Extract<PartitionOperation, { readonly kind: `${string}-exporting` }>;
 
 export interface ManagedCluster {
-  /** Resolves when every replica acts accordingly. @throws Error that names the brokers that do not; the others do */
+  /**
+   * Applies an operation to every replica, and resolves when it has taken effect.
+   * @throws Error that names the brokers on which it failed. The other brokers have applied it.
+   */
   operateAll(operation: ExportingOperation): Promise<void>;
-  /** Resolves when the leader of its partition has it. @throws Error when there is none */
+  /**
+   * Bans a process instance, and resolves when its partition's leader has received the request.
+   * @throws Error if the partition has no leader
+   */
   ban(processInstanceKey: Key): Promise<void>;
 }

@@ -19,28 +19,28 @@ import { refusedRecords, type RefusedRecordsControl } from './endpoints/refused-
 import type { Endpoint } from './endpoint.js';
 
 export interface ManagedServer extends ObservedBroker {
-  /** Undefined, or absent, when this broker has all partitions to itself. */
+  /** Returns the cluster. It is undefined or absent if this broker hosts all partitions alone. */
   cluster?(): ManagedCluster | undefined;
   gatewayState(): GatewayState;
-  /** Undefined, or absent, when there is no store for them. */
+  /** Returns the backups. It is undefined or absent if no backup store is configured. */
   backups?(): Backups | undefined;
-  /** That of all brokers; undefined until the server has started. */
+  /** Returns the operations on the missing history of all brokers, or undefined until the server has started. */
   history?(): HistoryControl | undefined;
-  /** Those of all brokers; undefined until the server has started. */
+  /** Returns the operations on the refused records of all brokers, or undefined until the server has started. */
   refusedRecords?(): RefusedRecordsControl | undefined;
-  /** Undefined until the server has started. */
+  /** Returns the operation that deletes all data, or undefined until the server has started. */
   purge?(): ManagedPurge | undefined;
-  /** Undefined until the server has started. */
+  /** Returns the operations that change the cluster configuration, or undefined until the server has started. */
   scaling?(): ManagedScaling | undefined;
-  /** Undefined when levels cannot be changed. */
+  /** The server's loggers, or undefined if their levels cannot be changed. */
   readonly loggers: Loggers | undefined;
-  /** Whether the settings leave an endpoint on; probes are always. */
+  /** Whether the settings enable an endpoint. Probes are always enabled. */
   isEnabled(id: string): boolean;
 }
 
 export interface ManagementEndpoints {
   readonly endpoints: readonly Endpoint[];
-  /** Frees what they do in the background. */
+  /** Stops the endpoints' background work. */
   close(): void;
 }
 

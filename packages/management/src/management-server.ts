@@ -1,5 +1,5 @@
 /**
- * The management HTTP server (spec 01 §8.7, spec 15 §11): finds the endpoint of a request and sends what it answers.
+ * The management HTTP server (spec 01 §8.7, spec 15 §11). It finds the endpoint of a request, and sends that endpoint's response.
  */
 import { createServer, type Server, type ServerResponse } from 'node:http';
 import { messageOf } from '@grevy/protocol/message-of';
@@ -18,10 +18,13 @@ import { rejectionOfToken } from './token-guard.js';
 
 export interface ManagementOptions extends SiteGuardSettings {
   readonly host: string;
-  /** 0 for any free port. */
+  /** The port to listen on, or 0 for any free port. */
   readonly port: number;
   readonly endpoints: readonly Endpoint[];
-  /** Such as `/orchestration`. The endpoints respond without it too, because the image's health check does not know it. */
+  /**
+   * A path prefix, such as `/orchestration`. The endpoints also respond without it, because the image's health check does not
+   * know it.
+   */
   readonly basePath?: string | undefined;
   /** The bearer token that callers need; undefined for none. */
   readonly token?: string | undefined;
@@ -64,7 +67,7 @@ export class ManagementServer {
   }
 }
 
-/** A body that cannot be taken. */
+/** The error for a request body that cannot be accepted, with the HTTP status to respond with. */
 class BodyError extends Error {
   constructor(
     readonly status: 400 | 413 | 503,

@@ -1,4 +1,7 @@
-/** What operators (and the broker itself) can ask of a partition. Plain data: it is also sent to partition threads. */
+/**
+ * The operations that operators, and the broker itself, can apply to a partition. They are plain data, because they are also sent
+ * to partition threads.
+ */
 import type { Key } from '@grevy/protocol';
 
 export type RefusedRecordsOperation =
@@ -8,39 +11,47 @@ export type RefusedRecordsOperation =
   | { readonly kind: 'forget-refused-records'; readonly exporterId: string };
 
 export type PartitionOperation =
-  /** Commands are still written to the log, but not processed; survives a restart, as do the pauses of exporting. */
+  /** Pauses processing. Commands are still written to the log. Like a pause of exporting, this pause survives a restart. */
   | { readonly kind: 'pause-processing' }
   | { readonly kind: 'resume-processing' }
   | { readonly kind: 'pause-exporting' }
-  /** Goes on exporting, but keeps the stored positions, so that the log stays as it is. */
+  /** Continues exporting, but does not advance the stored positions, so that the log is not compacted. */
   | { readonly kind: 'soft-pause-exporting' }
   | { readonly kind: 'resume-exporting' }
   | RefusedRecordsOperation
-  /** Closes the exporters that run on each replica, and forgets their positions. The log keeps all that it has meanwhile. */
+  /** Closes the exporters that run on each replica, and forgets their positions. The log is not compacted meanwhile. */
   | { readonly kind: 'suspend-replica-exporters' }
-  /** Opens those exporters again, also if they have stopped by themselves. */
+  /** Reopens the exporters that run on each replica, even if they have stopped by themselves. */
   | {
       readonly kind: 'resume-replica-exporters';
-      /** A gap in the read model is only reported, and the exporters then stay closed. By default the gap is filled. */
+      /** Whether a gap in the read model is only reported, which leaves the exporters closed. By default, the gap is filled. */
       readonly defersGap?: boolean;
     }
-  /** Gives them the committed records at once, which a follower otherwise does in large steps. */
+  /** Passes the committed records to the replica's exporters at once. A follower otherwise does so only in large batches. */
   | { readonly kind: 'update-replica-exporters' }
-  /** Without disk space clients' commands are refused and nothing is processed or written. */
+  /**
+   * Reports whether the disk has enough space. Without it, clients' commands are rejected, and nothing is processed or written.
+   */
   | { readonly kind: 'disk-space'; readonly isEnough: boolean }
-  /** Removes deleted values from the files (ADR 278). @throws with the reason while that is held up */
+  /**
+   * Removes deleted values from the partition's files (ADR 278).
+   * @throws an error with the reason while the erasure is blocked
+   */
   | {
       readonly kind: 'erase-log' | 'erase-checkpoint';
-      /** An attempt with the same number continues the one before. */
+      /** The number of the erasure pass. An attempt with the same number continues the previous attempt. */
       readonly pass: number;
       /** Disk space that must stay free. */
       readonly reservedBytes: number;
     }
   | { readonly kind: 'ban-instance'; readonly processInstanceKey: Key }
-  /** The log keeps all that it has until `end-backup`, and the newest checkpoint is copied to an empty directory. */
+  /** Copies the newest checkpoint to an empty directory, and keeps the log from being compacted until `end-backup`. */
   | { readonly kind: 'begin-backup'; readonly directory: string }
-  /** Stands still, for a short time; resolves when the log has all that was done. */
+  /** Briefly pauses the partition as a barrier for a backup. It resolves when the log contains everything that was processed. */
   | { readonly kind: 'hold-for-backup' }
-  /** Goes on. @throws when it has not stood still all the time */
+  /**
+   * Resumes the partition after `hold-for-backup`.
+   * @throws an error if the partition did not stay paused the whole time
+   */
   | { readonly kind: 'release-from-backup' }
   | { readonly kind: 'end-backup' };

@@ -1,11 +1,14 @@
-/** What can be seen of a partition from outside; of one in a thread of its own it is a little late. */
+/** The externally visible status of a partition. For a partition in its own thread, the status is slightly delayed. */
 import type { ClockSetting } from '@grevy/protocol';
 import type { ExportingStatus } from './exporting-status.js';
 
-/** UNHEALTHY: it is there, but takes no commands for the time being, because the disk is full or the log does not answer. */
+/**
+ * The health of a partition. UNHEALTHY means that it is running, but temporarily accepts no commands, because the disk is full or
+ * the log does not respond.
+ */
 export type PartitionHealth = 'RECOVERING' | 'HEALTHY' | 'UNHEALTHY' | 'DEAD';
 
-/** What the loop of a partition does, by the names of the reference (spec 15 §11). */
+/** The phase of a partition's processing loop, with Zeebe's names (spec 15 §11). */
 export type ProcessingPhase = 'INITIAL' | 'PROCESSING' | 'PAUSED' | 'FAILED';
 
 /** The newest checkpoint of the state. */
@@ -13,61 +16,70 @@ export interface CheckpointStatus {
   readonly position: number;
   /** Position up to which all commands had been processed. */
   readonly processedPosition: number;
-  /** Position that all exporters had acknowledged durably then, -1 for none; the processed one without exporters. */
+  /**
+   * The position that all exporters had durably acknowledged at the checkpoint, or -1 if none. Without exporters, it is the
+   * processed position.
+   */
   readonly exportedPosition: number;
 }
 
-/** What can be seen of back-pressure. */
+/** The status of a partition's back-pressure. */
 export interface FlowControlStatus {
   readonly inFlight: number;
-  /** Infinite without back-pressure. */
+  /** The limit on commands in flight. It is infinite if back-pressure is off. */
   readonly limit: number;
-  /** Commands received from clients, refused ones included. */
+  /** The number of commands received from clients, including rejected ones. */
   readonly received: number;
   readonly refused: number;
 }
 
-/** A process whose starts back-pressure delays or rejects. Both IDs are empty for new work of no deployed process. */
+/**
+ * A process whose starts are delayed or rejected by back-pressure. Both IDs are empty for new work that belongs to no deployed
+ * process.
+ */
 export interface ShedStartsStatus {
   readonly tenantId: string;
   readonly bpmnProcessId: string;
-  /** `limit`: too many commands are in flight. `backlog`: jobs pile up because their workers wait for the busy partition. */
+  /**
+   * Why starts are shed. `limit`: too many commands are in flight. `backlog`: jobs pile up because their workers wait for the
+   * busy partition. `history`: the read model has fallen behind.
+   */
   readonly reason: 'limit' | 'backlog' | 'history';
-  /** For how long its starts have been shed. */
+  /** How long the process's starts have been shed. */
   readonly forMs: number;
-  /** For how long a gateway has been rejecting them instead of only delaying them. */
+  /** How long a gateway has been rejecting the process's starts instead of only delaying them. */
   readonly rejectedForMs: number;
 }
 
 export interface PartitionStatus {
   readonly health: PartitionHealth;
-  /** Only while the partition is on hold for an import or an export (spec 37 §4). */
+  /** Set while the partition is on hold for an import or an export (spec 37 §4). */
   readonly hold?: 'IMPORT' | 'EXPORT' | undefined;
-  /** Whether another broker leads it. */
+  /** Whether another broker leads the partition. */
   readonly isFollower?: boolean;
-  /** Its thread does not respond, so all else is as the thread last reported it. */
+  /** Whether the partition's thread has stopped responding. If so, all other fields are as the thread last reported them. */
   readonly isThreadHung?: boolean;
-  /** The leader has appended records, and its log has confirmed nothing for a while. */
+  /** Whether the leader has appended records, but its log has not confirmed any for a while. */
   readonly isCommitOverdue?: boolean;
   /** False while an exporter is blocked or has failed. */
   readonly exportersHealthy: boolean;
   readonly exporting: ExportingStatus;
   readonly phase: ProcessingPhase;
-  /** Undefined before the first one. */
+  /** The newest checkpoint, or undefined before the first one is taken. */
   readonly checkpoint: CheckpointStatus | undefined;
   readonly flowControl: FlowControlStatus;
-  /** Only while starts are shed. */
+  /** The processes whose starts are being shed. It is absent if there are none. */
   readonly shedStarts?: readonly ShedStartsStatus[];
   readonly lastProcessedPosition: number;
   readonly confirmedPosition: number;
   readonly waitingCommands: number;
   readonly openIncidents: number;
   readonly bannedInstances: number;
-  /** These two are undefined until the state is loaded. */
+  /** The number of suspended instances. Like `drainingDefinitions`, it is undefined until the state is loaded. */
   readonly suspendedInstances?: number | undefined;
   readonly drainingDefinitions?: number | undefined;
   /** Published messages that wait to be correlated. */
   readonly bufferedMessages: number;
-  /** Undefined until the state is loaded. */
+  /** The setting of the partition's clock, or undefined until the state is loaded. */
   readonly clock?: ClockSetting | undefined;
 }

@@ -9,9 +9,12 @@ import { CHECKS_UNTIL_STALLED, PROGRESS_CHECK_PERIOD_MS } from './limits.js';
 export interface Stall {
   /** Identifies the stall from one check to the next, such as `Partition 2`. */
   readonly subject: string;
-  /** Completes a sentence that begins with the subject. */
+  /** The description of the stall. It completes a sentence that begins with `subject`. */
   readonly reason: string;
-  /** False if clients would be no better off with another process. The process is unhealthy in both cases. */
+  /**
+   * Whether the stall makes the process unready. It is false if clients would be no better off with another process. The process
+   * is unhealthy either way.
+   */
   readonly affectsReadiness: boolean;
 }
 

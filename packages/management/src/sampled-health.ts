@@ -1,4 +1,7 @@
-/** Health that forgives: a check counts as up until it has been down for long. It is sampled in the background. */
+/**
+ * A health check that tolerates short outages: it counts as up until it has been down for a long time. It is sampled in the
+ * background.
+ */
 import { isoDuration } from '@grevy/protocol/iso-duration';
 import type { ComponentHealth, HealthCheck, HealthState } from './health-component.js';
 
@@ -7,8 +10,8 @@ export class SampledHealth {
   #lastUpAt: number | undefined;
 
   /**
-   * @param name of the check, for the details
-   * @param now milliseconds of a clock that only passes
+   * @param name the name of the check, for the details
+   * @param now returns the time of a monotonic clock, in milliseconds
    */
   constructor(
     private readonly name: string,

@@ -7,7 +7,7 @@ import { hostNameOf, isFromOtherOrigin, isOwnHostName, isPrivateName } from '@gr
 import { json, type Endpoint, type ManagementResponse } from './endpoint.js';
 
 export interface SiteGuardSettings {
-  /** Names under which the port is reached, besides localhost and addresses. */
+  /** The host names under which the port may be reached, besides localhost and IP addresses. */
   readonly hostNames: readonly string[];
   /** Whether the port listens on a loopback address only. */
   readonly isLoopback: boolean;
@@ -32,7 +32,10 @@ export function rejectionOfSite(
   return undefined;
 }
 
-/** Not the whole of 127.0.0.0/8: a service mesh passes on the requests of others from 127.0.0.6. */
+/**
+ * The addresses that count as this machine. The rest of 127.0.0.0/8 does not, because a service mesh forwards remote requests
+ * from 127.0.0.6.
+ */
 const OWN_ADDRESSES: ReadonlySet<string | undefined> = new Set(['127.0.0.1', '::ffff:127.0.0.1', '::1']);
 const PROXY_HEADERS = ['forwarded', 'x-forwarded-for', 'x-real-ip', 'via'];
 

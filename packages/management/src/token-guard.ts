@@ -1,4 +1,4 @@
-/** Demands the management token of every request but those of probes and scrapers (ADR 156). */
+/** Requires the management token for every request, except those of probes and scrapers (ADR 156). */
 import { createHash, timingSafeEqual } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
 import { type Endpoint, json, type ManagementResponse } from './endpoint.js';
@@ -20,7 +20,7 @@ export function rejectionOfToken(
   return json({ message }, 401);
 }
 
-/** Digests have equal lengths, so the time of the comparison does not reveal the length of the token. */
+/** Hashes a token. Digests have equal lengths, so the time of their comparison does not reveal the token's length. */
 function digestOf(text: string): Buffer {
   return createHash('sha256').update(text).digest();
 }

@@ -20,7 +20,7 @@ const HARDLY_ANY_MEMORY = 0.01;
 
 export interface ActuatorHealth {
   readonly endpoint: Endpoint;
-  /** Ends the sampling. */
+  /** Stops the background sampling of the health checks. */
   close(): void;
 }
 
@@ -59,7 +59,7 @@ export function actuatorHealth(server: ObservedServer): ActuatorHealth {
         return formatStatus([checks.gatewayStarted(), checks.brokerStartup()]);
       case 'readiness':
         return formatStatus([checks.gatewayStarted(), checks.brokerReady()]);
-      // Compose files and Camunda Process Test wait for this one before they send requests (spec 33 §8).
+      // Compose files and Camunda Process Test wait for the group `status` before they send requests (spec 33 §8).
       case 'status':
         return formatStatus([checks.gatewayStarted(), checks.brokerReady(), await brokerHealth(server)]);
       case 'liveness':

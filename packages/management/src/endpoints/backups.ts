@@ -16,7 +16,7 @@ export interface PartitionBackupInfo {
   readonly partitionId: number;
   readonly state: BackupState;
   readonly failureReason?: string | undefined;
-  /** ISO 8601. */
+  /** When the backup was created, in ISO 8601. */
   readonly createdAt?: string | undefined;
   readonly lastUpdatedAt?: string | undefined;
   readonly checkpointPosition?: number | undefined;
@@ -28,19 +28,31 @@ export interface BackupInfo {
   readonly backupId: number;
   readonly state: BackupState;
   readonly failureReason?: string;
-  /** Only if its history is incomplete. The state stays `COMPLETED`, because clients reject a state that they do not know. */
+  /**
+   * The periods that the backup's history lacks, if any. Its state stays `COMPLETED`, because clients reject a state that they do
+   * not know.
+   */
   readonly missingHistory?: readonly MissingPeriod[];
-  /** Only while a backup is uploading, and has done so for a few seconds. */
+  /** The progress of the upload. It is present only once a backup has been uploading for a few seconds. */
   readonly progress?: { readonly doneBytes: number; readonly totalBytes: number };
   readonly details: readonly PartitionBackupInfo[];
 }
 
 export interface Backups {
-  /** Resolves when it has begun. @throws BackupRefusal */
+  /**
+   * Starts a backup, and resolves when it has begun.
+   * @throws BackupRefusal
+   */
   schedule(backupId: number): Promise<void>;
-  /** The newest first. @throws BackupRefusal */
+  /**
+   * Returns all backups, newest first.
+   * @throws BackupRefusal
+   */
   all(): Promise<readonly BackupInfo[]>;
-  /** Ends it if it is being made. @throws BackupRefusal */
+  /**
+   * Deletes a backup, and aborts it if it is in progress.
+   * @throws BackupRefusal
+   */
   remove(backupId: number): Promise<void>;
 }
 
@@ -48,7 +60,7 @@ export class BackupRefusal extends Error {
   override readonly name = 'BackupRefusal';
 
   constructor(
-    /** Of the HTTP answer. */
+    /** The status of the HTTP response. */
     readonly status: number,
     message: string,
   ) {

@@ -27,7 +27,7 @@ const STATUS_OF_REFUSAL: Readonly<Record<Refusal['reason'], number>> = {
   'timed-out': 504,
 };
 
-/** These stand for the requests that change the cluster when the settings are asked which endpoints are enabled. */
+/** The endpoint ids under which the settings enable requests that change the cluster, from this machine and from others. */
 export const CLUSTER_CHANGES_IDS = { local: 'local-cluster-changes', remote: 'cluster-changes' } as const;
 
 const CHANGES_DISABLED = refusal(

@@ -4,15 +4,15 @@ import { json, NOT_FOUND, NOT_STARTED, type Endpoint } from '../endpoint.js';
 /** A period of which a partition lacks some or all history. */
 export interface MissingPeriod {
   readonly partitionId: number;
-  /** ISO 8601; null if the period reaches back to the beginning. */
+  /** The start of the period in ISO 8601, or null if the period reaches back to the beginning. */
   readonly from: string | null;
   readonly until: string;
 }
 
 export interface HistoryReport {
-  /** After `acceptLoss`, the periods whose loss it has accepted. */
+  /** The periods that the history lacks. After `acceptLoss`, these are the periods whose loss was accepted. */
   readonly missingHistory: readonly (MissingPeriod & { readonly brokerId: number })[];
-  /** What could not be done, such as asking a broker that is down. The rest has been done. */
+  /** The parts of the request that have failed, such as querying a broker that is down. The other parts have succeeded. */
   readonly problems: readonly string[];
 }
 

@@ -33,7 +33,7 @@ export function jobStreams(broker: () => ManagedBroker | undefined): Endpoint {
 }
 
 function remote({ jobStreams: streams, partitions }: ManagedBroker) {
-  // A gateway alone pushes no jobs of its own.
+  // A standalone gateway has no partitions, so it pushes no jobs of its own.
   if (partitions.length === 0) return [];
   return [...streams].map((stream) => ({
     jobType: stream.jobType,
@@ -56,7 +56,7 @@ function metadataOf({ worker, timeoutMs, fetchVariables, tenantIds }: JobStreamS
   return { worker, timeout: isoDuration(timeoutMs), fetchVariables, tenantIds };
 }
 
-/** A stream's id in the form that tools read (spec 01 §4.3): a UUID of our own kind (RFC 9562 §5.8). */
+/** Formats a stream's id as the UUID that tools expect (spec 01 §4.3). It is a custom UUID (RFC 9562 §5.8). */
 function uuidOf(streamId: number): string {
   return `00000000-0000-8000-8000-${streamId.toString(16).padStart(12, '0')}`;
 }

@@ -8,17 +8,17 @@ import {
   type ManagementResponse,
 } from '../endpoint.js';
 
-/** Levels by the names that operators use. */
+/** The log levels, by the names that operators use. */
 export const LOGGER_LEVELS = ['OFF', 'ERROR', 'WARN', 'INFO', 'DEBUG', 'TRACE'] as const;
 export type LoggerLevel = (typeof LOGGER_LEVELS)[number];
 
-/** The loggers of the server; names have parts joined by dots, `ROOT` is above all of them. */
+/** The server's loggers. Their names form a hierarchy with dots, and `ROOT` is its top. */
 export interface Loggers {
   names(): readonly string[];
-  /** Undefined when the level comes from a logger above. */
+  /** Returns a logger's own level, or undefined if it inherits its parent's. */
   configuredLevel(name: string): LoggerLevel | undefined;
   effectiveLevel(name: string): LoggerLevel;
-  /** Undefined goes back to the level of the logger above. */
+  /** Sets a logger's level. With undefined, the logger inherits its parent's level again. */
   configure(name: string, level: LoggerLevel | undefined): void;
   /** Calls the listener whenever levels have changed. */
   onChange(listener: () => void): void;

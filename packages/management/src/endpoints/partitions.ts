@@ -27,7 +27,7 @@ export function partitions(broker: () => ManagedBroker | undefined): Endpoint {
   };
 }
 
-/** False for an operation that does not exist. */
+/** Applies an operation to all partitions. Returns false if there is no operation of this name. */
 async function operate(broker: ManagedBroker, operation: string): Promise<boolean> {
   if (operation === 'takeSnapshot' || operation === 'prepareUpgrade') {
     if (operation === 'prepareUpgrade') await broker.operateAll({ kind: 'pause-processing' });
@@ -72,7 +72,10 @@ function roleOf({ health, isFollower = false }: PartitionStatus): 'LEADER' | 'FO
   return isFollower ? 'FOLLOWER' : 'LEADER';
 }
 
-/** Index, term, processed and exported position; the index of a checkpoint is its own position, and its term is 1. */
+/**
+ * Formats a checkpoint as a Zeebe snapshot id: index, term, processed position and exported position. The index is the
+ * checkpoint's position, and the term is always 1.
+ */
 function snapshotId({
   position,
   processedPosition,
@@ -81,7 +84,7 @@ function snapshotId({
   return [position, 1, processedPosition, exportedPosition].join('-');
 }
 
-/** What all exporters have acknowledged, -1 if one has acknowledged nothing or there is none. */
+/** Returns the position that all exporters have acknowledged, or -1 if there are none or one has acknowledged nothing. */
 function exportedPosition({ exporters }: PartitionStatus['exporting']): number {
   const positions = exporters.map(({ acknowledgedPosition }) => acknowledgedPosition);
   return positions.length === 0 ? -1 : Math.min(...positions);

@@ -1,10 +1,13 @@
 /** `/actuator/prometheus`: all metrics as text. */
 import { NOT_FOUND, type Endpoint } from '../endpoint.js';
 
-/** Of the Prometheus text format. */
+/** The content type of the Prometheus text format. */
 const CONTENT_TYPE = 'text/plain; version=0.0.4; charset=utf-8';
 
-/** A broker has no other metric while it waits for its cluster, and an empty response would look like a healthy target. */
+/**
+ * This metric is always present. A broker has no others while it waits for its cluster, and an empty response would look like a
+ * healthy target.
+ */
 const READY_METRIC = `# HELP grevy_server_ready 1 if this broker or gateway is ready, as /ready reports it
 # TYPE grevy_server_ready gauge
 grevy_server_ready`;

@@ -1,4 +1,4 @@
-/** `/actuator/cluster/purge`: deletes all data, as Camunda Process Test asks for after each test (spec 33 §8). */
+/** `/actuator/cluster/purge`: deletes all data. Camunda Process Test requests this after each test (spec 33 §8). */
 import type { ClusterTopology } from '@grevy/protocol';
 import { isRefusal, type Refusal } from '@grevy/scaling';
 import { json, NOT_FOUND, NOT_STARTED, type Endpoint, type ManagementResponse } from '../endpoint.js';
@@ -7,12 +7,15 @@ import { refused } from './cluster.js';
 export type PurgeOutcome = { readonly changeId: number } | Refusal;
 
 export interface ManagedPurge {
-  /** Resolves when nothing of the data can be seen any more. A dry run only finds the change id that a purge would get. */
+  /**
+   * Deletes all data, and resolves when none of it is visible any more. A dry run only returns the change id that a purge would
+   * get.
+   */
   purge(isDryRun: boolean): Promise<PurgeOutcome>;
   topology(): ClusterTopology | undefined;
 }
 
-/** Camunda's manual has the second spelling for a purge, and the first for all other changes of a cluster. */
+/** Both spellings are accepted. Camunda's manual has `dry-run` for a purge, and `dryRun` for all other cluster changes. */
 const DRY_RUN_PARAMETERS: ReadonlySet<string> = new Set(['dryRun', 'dry-run']);
 
 export function purge(managed: () => ManagedPurge | undefined): Endpoint {
@@ -35,7 +38,7 @@ export function purge(managed: () => ManagedPurge | undefined): Endpoint {
   };
 }
 
-/** A dry run with a typing error must not delete anything. */
+/** Rejects unknown query parameters, so that a dry run with a typo does not delete anything. */
 function rejectionOfQuery(query: URLSearchParams): ManagementResponse | undefined {
   for (const [name, value] of query) {
     if (DRY_RUN_PARAMETERS.has(name) && /^(true|false|)$/i.test(value)) continue;

@@ -1,7 +1,7 @@
 /** `/actuator/exporting/refused`: lists the records that targets have refused, and retries or discards them, on all brokers. */
 import { json, NOT_FOUND, NOT_STARTED, type Endpoint } from '../endpoint.js';
 
-/** What one broker keeps for one exporter of one partition. */
+/** The file of refused records that one broker keeps for one exporter of one partition. */
 export interface RefusedRecordsFile {
   readonly brokerId: number;
   readonly partitionId: number;
@@ -13,13 +13,13 @@ export interface RefusedRecordsFile {
 export interface RefusedRecordsReport {
   /** Records that the request has exported or discarded; 0 for a listing. */
   readonly resolved: number;
-  /** Those that still hold records. */
+  /** The files that still contain refused records. */
   readonly files: readonly RefusedRecordsFile[];
-  /** What could not be done, such as asking a broker that is down. The rest has been done. */
+  /** The parts of the request that have failed, such as querying a broker that is down. The other parts have succeeded. */
   readonly problems: readonly string[];
 }
 
-/** Each takes the id of the only exporter that it concerns, or undefined for all. */
+/** The operations on refused records. Each takes the id of one exporter, or undefined for all exporters. */
 export interface RefusedRecordsControl {
   list(exporterId: string | undefined): Promise<RefusedRecordsReport>;
   retry(exporterId: string | undefined): Promise<RefusedRecordsReport>;

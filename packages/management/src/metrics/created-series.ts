@@ -1,4 +1,4 @@
-/** When each counter and histogram began: the series `…_created` that come with them in the reference (spec 15 §12). */
+/** Tracks when each counter and histogram was created, for the `…_created` series that Zeebe exposes with them (spec 15 §12). */
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { Gauge, type MetricObjectWithValues, type MetricValue, Registry } from 'prom-client';
 
@@ -8,13 +8,19 @@ type Labels = MetricValue<string>['labels'];
 type ExposedMetric = MetricObjectWithValues<MetricValue<string> & { readonly metricName?: string }>;
 
 export class CreatedSeries {
-  /** Epoch seconds by series. What is there at the first scrape has begun with the process. */
+  /**
+   * The creation time of each series, in epoch seconds. A series that exists at the first scrape gets the start time of the
+   * process.
+   */
   #sinceByName = new Map<string, number>();
-  /** The same for the scrape before, so that a series which is gone is forgotten. */
+  /** The creation times from the previous scrape. Keeping only two scrapes lets a removed series be forgotten. */
   #previous = new Map<string, number>();
   #isFirstScrape = true;
 
-  /** The series of all these metrics as Prometheus text. A series that is new began since the last scrape. */
+  /**
+   * Returns the `…_created` series of these metrics as Prometheus text. A series that is new since the last scrape gets the
+   * current time.
+   */
   async exposition(metrics: readonly ExposedMetric[]): Promise<string> {
     const registry = new Registry();
     const now = SYSTEM_RUNTIME.now() / 1_000;

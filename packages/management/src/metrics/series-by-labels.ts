@@ -1,9 +1,9 @@
-/** The series of a metric, found by the values of their labels without putting a text together. */
+/** Looks up the series of a metric by its label values, without building a string key. */
 
 /** Values of the labels, in the order of their names. */
 export type LabelValues = readonly string[];
 
-/** What is below the values that were given so far. */
+/** A node in the tree of label values. It has the series for the values so far, and a branch for each value of the next label. */
 interface Branch<Series> {
   series: Series | undefined;
   readonly branches: Map<string, Branch<Series>>;

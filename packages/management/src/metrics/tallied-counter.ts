@@ -1,13 +1,13 @@
 /**
- * A counter for what happens many thousand times a second: counting is an addition. The labels are put together once for
- * each series, and what was counted reaches the registry when the metrics are read.
+ * A counter for events that happen many thousand times a second, so that counting is a single addition. Labels are resolved once
+ * for each series, and the counts reach the registry only when the metrics are read.
  */
 import { Counter, type CounterConfiguration } from 'prom-client';
 import { SeriesByLabels, type LabelsOfSeries, type LabelValues } from './series-by-labels.js';
 
 /** One series of a counter. */
 export interface Tally {
-  /** To be added to. */
+  /** The count that has not reached the registry yet. Callers add to it directly. */
   pending: number;
 }
 
@@ -40,7 +40,9 @@ export class TalliedCounter {
     });
   }
 
-  /** For who counts the same series again and again. It is shown from now on. */
+  /**
+   * Returns a series, for callers that increment the same one repeatedly. This call also makes the series appear in the metrics.
+   */
   series(values: LabelValues): Tally {
     return this.#series.of(values);
   }
@@ -50,7 +52,7 @@ export class TalliedCounter {
     for (const { labels } of this.#series.remove(lastValue)) this.#counter.remove(labels);
   }
 
-  /** @param values of the labels, in the order of their names */
+  /** @param values the values of the labels, in the order of their names */
   inc(values: LabelValues, count = 1): void {
     this.#series.of(values).pending += count;
   }

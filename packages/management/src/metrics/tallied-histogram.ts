@@ -1,13 +1,13 @@
 /**
- * A histogram for what is measured many thousand times a second: it takes a look at the buckets and two additions. The
- * library's own puts the labels together for every value; here that happens when the metrics are read.
+ * A histogram for values that are observed many thousand times a second. An observation costs one bucket search and two
+ * additions. The library's histogram resolves the labels for every value, but this one does so only when the metrics are read.
  */
 import { Histogram, type HistogramConfiguration, type MetricObjectWithValues } from 'prom-client';
 import { SeriesByLabels, type LabelsOfSeries, type LabelValues } from './series-by-labels.js';
 
 interface Series {
   readonly labels: Readonly<Record<string, string>>;
-  /** Values of each bucket that are in none below it; the last number is of those above all buckets. */
+  /** The number of values in each bucket, not cumulative. The last entry counts the values above all buckets. */
   readonly counts: number[];
   sum: number;
 }
@@ -16,7 +16,7 @@ type ExposedValue = Awaited<ReturnType<Histogram['get']>>['values'][number];
 
 export interface TalliedHistogramOptions
   extends LabelsOfSeries, Omit<HistogramConfiguration<string>, 'collect' | 'labelNames' | 'buckets'> {
-  /** Upper bounds, ascending. */
+  /** The upper bounds of the buckets, in ascending order. */
   readonly buckets: readonly number[];
 }
 
@@ -41,7 +41,7 @@ export class TalliedHistogram {
     );
   }
 
-  /** @param values of the labels, in the order of their names */
+  /** @param values the values of the labels, in the order of their names */
   observe(values: LabelValues, value: number): void {
     const series = this.#series.of(values);
     const { counts } = series;
@@ -52,16 +52,18 @@ export class TalliedHistogram {
   }
 }
 
-/** What the registry knows: it reads the values by one of two functions, depending on whether they become text. */
+/**
+ * Exposes the tallied values to the registry, which reads them through one of two methods, depending on whether it renders text.
+ */
 class ExposedHistogram extends Histogram {
-  /** Name, help and type, in the library's form, once somebody has asked. */
+  /** A histogram that supplies the name, help and type in the library's format. It is created on first use. */
   #description: Histogram | undefined;
 
   constructor(
     private readonly configuration: HistogramConfiguration<string>,
     private readonly read: () => ExposedValue[],
   ) {
-    // It counts nothing itself.
+    // The base class gets no buckets, because it counts nothing itself.
     super({ ...configuration, buckets: [] });
   }
 
@@ -75,7 +77,7 @@ class ExposedHistogram extends Histogram {
   }
 }
 
-/** As Prometheus wants it: every bucket also counts what those below it do. */
+/** Converts the counts to the cumulative buckets that Prometheus expects. */
 function exposedValues(
   name: string,
   buckets: readonly number[],
