@@ -87,7 +87,7 @@ export class TypedVariables {
     return this.#merge(elements, (data) => this.#certainAt(data, isBeforeLoop(data) ? 'outer' : 'local'));
   }
 
-  /** @param hasForm whether the elements are completed with their forms */
+  /** @param hasForm whether the elements are completed by submitting their forms */
   sentTo(elements: readonly ElementData[], hasForm = false): VariableSet {
     return this.#merge(elements, (data) => {
       const own = new Map<string, Field>();

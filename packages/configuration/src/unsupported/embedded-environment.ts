@@ -13,8 +13,8 @@ import type { SettingPath } from './newer-names.js';
 const FOR_THE_ENGINE = ['zeebe', 'camunda', 'grevy'];
 
 /**
- * @param protections the settings that the options of the server amount to
- * @throws ConfigurationError when a variable asks for a protection that the server will not have
+ * @param protections the security settings that correspond to the server's options
+ * @throws ConfigurationError if an environment variable requests a protection that the server will not have
  */
 export function checkEmbeddedEnvironment(
   environment: Environment,

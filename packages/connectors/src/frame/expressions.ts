@@ -19,7 +19,7 @@ import { MAX_CACHED_EXPRESSIONS, EXPRESSION_BUDGET_MS } from '../limits.js';
 import { RecentCache } from '../recent-cache.js';
 import { guardedVariable } from './masked-values.js';
 
-/** The time, the zone and the random numbers of an expression. A test engine gives its own. */
+/** Supplies the current time, the time zone and random numbers to an expression. A test engine supplies its own values. */
 export type ExpressionRuntime = () => Pick<FeelRuntime, 'nowMs' | 'zone' | 'random'>;
 
 const SYSTEM: ExpressionRuntime = () => ({ nowMs: Date.now(), zone: 'UTC', random: Math.random });

@@ -15,7 +15,7 @@ type Elements = readonly InboundElement[];
 
 export interface ActiveElements {
   readonly elements: Elements;
-  /** The latest version of each process, by `processOf`. */
+  /** The latest version of each process, keyed by the result of `processOf`. */
   readonly latest: ReadonlyMap<string, ProcessDefinition>;
 }
 
@@ -40,7 +40,7 @@ const DEFINITIONS = '/process-definitions/search';
 export class DeployedElements {
   /** The inbound elements of each active definition, by its key. A definition never changes, so its model is read only once. */
   #known = new Map<string, Elements>();
-  /** By the key of a latest version: the versions of its process that have running instances. */
+  /** The versions of each process that have running instances, keyed by the definition key of the process's latest version. */
   #running = new Map<string, readonly string[]>();
   #rounds = 0;
 

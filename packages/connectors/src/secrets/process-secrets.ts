@@ -11,7 +11,7 @@ import { inEither, inField, inItems, type Scope, type SecretPlace, secretPlacesO
 interface Definition {
   readonly mappings: readonly InputMapping[];
   readonly seenFrom: XmlElement | undefined;
-  /** For local variables, the element in which they exist. */
+  /** The element in which the variables exist, if they are local. */
   readonly localTo?: XmlElement;
   /** Whether the variable gets one item of the mapping's value, rather than the whole value. */
   readonly isItem?: boolean;

@@ -1,6 +1,6 @@
 /**
- * The secrets of the server, `camunda.secrets.NAME`, as connectors get them (spec 36 §7). A job brings its own. An inbound element
- * has no job, so its listener reads those that the element's properties name.
+ * Provides the server's secrets, `camunda.secrets.NAME`, to connectors (spec 36 §7). A job arrives with their values. An inbound
+ * element has no job, so its listener fetches the secrets that the element's properties name.
  */
 import type { JsonObject, JsonValue } from '@grevy/client';
 import {
