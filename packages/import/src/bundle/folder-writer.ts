@@ -5,6 +5,7 @@ import { dirname, join, resolve } from 'node:path';
 import { BUNDLE_WRITE_LENGTH, MAX_BUNDLE_FILE_BYTES, MAX_BUNDLE_LINE_BYTES } from '../limits.js';
 import { BundleError } from './bundle.js';
 import {
+  EVIDENCE_FILE,
   FOLDERS,
   INCOMPLETE_MARKER,
   LIST_FILES,
@@ -15,7 +16,13 @@ import type { Checksum, ListChecksum } from './manifest.js';
 
 const OWNER_FILE = 0o600;
 const OWNER_FOLDER = 0o700;
-const OWN_NAMES = [MANIFEST_CHECKSUM_FILE, MANIFEST_FILE, ...Object.values(LIST_FILES), ...FOLDERS];
+const OWN_NAMES = [
+  MANIFEST_CHECKSUM_FILE,
+  MANIFEST_FILE,
+  EVIDENCE_FILE,
+  ...Object.values(LIST_FILES),
+  ...FOLDERS,
+];
 
 export function sha256Of(content: Uint8Array | string): string {
   return createHash('sha256').update(content).digest('hex');

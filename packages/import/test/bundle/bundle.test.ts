@@ -216,6 +216,7 @@ describe('a bundle', () => {
     const folder = await written();
     await expect(writeBundle(folder, reading())).rejects.toThrow('is not empty');
     writeFileSync(join(folder, 'INCOMPLETE'), '');
+    writeFileSync(join(folder, 'evidence.json'), '{}');
     await writeBundle(folder, reading([]));
     expect((await openBundle(folder)).counts.hierarchies).toBe(0);
 
