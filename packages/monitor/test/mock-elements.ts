@@ -33,8 +33,16 @@ vi.stubGlobal(
   },
 );
 
+vi.stubGlobal('DOMRect', function () {
+  return { x: 0, y: 0, width: 0, height: 0 };
+});
+
 class CreatedElement {
   dataset = {};
+  style = {};
+  querySelector = () => null;
+  /** A mock has no layout, so its badges never overlap. */
+  getBoundingClientRect = () => new DOMRect();
   childNodes = [];
   classList = { add: (...names) => (this.className += ` ${names.join(' ')}`) };
   append = (child) => this.childNodes.push(child);

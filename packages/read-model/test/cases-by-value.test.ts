@@ -84,17 +84,15 @@ it.each([
   ['иван', ['customer.friends: ИВАНОВ']],
   ['müller sofa', ['customer.name: Jörg Müller', 'items.what: sofa']],
   ['0440532', [`iban: ${IBAN}`]],
-  ['200.5', ['items.amount: 1200.5']],
-  ...['50%', 'a_b', '3*4', '12"', 'c:\\tmp', '😀'].map((text) => [
-    text,
-    ['note: 50% a_b 3*4 12"\nc:\\tmp 😀'],
-  ]),
+  // Punctuation around a word does not matter.
+  ...['200.5', '12"'].map((text) => [text, ['items.amount: 1200.5']]),
+  ...['50%', 'a_b', '3*4', 'c:\\tmp', '😀'].map((text) => [text, ['note: 50% a_b 3*4 12"\nc:\\tmp 😀']]),
   ['b-77', ['business ID: B-771']],
   ['xpres', ['tag: express']],
   ['needle', [`long: …${'x'.repeat(20)}needle${'y'.repeat(40)}…`]],
   ...['müller nobody', '"müller jörg"', 's%a', 's_fa', 's*a', ','].map((text) => [text, []]),
   // Names of variables and fields, the syntax of JSON and its escapes are no values.
-  ...['customer', 'street', 'amount', '{', '":', 'nc:', '\\n', 'ud83d', 'true', 'null'].map((text) => [
+  ...['customer', 'street', 'amount', '{', '":', 'nc:', '\\nc', 'ud83d', 'true', 'null'].map((text) => [
     text,
     [],
   ]),

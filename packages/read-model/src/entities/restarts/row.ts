@@ -1,7 +1,7 @@
 /** The rows that link restarted instances, and what a restart needs to know about a termination (ADR 320). */
 
 export interface RestartTables {
-  readonly instanceRestarts: InstanceRestartRow;
+  readonly instanceRestarts: RestartLinkRow & InstanceRestartRow;
   readonly removedRestarts: RestartLinkRow;
   readonly terminatingElements: TerminatingElementRow;
 }
@@ -14,7 +14,7 @@ export interface RestartLinkRow {
   readonly point: number;
 }
 
-export interface InstanceRestartRow extends RestartLinkRow {
+export interface InstanceRestartRow {
   /** All values that were written before this position are copies. */
   readonly since: number;
   readonly hasFirstVariables: number;

@@ -1,12 +1,12 @@
 /** What the start event of a restarted instance tells (ADR 320). The restart has written everything before its position `since`. */
 import { RESTART_POINTS } from '@grevy/protocol';
-import type { InstanceRestartRow } from '../../entities/restarts/row.js';
+import type { InstanceRestartRow, RestartLinkRow } from '../../entities/restarts/row.js';
 import type { Database } from '../../storage/sqlite.js';
 import { keyTextOf } from '../result-rows.js';
 import type { CallTree } from './call-tree.js';
 import type { EventFacts } from './event-facts.js';
 
-type Restart = Pick<InstanceRestartRow, 'instance' | 'source' | 'point' | 'since' | 'notice'>;
+type Restart = RestartLinkRow & Pick<InstanceRestartRow, 'since' | 'notice'>;
 
 /** The restored elements that have no restored content. */
 const TARGETS = `WITH restored AS MATERIALIZED (SELECT key, scope, element FROM elementInstances WHERE instance = ?1 AND since < ?2)
