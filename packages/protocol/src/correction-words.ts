@@ -210,6 +210,9 @@ function formatRows(rows: NamedRows): string {
     case 'FINISHED':
     case 'SAME_INPUTS':
       return `not process ${names} again, because it has finished ${them}`;
+    default:
+      // Only a newer server sends another problem.
+      return `have a problem with ${names} (${String(rows.problem satisfies never)})`;
   }
 }
 
@@ -273,6 +276,9 @@ export function formatKeptValue(
       return `The loop ${element} keeps the number or the values of the items that it has read from '${name}'`;
     case 'RESULT':
       return `${element} may have computed '${name}' from the old value, and does not compute it again`;
+    default:
+      // Only a newer server sends another kind.
+      return `${element} may keep the old value of '${name}' (${String(kind satisfies never)})`;
   }
 }
 

@@ -15,6 +15,7 @@ import { printResult } from '../../terminal/output.js';
 import { type BatchOptions, type Narrowed, runBatchOperation, sendAll } from './batch-operation.js';
 import { selectInstances } from './instance-selection.js';
 import { INSTANCE_COLUMNS } from './instances.js';
+import { joinLines } from '../../terminal/format-text.js';
 
 export interface RestartOptions extends BatchOptions {
   readonly fromBeginning?: boolean;
@@ -112,7 +113,7 @@ export async function restart(
       preview(rows, notes) {
         const summary = `This would restart ${counted(rows.length, NOUN)}${isFromBeginning ? ' from the beginning' : ''}.`;
         const lines = [summary, ...completed, ...formatPlans(shown(rows)), ...skipped(), ...notes];
-        printResult(options, lines.join('\n'), { items: [...previews.values()], leftOut, successors });
+        printResult(options, joinLines(lines), { items: [...previews.values()], leftOut, successors });
         return Promise.resolve();
       },
       apply: async (row) => results.push(await send(row, 'restart')),
