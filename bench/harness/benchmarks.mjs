@@ -112,7 +112,14 @@ export const BENCHMARKS = {
   },
   'cluster-pace': {
     file: 'side-by-side/cluster-pace.mjs',
-    quick: { SCALE: 0.02, PACED_SECONDS: 2, PRODUCTS: 'grevy' },
+    quick: {
+      SCALE: 0.02,
+      PACED_SECONDS: 2,
+      PRODUCTS: 'grevy',
+      CLUSTER_TRANSPORTS: 'grpc-polls',
+      NEW_CLUSTER_PARTITIONS: 3,
+      IDLE_SECONDS: 0,
+    },
     needs: 'micromamba',
     isSlow: true,
   },

@@ -1,13 +1,15 @@
-// The latency and the CPU time of three brokers at a fixed rate, beside those of the last release.
+// Three brokers at a fixed rate beside those of the last release: appends, latency and CPU time, and the memory of a new cluster.
 import { LATEST_RELEASE } from './released.mjs';
 
 const SELECTION = {
   PRODUCTS: `grevy,${LATEST_RELEASE}`,
-  TRANSPORTS: 'grpc',
+  CLUSTER_TRANSPORTS: 'grpc,grpc-polls,rest',
+  NEW_CLUSTER_PARTITIONS: '12',
   MODELS: 'realistic',
   BROKERS: '3',
   PHASES: 'paced',
-  ALONE: 'true',
+  PACED_SECONDS: '120',
+  AT_ONCE: 'true',
   SCALE: '0.5',
   STARTS: '0',
 };

@@ -27,6 +27,7 @@ const COLUMNS_OF_PHASES = {
     p50Ms: 'p50, ms',
     p99Ms: 'p99, ms',
     maxMs: 'Slowest, ms',
+    appends: 'Appends each',
     cpuMs: 'CPU each, ms',
     contextSwitches: 'Context switches each',
   },
@@ -49,6 +50,7 @@ const START_COLUMNS = {
   cpuMs: 'CPU until then, ms',
   idleMb: 'Idle, MB',
 };
+const NEW_CLUSTER_COLUMNS = { idleMb: 'Idle, MB' };
 
 export const titleOf = ({ transport, model, brokers }) =>
   `${transport}, ${model}${brokers === 1 ? '' : `, ${brokers} brokers`}`;
@@ -73,7 +75,7 @@ function rowsOf(title, results, columns, figuresOf) {
   });
 }
 
-export function report({ start, scenarios }, phases) {
+export function report({ start, newCluster, scenarios }, phases) {
   const hasCluster = scenarios.some(({ brokers }) => brokers > 1);
   const tables = phases.map((phase) => {
     const columns = { ...COLUMNS_OF_PHASES[phase], ...(hasCluster && CLUSTER_COLUMNS) };
@@ -85,5 +87,8 @@ export function report({ start, scenarios }, phases) {
   const startRows = rowsOf('rest, one-task', start, START_COLUMNS, (result) => result);
   if (startRows.length > 0)
     tables.push(table(['Start', 'Product', ...Object.values(START_COLUMNS)], startRows));
+  const memoryRows = rowsOf('3 brokers', newCluster, NEW_CLUSTER_COLUMNS, (result) => result);
+  if (memoryRows.length > 0)
+    tables.push(table(['New cluster', 'Product', ...Object.values(NEW_CLUSTER_COLUMNS)], memoryRows));
   return [...tables, "In brackets: Grevy's figure as a ratio to this one."].join('\n\n');
 }

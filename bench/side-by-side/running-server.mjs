@@ -85,6 +85,12 @@ export class RunningServer {
     return (await this.#sumOfMetric('zeebe_sequencer_batch_length_bytes_sum')) * 1.024;
   }
 
+  /** The appends of all leaders since their start. */
+  async appends() {
+    if (this.managementPorts.length === 0) return undefined;
+    return this.#sumOfMetric('atomix_journal_append_rate_total');
+  }
+
   /** The REST port is the last one that a server opens. */
   whenListening() {
     return this.startedWhen(() => accepts(this.restPort), CONNECT_PERIOD_MS);

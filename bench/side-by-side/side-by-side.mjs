@@ -33,9 +33,11 @@ const ALONE = process.env.ALONE === 'true';
 const STARTS = Number(process.env.STARTS ?? 5);
 /** V8 gives back what a start has needed when nothing has happened for some seconds. */
 const IDLE_SECONDS = Number(process.env.IDLE_SECONDS ?? 20);
+/** The partitions of a new cluster whose memory is measured; 0 leaves that out. */
+const NEW_CLUSTER_PARTITIONS = Number(process.env.NEW_CLUSTER_PARTITIONS ?? 0);
 
 function chosen(variable, names, defaults = names) {
-  const some = process.env[variable]?.split(',') ?? defaults;
+  const some = process.env[variable]?.split(',').filter(Boolean) ?? defaults;
   const unknown = some.find((name) => !names.includes(name));
   if (unknown !== undefined)
     throw new Error(`${variable} has "${unknown}", but there are only ${names.join(', ')}.`);
@@ -43,14 +45,16 @@ function chosen(variable, names, defaults = names) {
 }
 
 /**
- * A cluster takes long to start and to warm up, so it runs over the last transport only. `five-tasks` is there for the
+ * A cluster takes long to start and to warm up, so by default it runs over the last transport only. `five-tasks` is there for the
  * comparison with Nano BPM, and runs in other scenarios only if MODELS names it.
  */
 function chosenScenarios() {
-  const transports = chosen('TRANSPORTS', Object.keys(TRANSPORTS));
+  const transports = chosen('TRANSPORTS', Object.keys(TRANSPORTS), ['rest', 'grpc']);
   const models = chosen('MODELS', Object.keys(MODELS));
   const alone = transports.flatMap((transport) => models.map((model) => ({ transport, model, brokers: 1 })));
-  const clusters = models.map((model) => ({ transport: transports.at(-1), model, brokers: 3 }));
+  const clusters = chosen('CLUSTER_TRANSPORTS', Object.keys(TRANSPORTS), transports.slice(-1)).flatMap(
+    (transport) => models.map((model) => ({ transport, model, brokers: 3 })),
+  );
   const sizes = chosen('BROKERS', ['1', '3']).map(Number);
   const isWanted = ({ transport, model, brokers }) =>
     model !== 'five-tasks' || 'MODELS' in process.env || (transport === 'rest' && brokers === 1);
@@ -81,8 +85,8 @@ class Contender {
 
   /** Starts a fresh server and runs its first instance. */
   async start() {
-    const { brokers, transport, model } = this.scenario;
-    this.server = await this.product.start(brokers);
+    const { brokers, partitions, transport, model } = this.scenario;
+    this.server = await this.product.start(brokers, {}, partitions);
     await this.server.whenListening();
     const restPort = await delayedPort(this.server.restPort, PROFILE.roundTripMs);
     const grpcPort = await delayedPort(this.server.grpcPort, PROFILE.roundTripMs);
@@ -113,7 +117,7 @@ async function compare(products, scenario, run, summaryOf) {
   const order = [...contenders];
   try {
     await run(async (step) => {
-      if (AT_ONCE && run === runRounds) await Promise.all(order.map((contender) => contender.attempt(step)));
+      if (AT_ONCE && run !== runStarts) await Promise.all(order.map((contender) => contender.attempt(step)));
       else for (const contender of order) await contender.attempt(step);
       order.reverse();
     });
@@ -147,6 +151,12 @@ const summaryOfStarts = (samples) => ({
   cpuMs: Math.round(medianOf(samples, 'cpuMs')),
   idleMb: Math.round(samples.at(-1).idleMb),
 });
+
+async function runNewCluster(inTurn) {
+  await inTurn((contender) => contender.start());
+  await sleep(IDLE_SECONDS * 1_000);
+  await inTurn(({ server, samples }) => samples.push({ idleMb: Math.round(server.rssMb) }));
+}
 
 /** Each phase runs with all products in turn, so that they meet the machine in the same state. */
 async function runRounds(inTurn) {
@@ -224,6 +234,7 @@ async function paced(contender) {
   const instancesPerSecond = sizeOf('RATE', 14);
   const count = Math.ceil(instancesPerSecond * PACED_SECONDS);
   const latencies = [];
+  const appendsBefore = await server.appends();
   const usage = await usageDuring(server, count, async () => {
     await load.atRate(
       count,
@@ -235,7 +246,8 @@ async function paced(contender) {
   });
   const { p50, p99 } = percentiles(latencies);
   const maxMs = latencies.reduce((slowest, ms) => Math.max(slowest, ms));
-  return { ...usage, instancesPerSecond, p50Ms: p50, p99Ms: p99, maxMs };
+  const appends = ((await server.appends()) - appendsBefore) / count;
+  return { ...usage, appends, instancesPerSecond, p50Ms: p50, p99Ms: p99, maxMs };
 }
 
 const ALL_PHASES = { saturated, steady, sustained, paced, idle };
@@ -262,6 +274,9 @@ function summaryOfRounds(samples) {
 async function measure(products, scenarios) {
   const first = { transport: 'rest', model: 'one-task', brokers: 1 };
   const start = STARTS === 0 ? {} : await compare(products, first, runStarts, summaryOfStarts);
+  const fresh = { ...first, brokers: 3, partitions: NEW_CLUSTER_PARTITIONS };
+  const newCluster =
+    fresh.partitions === 0 ? {} : await compare(products, fresh, runNewCluster, ([only]) => only);
   const measured = [];
   for (const scenario of scenarios) {
     console.error(`Measuring ${titleOf(scenario)}`);
@@ -272,7 +287,7 @@ async function measure(products, scenarios) {
   }
   console.error(
     report(
-      { start, scenarios: measured },
+      { start, newCluster, scenarios: measured },
       PHASES.map(([phase]) => phase),
     ),
   );
@@ -284,6 +299,7 @@ async function measure(products, scenarios) {
     alone: ALONE,
     profile: PROFILE,
     start,
+    newCluster,
     scenarios: measured,
   });
 }

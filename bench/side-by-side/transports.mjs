@@ -74,7 +74,7 @@ function grpc({ grpcPort, headers = {}, Client = GrevyClient, worker }) {
     work: (handler) =>
       client.openWorker({
         type: JOB_TYPE,
-        stream: process.env.JOB_STREAM !== 'false',
+        stream: true,
         maxJobsActive: 1_000,
         ...worker,
         handler,
@@ -83,4 +83,6 @@ function grpc({ grpcPort, headers = {}, Client = GrevyClient, worker }) {
   };
 }
 
-export const TRANSPORTS = { rest, grpc };
+const grpcPolls = (server) => grpc({ ...server, worker: { stream: false } });
+
+export const TRANSPORTS = { rest, grpc, 'grpc-polls': grpcPolls };
