@@ -34,6 +34,19 @@ export const DEFINITION_SCAN_PAUSE_MS = 40;
 /** Definitions of older releases that the warning at the start names; it counts the others. */
 export const MAX_NAMED_OUTDATED_DEFINITIONS = 200;
 
+/** How long a batch waits for the activations of waiting polls (ADR 28). */
+export const JOB_OFFERS = {
+  /** This is several round trips between the zones of a region. */
+  maxWaitMs: 10,
+  /** A batch with so many commands does not wait, because a further append is cheap beside them. */
+  maxCommands: 16,
+  /** A job is not offered from behind a longer backlog of processes for which the polls have no permission. */
+  maxExaminedJobs: 100,
+  /** After so many offers in a row that were declined or answered too late, a subscription gets one offer in each `restMs`. */
+  missesBeforeRest: 5,
+  restMs: 250,
+} as const;
+
 /** Appends that may be in flight while the partition goes on processing. */
 export const APPENDS_IN_FLIGHT = 2;
 

@@ -1,9 +1,11 @@
 /**
  * The open job streams of the gateways: the engine picks one when a job is created, the push follows after the
- * commit (spec 13 §5). The thread of a partition has such a register of its own, filled by that of its broker.
+ * commit (spec 13 §5). The thread of a partition has such a register of its own, filled by that of its broker. The subscriptions of
+ * long polls travel like streams, but are kept apart from them here.
  */
 import type { DueCommand, JobPush, JobStreamRegistry, OpenJobStream } from '@grevy/engine';
 import type { JobStreamHandle, JobStreamSpec, PushedJob } from '@grevy/protocol';
+import { PollSubscriptions } from './poll-subscriptions.js';
 import { StreamTurns } from './stream-turns.js';
 
 export interface RegisteredStream extends JobStreamSpec, OpenJobStream {
@@ -16,6 +18,8 @@ export interface JobStreamListener {
 }
 
 export class OpenJobStreams implements JobStreamRegistry {
+  readonly subscriptions = new PollSubscriptions();
+  readonly #subscriptionsById = new Map<number, RegisteredStream>();
   readonly #streams = new StreamTurns<RegisteredStream>();
   readonly #listeners = new Set<JobStreamListener>();
   #lastId = 0;
@@ -31,10 +35,10 @@ export class OpenJobStreams implements JobStreamRegistry {
     return this.#listeners.size;
   }
 
-  /** Hears of the streams that are open now, and of every change, until the returned function is called. */
+  /** Hears of the streams and subscriptions that are open now, and of every change, until the returned function is called. */
   listen(listener: JobStreamListener): () => void {
     this.#listeners.add(listener);
-    for (const stream of this.#streams) listener.opened(stream);
+    for (const stream of [...this.#streams, ...this.#subscriptionsById.values()]) listener.opened(stream);
     return () => this.#listeners.delete(listener);
   }
 
@@ -52,14 +56,21 @@ export class OpenJobStreams implements JobStreamRegistry {
       processIds,
       withLease,
       fetchesBusinessIds: spec.fetchesBusinessIds,
+      isPollSubscription: spec.isPollSubscription,
       streamId,
       push,
     };
-    this.#streams.add(stream);
+    if (stream.isPollSubscription === true) {
+      this.#subscriptionsById.set(streamId, stream);
+      this.subscriptions.add(stream);
+    } else {
+      this.#streams.add(stream);
+    }
     for (const listener of this.#listeners) listener.opened(stream);
     return {
       close: () => {
-        this.#streams.remove(stream.streamId);
+        if (this.#subscriptionsById.delete(streamId)) this.subscriptions.remove(stream);
+        else this.#streams.remove(streamId);
         for (const listener of this.#listeners) listener.closed(stream.streamId);
       },
     };
@@ -91,6 +102,8 @@ export class OpenJobStreams implements JobStreamRegistry {
 
   /** Resolves to false when nobody took the job: it must be yielded. */
   async push({ streamId, key, job }: JobPush): Promise<boolean> {
+    const subscription = this.#subscriptionsById.get(streamId);
+    if (subscription !== undefined) return subscription.push({ key, job });
     let isTaken = false;
     try {
       isTaken = (await this.#streams.get(streamId)?.push({ key, job })) ?? false;

@@ -38,7 +38,7 @@ export { currentPartitionCount, isReadyPartition } from './behaviours/partitions
 export { scalingProgress } from './commands/scale/scale-up.js';
 export { runningPurge } from './commands/purge/purge.js';
 export { queryClock } from './commands/clock/query.js';
-export { queryJobs } from './commands/job-queue/query.js';
+export { nextJobFor, queryJobs } from './commands/job-queue/query.js';
 export { queryPeople } from './commands/person.js';
 export { queryVariableChange } from './commands/variable-document/query.js';
 export { querySignOut } from './commands/sign-out.js';

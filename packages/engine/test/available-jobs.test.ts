@@ -35,7 +35,7 @@ function jobKeyOf(driver: EngineDriver): Key {
 describe('a job that becomes available', () => {
   it('wakes the workers that poll for its type, when it is created, failed or has timed out', () => {
     const driver = driverWith(undefined);
-    const woken = [{ kind: 'jobs-available', jobType: 'work' }];
+    const woken = [{ kind: 'jobs-available', jobType: 'work', tenantId: '<default>' }];
     driver.create('p');
     expect(jobTasks(driver)).toEqual(woken);
     driver.send('JOB', 'FAIL', jobKeyOf(driver), { retries: 1 });

@@ -78,6 +78,9 @@ export const MAX_WOKEN_POLLS_PER_TYPE = 64;
 /** A poll that waits less long queries all partitions, instead of relying on announcements and the next probe, in ms. */
 export const MIN_LONG_POLL_MS = 1_000;
 
+/** How long the brokers go on offering the jobs of a scope after its last poll has ended, in ms. */
+export const SUBSCRIPTION_LINGER_MS = 100;
+
 /** A probe runs at least so long before the end of a long poll, so that the poll still gets an unannounced job, in ms. */
 export const PROBE_LEAD_MS = 500;
 

@@ -55,6 +55,44 @@ async function givenWaiting(requests: readonly object[]) {
   return { ...started, streams };
 }
 
+describe('the subscription of waiting polls', () => {
+  async function givenSubscribed(workers: readonly string[]) {
+    const started = await given();
+    const { bus, client, gateway } = started;
+    Object.assign(bus, { offersJobs: true, hasJobs: () => false });
+    const streams = [];
+    for (const worker of workers) {
+      streams.push(client.open('ActivateJobs', { ...WAIT, worker }));
+      await until(() => gateway.load.waitingPollsByType().get('work') === streams.length);
+    }
+    const [subscription] = bus.jobStreams;
+    return { ...started, streams, subscription, offer: () => subscription.push({ key: makeKey(1, 1) }) };
+  }
+
+  test('is one for a scope, and an offer sends the activation of the oldest poll before its answer', async () => {
+    const { bus, jobs, streams, subscription, offer } = await givenSubscribed(['first', 'second']);
+    expect([bus.jobStreams.size, subscription.spec]).toMatchObject([
+      1,
+      { isPollSubscription: true, tenantIds: ['<default>'] },
+    ]);
+
+    jobs.available = 1;
+
+    expect([await offer(), jobs.takenBy]).toEqual([true, ['first']]);
+    expect((await streams[0].ended).code).toBe(status.OK);
+  });
+
+  test('declines an offer when its poll has gone, and is closed then', async () => {
+    const { bus, gateway, streams, offer } = await givenSubscribed(['gone']);
+
+    streams[0].cancel();
+    await until(() => gateway.load.openPolls === 0);
+
+    expect([await offer(), bus.commands]).toEqual([false, []]);
+    await until(() => bus.jobStreams.size === 0);
+  });
+});
+
 describe('a request without jobs', () => {
   test('waits, and gets the first job that becomes available', async () => {
     const { bus, client, jobs } = await given();

@@ -7,7 +7,8 @@
  * starts one instance, and always gets the same response; every message, signal, deployment and deletion takes effect
  * exactly once; every batch operation ends, and executes each item at most once and only while it runs; replicas have the same
  * state at the same position, and in the end they are all at the same one, with the same history. Under a lasting
- * fault, readiness is true and the rest works steadily (lasting-faults.ts). Every third seed also has a job policy (limited-jobs.ts).
+ * fault, readiness is true and the rest works steadily (lasting-faults.ts). Every third seed also has a job policy (limited-jobs.ts),
+ * and another third has long polls that come and go (waiting-polls.ts).
  */
 import { drive, VirtualRuntime } from '@grevy/runtime';
 import { BatchOperationEvents } from './batch-operation-events.js';
@@ -20,6 +21,7 @@ import { SimulatedNetwork } from './simulated-channel.js';
 import { SimulatedClients } from './simulated-clients.js';
 import { SimulatedProcess } from './simulated-process.js';
 import { NO_FAULTS, type StreamFaults } from './simulated-stream.js';
+import { WaitingPolls } from './waiting-polls.js';
 
 const SIZE = { brokers: 3, partitions: 3 };
 const FAULTY_MS = 90_000;
@@ -54,6 +56,8 @@ export interface ClusterSimulationResult {
   readonly batchItems: number;
   /** Instances whose history was deleted, and is gone on every replica. */
   readonly deletedInstances: number;
+  /** Jobs that were seen to reach a waiting poll in the append that created them. */
+  readonly sharedAppends: number;
   readonly faults: number;
   /** Leaders that the partitions have had. */
   readonly epochs: number;
@@ -66,13 +70,14 @@ export interface ClusterSimulationResult {
 /** @throws {Error} what did not hold; the same seed gives the same run */
 export async function simulateCluster(seed: number): Promise<ClusterSimulationResult> {
   const cluster = new SimulatedCluster(new VirtualRuntime({ seed, startMs: START_MS }));
-  await cluster.run(seed % 3 === 1);
+  await cluster.run({ hasJobPolicy: seed % 3 === 1, hasWaitingPolls: seed % 3 === 2 });
   return cluster.result;
 }
 
 class SimulatedCluster {
   #faults = 0;
   #deletedInstances = 0;
+  #polls: WaitingPolls | undefined;
   readonly #network: SimulatedNetwork;
   readonly #brokers: SimulatedBrokers;
   readonly #clients: readonly SimulatedClients[];
@@ -110,6 +115,7 @@ class SimulatedCluster {
       deliveries: deliveries.count,
       batchItems: this.#events.batchOperations.outcomes,
       deletedInstances: this.#deletedInstances,
+      sharedAppends: this.#polls?.sharedAppends ?? 0,
       faults: this.#faults,
       epochs,
       restored,
@@ -117,7 +123,10 @@ class SimulatedCluster {
     };
   }
 
-  async run(hasJobPolicy: boolean): Promise<void> {
+  async run({
+    hasJobPolicy,
+    hasWaitingPolls,
+  }: Record<'hasJobPolicy' | 'hasWaitingPolls', boolean>): Promise<void> {
     const [first] = this.#clients;
     await this.#drive(first?.deploy() ?? Promise.resolve());
     await this.#until(() =>
@@ -126,6 +135,7 @@ class SimulatedCluster {
     await this.#drive(Promise.all(this.#clients.map(({ broadcaster }) => broadcaster.startListeners())));
     const limited =
       hasJobPolicy && first ? await this.#drive(first.startLimitedJobs(this.#events)) : undefined;
+    if (hasWaitingPolls) await this.#startPolls();
     const endMs = this.runtime.monotonicMs() + FAULTY_MS;
     this.#compareAgainAndAgain();
     const ordering = Promise.all(
@@ -136,11 +146,13 @@ class SimulatedCluster {
       ]),
     );
     const limiting = limited?.workWhile(() => this.runtime.monotonicMs() < endMs);
+    const polling = this.#polls?.workWhile(() => this.runtime.monotonicMs() < endMs);
     await this.#drive(this.#disturb(endMs));
     this.#calmDown();
-    await this.#drive(Promise.all([ordering, limiting, this.#pause(LAST_FAULT_MS)]));
+    await this.#drive(Promise.all([ordering, limiting, polling, this.#pause(LAST_FAULT_MS)]));
     // Before further failovers, because a new leader would recover a lost permit.
     if (limited !== undefined) await this.#drive(limited.conclude());
+    if (this.#polls !== undefined) await this.#drive(this.#polls.conclude());
     for (let nodeId = 0; nodeId < SIZE.brokers; nodeId++) await this.#leadAlone(nodeId);
     await this.#drive(Promise.all(this.#clients.map((clients) => clients.repeatStarts())));
     await this.#drive(this.#endureLastingFault());
@@ -150,6 +162,12 @@ class SimulatedCluster {
       const interruptions = this.#brokers.checkpointPositionsOf(partitionId);
       this.#deletedInstances += compareHistories(partitionId, records, interruptions);
     }
+  }
+
+  #startPolls(): Promise<void> {
+    const hosts = this.#clients.map(({ gateway, process }) => ({ bus: gateway.bus, process }));
+    this.#polls = new WaitingPolls(hosts, new SimulatedProcess(this.runtime), this.#events);
+    return this.#drive(this.#polls.start());
   }
 
   /** A fault in the state of a follower shows only when it leads. So each broker leads all partitions, with work to do. */

@@ -14,6 +14,8 @@ export class ConfirmedEvents {
   commands = 0;
   /** The records of all partitions, in the order of each partition. */
   readonly records: AnyRecord[] = [];
+  /** For each record, the first record of its append. */
+  readonly #appends = new Map<AnyRecord, AnyRecord | undefined>();
   readonly #created = new Set<string>();
   /** The variables of the orders, which all differ. */
   readonly #orders = new Set<string>();
@@ -30,9 +32,17 @@ export class ConfirmedEvents {
   async follow(log: PartitionLog): Promise<never> {
     for await (const { payload, leader } of log.follow(LOG_START, new AbortController().signal)) {
       if (leader !== undefined) this.epochs += 1;
-      if (payload.length > 0) decodeRecords(payload).forEach((record) => this.#note(record));
+      const records = payload.length > 0 ? decodeRecords(payload) : [];
+      for (const record of records) {
+        this.#appends.set(record, records[0]);
+        this.#note(record);
+      }
     }
     throw new Error('The log has ended.');
+  }
+
+  shareAppend(one: AnyRecord, other: AnyRecord): boolean {
+    return this.#appends.get(one) === this.#appends.get(other);
   }
 
   #note(record: AnyRecord): void {

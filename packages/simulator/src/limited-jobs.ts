@@ -13,7 +13,7 @@ import {
   suspendProcessInstance,
 } from '@grevy/gateway/commands/suspend-process-instance';
 import { FULL_ACCESS, keyToText, type AnyRecord, type Key } from '@grevy/protocol';
-import { definitions } from './simulated-broadcaster.js';
+import { oneTask } from './simulated-broadcaster.js';
 import type { SimulatedProcess } from './simulated-process.js';
 
 const TYPE = 'limited';
@@ -26,12 +26,7 @@ const DEACTIVATIONS = ['COMPLETED', 'CANCELED', 'FAILED', 'TIMED_OUT', 'YIELDED'
 
 const modelOf = (id: string) => ({
   name: `${id}.bpmn`,
-  content: definitions(`
-  <bpmn:process id="${id}" isExecutable="true">
-    <bpmn:startEvent id="start" />
-    <bpmn:sequenceFlow id="a" sourceRef="start" targetRef="call" />
-    <bpmn:serviceTask id="call"><bpmn:extensionElements><zeebe:taskDefinition type="${TYPE}" /></bpmn:extensionElements></bpmn:serviceTask>
-  </bpmn:process>`),
+  content: oneTask(id, TYPE),
 });
 
 export class LimitedJobs {

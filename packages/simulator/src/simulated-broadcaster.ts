@@ -14,6 +14,14 @@ export const definitions = (content: string) =>
   ${content}
 </bpmn:definitions>`);
 
+export const oneTask = (processId: string, jobType: string) =>
+  definitions(`
+  <bpmn:process id="${processId}" isExecutable="true">
+    <bpmn:startEvent id="start" />
+    <bpmn:sequenceFlow id="a" sourceRef="start" targetRef="call" />
+    <bpmn:serviceTask id="call"><bpmn:extensionElements><zeebe:taskDefinition type="${jobType}" /></bpmn:extensionElements></bpmn:serviceTask>
+  </bpmn:process>`);
+
 /** Waits for ever at a job that nobody takes, and gets any number of notes and alarms meanwhile. */
 export const LISTENER = {
   name: 'listener.bpmn',

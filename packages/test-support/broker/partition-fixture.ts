@@ -19,6 +19,7 @@ import {
 import type { Checkpoints } from '@grevy/store';
 import type { CheckSettings } from '../../broker/src/core/check-settings.js';
 import type { EngineException } from '../../broker/src/core/turn.js';
+import { PollSubscriptions } from '../../broker/src/poll-subscriptions.js';
 import { Partition, type PartitionOptions } from '../../broker/src/partition/partition.js';
 import { PartitionFollower } from '../../broker/src/partition/partition-follower.js';
 import { ManualClock } from './manual-clock.js';
@@ -114,7 +115,7 @@ export class PartitionFixture {
   readonly failures: unknown[] = [];
   readonly exceptions: EngineException[] = [];
   readonly jobTypes: string[] = [];
-  onJobsAvailable: ((jobType: string) => void) | undefined;
+  readonly subscriptions = new PollSubscriptions();
   /** Commands for other partitions; nobody gets them. */
   readonly sent: CommandRequest[] = [];
   readonly overdueReceivers: number[] = [];
@@ -162,6 +163,7 @@ export class PartitionFixture {
       leader: { nodeId: 0, member: 'test', version: '8.3.13' },
       checkpoints: options.checkpoints,
       runtime: this.clock,
+      pollSubscriptions: this.subscriptions,
       bytesPerCheckpoint: options.bytesPerCheckpoint,
       processing: {
         flowControl: 'none',
@@ -173,10 +175,7 @@ export class PartitionFixture {
       listener: {
         recovered: () => undefined,
         committed: () => undefined,
-        jobsAvailable: (jobType) => {
-          this.jobTypes.push(jobType);
-          this.onJobsAvailable?.(jobType);
-        },
+        jobsAvailable: (jobType) => this.jobTypes.push(jobType),
         pushJob: () => undefined,
         sendCommand: (command) => this.sent.push(command),
         distributionTimedOut: (receiverId) => this.overdueReceivers.push(receiverId),

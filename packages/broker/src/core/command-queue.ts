@@ -49,6 +49,10 @@ export class Fifo<T> {
     this.#items.push(item);
   }
 
+  replaceLast(item: T): void {
+    this.#items[this.#items.length - 1] = item;
+  }
+
   shift(): T | undefined {
     const item = this.#items[this.#head];
     if (item === undefined) return undefined;

@@ -45,7 +45,7 @@ import type { Moment } from './moment.js';
 import { responseToQuery } from './queries.js';
 import { ScheduledChecks } from './scheduled-checks.js';
 import { TurnWriter } from './turn-writer.js';
-import { Turn, type TurnResult } from './turn.js';
+import { joinTurns, Turn, type TurnResult } from './turn.js';
 
 export interface CoreSettings {
   /** Back-pressure on clients' commands; `none` for none, aimd by default. */
@@ -282,9 +282,9 @@ export class PartitionCore {
     );
   }
 
-  /** Whether a client's command would be accepted now, and processed next. */
-  get hasSpareCapacity(): boolean {
-    return this.#phase === 'LEADING' && this.waitingCommands === 0 && !this.#limiter.isFull;
+  /** Whether a client's command would be processed next, and could still join the batch of the last turn. */
+  get canExtendBatch(): boolean {
+    return this.#checksDueDates && this.waitingCommands === 0 && this.#writer.canContinue;
   }
 
   /** Milliseconds until a turn has something to do; undefined while only a call from outside can change that. */
@@ -305,10 +305,13 @@ export class PartitionCore {
    * Runs one turn. The caller appends the batches in the order of their turns. A batch without records is not appended, but
    * `committed` releases its side effects like those of any other.
    * @param elapsedMs returns the time since the turn began, which limits the turn's length
+   * @param extended the last turn, if it has not been appended. This turn continues its batch, and the result covers both.
    * @throws if the state cannot be read or an invariant is broken; the core must not be used afterwards
    */
-  turn(at: Moment, elapsedMs: () => number, count?: CountEvent): TurnResult {
+  turn(at: Moment, elapsedMs: () => number, count?: CountEvent, extended?: TurnResult): TurnResult {
     invariant(this.#phase !== 'ENDED', 'A core that has ended must not run a turn');
+    if (extended === undefined) this.#writer.begin();
+    else invariant(extended === this.#unreleased.last, 'Only the last turn can be extended');
     if (this.#checksDueDates) this.#checks.check(at);
     if (this.#limiter.isHistoryFull(at.monotonicMs)) this.#logged.rest(at.monotonicMs);
     const start = {
@@ -347,8 +350,10 @@ export class PartitionCore {
     this.#lastPosition += result.recordCount;
     if (!this.#hasDiskSpace) this.#remedyBytes += result.payload.length;
     this.#lastLoggedRequest = result.lastRequestId;
-    this.#unreleased.push(result);
-    return result;
+    const whole = extended === undefined ? result : joinTurns(extended, result);
+    if (extended === undefined) this.#unreleased.push(whole);
+    else this.#unreleased.replaceLast(whole);
+    return whole;
   }
 
   /** See `CommandLimiter.queued`. Only the caller of `turn` can tell that time from the wait for the log. */

@@ -1,4 +1,4 @@
-/** Encodes the records of a leader's turns, one batch for each. From feature level 5 on, it stores each long value once. */
+/** Encodes the records of a leader's turns, usually one batch for each. From feature level 5 on, it stores each long value once. */
 import { scopeOfVariable, type Engine } from '@grevy/engine';
 import { BatchWriter, encodeRecord, JobVariableWriter, type AnyRecord } from '@grevy/protocol';
 import { KEPT_WRITER_BYTES, TURN_BYTES, TURN_WHOLE_BYTES } from '../limits.js';
@@ -22,6 +22,11 @@ export class TurnWriter {
     const { length, sharedBytes } = this.#batch;
     const omittedLength = this.#jobVariables.omittedLength - this.#omittedBefore;
     return length >= TURN_BYTES || length + sharedBytes + omittedLength >= TURN_WHOLE_BYTES;
+  }
+
+  /** Whether further records may follow those that `end` has returned. */
+  get canContinue(): boolean {
+    return this.#batch.length > 0 && !this.isFull;
   }
 
   begin(): void {

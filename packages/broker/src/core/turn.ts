@@ -106,7 +106,6 @@ export class Turn {
   run({ bans, incoming, logged }: TurnQueues, work: TurnWork, elapsedMs: () => number): TurnResult {
     const processes = work !== 'none';
     const { monotonicMs } = this.start.at;
-    this.writer.begin();
     this.#ban(bans);
     // Follow-up commands may come without end, so nothing waits for a log that has none left.
     const hasFollowUps = (logged.queued.last?.record.sourceRecordPosition ?? -1) >= 0;
@@ -255,6 +254,24 @@ export class Turn {
       sender,
     } as AnyRecord;
   }
+}
+
+/** The result of two turns that share a batch. The later turn has continued the payload of the earlier one. */
+export function joinTurns(earlier: TurnResult, later: TurnResult): TurnResult {
+  return {
+    firstPosition: earlier.firstPosition,
+    recordCount: earlier.recordCount + later.recordCount,
+    payload: later.payload,
+    responses: [...earlier.responses, ...later.responses],
+    postCommitTasks: [...earlier.postCommitTasks, ...later.postCommitTasks],
+    processed: [...earlier.processed, ...later.processed],
+    timings: [...earlier.timings, ...later.timings],
+    processedRequests: [...earlier.processedRequests, ...later.processedRequests],
+    lastRequestId: later.lastRequestId,
+    exceptions: [...earlier.exceptions, ...later.exceptions],
+    skippedCommands: [...earlier.skippedCommands, ...later.skippedCommands],
+    repeatedBatches: earlier.repeatedBatches + later.repeatedBatches,
+  };
 }
 
 function withOvertaken(bytes: Uint8Array | undefined, overtakenPosition: number): Uint8Array {

@@ -69,10 +69,6 @@ export class CommandLimiter {
     };
   }
 
-  get isFull(): boolean {
-    return this.#limit !== undefined && this.#inFlight.size >= this.#limit.limit;
-  }
-
   /** An operator has chosen a fixed limit, so gateways do not wait for capacity. They do wait for the history. */
   get isRefusalFinal(): boolean {
     return this.#isFixed && !this.#history.isCongested;

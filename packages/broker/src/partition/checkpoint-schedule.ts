@@ -41,6 +41,8 @@ export interface CheckpointScheduleOptions {
   readonly bytesPerCheckpoint?: number | undefined;
   /** Resolves when the log holds the position durably, rejects when it never will. */
   whenConfirmed(position: number): Promise<void>;
+  /** Appends a batch that a leader keeps open, so that no checkpoint lies within a batch. */
+  endBatch?(): void;
   /** Lowest position that an exporter still needs. */
   lowestExportedPosition(): number;
   /** Stops a leader at once. A follower stops at its next batch, for which `appended` throws the error. */
@@ -145,6 +147,7 @@ export class CheckpointSchedule {
     if (this.#isAbandoned) return;
     if (this.#violation !== undefined) throw this.#violation;
     const { core, runtime, checkpoints, listener } = this.options;
+    this.options.endBatch?.();
     const position = core.lastPosition;
     const newest = this.#newest;
     const isCurrent = position <= (newest?.position ?? 0) && !core.engine.state.tables.hasUnstoredIndexes;

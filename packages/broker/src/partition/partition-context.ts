@@ -1,12 +1,13 @@
-/** What a partition asks of the broker around it. All of it happens after the commit. */
+/** What a partition asks of the broker around it. All of it but the offers to subscriptions happens after the commit. */
 import type { JobPush, JobStreamRegistry } from '@grevy/engine';
 import type { CommandRequest } from '@grevy/protocol';
 import type { BrokerLogger } from '../broker-logger.js';
 import type { ExporterThread } from '../exporting/exporter-thread.js';
+import type { PollSubscriptions } from '../poll-subscriptions.js';
 
 export interface PartitionContext {
   readonly logger: BrokerLogger;
-  readonly jobStreams: JobStreamRegistry;
+  readonly jobStreams: JobStreamRegistry & { readonly subscriptions?: PollSubscriptions };
   /** Where partitions share a thread, they may share this one, too. */
   readonly exporterThread?: ExporterThread;
   /** Aborts when a partition that is still opening is no longer wanted: it stops waiting for other brokers. */

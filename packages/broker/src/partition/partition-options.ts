@@ -70,6 +70,7 @@ export function partitionOptions(
     log,
     checkpoints,
     runtime,
+    pollSubscriptions: context.jobStreams.subscriptions,
     processing: { ...processing, clusterFeatureLevel, historyPosition: () => exporters.historyPosition() },
     state: { ...state, onProgress: context.onProgress },
     checkpointing,

@@ -3,8 +3,8 @@
  * takes checkpoints, and schedules the core's turns. See also client-requests.ts and turn-effects.ts.
  *
  * Invariants:
- *  1. Nothing is answered, pushed or sent before the log has confirmed the batch that it belongs to. Only the hint that jobs are
- *     available may leave earlier.
+ *  1. Nothing is answered, pushed or sent before the log has confirmed the batch that it belongs to. Only the offer of a job, which
+ *     locks nothing, leaves earlier (job-offers.ts).
  *  2. After a failed append, an unreadable state or a broken invariant, the partition processes nothing more and fails all
  *     open requests. The process and its other partitions keep running.
  */
@@ -27,12 +27,14 @@ import { type CommandRequest, type Key, type Runtime, type Timer, type ValueType
 import type { Checkpoints } from '@grevy/store';
 import type { CoreSettings, PartitionCore } from '../core/partition-core.js';
 import type { TurnResult } from '../core/turn.js';
+import type { PollSubscriptions } from '../poll-subscriptions.js';
 import { APPENDS_IN_FLIGHT, MAX_DUE_DATE_WAIT_MS } from '../limits.js';
 import { CheckpointSchedule, type CheckpointSettings } from './checkpoint-schedule.js';
 import { ClientRequests } from './client-requests.js';
 import type { ColdEntities } from './cold-entities.js';
 import { CommitPipeline } from './commit-pipeline.js';
 import { momentOf } from './current-moment.js';
+import { JobOffers } from './job-offers.js';
 import { OutdatedDefinitionScan } from './outdated-definition-scan.js';
 import { newPartitionEngine } from './partition-engine.js';
 import type { PartitionListener } from './partition-listener.js';
@@ -51,6 +53,7 @@ export interface PartitionOptions {
   readonly checkpoints: Checkpoints | undefined;
   readonly runtime: Runtime;
   readonly listener: PartitionListener;
+  readonly pollSubscriptions?: PollSubscriptions | undefined;
   readonly processing?: CoreSettings | undefined;
   readonly state?: StateSettings | undefined;
   readonly checkpointing?: CheckpointSettings | undefined;
@@ -65,6 +68,7 @@ export interface PartitionOptions {
 export class Partition {
   readonly #requests: ClientRequests;
   readonly #effects: TurnEffects;
+  readonly #offers: JobOffers;
   readonly #pipeline: CommitPipeline;
   readonly #checkpoints: CheckpointSchedule | undefined;
   #definitionScan: OutdatedDefinitionScan | undefined;
@@ -126,6 +130,9 @@ export class Partition {
       confirmedPosition: () => this.confirmedPosition,
     });
     this.#effects = new TurnEffects(core, this.#requests, runtime, options.listener);
+    this.#offers = new JobOffers(core, options.pollSubscriptions, runtime, (open) =>
+      this.#step(() => (core.hasCommands ? this.#runTurn(open) : this.#offerOrAppend(open))),
+    );
     this.#pipeline = new CommitPipeline(writer, core.lastPosition, APPENDS_IN_FLIGHT, runtime, {
       confirmed: (position, commitMs) => {
         this.#effects.release(position, commitMs);
@@ -145,6 +152,7 @@ export class Partition {
           checkpoints,
           core,
           whenConfirmed,
+          endBatch: () => this.#endBatch(),
           onViolation: (error) => this.#fail(error),
           onCaughtUp: () => this.#wake(),
         },
@@ -196,7 +204,7 @@ export class Partition {
   /** Counters for the metrics. */
   get loopStatus(): LoopStatus {
     return {
-      appendedPosition: this.#pipeline.appendedPosition,
+      appendedPosition: this.#writtenPosition,
       triedAppends: this.#triedAppends,
       deferredAppends: this.#deferredAppends,
       appendsInFlight: this.#pipeline.inFlight,
@@ -238,9 +246,14 @@ export class Partition {
     return this.core.isPaused;
   }
 
-  /** Resolves when all batches that have been appended so far are durable. */
+  /** Resolves when the batches of all turns so far are durable. */
   allWritten(): Promise<void> {
-    return this.#pipeline.whenConfirmed(this.#pipeline.appendedPosition);
+    return this.#pipeline.whenConfirmed(this.#writtenPosition);
+  }
+
+  /** The position of the last record that is appended or in the open batch. */
+  get #writtenPosition(): number {
+    return this.#pipeline.appendedPosition + (this.#offers.openBatch?.recordCount ?? 0);
   }
 
   /** Goes on writing commands to the log, but processes none. @throws Error when the partition has stopped */
@@ -284,6 +297,7 @@ export class Partition {
     this.core.close();
     this.#requests.close();
     this.#checkpoints?.stop();
+    this.#endBatch();
     if (this.#isDone) return;
     await new Promise<void>((resolve) => {
       this.#onDone = resolve;
@@ -309,6 +323,8 @@ export class Partition {
   #wake(): void {
     if (this.#onDone !== undefined && this.#isDone) this.#onDone();
     if (this.#isTurnScheduled || this.#isDead || this.#checkpoints?.isBehind === true) return;
+    // The commands that arrive meanwhile join the open batch when its offers are answered.
+    if (this.#offers.openBatch !== undefined) return;
     const dueInMs = this.core.hasCommands
       ? 0
       : this.core.dueInMs(momentOf(this.options.runtime, this.engine));
@@ -327,15 +343,18 @@ export class Partition {
     if (this.#pipeline.isWriterBusy && !this.#hasBacklog) return;
     this.#isTurnScheduled = true;
     if (!this.#hasBacklog) this.#readySinceMs = this.options.runtime.monotonicMs();
-    this.options.runtime.defer(() => {
-      try {
-        this.#runTurn();
-      } catch (error) {
-        this.#fail(error);
-      }
-      this.#isTurnScheduled = false;
-      this.#wake();
-    });
+    this.options.runtime.defer(() => this.#step(() => this.#runTurn()));
+  }
+
+  #step(work: () => void): void {
+    this.#isTurnScheduled = true;
+    try {
+      work();
+    } catch (error) {
+      this.#fail(error);
+    }
+    this.#isTurnScheduled = false;
+    this.#wake();
   }
 
   /** An earlier alarm is kept, because it leads to another `#wake`. */
@@ -351,30 +370,41 @@ export class Partition {
     this.#alarm = { atMonotonicMs, timer };
   }
 
-  #runTurn(): void {
+  #runTurn(extended?: TurnResult): void {
     if (this.#isDead) return;
     const { runtime, listener } = this.options;
     const at = momentOf(runtime, this.engine);
-    const result = this.core.turn(at, () => runtime.monotonicMs() - at.monotonicMs, listener.countEvent);
+    const result = this.core.turn(
+      at,
+      () => runtime.monotonicMs() - at.monotonicMs,
+      listener.countEvent,
+      extended,
+    );
     if (this.coldEntities?.failure !== undefined) return this.#fail(this.coldEntities.failure);
     this.#hasBacklog = this.core.hasCommands;
     const endMs = runtime.monotonicMs();
-    this.core.queued(this.#readySinceMs, endMs);
+    // The wait for the answers to offers is no congestion.
+    this.core.queued(extended === undefined ? this.#readySinceMs : at.monotonicMs, endMs);
     this.#readySinceMs = endMs;
-    if (result.recordCount > 0) {
-      this.#triedAppends += 1;
-      this.#pipeline.append(result);
-      this.#checkpoints?.appended(result);
-      if (this.#pipeline.inFlight === 1 && this.core.hasSpareCapacity) this.#announceEarly(result);
-    } else {
-      this.#effects.release(this.#pipeline.confirmedPosition, 0);
-    }
+    if (result.recordCount > 0) this.#offerOrAppend(result);
+    else this.#effects.release(this.#pipeline.confirmedPosition, 0);
   }
 
-  /** A long poll in this thread sends its activation at once, and a second turn lets it share the sync of the job's creation. */
-  #announceEarly(result: TurnResult): void {
-    this.#effects.announceJobsEarly(result);
-    if (this.core.hasCommands && !this.#pipeline.isFull) this.#runTurn();
+  #offerOrAppend(result: TurnResult): void {
+    if (!this.#offers.keepOpen(result)) this.#append(result);
+  }
+
+  /** Appends the open batch, if there is one, without waiting for the answers to its offers. */
+  #endBatch(): void {
+    const { openBatch } = this.#offers;
+    if (openBatch !== undefined) this.#step(() => this.#append(openBatch));
+  }
+
+  #append(result: TurnResult): void {
+    this.#offers.close();
+    this.#triedAppends += 1;
+    this.#pipeline.append(result);
+    this.#checkpoints?.appended(result);
   }
 
   #requireAlive(): void {
@@ -395,6 +425,7 @@ export class Partition {
     this.#isDead = true;
     this.#definitionScan?.stop();
     this.#alarm?.timer.cancel();
+    this.#offers.close();
     this.#checkpoints?.stop();
     this.#requests.failAll(this.core.end(lastPosition));
     this.#onDone?.();

@@ -1,27 +1,17 @@
 /** The side effects of a leader's turns: responses, pushed jobs, and commands to other partitions. */
-import type { PostCommitTask } from '@grevy/engine';
+import { nextJobFor, type PostCommitTask } from '@grevy/engine';
 import type { Runtime } from '@grevy/protocol';
 import type { PartitionCore } from '../core/partition-core.js';
-import type { TurnResult } from '../core/turn.js';
 import type { ClientRequests } from './client-requests.js';
 import type { PartitionListener } from './partition-listener.js';
 
 export class TurnEffects {
-  /** The last turn whose jobs were announced before the log had confirmed it. */
-  #announcedEarly: TurnResult | undefined;
-
   constructor(
     private readonly core: PartitionCore,
     private readonly requests: ClientRequests,
     private readonly runtime: Runtime,
     private readonly listener: PartitionListener,
   ) {}
-
-  /** The only effect that may precede the commit, because the activation that follows is behind the turn on the log (ADR 28). */
-  announceJobsEarly(result: TurnResult): void {
-    this.#announcedEarly = result;
-    this.#announceJobs(result);
-  }
 
   /** Sends the responses and runs the post-commit tasks of the turns up to a durable position. */
   release(position: number, commitMs: number): void {
@@ -31,8 +21,6 @@ export class TurnEffects {
       for (const response of result.responses) this.requests.respond(response, position);
       this.requests.commandsProcessed(result.processed);
       for (const task of result.postCommitTasks) this.#carryOut(task);
-      if (result === this.#announcedEarly) this.#announcedEarly = undefined;
-      else this.#announceJobs(result);
       for (const exception of result.exceptions) listener.engineFailed(exception);
       // A turn that has only skipped commands writes nothing, but the metrics have to count them.
       if (result.recordCount === 0 && result.skippedCommands.length === 0) continue;
@@ -55,8 +43,10 @@ export class TurnEffects {
       case 'loop-stopped':
         listener.loopStopped?.(task.rootKey, task.errorMessage);
         break;
-      // `#announceJobs` and the core handle these tasks.
       case 'jobs-available':
+        this.#announce(task.jobType, task.tenantId);
+        break;
+      // The core handles this task.
       case 'due-date':
         break;
       // The metrics count this task with its turn.
@@ -65,9 +55,11 @@ export class TurnEffects {
     }
   }
 
-  #announceJobs({ postCommitTasks }: TurnResult): void {
-    for (const task of postCommitTasks) {
-      if (task.kind === 'jobs-available') this.listener.jobsAvailable(task.jobType);
-    }
+  /** A poll may have taken the jobs in the same batch. Their announcement would then cause an empty activation. */
+  #announce(jobType: string, tenantId: string | undefined): void {
+    const isLeft =
+      tenantId === undefined ||
+      nextJobFor(this.core.engine.state, { jobType, tenantIds: [tenantId], withLease: true }) !== undefined;
+    if (isLeft) this.listener.jobsAvailable(jobType);
   }
 }

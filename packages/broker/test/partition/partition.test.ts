@@ -14,50 +14,12 @@ describe('the commit pipeline of a partition', () => {
     void fixture.create().then(({ kind }) => answers.push(kind));
     await settled();
     expect(log.waitingAppends).toBe(1);
-    expect(answers).toEqual([]);
+    expect([answers, fixture.jobTypes]).toEqual([[], []]);
 
     log.confirmAll();
     await settled();
     expect(answers).toEqual(['accepted']);
     expect(fixture.jobTypes).toEqual(['charge']);
-  });
-
-  it('given a waiting poll, then its activation is appended with the creation of the job, and answered when both are durable', async () => {
-    const log = new HeldLog();
-    const fixture = await PartitionFixture.open({ log });
-    await fixture.deploy();
-    log.hold();
-    const answers: unknown[] = [];
-    const waitingAppends: number[] = [];
-    fixture.onJobsAvailable = (type) => {
-      const request = { type, worker: 'w', timeout: 1_000, maxJobsToActivate: 1 };
-      void fixture.send('JOB_BATCH', 'ACTIVATE', NO_KEY, request).then((answer) => answers.push(answer));
-      queueMicrotask(() => waitingAppends.push(fixture.partition.loopStatus.appendsInFlight));
-    };
-    void fixture.create();
-    await settled();
-    expect(waitingAppends).toEqual([2]);
-    expect(answers).toEqual([]);
-
-    log.confirmAll();
-    await settled();
-    expect(answers).toMatchObject([{ record: { value: { jobs: [{ type: 'charge' }] } } }]);
-  });
-
-  it('given an earlier append in flight, then a job is announced when the log has confirmed it', async () => {
-    const log = new HeldLog();
-    const fixture = await PartitionFixture.open({ log });
-    await fixture.deploy();
-    log.hold();
-    for (let i = 0; i < 2; i += 1) {
-      void fixture.create();
-      await settled();
-    }
-    expect(fixture.jobTypes).toEqual(['charge']);
-
-    log.confirmAll();
-    await settled();
-    expect(fixture.jobTypes).toEqual(['charge', 'charge']);
   });
 
   it('given appends in flight, then the partition goes on processing up to its limit, and answers in log order', async () => {

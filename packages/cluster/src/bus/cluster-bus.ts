@@ -5,7 +5,7 @@
  *  1. A command names an epoch, and only the leader of that epoch takes it.
  *  2. Soon after a failover, the requests that the previous leader has not answered end as OUTCOME_UNKNOWN. A leader that has
  *     stepped down gracefully gets much more time, so that a planned transfer costs clients only a pause.
- *  3. Every job stream is open at every reachable broker.
+ *  3. Every job stream is open at every reachable broker, and so is every subscription, except at brokers before 1.7.
  *  4. No broker is sent a command that it cannot read: it would lose the whole packet, with the commands of others in it.
  */
 import {
@@ -15,6 +15,7 @@ import {
   type CommandOutcome,
   type CommandRequest,
   type CommandTarget,
+  FEATURE_LEVELS,
   type JobStreamHandle,
   type JobStreamSpec,
   LATEST_FEATURE_LEVEL,
@@ -62,6 +63,7 @@ interface JobStream {
 }
 
 export class ClusterBus implements Bus, CommandTarget {
+  readonly offersJobs = true;
   readonly #requests = new PassedRequests();
   readonly #peers = new Map<number, Peer>();
   readonly #streams = new Set<JobStream>();
@@ -148,7 +150,7 @@ export class ClusterBus implements Bus, CommandTarget {
     const stream: JobStream = { spec, push, handles: new Map() };
     this.#streams.add(stream);
     if (this.#own !== undefined) openAt(this.#own, stream);
-    for (const { client } of this.#peers.values()) openAt(client, stream);
+    for (const [nodeId, { client }] of this.#peers) this.#openAtPeer(nodeId, client, stream);
     return {
       close: () => {
         this.#streams.delete(stream);
@@ -224,9 +226,15 @@ export class ClusterBus implements Bus, CommandTarget {
         if (!this.#isClosed && isThere && !this.#peers.has(nodeId)) this.#connect(nodeId, member);
       });
     });
-    for (const stream of this.#streams) openAt(client, stream);
+    for (const stream of this.#streams) this.#openAtPeer(nodeId, client, stream);
     for (const [partitionId, leader] of view.leaders)
       if (leader.nodeId === nodeId) this.#reconnected(partitionId);
+  }
+
+  /** An older broker would take a subscription for a stream, and lock jobs for it. */
+  #openAtPeer(nodeId: number, client: BusClient, stream: JobStream): void {
+    const knowsSubscriptions = this.options.view.featureLevelOf(nodeId) >= FEATURE_LEVELS.GREVY_1_7;
+    if (stream.spec.isPollSubscription !== true || knowsSubscriptions) openAt(client, stream);
   }
 
   #reconnected(partitionId: number): void {

@@ -7,23 +7,25 @@ import {
   upgradeNotFinished,
   VALUE_TYPES,
 } from '@grevy/protocol';
-import { VirtualRuntime } from '@grevy/runtime';
+import { drive, VirtualRuntime } from '@grevy/runtime';
 import { expect, it } from 'vitest';
 import { clusteredGateway } from '../../src/clustered-gateway.js';
 import { encodeHeartbeat } from '../../src/roles/node-heartbeat.js';
 
-/** A gateway whose only partition is led by a broker that announces this level. */
-function gatewayOf(featureLevel) {
+/** A gateway whose only partition is led by a broker that announces this level, from `connect` on. */
+function clusterOf(featureLevel) {
   const listeners = new Map();
+  const published = [];
+  const runtime = new VirtualRuntime();
   const channel = {
-    publish: () => undefined,
+    publish: (_subject, bytes) => published.push(Buffer.from(bytes)),
     request: () => Promise.resolve({ kind: 'nobody' }),
     subscribe: (subject, listener) => (listeners.set(subject, listener), () => undefined),
   };
   const { bus } = clusteredGateway({
     member: 'gateway',
     channel,
-    runtime: new VirtualRuntime(),
+    runtime,
     logger: console,
   });
   const heartbeat = {
@@ -31,7 +33,13 @@ function gatewayOf(featureLevel) {
     shape: { clusterSize: 1, partitionsCount: 1, replicationFactor: 1 },
     partitions: [{ partitionId: 1, role: 'leader', epoch: 1, entry: 0 }],
   };
-  listeners.get('beat')({ bytes: encodeHeartbeat(heartbeat) });
+  const connect = () => listeners.get('beat')({ bytes: encodeHeartbeat(heartbeat) });
+  return { bus, runtime, published, connect };
+}
+
+function gatewayOf(featureLevel) {
+  const { bus, connect } = clusterOf(featureLevel);
+  connect();
   /** The outcome if the command is refused; otherwise it is on its way. */
   return (valueType, intent, fields, partitionId = 1) => {
     let outcome = 'sent';
@@ -62,6 +70,29 @@ it('a command without anything new is sent to an older leader', () => {
     'sent',
   );
 });
+
+it.each([
+  [FEATURE_LEVELS.GREVY_1_6, ['early-stream', 'late-stream']],
+  [FEATURE_LEVELS.GREVY_1_7, ['early-stream', 'early-subscription', 'late-stream', 'late-subscription']],
+])(
+  'a broker of level %i gets only %j, because 1.6.0 would lock jobs for a subscription',
+  async (level, expected) => {
+    const { bus, runtime, published, connect } = clusterOf(level);
+    const open = (when) => {
+      bus.openJobStream({ jobType: `${when}-stream` }, () => Promise.resolve(true));
+      bus.openJobStream({ jobType: `${when}-subscription`, isPollSubscription: true }, () =>
+        Promise.resolve(true),
+      );
+    };
+
+    open('early');
+    connect();
+    open('late');
+    await drive(runtime, new Promise((resolve) => runtime.after(10, resolve)), 1000);
+
+    expect(String(Buffer.concat(published)).match(/(early|late)-\w+/g)).toEqual(expected);
+  },
+);
 
 it('a command for a partition without a leader fails at once', () => {
   expect(gatewayOf(LATEST_FEATURE_LEVEL)('JOB', 'COMPLETE', {}, 2)).toMatchObject({

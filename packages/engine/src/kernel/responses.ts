@@ -30,8 +30,8 @@ export interface JobPush {
 }
 
 export type PostCommitTask =
-  /** Wake waiting job-activation requests of the type (spec 13 §2.3). */
-  | { readonly kind: 'jobs-available'; readonly jobType: string }
+  /** Wake waiting job-activation requests of the type (spec 13 §2.3). Without a tenant, the jobs may be of several. */
+  | { readonly kind: 'jobs-available'; readonly jobType: string; readonly tenantId?: string | undefined }
   | { readonly kind: 'push-job'; readonly push: JobPush }
   /** For the metrics: a poll without leases has left leased jobs waiting (spec 36 §4). */
   | { readonly kind: 'jobs-skipped'; readonly jobType: string; readonly count: number }

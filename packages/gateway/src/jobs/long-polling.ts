@@ -1,5 +1,5 @@
 /**
- * Serves ActivateJobs requests: each one runs a round at once, and waits for an announcement if there are no jobs.
+ * Serves ActivateJobs requests: each one runs a round at once, and waits for an offer or an announcement if there are no jobs.
  *
  * Invariant: what an open request holds (queue entry, timer) is freed at once when it ends, in whatever way.
  */
@@ -23,6 +23,7 @@ import { PollQueue, type QueueDependencies } from './poll-queue.js';
 import { ScopeMap } from './scope-map.js';
 import { SeenWorkers } from './seen-workers.js';
 import { StreamFeeds } from './stream-feeds.js';
+import { SubscribedScopes } from './subscribed-scopes.js';
 
 export class LongPolling {
   readonly workers = new SeenWorkers();
@@ -30,6 +31,7 @@ export class LongPolling {
   readonly #lastAttempts: LastAttempts;
   readonly #rounds: ActivationRounds;
   readonly #locator: JobLocator;
+  readonly #subscribed: SubscribedScopes;
   readonly #queues = new ScopeMap<PollQueue>();
   readonly #queueDependencies: QueueDependencies;
   /** Requests that came before the cluster was known; they run as soon as it is. */
@@ -68,12 +70,20 @@ export class LongPolling {
     this.#rounds = new ActivationRounds(bus, this.#locator, undelivered, secrets, settings, logger);
     const heldJobs = new HeldJobs(queries, runtime);
     this.#lastAttempts = new LastAttempts(heldJobs, runtime, (scope) => this.#wake(scope));
+    this.#subscribed = new SubscribedScopes(bus, runtime, {
+      hasPolls: (scope) => this.#queues.get(scope) !== undefined,
+      offered: (scope, partitionId) => this.#offered(scope, partitionId),
+    });
     this.#queueDependencies = {
       isLongPollingEnabled: settings.longPolling.enabled,
       runtime,
       runRound: (poll) => this.feeds.runBesideStreams(poll),
       firstWithJobs: (polls) => this.#firstWithJobs(polls),
-      onEmptied: (scope) => this.#queues.delete(scope),
+      onWaiting: (request) => this.#subscribed.pollWaits(request),
+      onEmptied: (scope) => {
+        this.#queues.delete(scope);
+        this.#subscribed.lastPollEnded(scope);
+      },
     };
     this.feeds = new StreamFeeds({
       heldJobs,
@@ -136,6 +146,7 @@ export class LongPolling {
     this.feeds.close();
     this.#lastAttempts.close();
     this.#locator.close();
+    this.#subscribed.close();
     for (const stop of this.#unsubscribe) stop?.();
     for (const poll of this.#awaitingTopology.keys()) poll.client.fail(shuttingDown());
     this.#awaitingTopology.clear();
@@ -204,6 +215,15 @@ export class LongPolling {
   #wake(scope: PollRequest): void {
     this.#queues.get(scope)?.wake();
     this.feeds.feedOf(scope)?.jobsAvailable();
+  }
+
+  /** A declined job leaves no notice here, because another gateway may take it. Otherwise it is announced after its commit. */
+  #offered(scope: PollRequest, partitionId: number): boolean {
+    const queue = this.#queues.get(scope);
+    if (queue?.canWake !== true) return false;
+    this.#locator.locationsOf(scope).found(partitionId);
+    queue.wake();
+    return true;
   }
 
   #jobsAvailable(jobType: string, partitionId: number): void {

@@ -1,8 +1,8 @@
 /**
  * The open polls of one scope: those that run a round, and those that wait for jobs (spec 01 §4.1).
  *
- * All polls of a queue see the same jobs, so an announcement wakes only the poll that has waited longest. Zeebe wakes all of them,
- * with the same result for clients and many times the commands.
+ * All polls of a queue see the same jobs, so an offer or an announcement wakes only the poll that has waited longest.
+ * Zeebe wakes all of them, with the same result for clients and many times the commands.
  *
  * Invariant: the end of a round wakes the next poll while a partition may have jobs, unless the partitions are overloaded.
  */
@@ -19,6 +19,7 @@ export interface QueueDependencies {
   readonly runRound: RunRound;
   /** The first of these polls for which a partition may have jobs. */
   firstWithJobs(polls: Iterable<Poll>): Poll | undefined;
+  onWaiting(request: PollRequest): void;
   onEmptied(scope: PollRequest): void;
 }
 
@@ -38,6 +39,10 @@ export class PollQueue {
     return this.#waiting.size + this.#idle.size;
   }
 
+  get canWake(): boolean {
+    return this.#waiting.size > 0 && this.#running.size < MAX_WOKEN_POLLS_PER_TYPE;
+  }
+
   /** The requests that want jobs. */
   *requests(): Generator<PollRequest> {
     for (const polls of [this.#waiting, this.#running]) for (const { request } of polls) yield request;
@@ -53,7 +58,7 @@ export class PollQueue {
   }
 
   wake(): void {
-    if (this.#running.size >= MAX_WOKEN_POLLS_PER_TYPE) return;
+    if (!this.canWake) return;
     const next = this.dependencies.firstWithJobs(this.#waiting);
     if (next !== undefined) this.#start(next);
   }
@@ -89,6 +94,7 @@ export class PollQueue {
     const { maxJobs, waitMs } = poll.request;
     (maxJobs > 0 ? this.#waiting : this.#idle).add(poll);
     if (this.#timers.has(poll)) return;
+    if (maxJobs > 0) this.dependencies.onWaiting(poll.request);
     const timer = this.dependencies.runtime.after(waitMs, () => {
       if (this.#running.has(poll)) this.#timers.set(poll, 'expired');
       else this.#end(poll);

@@ -137,6 +137,11 @@ export interface JobStreamSpec {
   readonly withLease?: boolean | undefined;
   /** Whether pushed jobs have their business ids. A broker adds them only on request. */
   readonly fetchesBusinessIds?: boolean | undefined;
+  /**
+   * Marks the subscription of a gateway's long polls, which is no worker's stream. A push to it only offers a job,
+   * and has nothing but the job's key. Its result says whether a poll has sent an activation (ADR 28).
+   */
+  readonly isPollSubscription?: boolean | undefined;
 }
 
 export interface PushedJob {
@@ -149,6 +154,8 @@ export interface JobStreamHandle {
 }
 
 export interface Bus {
+  /** Whether `openJobStream` takes subscriptions. Without them, polls learn of jobs only from announcements. */
+  readonly offersJobs?: boolean | undefined;
   /** Undefined until the cluster is known. */
   topology(): ClusterTopology | undefined;
   /** Returns a function that stops the calls. */

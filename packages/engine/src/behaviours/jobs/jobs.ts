@@ -42,7 +42,7 @@ export function publishWork(processing: Processing, job: ValueOf<'JOB'>): void {
   if (isWithheld(state, job)) return;
   const policies = state.jobPolicies.governing(job);
   if (policies.length === 0 || new PermitBudget(state.jobPolicies).available(policies) > 0)
-    notifyJobsAvailable(processing, job.type);
+    notifyJobsAvailable(processing, job.type, job.tenantId);
 }
 
 /** Pushes the job to a stream, unless a policy would count its time in the stream's buffer against it (spec 13 §2.3). */
@@ -68,7 +68,7 @@ function pushOrNotify(processing: Processing, jobKey: Key, job: ValueOf<'JOB'>):
     state.imports.isOnHold ||
     (withLease && !state.featureLevel.has('ENGINE_OF_8_10'))
   ) {
-    notifyJobsAvailable(processing, job.type);
+    notifyJobsAvailable(processing, job.type, job.tenantId);
     return;
   }
   const pushed = VALUE_TYPES.JOB.value.with(job, {
@@ -154,6 +154,6 @@ function choosesCredential(state: EngineState, elementInstanceKey: Key): boolean
   );
 }
 
-export function notifyJobsAvailable(processing: Processing, jobType: string): void {
-  processing.afterCommit({ kind: 'jobs-available', jobType });
+export function notifyJobsAvailable(processing: Processing, jobType: string, tenantId?: string): void {
+  processing.afterCommit({ kind: 'jobs-available', jobType, tenantId });
 }

@@ -134,9 +134,13 @@ function sendGrant(
   else sendAfterBatch(processing, { partitionId, valueType: 'JOB_PERMIT', intent: 'GRANT', value });
 }
 
-function receiveGrant(processing: Processing, { jobType }: JobPolicyValue, grant: JobPermitValue): void {
+function receiveGrant(
+  processing: Processing,
+  { jobType, tenantId }: JobPolicyValue,
+  grant: JobPermitValue,
+): void {
   processing.event('JOB_PERMIT', 'GRANTED', NO_KEY, grant);
-  if (unusedPermits(grant.balance) > 0) notifyJobsAvailable(processing, jobType);
+  if (unusedPermits(grant.balance) > 0) notifyJobsAvailable(processing, jobType, tenantId);
 }
 
 function ledgerOf({ state }: Processing, { limitKey }: JobPolicyValue): PermitLedger {

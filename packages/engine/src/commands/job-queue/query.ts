@@ -2,8 +2,17 @@
  * JOB_QUEUE QUERY: which of the jobs that a gateway has handed out are still activated, and which of its polls would get a job.
  * It also names the secrets of a job (ADR 225). The leader responds without a record (ADR 28).
  */
-import { counterOfKey, type JobQueueValue, NO_KEY, type QueriedPoll } from '@grevy/protocol';
+import {
+  counterOfKey,
+  isKey,
+  type JobQueueValue,
+  type JobStreamSpec,
+  type Key,
+  NO_KEY,
+  type QueriedPoll,
+} from '@grevy/protocol';
 import { secretPlacesOfJob } from '../../behaviours/jobs/jobs.js';
+import { PermitBudget } from '../../job-policies/permit-budget.js';
 import { admissionOf, pollQueues, tenantsOf } from '../../job-policies/polled-queues.js';
 import type { EngineState } from '../../state/engine-state.js';
 
@@ -47,16 +56,31 @@ function needsActivation(state: EngineState, poll: QueriedPoll, nowMs: number): 
   const processIds = poll.isRestricted ? poll.processIds : undefined;
   if (processIds?.length === 0) return false;
   const tenantIds = tenantsOf(poll);
-  const budget = pollQueues(state, poll, { processIds, withLease, skipsLastAttempts }, nowMs);
-  for (const key of state.activatableJobs.keysFor(
-    type,
-    tenantIds,
-    withLease,
-    admissionOf(budget, processIds),
-  )) {
-    const { processInstanceKey, bpmnProcessId } = state.jobs.getOrThrow(key).value;
-    if (!state.isBanned(processInstanceKey) && processIds?.includes(bpmnProcessId) !== false) return true;
-  }
+  pollQueues(state, poll, { processIds, withLease, skipsLastAttempts }, nowMs);
+  if (nextJobFor(state, { jobType: type, tenantIds, processIds, withLease }) !== undefined) return true;
   // Only an activation counts the jobs that a worker misses because it takes no leases.
   return !withLease && state.activatableJobs.countLeased(type, tenantIds, 1) > 0;
+}
+
+/** The first job that an activation of this scope would get. Unlike a query, this does not count as a poll for job policies. */
+export function nextJobFor(
+  state: EngineState,
+  {
+    jobType,
+    tenantIds,
+    processIds,
+    withLease,
+  }: Pick<JobStreamSpec, 'jobType' | 'tenantIds' | 'processIds' | 'withLease'>,
+  maxExaminedJobs = Infinity,
+): Key | undefined {
+  const { activatableJobs, jobPolicies, jobs } = state;
+  const admits = jobPolicies.isInUse ? admissionOf(new PermitBudget(jobPolicies), processIds) : undefined;
+  let examined = 0;
+  for (const key of activatableJobs.keysFor(jobType, tenantIds, withLease === true, admits)) {
+    if ((examined += 1) > maxExaminedJobs) break;
+    const { processInstanceKey, bpmnProcessId } = jobs.getOrThrow(key).value;
+    if (isKey(key) && !state.isBanned(processInstanceKey) && processIds?.includes(bpmnProcessId) !== false)
+      return key;
+  }
+  return undefined;
 }

@@ -11,6 +11,6 @@ export const yieldJob: CommandHandler<'JOB'> = {
     if (!checkState(processing, { ...job, key }, 'yield', ['ACTIVATED'])) return;
     if (!checkLease(processing, { ...job, key }, 'yield', value)) return;
     processing.event('JOB', 'YIELDED', key, job.value);
-    notifyJobsAvailable(processing, job.value.type);
+    notifyJobsAvailable(processing, job.value.type, job.value.tenantId);
   },
 };

@@ -1,0 +1,57 @@
+/** The scopes for which long polls wait at the gateways, and whose turn it is to be offered a job (ADR 28). */
+import type { JobStreamSpec, PushedJob } from '@grevy/protocol';
+import { JOB_OFFERS } from './limits.js';
+
+export interface PollSubscription extends JobStreamSpec {
+  /** Resolves to whether the gateway has sent an activation. */
+  push(job: PushedJob): Promise<boolean>;
+}
+
+interface Standing {
+  /** The offers in a row that the gateway has declined, or has answered too late. */
+  misses: number;
+  restsUntilMs: number;
+}
+
+export class PollSubscriptions {
+  /** The subscription that was offered a job last comes last. */
+  readonly #byType = new Map<string, Map<PollSubscription, Standing>>();
+
+  add(subscription: PollSubscription): void {
+    const ofType = this.#byType.get(subscription.jobType) ?? new Map<PollSubscription, Standing>();
+    this.#byType.set(subscription.jobType, ofType.set(subscription, { misses: 0, restsUntilMs: -Infinity }));
+  }
+
+  remove(subscription: PollSubscription): void {
+    const ofType = this.#byType.get(subscription.jobType);
+    ofType?.delete(subscription);
+    if (ofType?.size === 0) this.#byType.delete(subscription.jobType);
+  }
+
+  /** The subscriptions that may be offered a job of the tenant now, in the order of their turns. */
+  *inTurn(jobType: string, tenantId: string, monotonicMs: number): Generator<PollSubscription> {
+    for (const [subscription, { restsUntilMs }] of this.#byType.get(jobType) ?? [])
+      if (restsUntilMs <= monotonicMs && subscription.tenantIds.includes(tenantId)) yield subscription;
+  }
+
+  offered(subscription: PollSubscription): void {
+    const ofType = this.#byType.get(subscription.jobType);
+    const standing = ofType?.get(subscription);
+    if (standing !== undefined && ofType?.delete(subscription) === true) ofType.set(subscription, standing);
+  }
+
+  /** A gateway that hangs must not delay every append, so it gets no further offer until it has answered. */
+  overdue(subscription: PollSubscription): void {
+    const standing = this.#byType.get(subscription.jobType)?.get(subscription);
+    if (standing !== undefined) standing.restsUntilMs = Infinity;
+  }
+
+  /** Offers to a gateway that is far away, or whose workers are busy, only delay appends. Its subscription rests between them. */
+  answered(subscription: PollSubscription, isUsed: boolean, monotonicMs: number): void {
+    const standing = this.#byType.get(subscription.jobType)?.get(subscription);
+    if (standing === undefined) return;
+    standing.misses = isUsed ? 0 : standing.misses + 1;
+    standing.restsUntilMs =
+      monotonicMs + (standing.misses < JOB_OFFERS.missesBeforeRest ? 0 : JOB_OFFERS.restMs);
+  }
+}

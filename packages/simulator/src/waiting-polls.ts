@@ -1,0 +1,299 @@
+/**
+ * Long polls of several tenants, permissions and capacities, some of which leave early, at two gateways and one of 1.6.0 (ADR 28).
+ *
+ * What must hold under faults: a poll gets only jobs that it may have, and no more than it has asked for. A job is locked only
+ * for a poll that has room, and then it reaches that poll or is yielded, unless its gateway has seen a request fail.
+ *
+ * What must also hold in a calm cluster: a new job goes to the oldest poll that waits for it at a gateway, never to one that has
+ * gone, and is activated in the append that creates it. Only a gateway of 1.6.0 needs a second append.
+ */
+import { openGateway, type GatewayServices, type PolledJob } from '@grevy/gateway';
+import {
+  DEFAULT_TENANT_ID,
+  keyToText,
+  NO_KEY,
+  partitionOfKey,
+  VALUE_TYPES,
+  type AnyRecord,
+  type Bus,
+  type Key,
+  type Sender,
+} from '@grevy/protocol';
+import type { ConfirmedEvents } from './confirmed-events.js';
+import { oneTask } from './simulated-broadcaster.js';
+import type { SimulatedProcess } from './simulated-process.js';
+
+const TYPE = 'polled';
+const TENANT_IDS = [DEFAULT_TENANT_ID, 'other'];
+const PROCESS_IDS = ['polled-a', 'polled-b'];
+const PARTITION_IDS = [1, 2, 3];
+const TIMEOUT_MS = 10_000;
+const LONGEST_PAUSE_MS = 1500;
+/** In a calm cluster, a step has had all its effects after this time. */
+const STEP_MS = 200;
+/** By then, the gateways have reconnected, and the leaders no longer avoid those that were slow. */
+const SETTLING_MS = 5000;
+const LONGEST_WAIT_MS = 150_000;
+const CALM_ROUNDS = 10;
+
+/** Decides which jobs a poll may get. */
+interface Scope {
+  readonly tenantIds: readonly string[];
+  readonly processIds?: readonly string[];
+}
+
+const EVERYTHING: Scope = { tenantIds: TENANT_IDS };
+const SCOPES: readonly Scope[] = [
+  EVERYTHING,
+  { tenantIds: [DEFAULT_TENANT_ID] },
+  { tenantIds: ['other'] },
+  { tenantIds: TENANT_IDS, processIds: ['polled-a'] },
+];
+
+interface Gateway {
+  readonly bus: Bus;
+  readonly services: GatewayServices;
+  readonly isOfLastRelease: boolean;
+}
+
+interface Poll {
+  /** The name of its worker, by which the logs know it. */
+  readonly name: string;
+  readonly gateway: Gateway;
+  readonly scope: Scope;
+  readonly maxJobs: number;
+  readonly jobKeys: Key[];
+  isOpen: boolean;
+  leave(): void;
+}
+
+const modelOf = (id: string) => ({
+  resourceName: `${id}.bpmn`,
+  resource: oneTask(id, TYPE),
+});
+
+export class WaitingPolls {
+  /** The jobs that were activated in the append that created them, in a calm cluster. */
+  sharedAppends = 0;
+  readonly #gateways: readonly Gateway[];
+  readonly #polls = new Map<string, Poll>();
+  /** The polls with a failed activation, and the jobs with a failed yield. Their gateways cannot know what the logs have. */
+  readonly #unknown = new Set<string | Key>();
+
+  /** @param process runs the clients, and never fails */
+  constructor(
+    hosts: readonly { readonly bus: Bus; readonly process: SimulatedProcess }[],
+    private readonly process: SimulatedProcess,
+    private readonly events: ConfirmedEvents,
+  ) {
+    this.#gateways = [...hosts, ...hosts.slice(0, 1)].map(({ bus, process: runtime }, index) => {
+      const isOfLastRelease = index === hosts.length;
+      const { services } = openGateway({ bus: this.#observed(bus, isOfLastRelease), runtime });
+      return { bus, services, isOfLastRelease };
+    });
+  }
+
+  /** In a calm cluster. */
+  async start(): Promise<void> {
+    for (const tenantId of TENANT_IDS) {
+      const value = VALUE_TYPES.DEPLOYMENT.value.create({ resources: PROCESS_IDS.map(modelOf), tenantId });
+      const request = { valueType: 'DEPLOYMENT', intent: 'CREATE', key: NO_KEY, value } as const;
+      await this.#any(this.#gateways).bus.send(
+        { ...request, partitionId: 1, authorizedTenants: TENANT_IDS },
+        TIMEOUT_MS,
+      );
+    }
+  }
+
+  async workWhile(goesOn: () => boolean): Promise<void> {
+    const { process } = this;
+    while (goesOn()) {
+      const poll = this.#open(this.#any(SCOPES));
+      await process.sleep(process.random() * LONGEST_PAUSE_MS);
+      for (let count = this.#any([0, 1, 1, 3]); count > 0; count--) void this.#createJob();
+      // Such a poll may leave while a job is on its way to it.
+      if (process.random() < 0.3) process.after(process.random() * 10, () => poll.leave());
+    }
+  }
+
+  /** In a calm cluster. @throws {Error} what did not hold */
+  async conclude(): Promise<void> {
+    await this.process.sleep(SETTLING_MS);
+    for (let round = 0; round < CALM_ROUNDS; round++) {
+      await this.#finishAllJobs();
+      await this.#checkCalmRound();
+    }
+    await this.#finishAllJobs();
+    this.#checkLocks();
+  }
+
+  async #checkCalmRound(): Promise<void> {
+    const { epochs } = this.events;
+    const polls: Poll[] = [];
+    for (let count = this.#any([1, 3, 6]); count > 0; count--) {
+      polls.push(this.#open(this.#any(SCOPES)));
+      await this.process.sleep(STEP_MS);
+    }
+    for (const poll of polls) if (this.process.random() < 0.2) poll.leave();
+    await this.process.sleep(STEP_MS);
+    // The leaders do not know yet that this poll has gone.
+    if (this.process.random() < 0.5) this.#any(polls).leave();
+    const open = polls.filter(({ isOpen }) => isOpen);
+    const known = this.events.records.length;
+    await this.#createJob();
+    await this.process.sleep(STEP_MS);
+    const records = this.events.records.slice(known).filter(isAboutPolledJobs);
+    const created = records.find((record) => record.valueType === 'JOB' && record.intent === 'CREATED');
+    // The leadership may still return to its preferred broker.
+    if (created?.valueType !== 'JOB' || this.events.epochs !== epochs) return;
+    const job = `Job ${keyToText(created.key)}`;
+    const waiting = open.filter(({ scope }) => mayGet(scope, created.value));
+    const batch = records.find((each) => each.valueType === 'JOB_BATCH' && each.value.jobKeys.length > 0);
+    if (batch?.valueType !== 'JOB_BATCH') {
+      if (waiting.length > 0) throw new Error(`${job} does not reach a waiting poll.`);
+      return;
+    }
+    const taker = waiting.find(({ name }) => name === batch.value.worker);
+    if (taker === undefined) throw new Error(`${job} was locked for a poll that does not wait for it.`);
+    if (waiting.find(({ gateway, scope }) => gateway === taker.gateway && scope === taker.scope) !== taker)
+      throw new Error(`${job} has passed over an older poll.`);
+    if (waiting.every(({ gateway }) => gateway.isOfLastRelease)) return;
+    if (!this.events.shareAppend(created, batch))
+      throw new Error(`${job} was not activated in the append that created it.`);
+    this.sharedAppends += 1;
+  }
+
+  #checkLocks(): void {
+    const lockedCounts = new Map<Poll, number>();
+    const undelivered = new Set<Key>();
+    for (const { valueType, intent, key, value } of this.events.records.filter(isAboutPolledJobs)) {
+      if (intent === 'FAILED') undelivered.delete(key);
+      if (intent === 'TIMED_OUT' && undelivered.delete(key) && !this.#unknown.has(key))
+        throw new Error(`Job ${keyToText(key)} was locked for a poll that has never got it.`);
+      const poll = valueType === 'JOB_BATCH' ? this.#polls.get(value.worker) : undefined;
+      if (valueType !== 'JOB_BATCH' || poll === undefined) continue;
+      if (!value.jobs.every((job) => mayGet(poll.scope, job)))
+        throw new Error(`A job of another tenant or process was locked for ${poll.name}.`);
+      const count = (lockedCounts.get(poll) ?? 0) + value.jobKeys.length;
+      lockedCounts.set(poll, count);
+      const isKnown = !this.#unknown.has(poll.name);
+      if ((isKnown ? count : poll.jobKeys.length) > poll.maxJobs)
+        throw new Error(`More jobs were locked for ${poll.name} than it has asked for.`);
+      for (const jobKey of value.jobKeys)
+        if (isKnown && !poll.jobKeys.includes(jobKey)) undelivered.add(jobKey);
+    }
+  }
+
+  async #finishAllJobs(): Promise<void> {
+    for (let waitedMs = 0; waitedMs < LONGEST_WAIT_MS; waitedMs += LONGEST_PAUSE_MS) {
+      for (const poll of this.#polls.values()) poll.leave();
+      await this.process.sleep(STEP_MS);
+      const isUnfinished = (record: AnyRecord) =>
+        record.intent === 'CREATED' && !this.events.completed.has(keyToText(record.key));
+      if (!this.events.records.some((record) => isAboutPolledJobs(record) && isUnfinished(record))) return;
+      this.#open(EVERYTHING, 100);
+      await this.process.sleep(LONGEST_PAUSE_MS);
+    }
+    throw new Error('A polled job does not end.');
+  }
+
+  #open(scope: Scope, maxJobs = this.#any([1, 1, 2, 32])): Poll {
+    const gateway = this.#any(this.#gateways);
+    const name = `poll ${this.#polls.size + 1}`;
+    const end = () => void (poll.isOpen = false);
+    const leave = (): void => {
+      if (!poll.isOpen) return;
+      end();
+      onGone();
+    };
+    const poll: Poll = { name, gateway, scope, maxJobs, jobKeys: [], isOpen: true, leave };
+    this.#polls.set(name, poll);
+    const { tenantIds, processIds } = scope;
+    const onGone = gateway.services.longPolling.serve({
+      request: {
+        ...{ jobType: TYPE, worker: name, maxJobs, timeoutMs: TIMEOUT_MS, waitMs: TIMEOUT_MS },
+        ...{ fetchVariables: [], tenantIds, authorizedTenants: tenantIds },
+        restriction: processIds && { processIds, sender: workerOf(processIds) },
+      },
+      client: {
+        get gone() {
+          return !poll.isOpen;
+        },
+        send: (jobs) => jobs.forEach((job) => this.#complete(poll, job)),
+        complete: end,
+        fail: end,
+      },
+    });
+    return poll;
+  }
+
+  #complete({ gateway, jobKeys, isOpen }: Poll, { key }: PolledJob): void {
+    // A job that is sent to a poll that has gone stays locked, which `#checkLocks` reports.
+    if (!isOpen) return;
+    jobKeys.push(key);
+    const request = {
+      valueType: 'JOB',
+      intent: 'COMPLETE',
+      key,
+      value: VALUE_TYPES.JOB.value.create({}),
+    } as const;
+    void gateway.bus.send(
+      { ...request, partitionId: partitionOfKey(key), authorizedTenants: TENANT_IDS },
+      TIMEOUT_MS,
+    );
+  }
+
+  async #createJob(): Promise<void> {
+    const value = VALUE_TYPES.PROCESS_INSTANCE_CREATION.value.create({
+      bpmnProcessId: this.#any(PROCESS_IDS),
+      tenantId: this.#any(TENANT_IDS),
+    });
+    const request = { valueType: 'PROCESS_INSTANCE_CREATION', intent: 'CREATE', key: NO_KEY, value } as const;
+    await this.#any(this.#gateways).bus.send(
+      { ...request, partitionId: this.#any(PARTITION_IDS), authorizedTenants: TENANT_IDS },
+      TIMEOUT_MS,
+    );
+  }
+
+  /** A gateway of 1.6.0 gets the bus of that release, and relies on announcements alone. */
+  #observed(bus: Bus, isOfLastRelease: boolean): Bus {
+    return {
+      ...(!isOfLastRelease && { offersJobs: true }),
+      topology: () => bus.topology(),
+      onTopologyChange: (listener) => bus.onTopologyChange(listener),
+      onJobsAvailable: (listener) => bus.onJobsAvailable(listener),
+      onReconnect: (listener) => bus.onReconnect?.(listener) ?? (() => undefined),
+      openJobStream: (spec, push) => bus.openJobStream(spec, push),
+      send: async (request, timeoutMs) => {
+        const outcome = await bus.send(request, timeoutMs);
+        if (outcome.kind !== 'failed') return outcome;
+        if (request.intent === 'FAIL') this.#unknown.add(request.key);
+        else if ('worker' in request.value) this.#unknown.add(request.value.worker);
+        return outcome;
+      },
+    };
+  }
+
+  #any<T>(choices: readonly T[]): T {
+    const choice = choices[Math.floor(this.process.random() * choices.length)];
+    if (choice === undefined) throw new Error('There is nothing to choose from.');
+    return choice;
+  }
+}
+
+function isAboutPolledJobs({ recordType, value }: AnyRecord): boolean {
+  return recordType === 'EVENT' && 'type' in value && value.type === TYPE;
+}
+
+function mayGet({ tenantIds, processIds }: Scope, job: PolledJob['job']): boolean {
+  return tenantIds.includes(job.tenantId) && processIds?.includes(job.bpmnProcessId) !== false;
+}
+
+function workerOf(resourceIds: readonly string[]): Sender {
+  const grants = { PROCESS_DEFINITION: { UPDATE_PROCESS_INSTANCE: { resourceIds, properties: [] } } };
+  return {
+    kind: 'client',
+    name: 'worker',
+    permissions: { kind: 'granted', grants, username: undefined, groups: [] },
+  };
+}
