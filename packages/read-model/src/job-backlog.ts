@@ -1,4 +1,7 @@
-/** Divides the waiting jobs of each type by the reason for which they wait. Limits span all partitions, so this follows the merge. */
+/**
+ * Divides the waiting jobs of each type by the reason for which they wait. Limits span all partitions, so this runs after the
+ * results of the shards are merged.
+ */
 import type { JobBacklog, JobType } from '@grevy/api';
 import { type Access, governingJobPolicies } from '@grevy/protocol';
 import { combined } from './merging/combined-rows.js';
@@ -17,7 +20,10 @@ interface Allowance extends ListedJobPolicy {
   free: number;
 }
 
-/** @param nowMs by the clock that gives records their timestamps */
+/**
+ * Returns the job types with their backlogs.
+ * @param nowMs the current time of the clock that gives records their timestamps
+ */
 export async function jobTypesWithBacklog(
   readModel: Pick<ReadModel, 'ask'>,
   query: JobTypesQuery,
@@ -48,7 +54,7 @@ export async function jobTypesWithBacklog(
 
 function* allowancesOf(listed: ListedJobPolicy, nowMs: number): Generator<Allowance> {
   const { paused, maxActive, rate } = listed.policy;
-  // A pause is named even where a limit is exceeded too.
+  // `-Infinity` makes a pause the reported reason even if a limit is exceeded too.
   if (paused) yield { ...listed, reason: 'PAUSE', free: -Infinity };
   if (maxActive !== null) yield { ...listed, reason: 'LIMIT', free: maxActive };
   if (rate === null) return;
@@ -83,7 +89,7 @@ function restrictedBacklog(
   });
   const parts = shares.map(({ governing, waiting, oldestMs, ready, holder }): readonly JobBacklog[] => {
     const oldestDate = dateOf(oldestMs);
-    // The head of a queue is old because of the policy, so its age must not call for more workers.
+    // If a policy blocks jobs, it is the reason why the oldest job is old, so that age must not suggest a need for more workers.
     const isQueued = governing.some((each) => holders.has(each));
     return [
       { reason: 'WORKER', ...NO_POLICY, count: ready, oldestDate: isQueued ? null : oldestDate },

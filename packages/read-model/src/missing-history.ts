@@ -1,15 +1,15 @@
-/** The gaps that operators have to hear of, as APIs and backups name them. */
+/** The gaps in the history that are reported to operators, in the form that APIs and backups use. */
 import type { Progress } from './progress.js';
 
 /** A period of which a partition lacks some or all history. */
 export interface MissingHistory {
   readonly partitionId: number;
-  /** ISO 8601; null if the period reaches back to the beginning. */
+  /** The start of the period in ISO 8601, or null if the period reaches back to the beginning. */
   readonly from: string | null;
   readonly until: string;
 }
 
-/** The gaps whose loss nobody has accepted. */
+/** Returns the gaps whose loss no operator has accepted. */
 export function missingHistoryOf(progress: readonly Progress[]): readonly MissingHistory[] {
   return progress.flatMap(({ partitionId, gaps = [] }) =>
     gaps

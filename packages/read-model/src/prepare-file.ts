@@ -1,4 +1,4 @@
-/** Opens the file of a read model once, before anybody reads or writes it: it then has an identity and this version's tables. */
+/** Opens the file of a read model once before it is read or written, to give it an identity and the tables of this version. */
 import type { Runtime } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
 import { startFeed, stopFeed } from './change-feed/feed-switch.js';
@@ -16,7 +16,7 @@ import { pragma } from './storage/pragma.js';
 import { inTransaction } from './storage/transaction.js';
 
 export interface FileOptions {
-  /** The partitions that write it; only the first one by default. */
+  /** The partitions that write the file. The default is the first partition alone. */
   readonly partitionIds?: readonly number[];
   /** The position that the broker has stored for an exporter in a partition, if any. */
   readonly exportedPosition?: (exporterId: string, partitionId: number) => Promise<number | undefined>;
@@ -24,7 +24,7 @@ export interface FileOptions {
   readonly firstPosition?: (partitionId: number) => Promise<number | undefined>;
   /** Whether an exporter follows the change feed of these partitions. Default: false. */
   readonly hasChangeFeed?: boolean;
-  /** Is called before pages of the file are copied. Default: no check. */
+  /** Checks the free disk space before pages of the file are copied. By default, there is no check. */
   readonly requireSpace?: RequireSpace | undefined;
   readonly runtime: Runtime;
 }
@@ -37,7 +37,10 @@ export interface PreparedFile {
   readonly shrinkFailure: string | undefined;
 }
 
-/** @throws {ReadModelError} when the file belongs to a newer version, or cannot be read */
+/**
+ * Prepares the file for its readers and writers.
+ * @throws {ReadModelError} when the file belongs to a newer version, or cannot be read
+ */
 export async function prepareFile(file: string, options: FileOptions): Promise<PreparedFile> {
   await closedFilesReleased();
   const damagedFile = isMarkedDamaged(file) ? moveAside(file, options.runtime.now()) : undefined;
@@ -64,13 +67,14 @@ async function inspect(file: string, options: FileOptions) {
       for (const partitionId of partitionIds) (hasChangeFeed ? startFeed : stopFeed)(database, partitionId);
     });
     for (const partitionId of partitionIds) await completeDeadlocks(database, partitionId);
-    // A projection reads from every table, as the exporters will.
+    // Creating a projection reads from every table, as the exporters will do later.
     const progress = partitionIds.map((partitionId) => new Projection(database, partitionId).progress);
     const exporterId = () => `read-model-${identityOf(database, runtime)}`;
     for (const { partitionId, position } of progress) {
       const exported = await exportedPosition?.(exporterId(), partitionId);
       if (exported === undefined) continue;
-      // A power cut may take the last transactions, and an operator may put an older copy in place of the file.
+      // The file may be behind the exporter, because a power cut can lose the last transactions or an operator can restore an
+      // older copy.
       const isAheadOfFile = exported > position;
       // Releases before 1.6 have kept the position while the read model was off and the log was compacted.
       const isBehindLog = exported + 1 < ((await firstPosition?.(partitionId)) ?? 0);
@@ -83,7 +87,10 @@ async function inspect(file: string, options: FileOptions) {
   }
 }
 
-/** A file that cannot shrink works all the same, and the next start tries again. */
+/**
+ * Makes the file shrinkable, and returns the error message if that fails. The file is usable anyway, and the next start tries
+ * again.
+ */
 async function shrinkFailureOf(file: string, { requireSpace }: FileOptions): Promise<string | undefined> {
   try {
     await makeShrinkable(file, requireSpace);

@@ -1,23 +1,23 @@
-/** What the read model shows by now, and what has just changed. */
+/** The types that describe how far the read model has progressed, and what has just changed. */
 import type { Change } from '@grevy/api';
 
 /** How far the read model has come in a partition. */
 export interface Progress {
   readonly partitionId: number;
-  /** Position of the last record that it shows. */
+  /** The position of the last record that the read model shows. */
   readonly position: number;
-  /** Epoch milliseconds of that record. */
+  /** The timestamp of the last record, in epoch milliseconds. */
   readonly recordTimeMs: number;
   /** Epoch milliseconds since which history is complete; undefined if it always was. */
   readonly completeSinceMs: number | undefined;
-  /** What history lacks and retention would still keep, the oldest first. */
+  /** The gaps in the history that retention would still keep, the oldest first. */
   readonly gaps?: readonly HistoryGap[];
 }
 
 /** The records after `fromPosition` and up to `untilPosition`, of which history has none or only some. */
 export interface HistoryGap {
   readonly fromPosition: number;
-  /** Epoch milliseconds; 0 if the gap reaches back to the beginning. */
+  /** The start of the gap in epoch milliseconds, or 0 if the gap reaches back to the beginning. */
   readonly fromMs: number;
   readonly untilPosition: number;
   readonly untilMs: number;
@@ -27,7 +27,7 @@ export interface HistoryGap {
 
 export type { Change };
 
-/** For a change of which nobody knows what it has touched. */
+/** A change that may have affected any instance or definition. */
 export const ANY_CHANGE: Change = {
   processInstanceKeys: [],
   processDefinitionKeys: [],

@@ -9,22 +9,27 @@ import type { EntityKind, Page, Query, Row } from './query.js';
 import type { ReadModel } from './read-model.js';
 
 export type WithTenantIds<Fields> = Fields & {
-  /** Undefined for all tenants. */
+  /** The tenants whose rows the query sees, or undefined for all tenants. */
   readonly tenantIds?: readonly string[] | undefined;
 };
 
 export interface PublicReadModel {
-  /** @throws {QueryError} for a field that the kind does not have, or a cursor that is none */
+  /**
+   * Returns a page of rows.
+   * @throws {QueryError} for a field that the kind does not have, or an invalid cursor
+   */
   search(kind: EntityKind, query: WithTenantIds<Query>): Promise<Page>;
   /** The row with this key. Nothing in it is truncated. */
   find(kind: EntityKind, key: string, tenantIds: readonly string[] | undefined): Promise<Row | undefined>;
-  /** Results that are not lists of rows, such as statistics, wait states or the XML of a definition. */
+  /** Runs a named query whose result is not a list of rows, such as statistics, wait states or the XML of a definition. */
   ask<Name extends keyof Queries>(
     name: Name,
     query: WithTenantIds<Queries[Name]['query']>,
   ): Promise<Queries[Name]['result']>;
   progress(): Promise<readonly Progress[]>;
-  /** Resolves to true when the record is shown, and to false when that takes longer than `timeoutMs`. */
+  /**
+   * Resolves to true when the record at the position is visible to queries, and to false if that takes longer than `timeoutMs`.
+   */
   reached(partitionId: number, position: number, timeoutMs: number): Promise<boolean>;
   /** Calls the listener after each change. Returns a function that removes it. */
   onChange(listener: (change: Change) => void): () => void;

@@ -1,10 +1,10 @@
-/** What a search asks for, and the page that answers it. */
+/** The types of a search query and of the page that it returns. */
 import type { Filter, Json, PageRequest, ResourceKind, SortField } from '@grevy/api';
 import { QUERY_TIMEOUT_MS } from './limits.js';
 
 export type { Comparison, Filter, Json, PageRequest, SortField } from '@grevy/api';
 
-/** A row of any kind. `RowOf<Kind>` has the fields of one. */
+/** A row of any kind. `RowOf<Kind>` has the fields of a specific kind. */
 export type Row = { readonly [field: string]: Json };
 
 export type EntityKind = ResourceKind;
@@ -13,13 +13,13 @@ export interface Query {
   readonly filter: Filter;
   readonly sort: readonly SortField[];
   readonly page: PageRequest;
-  /** Whether the page is to tell the place of every item, so that it can be merged with others. */
+  /** Whether the page includes the cursor of every item, so that it can be merged with other pages. */
   readonly hasPlaces?: true;
-  /** Where counting stops, for callers that do not need the exact total. */
+  /** The number at which counting stops, for callers that do not need the exact total. */
   readonly maxTotal?: number;
   /**
-   * The caller only shows the total. It is then never counted in the background, and a search that would have to read the whole
-   * history for it stops when its page is full.
+   * If set, the caller only displays the total. It is then never counted in the background, and a search that would have to read
+   * the whole history to count it stops when its page is full.
    */
   readonly isTotalOptional?: true;
   /** Reads only this many of the newest rows, if the entity has `newestFirst`. A broker of 1.6 searches all rows. */
@@ -33,22 +33,22 @@ export interface Query {
 export interface Page<Item = Row> {
   readonly items: readonly Item[];
   readonly totalItems: number;
-  /** Whether there are more than `totalItems`: they were not counted to the end. */
+  /** Whether there are more than `totalItems` rows, because counting stopped early. */
   readonly hasMoreTotalItems: boolean;
-  /** Opaque text; null for an empty page. */
+  /** The opaque cursor of the first item, or null for an empty page. */
   readonly startCursor: string | null;
   readonly endCursor: string | null;
-  /** If the query asks for them. */
+  /** The cursors of all items. They are present only if the query has `hasPlaces`. */
   readonly places?: Places;
   /** The time of the newest row that the query's `searchDepth` has left out. Older matches may be missing. */
   readonly unsearchedMs?: number;
 }
 
-/** Where the items of a page stand. */
+/** The positions of a page's items in the sort order. */
 export interface Places {
-  /** One for each item. */
+  /** The cursor of each item. */
   readonly cursors: readonly string[];
-  /** For each value in a cursor, in the direction in which the search looks. */
+  /** For each value in a cursor, whether it descends in the direction in which the search is paging. */
   readonly isDescending: readonly boolean[];
 }
 
@@ -64,7 +64,10 @@ const LIMIT_MESSAGES = {
   CANCELLED: 'The query was stopped, because its caller has gone.',
 } as const;
 
-/** A valid query that has run out of time, or whose caller has gone or has too much in progress. Another replica is not asked for it. */
+/**
+ * The error for a valid query that has timed out, or whose caller has disconnected or has too many queries in progress. The query
+ * is not retried on another replica.
+ */
 export class QueryLimitError extends QueryError {
   constructor(readonly status: keyof typeof LIMIT_MESSAGES) {
     super(LIMIT_MESSAGES[status]);

@@ -1,17 +1,17 @@
 /**
- * The port to what has happened and what is so: everything that `/v2`, the monitor and the command line read.
- * SQLite in the server's process implements it first; another database, or the merged answers of several brokers, may
- * stand behind it as well, so it holds nothing that only one of them can do.
+ * The interface to the current state and the history: everything that `/v2`, the monitor and the command line read. SQLite in the
+ * server's process implements it, but so may another database or the merged results of several brokers. It therefore contains
+ * nothing that only one implementation can do.
  *
- * Rows are what the API answers: plain JSON with the field names of the contract (reference: REST `/v2`, types), keys as
- * decimal text, dates as ISO 8601 in UTC with milliseconds.
+ * Rows are what the API returns: plain JSON with the field names of the contract (reference: REST `/v2`, types), keys as decimal
+ * strings, and dates as ISO 8601 in UTC with milliseconds.
  *
  * Invariants:
- *  1. Answers of one call belong to one state: no row is half of an older one.
- *  2. Every sort ends with the key, so that a cursor skips and repeats nothing.
- *  3. A result has only rows that the tenants and permissions of the caller's `Access` allow, and no value of a variable that it masks.
- *  4. No method writes: the records of the log alone change what it shows.
- *  5. A query whose `signal` is aborted stops reading, and is rejected with a `QueryLimitError`.
+ *   1. The result of one call reflects one consistent state.
+ *   2. Every sort ends with the key, so that a cursor skips and repeats nothing.
+ *   3. A result has only rows that the tenants and permissions of the caller's `Access` allow, and no masked value.
+ *   4. No method writes. Only the records of the log change what the read model shows.
+ *   5. A query whose `signal` is aborted stops reading, and is rejected with a `QueryLimitError`.
  */
 
 import type { RowOf, WholeRowOf } from '@grevy/api';
@@ -21,22 +21,25 @@ import type { EntityKind, Page, Query } from './query.js';
 import type { Queries } from './queries/queries.js';
 
 export interface ReadModel {
-  /** @throws {QueryError} for a field that the kind does not have, or a cursor that is none */
+  /**
+   * Returns a page of rows.
+   * @throws {QueryError} for a field that the kind does not have, or an invalid cursor
+   */
   search<Kind extends EntityKind>(
     kind: Kind,
     query: Query,
     access: Access,
     signal?: AbortSignal,
   ): Promise<Page<RowOf<Kind>>>;
-  /** The row with this key, whole: nothing in it is shortened. */
+  /** Returns the row with this key. None of its values is truncated. */
   find<Kind extends EntityKind>(
     kind: Kind,
     key: string,
     access: Access,
   ): Promise<WholeRowOf<Kind> | undefined>;
   /**
-   * Results that are not lists of rows, by name: statistics, waiting reasons, history of an instance, XML of a definition.
-   * Which there are, with their arguments and results, is listed in `Queries`.
+   * Runs a named query whose result is not a list of rows, such as statistics, waiting reasons or the XML of a definition.
+   * `Queries` lists the queries with their arguments and results.
    */
   ask<Name extends keyof Queries>(
     name: Name,
@@ -45,9 +48,13 @@ export interface ReadModel {
     signal?: AbortSignal,
   ): Promise<Queries[Name]['result']>;
   progress(): Promise<readonly Progress[]>;
-  /** Resolves to true when the record is shown, to false when that takes longer than `timeoutMs`. */
+  /**
+   * Resolves to true when the record at the position is visible to queries, and to false if that takes longer than `timeoutMs`.
+   */
   reached(partitionId: number, position: number, timeoutMs: number): Promise<boolean>;
-  /** Calls after each change with what it touched, at most every few ten milliseconds. Returns a function that stops it. */
+  /**
+   * Calls the listener after each change, at most every few tens of milliseconds. Returns a function that removes the listener.
+   */
   onChange(listener: (change: Change) => void): () => void;
   close(): Promise<void>;
 }

@@ -32,7 +32,10 @@ export function resultCounter(mayHold: (bytes: number) => boolean = () => true):
   };
 }
 
-/** For a result that takes several queries. The parts that wait for the others count against the caller's share of memory. */
+/**
+ * Assembles a result that takes several queries. Parts that wait for the remaining queries count against the caller's share of
+ * memory.
+ */
 export async function assembleResult<Result>(
   access: Access,
   assemble: (count: CountPart) => Promise<Result>,

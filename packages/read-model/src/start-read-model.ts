@@ -26,11 +26,11 @@ export interface ReadModelOptions extends FileOptions {
    * directory.
    */
   readonly directory: string | undefined;
-  /** Default: 30 days after the end. */
+  /** How long history is kept. Default: 30 days after the end. */
   readonly retention?: Retention;
   /** Whether the engine's clock is that of the machine, so that retention may use it. Default: false. */
   readonly followsWallClock?: boolean;
-  /** Default: threads of its own. */
+  /** The threads that run the queries. By default, the read model starts its own. */
   readonly queryThreads?: QueryThreadPool;
 }
 
@@ -51,7 +51,7 @@ export interface StartedReadModel extends Gaps {
     readonly id: string;
     readonly module: string;
     readonly args: ConfigurationShape;
-    /** Partitions take turns at writing the file anyway. */
+    /** The exporters of several partitions may share a thread, because they take turns at writing the file anyway. */
     readonly mayShareThread: true;
     readonly isProjection: true;
     /**
@@ -66,7 +66,7 @@ export interface StartedReadModel extends Gaps {
   progressOf(partitionId: number): Progress;
   /** Reads the progress from the file, after something other than the exporter has written the file. */
   refreshProgress(): Promise<void>;
-  /** Whether anybody has found the file to be damaged. */
+  /** Whether the file has been found to be damaged. */
   isDamaged(): boolean;
   /** The reason why the read model cannot be written or read at present. Undefined while it works. */
   failure(): string | undefined;
@@ -77,7 +77,7 @@ export interface StartedReadModel extends Gaps {
   /**
    * Compares all rows with their indexes.
    * @returns false if the read model was closed before the end
-   * @throws at damage
+   * @throws if the file is damaged
    */
   scrub(pace: Pace, progress?: ScrubProgress): Promise<boolean>;
   /** Overwrites the remains of deleted rows. */

@@ -15,7 +15,7 @@ export interface FeedState extends ChangeFeedRow {
   readonly backlogMs: number;
 }
 
-/** What has happened between two positions. The deletions apply before the changes. */
+/** The deletions and changes between two positions of the log. The deletions apply before the changes. */
 export interface FeedStep {
   readonly fromPosition: number;
   readonly untilPosition: number;
@@ -30,7 +30,10 @@ export interface InstanceStart {
   readonly startedMs: number;
 }
 
-/** An imported instance has the key and the start that it had in another installation, and no position. */
+/**
+ * Selects the starts of instances. Imported instances, which have no position, are left out because their keys and start times
+ * come from another installation.
+ */
 const STARTS = 'SELECT key, startedMs FROM processInstances WHERE since > 0';
 
 export class ChangeFeed {
@@ -39,7 +42,7 @@ export class ChangeFeed {
     readonly partitionId: number,
   ) {}
 
-  /** Undefined while the feed is not recording, or while the read model restores a gap. */
+  /** Returns the state of the feed, or undefined while the feed is not recording or the read model is restoring a gap. */
   state(): FeedState | undefined {
     const { database, partitionId } = this;
     return inSnapshot(database, () => {
@@ -67,7 +70,8 @@ export class ChangeFeed {
   }
 
   /**
-   * Whether the record at this position may have this timestamp. It has not if the position is one of another log.
+   * Checks whether the record at this position can have this timestamp. A mismatch means that the position belongs to another
+   * log.
    * @returns undefined if the feed does not cover the position
    */
   hasRecord(position: number, timestamp: number): boolean | undefined {
@@ -80,7 +84,9 @@ export class ChangeFeed {
     });
   }
 
-  /** The skip that has taken the place of a lost record; undefined for a record of this log. */
+  /**
+   * Returns the skip that has replaced the lost record at this position, or undefined if the record belongs to the current log.
+   */
   skipOver(position: number, timestamp: number | null): FeedSkipRow | undefined {
     return this.database
       .prepare<FeedSkipRow>(
@@ -89,7 +95,10 @@ export class ChangeFeed {
       .get(this.partitionId, position, timestamp);
   }
 
-  /** A step of bounded size. Before `fromPosition` of the feed, it has only the deletions. */
+  /**
+   * Returns the next step, whose size is bounded. For positions before the feed's own `fromPosition`, a step contains only
+   * deletions.
+   */
   stepAfter(fromPosition: number): FeedStep {
     const { database, partitionId } = this;
     return inSnapshot(database, () => {
@@ -118,12 +127,15 @@ export class ChangeFeed {
     });
   }
 
-  /** The target has all changes up to the position, and all older rows unless it is still copying them. */
+  /**
+   * Records that the target database has all changes up to the position. In the phase `FOLLOWING`, the target also has all older
+   * rows.
+   */
   acknowledge(position: number, phase: 'COPYING' | 'FOLLOWING'): void {
     const { database, partitionId } = this;
     inTransaction(database, () => {
       const feed = feedOf(database, partitionId);
-      // The feed may have begun anew since the exporter has read it.
+      // The feed may have been restarted since the exporter read its state.
       if (feed === undefined || feed.phase === 'OFF' || position < feed.fromPosition) return;
       const followed = 'FROM feedChanges WHERE partition = ?1 AND untilPosition <= ?2';
       database
@@ -146,7 +158,7 @@ export class ChangeFeed {
       .all(makeKey(this.partitionId, 0), makeKey(this.partitionId, MAX_KEY_COUNTER), count);
   }
 
-  /** Undefined unless the read model has seen the instance start. */
+  /** Returns the start time of a process instance, or undefined if the read model has not projected its start. */
   startOf(processInstanceKey: number): number | undefined {
     return this.database.prepare<InstanceStart>(`${STARTS} AND key = ?`).get(processInstanceKey)?.startedMs;
   }

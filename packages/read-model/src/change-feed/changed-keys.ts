@@ -1,7 +1,7 @@
 /** The keys of the exported rows that have changed. */
 import type { FeedDeletion } from './row.js';
 
-/** A decision instance is named by its evaluation. */
+/** The tables whose changed keys the feed records. For `decisionInstances`, the recorded key is that of the evaluation. */
 export const CHANGED_TABLES = [
   'definitions',
   'decisions',
@@ -15,14 +15,14 @@ export const CHANGED_TABLES = [
   'auditLog',
 ] as const;
 
-/** The names are stored, and a release ignores those that it does not know. */
+/** The kinds of recorded changes. These names are stored in the file, and a release ignores the names that it does not know. */
 export const CHANGED_KINDS = [...CHANGED_TABLES, 'rootsOfDeletedDecisions'] as const;
 
 export type ChangedKind = (typeof CHANGED_KINDS)[number];
 
 export type ChangedKeys = Partial<Record<ChangedKind, readonly number[]>>;
 
-/** The changes that statements make, which no `RowTable` knows of. */
+/** Collects the changes that plain SQL statements make, because no `RowTable` tracks them. */
 export class NotedChanges {
   #keys = new Map<ChangedKind, number[]>();
   #deletions: FeedDeletion[] = [];
@@ -45,7 +45,7 @@ export class NotedChanges {
     this.#deletions.push(deletion);
   }
 
-  /** The transaction has been committed. */
+  /** Clears the collected changes after their transaction has been committed. */
   written({ keepsDeletions }: { readonly keepsDeletions: boolean }): void {
     if (this.#keys.size > 0) this.#keys = new Map();
     if (!keepsDeletions) this.#deletions = [];

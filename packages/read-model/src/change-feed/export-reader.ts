@@ -17,10 +17,13 @@ import { EXPORTED_TABLE_NAMES, EXPORTED_TABLES, type ExportedTable } from './exp
 import { remaskedInstances } from './remasked-instances.js';
 import type { ExportContext, ExportedRow, ExportedValue, TableExport } from './table-export.js';
 
-/** Each is a list of names, in which `*` stands for any characters. Case does not matter. */
+/**
+ * The rules that mask and filter exported variables. Each is a list of case-insensitive names, in which `*` matches any
+ * characters.
+ */
 export interface VariableRules {
   readonly maskedVariables: readonly string[];
-  /** Empty for all variables. */
+  /** The variables to export. An empty list includes all variables. */
   readonly includeVariables: readonly string[];
   readonly excludeVariables: readonly string[];
 }
@@ -28,14 +31,14 @@ export interface VariableRules {
 export type RowBatch = { readonly table: ExportedTable; readonly characters: number } & (
   | {
       readonly kind: 'text';
-      /** A JSON list of lists, with the columns of `EXPORTED_TABLES`. */ readonly json: string;
+      /** The rows as a JSON list of lists, with the columns of `EXPORTED_TABLES`. */ readonly json: string;
     }
   | { readonly kind: 'rows'; readonly rows: readonly ExportedRow[] }
   /** The variables that the filters leave out. The target may have them from a time with other filters. */
   | { readonly kind: 'filtered'; readonly keys: readonly string[] }
 );
 
-/** The place up to which all rows have been copied. */
+/** The table and the key up to which all rows have been copied. */
 export interface CopyCursor {
   readonly table: ExportedTable;
   readonly afterKey: number;
@@ -43,7 +46,7 @@ export interface CopyCursor {
 
 export const START_OF_COPY: CopyCursor = { table: 'process_definitions', afterKey: 0 };
 
-/** `masked` leaves out the rows in which the masks hide nothing. */
+/** Which rows are exported. With `masked`, only the rows in which masking hides something are exported. */
 type Selection = 'all' | 'masked';
 
 export class ExportReader {
@@ -63,12 +66,15 @@ export class ExportReader {
     this.#excluded = namesOf(rules.excludeVariables);
   }
 
-  /** The rows as they are now, which may be newer than the step. A row that is gone is left out. */
+  /**
+   * Returns the current version of the rows that the step has changed, which may be newer than the step. Deleted rows are left
+   * out.
+   */
   changedRows(step: FeedStep): Iterable<RowBatch> {
     return this.#inSnapshots(this.#changedRows(step));
   }
 
-  /** The next rows of a copy of everything. `next` is undefined after the last ones. */
+  /** Returns the next rows of a full copy, and the cursor `next`, which is undefined after the last rows. */
   copiedRows({ table, afterKey }: CopyCursor, maxKeys: number) {
     const { table: source, keyColumn, isDeployed }: TableExport = EXPORTED_TABLES[table];
     const lowest = isDeployed ? 0 : makeKey(this.partitionId, 0);
@@ -213,7 +219,7 @@ function selectOf({
     FROM json_each(?) k CROSS JOIN ${table} r ON r.${keyColumn} = k.value ${joins} WHERE ${only}`;
 }
 
-/** The rows of a batch of the kind `text`. */
+/** Parses the rows of a `RowBatch` of the kind `text`. */
 export function parseRows(table: ExportedTable, json: string): ExportedRow[] {
   const columns = Object.keys(EXPORTED_TABLES[table].columns);
   return (JSON.parse(json) as ExportedValue[][]).map((values) => {

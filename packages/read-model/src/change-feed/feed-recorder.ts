@@ -6,7 +6,7 @@ import { isUnbroken, restartFeed } from './feed-switch.js';
 import type { ChangeFeedRow } from './row.js';
 
 export interface RecordedWrite {
-  /** The position of the write before. */
+  /** The position that the previous write reached. */
   readonly writtenPosition: number;
   readonly position: number;
   readonly recordTimeMs: number;
@@ -32,7 +32,10 @@ export class FeedRecorder {
     this.hasGap = true;
   }
 
-  /** The first record of a skip writes the row, and the others change nothing. */
+  /**
+   * Records a skip of positions in `feedSkips`. The first record of the skip inserts the row, and its other records change
+   * nothing.
+   */
   noteSkip({ statements }: Tables, { position, timestamp, value }: RecordOf<'LOWEST_KEY'>): void {
     const highestKey = makeKey(this.partitionId, value.previousCounter);
     statements
@@ -42,7 +45,7 @@ export class FeedRecorder {
       .run(this.partitionId, value.counter, position - 1, highestKey, timestamp);
   }
 
-  /** Must run after the rows and the progress have been written. */
+  /** Adds a write to the feed. It must run after the rows and the progress have been written. */
   write(tables: Tables, write: RecordedWrite): void {
     const feed = tables.statements
       .prepared<ChangeFeedRow>('SELECT * FROM changeFeeds WHERE partition = ?')
@@ -55,7 +58,10 @@ export class FeedRecorder {
     else if (write.position > write.writtenPosition) this.#writeChanges(tables, write);
   }
 
-  /** The deletions of a gap wait for its end, because only then does the position show that they have happened. */
+  /**
+   * Resets the recorder after a commit. Deletions during a gap are kept until the gap is filled, because only then does the
+   * position show that they have happened.
+   */
   written(tables: Tables, { isRestoring }: RecordedWrite): void {
     tables.noted.written({ keepsDeletions: isRestoring });
     this.hasGap = isRestoring;

@@ -5,7 +5,7 @@ import type { Database } from '../storage/sqlite.js';
 import { CHANGED_TABLES } from './changed-keys.js';
 import type { ChangeFeedRow } from './row.js';
 
-/** The keys of the audit log are made of positions. */
+/** SQL for the highest key of each table. The audit log is left out, because its keys are derived from positions. */
 const HIGHEST_KEYS = CHANGED_TABLES.filter((table) => table !== 'auditLog').map((table) => {
   const key = table === 'decisionInstances' ? 'evaluation' : 'key';
   return `coalesce((SELECT max(${key}) FROM ${table} WHERE ${key} BETWEEN ?4 AND ?5), 0)`;
@@ -35,7 +35,7 @@ export function startFeed(database: Database, partitionId: number): void {
   if (!isUnbroken(feedOf(database, partitionId), position)) restartFeed(database, partitionId);
 }
 
-/** Begins anew at the position that the partition has written. */
+/** Restarts the feed at the position up to which the partition has been written. */
 export function restartFeed(database: Database, partitionId: number): void {
   const progress = progressOf(database, partitionId);
   const isTimeExact = progress !== undefined && progress.position > 0 && progress.completeSinceMs === null;

@@ -6,14 +6,17 @@ import { WHOLE_VALUE } from '../search/variable-value.js';
 import type { Database } from '../storage/sqlite.js';
 import type { FeedStep } from './change-feed.js';
 
-/** The values that the variable `?1` has had after the position `?2`. */
+/** Selects the values that the variable `?1` has had after the position `?2`. */
 const NEW_VALUES = `
   SELECT instance, n.name, w.value FROM variables v CROSS JOIN names n ON n.id = v.name CROSS JOIN (
     SELECT coalesce(${WHOLE_VALUE}, value) AS value FROM variables WHERE key = ?1
     UNION ALL SELECT value FROM formerValues WHERE variable = ?1 AND since > ?2) w
   WHERE v.key = ?1`;
 
-/** The models that the evaluations `?1` or the instances `?2` add to a call hierarchy, with its instances from before the position `?3`. */
+/**
+ * Selects the models that the evaluations `?1` or the instances `?2` add to a call hierarchy, together with the instances of that
+ * hierarchy from before the position `?3`.
+ */
 const NEW_MODELS = `
   WITH evaluated AS (
     SELECT coalesce(i.root, i.key) AS root, requirements, min(evaluation) AS evaluation FROM json_each(?1) k
@@ -31,12 +34,15 @@ const NEW_MODELS = `
 
 export interface RemaskedInstances {
   readonly byChanges: readonly number[];
-  /** Only their masked rows are exported, because the deleted history may have had the value by which a copy was recognized. */
+  /**
+   * The instances that are affected by deletions. Only their masked rows are exported again, because the deleted history may have
+   * contained the value by which a copy was recognized.
+   */
   readonly byDeletions: readonly number[];
 }
 
 export function remaskedInstances(database: Database, names: MaskedNames, step: FeedStep): RemaskedInstances {
-  // A caller may have got a masked value just before its deletion, and its decisions are deleted with it.
+  // A calling instance may have received a masked value just before it was deleted, and its decisions are deleted with it.
   const deleted = step.deletions.flatMap(({ resourceType, resourceKey }) =>
     resourceType === 'PROCESS_INSTANCE' ? [resourceKey] : [],
   );
@@ -49,7 +55,9 @@ export function remaskedInstances(database: Database, names: MaskedNames, step: 
   };
 }
 
-/** A masked variable or field may get a value that rows from before repeat. */
+/**
+ * Returns the instances in which a masked variable or field has received a new value, because earlier rows may repeat that value.
+ */
 function withNewMaskedValues(database: Database, names: MaskedNames, step: FeedStep): readonly number[] {
   const newValues = database.prepare<{ instance: number; name: string; value: string }>(NEW_VALUES);
   return (step.changed.variables ?? []).flatMap(
@@ -59,7 +67,10 @@ function withNewMaskedValues(database: Database, names: MaskedNames, step: FeedS
   );
 }
 
-/** A constant of a model is no copy (ADR 149). Few constants equal a masked value, so most instances keep their rows. */
+/**
+ * Returns the instances for which a newly added model has a constant that repeats a masked value. Such a constant does not count
+ * as a copy (ADR 149). This is rare, so most instances need no new export.
+ */
 function withNewConstants(database: Database, names: MaskedNames, step: FeedStep): readonly number[] {
   const { decisionInstances = [], processInstances = [] } = step.changed;
   const added = database
@@ -72,7 +83,10 @@ function withNewConstants(database: Database, names: MaskedNames, step: FeedStep
   return found;
 }
 
-/** A caller has a lower key than the instances that it has called, so no tree is read twice. */
+/**
+ * Returns the instances in the call trees of the callers. A caller has a lower key than its called instances, so no tree is read
+ * twice.
+ */
 function callTreesOf(database: Database, callers: readonly number[]): readonly number[] {
   const called = database.prepare<{ key: number }>(CALLED_INSTANCES);
   const found = new Set<number>();

@@ -4,7 +4,7 @@ import type { Database } from '../storage/sqlite.js';
 export interface RetentionHold {
   /** The partition keeps the process instances that have ended after this position. */
   readonly position: number;
-  /** The file keeps all exported rows that have ended at this time or later. */
+  /** The file keeps all exported rows that ended at this time or later. */
   readonly fromMs: number;
 }
 

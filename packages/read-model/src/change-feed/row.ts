@@ -14,9 +14,10 @@ export interface ChangeFeedTables {
 }
 
 /**
- * - `OFF`: only deletions are recorded, and retention does not wait.
- * - `NEW`: rows have changed unrecorded, so the exporter has to copy all of them.
- * - `COPYING`: the exporter is doing that. Retention removes nothing in this phase and the one before.
+ * The phase of a partition's change feed.
+ * - `OFF`: only deletions are recorded, and retention does not wait for the exporter.
+ * - `NEW`: rows have changed without being recorded, so the exporter has to copy all rows. Retention removes nothing.
+ * - `COPYING`: the exporter is copying all rows. Retention removes nothing.
  * - `FOLLOWING`: the target has everything up to `fromPosition`.
  */
 export type FeedPhase = 'OFF' | 'NEW' | 'COPYING' | 'FOLLOWING';
@@ -29,20 +30,20 @@ export interface ChangeFeedRow {
   /** The id by which the target knows this installation. */
   readonly installation: string | null;
   readonly fromPosition: number;
-  /** The timestamp of the record at that position. Like `untilMs`, it is null if the read model has missed that record. */
+  /** The timestamp of the record at `fromPosition`. Like `untilMs`, it is null if the read model has missed that record. */
   readonly fromMs: number | null;
-  /** No row that existed at `fromPosition` has had a higher key of this partition. */
+  /** An upper bound for this partition's keys in the rows that existed at `fromPosition`. */
   readonly highestKey: number;
   readonly untilPosition: number;
   readonly untilMs: number | null;
 }
 
-/** One transaction of the projection. It has the records after those of the row before. */
+/** One transaction of the projection. It covers the records after the previous row's `untilPosition`. */
 export interface FeedChangeRow {
   readonly partition: number;
   readonly untilPosition: number;
   readonly untilMs: number;
-  /** The lowest and the highest timestamp of its records. A clock may be set back. */
+  /** The lowest and the highest timestamp of the transaction's records, which are not ordered if the clock was set back. */
   readonly minMs: number;
   readonly maxMs: number;
   readonly highestKey: number;
@@ -52,7 +53,9 @@ export interface FeedChangeRow {
 }
 
 export interface FeedDeletion {
-  /** An aborted import takes all history of its partition with it, and has no key. */
+  /**
+   * The kind of the deleted resource. `IMPORT` is an aborted import, which deletes all history of its partition and has no key.
+   */
   readonly resourceType: HistoryDeletionValue['resourceType'] | 'IMPORT';
   readonly resourceKey: number;
   readonly decisionNumber: number;
@@ -68,7 +71,10 @@ export interface FeedDeletionRow {
   readonly deletedMs: number;
 }
 
-/** A skip (ADR 76). It is recorded without a feed too, because the export may be switched on later. */
+/**
+ * A range of positions and keys that a partition has skipped (ADR 76). The row is written even without a feed, because the export
+ * may be switched on later.
+ */
 export interface FeedSkipRow {
   readonly partition: number;
   readonly untilPosition: number;

@@ -10,28 +10,30 @@ export type ExportedValue = string | number | null | readonly string[];
 
 export type ExportedRow<Column extends string = string> = Record<Column, ExportedValue>;
 
-/** What decides which values an export shows. */
+/** The context that determines which values an export shows. */
 export interface ExportContext {
   readonly database: Database;
-  /** Undefined if no variable is masked. */
+  /** The names of the masked variables, or undefined if no variable is masked. */
   readonly maskedNames: MaskedNames | undefined;
   /** The values of the masked variables of an instance and its callers. */
   maskedValuesOf(processInstanceKey: ExportedValue): MaskedValues;
 }
 
 export interface TableExport<Column extends string = string> {
-  /** The changes of this kind select the rows. */
+  /** The kind of recorded changes whose keys select the rows to export. */
   readonly kind: ChangedKind;
-  /** The table of the read model, which is `r` in all SQL, and its column with the keys of that kind. */
+  /**
+   * The source table in the read model, which has the alias `r` in all SQL. `keyColumn` is its column with the keys of `kind`.
+   */
   readonly table: string;
   readonly keyColumn: string;
-  /** Whether every partition has the rows. */
+  /** Whether the rows describe deployed resources, which every partition has. */
   readonly isDeployed?: true;
   readonly joins?: string;
   readonly only?: string;
   /** SQL for each column. */
   readonly columns: Readonly<Record<Column, string>>;
-  /** How many keys are read at once, if the rows can be large. */
+  /** The number of keys that are read at once. It is set for tables whose rows can be large. */
   readonly pageSize?: number;
   /** Selects further keys whose rows depend on the process instances in the JSON list `?1`, which have changed after position `?2`. */
   readonly dependentKeys?: string;
@@ -52,7 +54,7 @@ export function tableExport<Column extends string>(description: TableExport<Colu
   return description;
 }
 
-/** The key as clients know it, which has the partition above 51 bits. */
+/** Returns SQL that converts a stored key to the text that clients see, in which the partition id is above the lowest 51 bits. */
 export function keyText(key: string): string {
   return `CAST(${key} + ${key} / ${KEYS_PER_PARTITION} * ${2 ** 51 - KEYS_PER_PARTITION} AS TEXT)`;
 }
@@ -60,12 +62,15 @@ export function keyText(key: string): string {
 const FIRST_MS = Date.parse('0001-01-01T00:00:00.000Z');
 const LAST_MS = Date.parse('9999-12-31T23:59:59.999Z');
 
-/** A due date or a controlled clock may be outside the years that databases and their clients can represent. */
+/**
+ * Returns SQL that clamps a time to the years that databases and their clients can represent. A due date or a controlled clock
+ * may lie outside them.
+ */
 export function time(epochMs: string): string {
   return `min(max(${epochMs}, ${FIRST_MS}), ${LAST_MS})`;
 }
 
-/** A start before the kept history is stored as 0. */
+/** Like `time`, but yields null for 0, which is stored for a start that lies before the kept history. */
 export function knownTime(epochMs: string): string {
   return time(`nullif(${epochMs}, 0)`);
 }
@@ -78,7 +83,7 @@ export function list(json: string): string {
   return `json(iif(json_valid(${json}), ${json}, '[]'))`;
 }
 
-/** For a table with the columns `instance` and `element`. After a gap in the history, the definition may be unknown. */
+/** The joins for a table with the columns `instance` and `element`. After a gap in the history, the definition may be unknown. */
 export const PLACE_JOINS = `CROSS JOIN elements e ON e.id = r.element
   LEFT JOIN definitions d ON d.key = e.definition LEFT JOIN processes p ON p.id = d.process`;
 

@@ -1,4 +1,4 @@
-/** When the rows of the change feed are removed, and that none of them is taken from an older file. */
+/** The retention and merge rules of the change feed's tables. None of their rows is taken from an older file. */
 import { FEED_DELETION_RETENTION_MS } from '../limits.js';
 import { type MergeRules, PRESENT } from '../restoring/restoring.js';
 import type { TableRules } from '../retention/table-rule.js';
@@ -8,7 +8,7 @@ export const CHANGE_FEED_RETENTION: TableRules<ChangeFeedTables> = {
   changeFeeds: { partition: 'partition', kept: 'The table has one row for each partition.' },
   feedChanges: { partition: 'partition', kept: 'The exporter removes the rows that it has followed.' },
   feedSkips: { partition: 'partition', kept: 'The table has one row for each restore.' },
-  // They outlast their export, because the target may be restored from a backup of its own.
+  // Deletions are kept after their export, because the target may be restored from a backup of its own.
   feedDeletions: {
     partition: 'partition',
     expired: 'deletedMs < ?1',

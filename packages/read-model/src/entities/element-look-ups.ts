@@ -1,6 +1,6 @@
 /**
- * Keeps a search among open rows away from the index of elements, which has every row that an element has ever had. SQLite has no
- * statistics, and would take that index for as good as a partial one.
+ * Keeps a search for open rows from using the index of elements, which has every row that an element has ever had. SQLite has no
+ * statistics, and would consider that index as selective as a partial one.
  */
 import type { Filter } from '../query.js';
 import { compare } from '../search/field-condition.js';
@@ -9,7 +9,10 @@ import { PLACE } from './shared-fields.js';
 
 const FIELDS = ['elementId', 'processDefinitionId', 'processDefinitionKey'] as const;
 
-/** @param isOfOpenRows whether a filter is met only by the rows of a partial index */
+/**
+ * Returns lookups for the element fields that avoid the index of elements.
+ * @param isOfOpenRows whether a filter is met only by the rows of a partial index
+ */
 export function elementLookUps(isOfOpenRows: (filter: Filter) => boolean): Readonly<Record<string, LookUp>> {
   const lookUpOf = (name: (typeof FIELDS)[number]): LookUp => {
     const field = PLACE[name];

@@ -10,7 +10,7 @@ import { KEYS_PER_PARTITION } from '../storage/column-values.js';
 interface Referral {
   /** SQL that selects the process instance of the key `?1` as `instance`. */
   readonly owner: string;
-  /** A condition that holds for all rows that refer to a key of this instance, and that an index serves. */
+  /** Returns an indexed condition that is true for all rows that refer to a key of this instance. */
   readonly ofInstance: (instance: number) => string;
   /** Whether the referring rows have their keys from the same partition. A shard that lacks that partition then reads nothing. */
   readonly sharesPartition: boolean;
@@ -20,7 +20,10 @@ export function ownerIn(table: string, keyColumn = 'key'): string {
   return `SELECT instance FROM ${table} WHERE ${keyColumn} = ?1`;
 }
 
-/** The rows are read one by one if the key's own row is gone, or belongs to no instance. */
+/**
+ * Returns a key field that narrows an equality search to the key's process instance. The rows are scanned if the key's own row is
+ * gone, or belongs to no instance.
+ */
 export function referringKey(source: string, { owner, ofInstance, sharesPartition }: Referral): Field {
   const field = key(source);
   return {

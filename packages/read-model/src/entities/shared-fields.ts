@@ -56,7 +56,7 @@ export function scopeKey(expression: string): Field {
   };
 }
 
-/** The root of the call tree. A root instance stores null, and the indexes cover only the plain columns. */
+/** The root of the call tree. A root instance stores null as its root, and the indexes cover only the plain columns. */
 export const ROOT = rootKey('coalesce(root, key)');
 export const ROOT_OF_INSTANCE = rootKey(ofInstance(ROOT.source));
 
@@ -83,7 +83,7 @@ export function businessIdAtCreation(table: string, createdKey = 'key'): Field {
   };
 }
 
-/** A condition for rows with the column `instance`. */
+/** Returns the condition that a row's process instance has the tag. The row must have the column `instance`. */
 export function instanceHasTag(tag: Json): Condition {
   const { sql, parameters } = hasTag(tag);
   return {
@@ -113,13 +113,16 @@ export const PLACE = {
 /** The id of the cause of a row of `incidents`. */
 export const CAUSE_ID = text({ column: 'cause', table: 'causes', key: 'id', of: 'causeId' });
 
-/** The same for active incidents. The plus keeps SQLite from the index that also has all resolved ones. */
+/**
+ * Like `CAUSE_ID`, but for active incidents. The unary plus keeps SQLite from using the index that also has all resolved
+ * incidents.
+ */
 export const ACTIVE_CAUSE_ID = text({ column: '+cause', table: 'causes', key: 'id', of: 'causeId' });
 
-/** The column `state` of a table whose first state is the active one, and has partial indexes. */
+/** Returns the field for the column `state`, in a table whose first state is the active one and is covered by partial indexes. */
 export function stateAmong(names: readonly string[]): Field {
   return { ...enumeration('state', names), subsetOf: (state) => (state === ACTIVE ? 'active' : undefined) };
 }
 
-/** For a process instance or an element instance. */
+/** Whether a process instance or an element instance has an active incident. */
 export const HAS_INCIDENT: Field = { ...boolean('incidents > 0'), subsetOf: () => 'with incident' };

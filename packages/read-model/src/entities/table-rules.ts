@@ -39,14 +39,14 @@ const SHARED_OLDER_ROWS: MergeRules<SharedTables> = {
   resourceDeletions: PRESENT,
 };
 
-/** In the order in which rows are removed. */
+/** The retention rules of all tables, in the order in which rows are removed. */
 export const TABLE_RULES = byTable<TableRule>([
   ...ALL_ENTITIES.toReversed().map(({ retention }) => retention),
   SHARED_RETENTION,
   CHANGE_FEED_RETENTION,
 ]);
 
-/** In the order in which the rows of an older file are added. */
+/** The merge rules of all tables, in the order in which the rows of an older file are added. */
 export const MERGE_RULES = byTable<MergeRule>([
   SHARED_OLDER_ROWS,
   CHANGE_FEED_OLDER_ROWS,

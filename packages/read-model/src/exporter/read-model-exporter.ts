@@ -24,7 +24,7 @@ import { WriteSchedule } from './write-schedule.js';
 import { WrittenFile } from './written-file.js';
 import { awaitedChannel, writtenChannel, type Announced, type Awaited, type Written } from './written.js';
 
-/** Plain data: it goes to the exporting thread. */
+/** The arguments of the exporter. They must be plain data, because they are sent to the exporting thread. */
 export interface ReadModelExporterArguments extends CleanupSettings {
   readonly file: string;
   /** Why a gap in the file could not be filled. The exporter then writes and acknowledges nothing, so the log is kept. */
@@ -61,7 +61,7 @@ export default class ReadModelExporter implements Exporter {
     this.project([record]);
   }
 
-  /** The broker passes a whole batch of the log where it can. */
+  /** Projects several records at once. The broker passes a whole batch of the log whenever it can. */
   project(records: readonly AnyRecord[], lagRecords = 0): void {
     this.#open?.project(records, lagRecords);
   }
@@ -79,7 +79,7 @@ class OpenReadModel {
   readonly #schedule: WriteSchedule;
   readonly #channel: BroadcastChannel;
   readonly #awaited: BroadcastChannel;
-  /** The last attempt has failed, and the log says so. */
+  /** Whether the last attempt has failed. The failure has then been logged already. */
   #isFailing = false;
 
   constructor(
@@ -164,7 +164,10 @@ class OpenReadModel {
     this.#planCleanup(() => sweep.step(() => this.#write()));
   }
 
-  /** @param step returns the milliseconds until the next step */
+  /**
+   * Schedules the next step of a cleanup.
+   * @param step runs one step and returns the milliseconds until the next one
+   */
   #planCleanup(step: () => number, delayMs = this.#cleanup.periodMs): void {
     this.controller.scheduleCancellableTask(delayMs, () => {
       let nextMs = this.#cleanup.periodMs;
@@ -175,7 +178,7 @@ class OpenReadModel {
     });
   }
 
-  /** A failed write is retried, and nothing is acknowledged before it is written. */
+  /** Runs the work, and schedules a retry of the write if the work fails. No record is acknowledged before it is written. */
   #attempt(work: () => void): void {
     try {
       work();

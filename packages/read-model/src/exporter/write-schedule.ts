@@ -20,9 +20,9 @@ export interface WriteScheduleOptions {
   readonly projection: Pick<Projection, 'position' | 'writtenPosition'>;
   readonly file: Pick<WrittenFile, 'unwritten'>;
   readonly controller: Pick<ExporterController, 'scheduleCancellableTask'>;
-  /** Tells the readers that the changes so far are due, so that their next query asks for the write. */
+  /** Notifies the readers of unwritten changes, so that their next query requests the write. */
   readonly announce: () => void;
-  /** Ends with a call of `written` or `failed`. */
+  /** Writes the changes. It must end by calling `written` or `failed`. */
   readonly write: () => void;
 }
 
@@ -30,11 +30,13 @@ export class WriteSchedule {
   /** The highest position that a reader has waited for. */
   #awaitedPosition = 0;
   #writesSinceAwaited = 0;
-  /** Readers know of the writes up to here. The projection also writes by itself, before some records. */
+  /**
+   * The position up to which readers have been notified of writes. The projection also writes on its own, before certain records.
+   */
   #publishedPosition: number;
   #announcement: ScheduledTask | undefined;
   #latestWrite: ScheduledTask | undefined;
-  /** Readers get one write in each pause, so that they cannot multiply the transactions. */
+  /** Readers may trigger only one write per pause, so that they cannot multiply the number of transactions. */
   #mayWriteForReader = true;
   #pausesSinceRecord = 0;
   #isFailing = false;
@@ -43,7 +45,7 @@ export class WriteSchedule {
     this.#publishedPosition = options.projection.writtenPosition;
   }
 
-  /** Call it when records have been applied, but not written. */
+  /** Must be called when records have been applied but not yet written. */
   projected(): void {
     this.#pausesSinceRecord = 0;
     if (this.#isFailing) return;
@@ -52,7 +54,7 @@ export class WriteSchedule {
     this.#writeIfAwaited();
   }
 
-  /** A reader waits until the record at this position can be seen. */
+  /** Reports that a reader is waiting until the record at this position is visible. */
   awaited(position: number): void {
     if (position >= this.#awaitedPosition) {
       this.#awaitedPosition = position;
@@ -69,7 +71,7 @@ export class WriteSchedule {
     if (this.#writesSinceAwaited >= MAX_WRITES_FOR_POSITION) this.#awaitedPosition = 0;
   }
 
-  /** Only the retry writes from now on, whoever waits. */
+  /** Reports a failed write. Until the retry, nothing is written, even if readers are waiting. */
   failed(): void {
     this.#cancel();
     this.#isFailing = true;
@@ -87,7 +89,7 @@ export class WriteSchedule {
       this.#pausesSinceRecord += 1;
       const isBusy =
         this.#pausesSinceRecord < IDLE_ANNOUNCEMENT_PAUSES && this.options.file.unwritten > FEW_ROWS;
-      // The highest awaited record may still be on its way, while other readers wait for earlier ones.
+      // The highest awaited record may not have arrived yet, but other readers may be waiting for earlier records.
       if (this.#isAwaited) this.options.write();
       else if (isBusy && pause < MAX_ANNOUNCEMENT_PAUSES) this.#planAnnouncement(pause + 1);
       else this.options.announce();

@@ -1,6 +1,6 @@
 /**
- * The file of a read model, for all partitions that write it on this thread. They have one connection, since SQLite forgets
- * the pages that it keeps whenever another one has written.
+ * The file of a read model, shared by all partitions that write it on this thread. They use one connection, because SQLite drops
+ * a connection's page cache whenever another connection has written.
  */
 import { MAX_CACHED_ROWS, MIN_CACHED_ROWS } from '../limits.js';
 import { completeDocumentReferences } from '../entities/document-references/restoring.js';
@@ -42,14 +42,14 @@ export class WrittenFile {
     this.block = new CurrentBlock(database);
   }
 
-  /** Rows of all its partitions that wait to be written, roughly. */
+  /** The approximate number of rows that wait to be written, over all partitions of the file. */
   get unwritten(): number {
     let rows = 0;
     for (const projection of this.#projections) rows += projection.unwritten;
     return rows;
   }
 
-  /** The share of each partition in the rows of a table that stay in memory. */
+  /** The number of rows per table that each partition may keep in memory. */
   get cachedRows(): number {
     return Math.max(MIN_CACHED_ROWS, Math.floor(MAX_CACHED_ROWS / this.#projections.size));
   }

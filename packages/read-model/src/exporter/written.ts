@@ -3,7 +3,7 @@ import { BroadcastChannel } from 'node:worker_threads';
 import type { NewIncidents } from '../entities/incidents/new-incidents.js';
 import type { Change, Progress } from '../progress.js';
 
-/** Says that the changes up to this position are due, and will be written as soon as somebody awaits them. */
+/** Announces that there are changes up to this position, which will be written as soon as a reader waits for them. */
 export interface Announced {
   readonly kind: 'announced';
   readonly partitionId: number;
@@ -11,7 +11,7 @@ export interface Announced {
   readonly change: Change;
 }
 
-/** Follows each transaction. Its `change` has only what was not announced. */
+/** The message that is published after each transaction. Its `change` contains only the changes that were not announced. */
 export interface Written {
   readonly kind: 'written';
   readonly progress: Progress;

@@ -3,11 +3,11 @@ import { closeSync, openSync, readSync, unlinkSync, writeFileSync } from 'node:f
 
 export class ImagePages {
   readonly #scratch: number;
-  /** By page number, the place of a preserved page in the scratch file, counted from 1. */
+  /** Maps a page number to the 1-based slot of the preserved page in the scratch file. */
   readonly #slots: Uint32Array;
   #preservedCount = 0;
 
-  /** @param descriptor of the database file */
+  /** @param descriptor the file descriptor of the database file */
   constructor(
     file: string,
     private readonly descriptor: number,
@@ -17,11 +17,11 @@ export class ImagePages {
     this.#slots = new Uint32Array(pageCount + 1);
     const scratch = `${file}.preserved-${scratchCount++}`;
     this.#scratch = openSync(scratch, 'w+', 0o600);
-    // A killed process leaves no unlinked file behind.
+    // The scratch file is unlinked at once, so that a killed process does not leave it behind.
     unlinkSync(scratch);
   }
 
-  /** Only the first call for a page counts. */
+  /** Copies a page to the scratch file, unless the page has been preserved already. */
   preserve(page: number, content = (): Buffer => this.read(page, 1)): void {
     if (page > this.pageCount || this.#slots[page] !== 0) return;
     writeFileSync(this.#scratch, content());

@@ -31,10 +31,13 @@ export class PinnedFile {
   readonly #pageBytes: number;
   readonly #images = new Map<number, ImagePages>();
   #isPinned = false;
-  /** The images have preserved the changes up to here. The log cannot restart while the pin holds one of its frames back. */
+  /**
+   * The point up to which the images have preserved the changes. The write-ahead log cannot restart while the pin keeps one of
+   * its frames from being checkpointed.
+   */
   #preserved = { frames: 0, pageCount: 0 };
 
-  /** @param descriptor of the same file */
+  /** @param descriptor an open file descriptor of `file` */
   constructor(
     private readonly file: string,
     private readonly descriptor: number,
@@ -59,7 +62,10 @@ export class PinnedFile {
     return (counts.log - counts.checkpointed) * this.#pageBytes * this.#images.size;
   }
 
-  /** @returns the length of the image in bytes; undefined while a writer is in the way */
+  /**
+   * Opens an image of the current state.
+   * @returns the length of the image in bytes, or undefined while a writer blocks it
+   */
   openImage(id: number): number | undefined {
     this.preserveChanges();
     return this.#closingImagesOnError(() => {
@@ -75,7 +81,10 @@ export class PinnedFile {
     });
   }
 
-  /** @throws {Error} for which `isDamage` holds */
+  /**
+   * Reads a piece of an image.
+   * @throws {Error} an error that `isDamage` recognizes, if the file is damaged
+   */
   read(id: number, offset: number, maxLength: number): Buffer {
     const image = this.#images.get(id);
     if (image === undefined) throw new Error('The image is closed.');
@@ -95,7 +104,10 @@ export class PinnedFile {
     });
   }
 
-  /** Does nothing while a writer is in the way, or if too much was written since `preserveChanges`. */
+  /**
+   * Moves the pin to the end of the log. It does nothing while a writer has the lock, or if too much was written since
+   * `preserveChanges`.
+   */
   checkpoint(): void {
     this.#closingImagesOnError(() => this.#movePin());
   }
@@ -105,7 +117,7 @@ export class PinnedFile {
     this.#images.delete(id);
   }
 
-  /** Close the images first. */
+  /** Closes the file. All images must have been closed before. */
   close(): void {
     this.#unpin();
     for (const database of [this.#pin, this.#lock, this.#checkpointer]) database.close();
@@ -152,7 +164,7 @@ export class PinnedFile {
     this.#isPinned = false;
   }
 
-  /** @returns undefined while another connection is in the way */
+  /** Runs a checkpoint and returns its frame counts, or undefined while another connection blocks it. */
   #runCheckpoint(mode: 'NOOP' | 'PASSIVE'): FrameCounts | undefined {
     const [counts] = this.#checkpointer.prepare<FrameCounts>(`PRAGMA wal_checkpoint(${mode})`).all();
     return counts !== undefined && counts.log >= 0 ? counts : undefined;
@@ -179,7 +191,10 @@ export class PinnedFile {
     }
   }
 
-  /** The pin may be lost, and an image without it would mix the pages of different times. */
+  /**
+   * Runs the work, and closes all images if it fails. The pin may be lost then, and an image would mix pages from different
+   * times.
+   */
   #closingImagesOnError<Result>(work: () => Result): Result {
     try {
       return work();

@@ -1,4 +1,6 @@
-/** Checks the pages of an image and makes them fit to leave the broker, as a read model of its own without the remains of deleted rows. */
+/**
+ * Checks the pages of an image and prepares them for transfer, as a standalone read model without the remains of deleted rows.
+ */
 import { messageOf } from '@grevy/protocol/message-of';
 import { FilePages } from '../storage/file-pages.js';
 import { damage } from '../storage/integrity.js';
@@ -8,7 +10,10 @@ import type { ImagePages } from './image-pages.js';
 const HEADER = { journalVersions: 18, largestRootPage: 52, applicationId: 68 } as const;
 const ROLLBACK_JOURNAL = 0x0101;
 
-/** @throws {Error} for which `isDamage` holds, at a malformed page */
+/**
+ * Reads and cleans a piece of an image.
+ * @throws {Error} an error that `isDamage` recognizes, if a page is malformed
+ */
 export function portableBytes(pages: ImagePages, offset: number, maxLength: number): Buffer {
   const { pageBytes, pageCount } = pages;
   const first = offset / pageBytes + 1;
@@ -20,13 +25,17 @@ export function portableBytes(pages: ImagePages, offset: number, maxLength: numb
   if (first === 1) {
     // Without a write-ahead log, a reader of the image creates no further files.
     bytes.writeUInt16BE(ROLLBACK_JOURNAL, HEADER.journalVersions);
-    // This is `forgetIdentity`: the exporter of the new file must not continue at the positions of this file's exporter.
+    // This has the effect of `forgetIdentity`: the new file's exporter must not continue at the positions of this file's
+    // exporter.
     bytes.writeUInt32BE(0, HEADER.applicationId);
   }
   return bytes;
 }
 
-/** A file of version 7 or older has none until it is converted. Its pages cannot be checked one by one. */
+/**
+ * Whether the file has a pointer map. A file of version 7 or older lacks it until it is converted, so its pages cannot be checked
+ * one by one.
+ */
 export function hasPointerMap(pages: ImagePages): boolean {
   return pages.read(1, 1).readUInt32BE(HEADER.largestRootPage) !== 0;
 }

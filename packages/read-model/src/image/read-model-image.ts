@@ -13,7 +13,8 @@ import { OccasionalThread } from '../thread/occasional-thread.js';
 export interface ReadModelImage {
   readonly byteLength: number;
   /**
-   * Any piece can be read, also repeatedly. Its pages are checked, but only a small file's rows are compared with their indexes.
+   * Reads any piece of the image, as often as needed. The pages are checked, but rows are compared with their indexes only in a
+   * small file.
    * @param offset a multiple of the page size
    * @throws when the file is damaged or closed, or the disk has no space for the pages that have changed
    */
@@ -40,7 +41,7 @@ export class ThreadImage implements ReadModelImage {
   readonly #id = ++imageCount;
   readonly #releaseThread = thread.retain();
   readonly #ended = new AbortController();
-  /** The thread reorders requests, so the image is closed only after these have ended. */
+  /** The pending requests. The thread reorders requests, so the image is closed only after all of them have ended. */
   readonly #requests = new Set<Promise<unknown>>();
   #closing: Promise<void> | undefined;
 
@@ -76,7 +77,10 @@ export class ThreadImage implements ReadModelImage {
     this.options.onClosed();
   }
 
-  /** Runs until the image is closed, also while nobody reads the image. */
+  /**
+   * Keeps the write-ahead log small by checkpointing it. This runs until the image is closed, even while the image is not being
+   * read.
+   */
   async #boundLog(): Promise<never> {
     const { runtime, requireSpace } = this.options;
     for (;;) {

@@ -10,9 +10,9 @@ export interface EntityMasking<Item = Row, Name extends string = string> {
   readonly searchedTexts: readonly Name[];
   /** Whether `$eq` and `$in` find such a text although it is hidden. */
   readonly findsExactTexts?: true;
-  /** The value of the key field, for rows that do not have that field. */
+  /** Returns the value of the key field, for rows that do not include that field. */
   keyOf?(row: Item): string;
-  /** Where those texts are, if they belong to related rows. */
+  /** The related rows that contain the searched texts, if the texts are not in the entity's own rows. */
   readonly textsWithin?: { readonly kind: EntityKind; readonly filter: Filter };
   /** The fields that must not be sorted by: a cursor contains the sort value, and a caller can make up a cursor to compare with. */
   readonly unsortable: readonly Name[];
@@ -24,7 +24,7 @@ export type MaskingOf<Kind extends EntityKind> = EntityMasking<
   keyof (typeof RESOURCES)[Kind]['fields'] & string
 >;
 
-/** For rows that consist of ids, names from models, states and dates. */
+/** The masking for rows that contain no values of variables, but only ids, names from models, states and dates. */
 export const WITHOUT_VALUES = {
   maskRows: <Item>(rows: readonly Item[]): Promise<readonly Item[]> => Promise.resolve(rows),
   searchedTexts: [],

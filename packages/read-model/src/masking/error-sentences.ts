@@ -1,6 +1,7 @@
 /**
- * A service may file its reason under the name of a field, as in `{"errors":{"iban":["is not valid"]}}`. In the variable `error` of a
- * connector, such a sentence is shown although the name is masked. It loses the known values, however the service has spaced them.
+ * A service may report an error under the name of a field, as in `{"errors":{"iban":["is not valid"]}}`. In a connector's
+ * variable `error`, such a sentence is shown although the name is masked. Known masked values are removed from the sentence,
+ * regardless of their spacing.
  */
 import {
   MAX_COMPARED_SENTENCE_VALUES,
@@ -47,7 +48,7 @@ export function splitAtSentences(
   return { sentences, rest };
 }
 
-/** What the names on the way to a value say about it. */
+/** The location of a value in the error, as derived from the property names on its path. */
 interface Place {
   readonly isInBody: boolean;
   readonly isMasked: boolean;
@@ -73,7 +74,10 @@ function placeIn(outer: Place, name: string, names: MaskedNames): Place {
   };
 }
 
-/** Any other string may be a value that the instance does not know, such as a name or an address from the service's own records. */
+/**
+ * Whether a string is an error sentence that may be shown. Any other string may be a value that the instance does not know, such
+ * as a name or an address from the service's own records.
+ */
 function isSentence(text: string, { isInBody, isMasked, isBelowErrors, isInList }: Place): boolean {
   if (!isInBody || !isMasked || text.length > MAX_SHOWN_SENTENCE_LENGTH || !/\S\s+\S/.test(text))
     return false;
@@ -82,9 +86,10 @@ function isSentence(text: string, { isInBody, isMasked, isBelowErrors, isInList 
 }
 
 /**
- * Undefined if there is too much to compare.
- * @param knownValues as JSON text
- * @returns for each sentence the parts that repeat a known value, as the sentence spells them, and the sentence without them
+ * Finds the known values that the sentences repeat.
+ * @param knownValues the values as JSON text
+ * @returns for each sentence, the repeating parts as spelled there and the sentence without them; undefined if there is too much
+ * to compare
  */
 export function repetitionsIn(
   sentences: readonly string[],
@@ -112,9 +117,9 @@ function withoutSpacing(text: string): string {
   return (text.match(WORD) ?? []).join('').toLowerCase();
 }
 
-/** Ascending. A short value counts only as whole words. */
+/** Returns the spans of the text that repeat a value, in ascending order. A short value matches only whole words. */
 function spansIn(text: string, values: readonly string[]): readonly (readonly [number, number])[] {
-  // For each unit of the text without spacing, where its character begins and ends in the text.
+  // Maps each code unit of `compared` to the start and the end of its character in the original text.
   const places: (readonly [number, number])[] = [];
   let compared = '';
   for (const { 0: character, index } of text.matchAll(/[\p{L}\p{N}]/gu)) {

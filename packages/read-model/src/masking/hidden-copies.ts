@@ -13,15 +13,15 @@ export interface Copies {
 }
 
 interface OpenStructure {
-  /** Where it begins in the given text, and in the result. */
+  /** The offset at which the structure begins in the input. `shownFrom` is its offset in the result. */
   readonly from: number;
   readonly shownFrom: number;
   hasCopyAsName: boolean;
 }
 
 /**
- * A string loses only the repeated part. A number is hidden whole, and so is an object that has a copy as the name of a property,
- * because the placeholder could not be told from the other names.
+ * Hides the copies in a JSON text. A string loses only the repeated part. A number is hidden whole, and so is an object that has
+ * a copy as a property name, because the placeholder could not be distinguished from the other names.
  */
 export function withoutCopies(json: string, copies: Copies): string {
   const shown: string[] = [];
@@ -56,7 +56,7 @@ export function withoutCopies(json: string, copies: Copies): string {
 function scalarWithoutCopies(token: string, escaped: string | undefined, copies: Copies): string {
   if (copies.mayBeCopy(token)) return HIDDEN;
   if (escaped === undefined) return copies.areIn(token) ? HIDDEN : token;
-  // The string of a text that was cut off may end with the beginning of a value, which an ellipsis lets the search find.
+  // A truncated string may end with the beginning of a masked value. The appended ellipsis lets the search find that prefix.
   const isCut = token.length < escaped.length + 2;
   const whole = isCut ? `${escaped.replace(/\\u[\da-f]{0,3}$/i, '')}…` : escaped;
   if (!copies.areIn(`"${whole}"`)) return token;

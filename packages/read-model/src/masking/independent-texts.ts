@@ -1,6 +1,6 @@
 /**
- * Decides which values are no copies, although they contain a masked value. Whoever writes a masked variable chooses its value, so
- * equality alone would let that caller hide any field (ADR 149).
+ * Decides which values are not copies, although they contain a masked value. The writer of a masked variable chooses its value,
+ * so equality alone would let that writer hide any field (ADR 149).
  */
 import type { WrittenValue } from '../entities/variables/written-values.js';
 import { isStructure, scalarsIn } from './json-tokens.js';
@@ -9,7 +9,7 @@ import { TextFinder } from './text-finder.js';
 
 const ORDINARY_NUMBER = /^-?\d{1,9}(?:\.\d+)?$/;
 
-/** A digit, a symbol, a capital or punctuation within a word, or a very long word. */
+/** Matches signs that a text is an identifier: a digit, a symbol, a capital or punctuation within a word, or a very long word. */
 const SIGN_OF_IDENTIFIER = /[^\p{L}\s.,!?']|\p{L}\p{Lu}|[.,!?]\p{L}|\p{L}{20}/u;
 
 function isOrdinary(text: string): boolean {
@@ -17,8 +17,9 @@ function isOrdinary(text: string): boolean {
 }
 
 /**
- * @param maskedValues as JSON text
- * @param computedNames the variables that the models calculate without naming a masked one
+ * Returns the texts in the written values that cannot be copies of masked values.
+ * @param maskedValues the masked values as JSON text
+ * @param computedNames the variables that the models calculate without naming a masked variable
  */
 export function independentTextsIn(
   written: readonly WrittenValue[],

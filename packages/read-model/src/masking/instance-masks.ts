@@ -25,7 +25,10 @@ export interface InstanceMask {
   readonly isTooLarge?: true;
 }
 
-/** Every text of such an instance is hidden. Failing instead would let one instance break everybody's searches. */
+/**
+ * The mask of an instance whose masked values are too large. It hides every text of the instance, because failing instead would
+ * let one instance break all searches.
+ */
 export const TOO_LARGE_MASK: InstanceMask = { values: [], isTooLarge: true };
 
 interface Instance {
@@ -52,16 +55,22 @@ const MODELS = `${TREE} SELECT definition AS key FROM tree UNION SELECT definiti
 
 const WITH_TASKS = `${TREE} SELECT key FROM tree WHERE EXISTS (SELECT 1 FROM userTasks WHERE instance = tree.key)`;
 
-/** A migration replaces the model of a caller, but the ended call activity still names the model that has caught the error. */
+/**
+ * Selects the terminated called instances with their calling models. The model is taken from the ended call activity, because a
+ * migration replaces the caller's model but not the model that caught the error.
+ */
 const TERMINATED_CALLS = `SELECT i.key, e.definition AS callingModel FROM processInstances i
   LEFT JOIN elementInstances call ON call.key = i.parentElement LEFT JOIN elements e ON e.id = call.element
   WHERE i.root = ?1 AND +i.state = ${TERMINATED}`;
 
-/** The audit log has the assignees that commands have named, but not those that an expression has taken from a variable. */
+/**
+ * Selects the starter and the assignees in a call tree. The audit log has the assignees that commands have named, but not those
+ * that an expression has taken from a variable.
+ */
 const PEOPLE = `${TREE} SELECT username AS name FROM instanceStarters WHERE instance = ?1
   UNION SELECT assignee FROM tree CROSS JOIN auditLog ON instance = tree.key WHERE assignee IS NOT NULL`;
 
-/** Serves one query. It remembers what it has read, so it must not outlive the query's snapshot. */
+/** Reads the masks for one query. It caches what it has read, so it must not outlive the query's snapshot. */
 export class InstanceMasks {
   readonly #values = remembering((key) => {
     // The mask is kept with the object that is built from it, whose private fields `estimatedBytes` cannot see.
@@ -86,7 +95,7 @@ export class InstanceMasks {
     for (let from = 0; from < items.length; from += INSTANCE_MASKS_PER_READ) {
       const batch = items.slice(from, from + INSTANCE_MASKS_PER_READ);
       const keys = [...new Set(batch.map(instanceOf))];
-      // Many tasks of one instance would otherwise read all its variables again for each batch.
+      // A single instance is not read ahead, or its many tasks would cause all its variables to be read again for each batch.
       this.#plainValues = keys.length > 1 ? plainValuesOf(this.database, this.names, keys) : new Map();
       yield* batch;
     }
@@ -116,7 +125,7 @@ export class InstanceMasks {
     const chain = this.#withCallers(key);
     const top = chain.at(-1);
     if (top === undefined) return { values: [] };
-    // A gap or an older release has left no trace of the caller, so any value that it has passed may be a masked one.
+    // If a gap or an older release has left no trace of the caller, any value that the caller has passed may be a masked one.
     const passed = top.parent === null ? [] : top.written.filter(({ isInitial }) => isInitial === 1);
     const { own, sentences } = this.#withoutSentences(chain, passed);
     const masked = this.names.hidesAnyRepetitions ? [...own, ...passed, ...this.#thrownValues(top.root)] : [];
@@ -144,7 +153,10 @@ export class InstanceMasks {
     };
   }
 
-  /** A sentence is no masked value, but each part of it that repeats one is. The message of the incident quotes these parts too. */
+  /**
+   * Separates the error sentences from the masked values. A sentence is not a masked value, but each part of it that repeats a
+   * masked value is treated as one, because the message of the incident quotes these parts too.
+   */
   #withoutSentences(
     chain: readonly Instance[],
     passed: readonly WrittenValue[],

@@ -1,6 +1,6 @@
 /** Reads and replaces the parts of a JSON text without parsing it, because the text may be cut off and its numbers must stay exact. */
 
-/** A string of JSON, perhaps cut off and perhaps the name of a property, or a number. */
+/** Matches a number or a JSON string, which may be truncated or may be the name of a property. */
 const JSON_TOKEN = /"([^"\\]*(?:\\.[^"\\]*)*)"?(\s*:)?|-?\d[\d.eE+-]*/g;
 export const STRUCTURE_TOKEN = new RegExp(`${JSON_TOKEN.source}|[[\\]{}]|true|false|null`, 'g');
 
@@ -38,7 +38,7 @@ export function isStructure(json: string): boolean {
   return json.startsWith('{') || json.startsWith('[');
 }
 
-/** Replaces all other strings and numbers with null. */
+/** Replaces the strings and numbers that `isKept` rejects with null. Property names are kept. */
 export function keepScalars(json: string, isKept: (scalar: string) => boolean): string {
   return json.replace(JSON_TOKEN, (token, _escaped, colon: string | undefined) =>
     colon !== undefined || scalarsIn(token).some(isKept) ? token : 'null',

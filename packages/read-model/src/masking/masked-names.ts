@@ -3,20 +3,20 @@ import { patternOfMaskedNames } from '@grevy/protocol';
 import { PLACEHOLDER } from '@grevy/protocol/masked-placeholder';
 import { splitAtFields } from './json-tokens.js';
 
-/** What stands in place of a value within a text. */
+/** The placeholder for a hidden value within a text. */
 export const HIDDEN_TEXT: string = PLACEHOLDER;
 
-/** What stands in place of a whole value, as JSON text. */
+/** The placeholder for a whole hidden value, as JSON text. */
 export const HIDDEN = JSON.stringify(HIDDEN_TEXT);
 
-/** In any case; `*` stands for any characters. */
+/** Matches names against the masked names, ignoring case. In a masked name, `*` matches any characters. */
 export class MaskedNames {
   constructor(
     readonly names: readonly string[],
     readonly pattern = patternOfMaskedNames(names),
   ) {}
 
-  /** Queries carry only the source of the pattern. */
+  /** Rebuilds the matcher from the source of its pattern, which is all that a query carries. */
   static ofPattern(source: string): MaskedNames {
     return new MaskedNames([], new RegExp(source, 'i'));
   }
@@ -41,7 +41,10 @@ export class MaskedNames {
     return match !== null && match[1] === undefined;
   }
 
-  /** False if every entry hides by name only. The group of those entries comes last in the pattern. */
+  /**
+   * Whether any entry also hides repetitions of its values. The entries that hide by name only form the last group of the
+   * pattern.
+   */
   get hidesAnyRepetitions(): boolean {
     return !this.pattern.source.startsWith('^(?:(');
   }
@@ -51,12 +54,15 @@ export class MaskedNames {
     return valuesUnder(name, json, (each) => this.hidesRepetitions(each));
   }
 
-  /** As `valuesIn`, but with the values that are hidden by name only. */
+  /** Like `valuesIn`, but also returns the values that are hidden by name only. */
   allValuesIn(name: string, json: string): readonly string[] {
     return valuesUnder(name, json, (each) => this.has(each));
   }
 
-  /** The other fields stay, or a caller could hide a whole object by adding one field to it. */
+  /**
+   * Hides the masked fields of a JSON text. The other fields stay visible, or a caller could hide a whole object by adding one
+   * field to it.
+   */
   hideFieldsIn(json: string): string {
     return splitAtFields(json, (field) => this.has(field)).around.join(HIDDEN);
   }

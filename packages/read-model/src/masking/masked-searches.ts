@@ -26,7 +26,9 @@ interface SearchedTexts {
   /** Identifies the rows that a condition must skip. */
   readonly keyField: string;
   readonly within: NonNullable<EntityMasking['textsWithin']>;
-  /** Whether the texts are variables, of which the process instance's own variable hides the local ones. */
+  /**
+   * Whether the texts are variables, among which the process instance's own variable shadows local variables of the same name.
+   */
   readonly prefersOwnVariable?: boolean;
   readonly neededFor?: NonNullable<Query['neededFor']>;
 }
@@ -54,7 +56,7 @@ export async function maskedFilter(
     case 'variable': {
       const { name, comparison } = filter;
       if (masking.names.has(name)) throw maskedVariable(name);
-      // An ended task goes by former values, which the search for variables below would not find.
+      // The filter on an ended task uses former values, which the search for variables below would not find.
       const checked =
         kind === 'user-tasks' ? { ...filter, maskedNames: masking.names.pattern.source } : filter;
       const within = {
@@ -121,7 +123,10 @@ async function withoutHiddenMatches(
     : { kind: 'any', filters: [filter, condition(texts.keyField, { operator: '$in', value })] };
 }
 
-/** Searches by the whole value of a variable, or by whom a task is for, are frequent, and they can only confirm a guess. */
+/**
+ * Whether a condition is checked for matches in hidden text. Exact searches by a variable's value or by a task's assignee or
+ * candidates are not checked, because they are frequent and can only confirm a guess.
+ */
 function isChecked(kind: EntityKind, field: string, { operator }: Comparison): boolean {
   if (field === 'value') return operator === '$like';
   if (isExact(operator)) return ENTITIES[kind].masking.findsExactTexts !== true;
@@ -143,8 +148,8 @@ export function checkQuery(kind: EntityKind, { filter, sort }: Query, masked: Ma
 }
 
 /**
- * Reads only one page. A pattern that matches more rows is too vague to reveal anything about one of them, and an exact text that
- * many rows have, such as the name of a message, is not checked at all.
+ * Returns the keys of the rows that match only by hidden text. It reads only one page: a pattern that matches more rows is too
+ * vague to reveal anything, and an exact text that many rows have, such as a message name, is not checked at all.
  */
 async function keysMatchedByHiddenText(
   kind: EntityKind,
@@ -204,7 +209,7 @@ function usesValue(filter: Filter): boolean {
   return 'filters' in filter && filter.filters.some(usesValue);
 }
 
-/** The one name that all results have; undefined if there may be several. */
+/** Returns the one name that the filter requires of all results, or undefined if it allows several names. */
 function namedIn(filter: Filter): string | undefined {
   if (filter.kind === 'field' && filter.field === 'name' && filter.comparison.operator === '$eq') {
     return String(filter.comparison.value);

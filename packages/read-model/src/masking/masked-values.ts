@@ -9,7 +9,10 @@ import { isStructure, propertyNamesIn, scalarsIn } from './json-tokens.js';
 import { HIDDEN, HIDDEN_TEXT, type MaskedNames } from './masked-names.js';
 import { type Span, TextFinder } from './text-finder.js';
 
-/** A name of letters alone is part of the data's schema, and equals a masked value only by chance. */
+/**
+ * Matches a property name that consists only of letters. Such a name is part of the data's schema, and equals a masked value only
+ * by chance.
+ */
 const ORDINARY_NAME = /^[\p{L}_-]*$/u;
 
 export class MaskedValues {
@@ -21,10 +24,10 @@ export class MaskedValues {
   #structures: ReturnType<typeof structuresAmong> | undefined;
 
   /**
-   * @param jsonTexts whole values, or their beginnings
-   * @param readIndependentTexts gives the texts that contain such a value without being a copy of it (ADR 149). They take longer to
-   * read than the values, so they are read only when a text contains a value.
-   * @param sentences those of connectors' errors that are shown under a masked name
+   * @param jsonTexts the masked values, which may be truncated
+   * @param readIndependentTexts returns the texts that contain a masked value without being a copy of it (ADR 149). They are slow
+   * to read, so they are read only when a text contains a masked value.
+   * @param sentences the sentences of connector errors that are shown under a masked name
    */
   constructor(
     jsonTexts: readonly string[],
@@ -60,7 +63,8 @@ export class MaskedValues {
     const rest = hasSentences ? withSentences(json, names, this.#sentences) : names.hideFieldsIn(json);
     if (!this.areIn(rest)) return rest;
     const { texts, lengths, values } = (this.#structures ??= structuresAmong(this.#jsonTexts));
-    // A changed copy of a masked object or list also has those of its values that are too short to be recognized.
+    // If the text may be a modified copy of a masked object or list, its values that are too short to be recognized are hidden
+    // too.
     const repeatsStructure = scalarsIn(rest).some((each) => each !== '' && values.commonStart(each) === each);
     return withoutCopies(rest, {
       hideIn: (text) => this.hideIn(text),
@@ -92,7 +96,7 @@ export class MaskedValues {
 }
 
 function structuresAmong(jsonTexts: readonly string[]) {
-  // An empty one equals other data by chance.
+  // Empty objects and lists are left out, because they equal other data by chance.
   const texts = jsonTexts.filter((json) => isStructure(json) && json.length > 2);
   return {
     texts: new Set(texts),
@@ -122,5 +126,5 @@ class UnknownValues extends MaskedValues {
   }
 }
 
-/** For an instance whose values could not be read: any text may repeat one. */
+/** The masked values of an instance whose values could not be read. Every text is then treated as a possible copy. */
 export const UNKNOWN_VALUES: MaskedValues = new UnknownValues([]);

@@ -77,8 +77,8 @@ export abstract class MaskingReadModel implements Pick<ReadModel, 'search' | 'fi
     const items = await assembleResult(access, (count) =>
       ENTITIES[kind].masking.maskRows(count(page.items), masking),
     );
-    // A cursor contains the value that the list is sorted by, which here may be a copy of a masked variable.
-    // The cursor of a cluster variable also has the part of the value that was cut off.
+    // A cursor contains the sort value, which may be a copy of a masked variable. The cursor of a cluster variable also contains
+    // the truncated part of the value. Such cursors are withheld.
     const isTelling = (row: Row, index: number) =>
       row.value !== page.items[index]?.value || (kind === 'cluster-variables' && row.isTruncated === true);
     const hasTellingCursors = query.sort.some(({ field }) => field === 'value') && items.some(isTelling);
@@ -92,7 +92,8 @@ export abstract class MaskingReadModel implements Pick<ReadModel, 'search' | 'fi
 
   #maskingFor(access: Access, signal?: AbortSignal): Masking {
     const names = new MaskedNames(access.maskedVariables);
-    // A task or a decision can repeat a value of an instance that the caller may not read.
+    // The values are read with all permissions, because a task or a decision can repeat a value of an instance that the caller
+    // may not read.
     const unmasked = withAllPermissions(withoutMasks(access));
     const reader: UnmaskedReader = {
       search: (kind, query) => this.search(kind, query, unmasked, signal),

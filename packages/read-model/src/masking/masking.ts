@@ -30,7 +30,7 @@ export interface UnmaskedReader {
   search<Kind extends EntityKind>(kind: Kind, query: Query): Promise<Page<RowOf<Kind>>>;
   find<Kind extends EntityKind>(kind: Kind, key: string): Promise<WholeRowOf<Kind> | undefined>;
   /**
-   * Every value that a masked variable has had in these instances, as JSON text.
+   * Returns every value that a masked variable has had in these instances, as JSON text.
    * @param onlyValues whether the independent texts may be left out
    */
   maskedValues(
@@ -102,17 +102,20 @@ export class Masking {
       });
       return Object.fromEntries(entries);
     };
-    // Strings are replaced by strings, so the result keeps its type.
+    // The cast is safe, because strings are only replaced by strings.
     return walk(result, false) as Result;
   }
 }
 
-/** @param onRepetition is called for a mask when it first meets a text that contains one of its values */
+/**
+ * Builds the mask of each process instance.
+ * @param onRepetition called when a mask first finds one of its values in a text
+ */
 function masksOf(
   found: readonly (InstanceMask & { readonly processInstanceKey: string })[],
   onRepetition?: (mask: MaskedValues) => void,
 ): ReadonlyMap<unknown, MaskedValues> {
-  // The instances that one caller has started mostly have the same values, which may be many.
+  // Equal masks are built once, because the instances that one caller has started usually share their values, which may be many.
   const built = new Map<string, MaskedValues>();
   const byInstance = new Map<unknown, MaskedValues>();
   for (const { processInstanceKey, values, independentTexts = [], sentences, isTooLarge } of found) {

@@ -1,4 +1,4 @@
-/** Reads the values that a BPMN or DMN file produces by itself, and that are therefore no copies of masked variables. */
+/** Reads the values that a BPMN or DMN file produces by itself, and that are therefore not copies of masked variables. */
 import { createHash } from 'node:crypto';
 import { inflateRawSync } from 'node:zlib';
 import { BoundedMap } from '@grevy/runtime';
@@ -24,7 +24,7 @@ const VALUE_ATTRIBUTES = [
 
 export interface ModelSources {
   readonly constants: readonly string[];
-  /** The variables that are calculated without naming a masked one. */
+  /** The variables that the model calculates without referring to a masked variable. */
   readonly computedNames: readonly string[];
   /** Whether a mapping may copy the code or the message of a BPMN error into a variable. */
   readonly readsCaughtErrors: boolean;
@@ -34,10 +34,16 @@ export function namesIn(expression: string): readonly string[] {
   return [...expression.matchAll(FEEL_TOKEN)].flatMap(([, quoted, plain]) => quoted ?? plain ?? []);
 }
 
-/** Parsing a model takes longer than masking a page of its instances. The content is the key, because a purge reuses keys. */
+/**
+ * Caches the sources of models, because parsing a model takes longer than masking a page of its instances. The cache key is the
+ * file's content, because a purge reuses resource keys.
+ */
 const keptSources = new BoundedMap<string, ModelSources>(MAX_KEPT_MODEL_SOURCES);
 
-/** @param content the file as it is stored, compressed */
+/**
+ * Returns the values that a model produces by itself.
+ * @param content the compressed file, as it is stored
+ */
 export function modelSourcesOf(content: Uint8Array, names: MaskedNames): ModelSources {
   const id = `${createHash('sha256').update(content).digest('base64')} ${names.pattern.source}`;
   const kept = keptSources.get(id);

@@ -1,6 +1,6 @@
 /**
- * Reads the masked values of many process instances with two statements, which takes a fraction of the time of reading them one by
- * one. It covers only plain instances: those whose own variables and those of their callers are short and are all that matters.
+ * Reads the masked values of many process instances with two statements, which is much faster than reading them one by one. It
+ * covers only plain instances, whose masks depend on nothing but short variables of their own and of their callers.
  */
 import {
   MAX_CALL_DEPTH,
@@ -27,7 +27,10 @@ interface ValueRow {
   readonly isTruncated: number;
 }
 
-/** Trimming and restarts keep values outside of the variables, and a terminated call may have thrown values to its callers. */
+/**
+ * Selects the plain instances. Trimmed and restarted instances keep values outside of their variables, and a terminated call may
+ * have thrown values to its callers, so these are not plain.
+ */
 const PLAIN_INSTANCES = `FROM (
     WITH RECURSIVE chain(key) AS (
       SELECT value FROM json_each(?)
@@ -47,7 +50,10 @@ const VALUE_COLUMNS: Columns<ValueRow> = {
   isTruncated: 'w.isTruncated',
 };
 
-/** @param mayBeMasked gives the condition for the current or the former value of the variable `v` */
+/**
+ * Returns the FROM clause for current and former values.
+ * @param mayBeMasked returns the condition for the current or the former value of the variable `v`
+ */
 const valuesWhere = (mayBeMasked: (row: string) => string) => `FROM (
     SELECT v.instance, v.name, v.value, v.isTruncated FROM ${VARIABLES} WHERE ${mayBeMasked('v')}
     UNION ALL SELECT v.instance, v.name, f.value, f.isTruncated FROM ${VARIABLES} CROSS JOIN formerValues f ON f.variable = v.key
@@ -55,8 +61,8 @@ const valuesWhere = (mayBeMasked: (row: string) => string) => `FROM (
   CROSS JOIN names n ON n.id = w.name LIMIT ${MAX_PLAIN_VALUE_ROWS + 1}`;
 
 /**
- * Leaves the values in SQLite that cannot contain a masked one, which are nearly all. `LIKE` ignores letter case in ASCII as the
- * masks do, but an escape can disguise the name of a field.
+ * Filters out in SQL the values that cannot contain a masked field, which are nearly all. `LIKE` ignores ASCII case as the masks
+ * do, but an escape sequence can disguise the name of a field.
  */
 function valuesOfNames({ plainParts }: MaskedNames): string {
   if (plainParts.length > MAX_CHAINED_CONDITIONS) return valuesWhere(() => 'true');
@@ -96,7 +102,7 @@ export function plainValuesOf(
   return found;
 }
 
-/** Undefined if the values are so many that one of the instances might be too large to be masked. */
+/** Reads the rows of values. Returns undefined if there are so many that one of the instances might be too large to be masked. */
 function valueRowsOf(
   database: Database,
   names: MaskedNames,
@@ -113,7 +119,7 @@ function valueRowsOf(
   }
 }
 
-/** Undefined unless all callers are plain too. */
+/** Returns the masked values of an instance and its callers, or undefined unless all of them are plain. */
 function withCallers(
   key: number,
   instances: ReadonlyMap<number, PlainInstance>,

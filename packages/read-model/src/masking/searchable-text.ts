@@ -1,10 +1,10 @@
-/** What a pattern is compared with in place of a masked text. */
+/** Builds the text that a search pattern is compared with in place of a masked text. */
 import { MAX_WILDCARDS_IN_MASKED_TEXT } from '../limits.js';
 import { HIDDEN, HIDDEN_TEXT } from './masked-names.js';
 
 /**
- * Whether a pattern matches must not depend on a hidden part. So the placeholder gives way to a character that no text has, repeated
- * so often that the `?` of the pattern cannot bridge it.
+ * Replaces each placeholder with a character that no text contains, repeated more often than the pattern has `?` wildcards. A
+ * match therefore cannot depend on a hidden part.
  */
 export function searchableText(shown: string, pattern: string): string {
   if (!shown.includes(HIDDEN_TEXT)) return shown;

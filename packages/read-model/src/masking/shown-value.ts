@@ -11,7 +11,7 @@ import { searchableText } from './searchable-text.js';
 /** Each new condition gets a higher number, which tells the SQL function that the rows it remembers may be outdated. */
 let lastCondition = 0;
 
-/** Makes the function behind `isShownMatch` known to the queries of a connection. */
+/** Registers the SQL function that `isShownMatch` uses on a connection. */
 export function addShownValue(connection: Database): void {
   const database = keepingStatements(connection);
   let current: { readonly condition: number; readonly masks: InstanceMasks } | undefined;
@@ -33,8 +33,8 @@ export function addShownValue(connection: Database): void {
 }
 
 /**
- * For a row of `variables` whose value matches: whether the value still matches when it is masked.
- * @param matches gives the comparison for a value with masked fields; its own parameters must come after that value
+ * Returns the condition that a matching row of `variables` still matches after its value is masked.
+ * @param matches returns the comparison for the masked value; its own parameters must come after that value
  */
 export function isShownMatch(
   value: string,
@@ -44,7 +44,7 @@ export function isShownMatch(
 ): Condition {
   lastCondition += 1;
   const shown = `shownValue(${value}, variables.instance, ?, ?)`;
-  // A range or a negation would tell something about a hidden part, so `matches` has to skip each string that has one.
+  // A range or a negation could reveal something about a hidden part, so `matches` has to skip every string with a hidden part.
   const searched =
     operator === '$like' ? String(operand) : operator === '$eq' || operator === '$in' ? '' : null;
   const { sql, parameters } = matches(shown);

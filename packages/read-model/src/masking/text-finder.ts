@@ -8,7 +8,7 @@ import {
 
 const WORD_CHARACTER = /[\p{L}\p{N}]/u;
 
-/** Ends a text that was cut, perhaps in the middle of a string. */
+/** The character that ends a truncated text, possibly in the middle of a string. */
 const ELLIPSIS = '…';
 
 export type Span = readonly [from: number, until: number];
@@ -18,12 +18,12 @@ export function prefixOf(value: string): string {
 }
 
 export class TextFinder {
-  /** Each list is sorted, because thousands of strings may have the same prefix. */
+  /** The strings by their prefix. Each list is sorted, because thousands of strings may have the same prefix. */
   readonly #byPrefix = new Map<string, string[]>();
   readonly #prefixLengths: readonly number[];
   /** The first characters of each string, which rule out most positions of a text at once. */
   readonly #initials = new Set<string>();
-  /** Empty unless cut strings are looked for. */
+  /** All strings in sorted order. The list is empty unless `findsCutStrings` is set. */
   readonly #sorted: readonly string[];
 
   /** @param findsCutStrings also finds a beginning that is shorter than the prefix, if an ellipsis follows it */
@@ -48,7 +48,7 @@ export class TextFinder {
     return this.mayBeIn(text) && this.spansIn(text).next().done !== true;
   }
 
-  /** Rules out most texts quickly: for a few strings, the built-in search is much faster than a look at each position. */
+  /** Rules out most texts quickly. For a few strings, the built-in search is much faster than checking each position. */
   mayBeIn(text: string): boolean {
     if (this.#initials.size > MAX_SEPARATELY_SEARCHED_VALUES) return true;
     for (const initial of this.#initials) if (text.includes(initial)) return true;
@@ -67,13 +67,13 @@ export class TextFinder {
     }
   }
 
-  /** The prefixes of all strings that the text contains, also of those within a longer one. */
+  /** Yields the prefixes of all strings that the text contains, including strings that lie within a longer match. */
   *prefixesIn(text: string): Generator<string> {
     for (let at = 0; at < text.length; at += 1)
       if (this.#mayBeginAt(text, at)) yield* this.#prefixesAt(text, at);
   }
 
-  /** For each of those prefixes, as much of the text as any string with that prefix shares. */
+  /** For each prefix that occurs in the text, yields the longest part of the text that a string with this prefix begins with. */
   *matchesIn(text: string): Generator<string> {
     for (let at = 0; at < text.length; at += 1) {
       if (!this.#mayBeginAt(text, at)) continue;
@@ -81,7 +81,10 @@ export class TextFinder {
     }
   }
 
-  /** Empty if no string has the prefix. */
+  /**
+   * Returns the longest part of the text from `at` on that one of the strings begins with. It is empty if no string has the
+   * prefix.
+   */
   commonStart(text: string, at = 0, prefix = prefixOf(text)): string {
     return text.slice(at, at + longestCommonStart(this.#byPrefix.get(prefix) ?? [], text, at));
   }

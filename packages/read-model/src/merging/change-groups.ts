@@ -5,7 +5,7 @@ import type { Key } from '@grevy/protocol';
 const MAX_PAUSE_MS = 10_000;
 
 export interface ChangeGroup {
-  /** The same for changes that belong together. */
+  /** A text that is equal for all changes that belong in one group. */
   readonly likeness: string;
   /** The key that the newest change has in the audit log. */
   readonly key: Key;
@@ -25,12 +25,15 @@ interface GrowingGroup {
 
 export class ChangeGroups {
   readonly #groups: GrowingGroup[] = [];
-  /** An operation sends several commands to each instance, so equal ones need not be neighbours. */
+  /**
+   * The oldest group of each likeness. An operation sends several commands to each instance, so equal changes need not be
+   * adjacent.
+   */
   readonly #oldestByLikeness = new Map<string, GrowingGroup>();
   /** How many of the first groups are known to be complete. */
   #completeCount = 0;
 
-  /** Takes single changes, or the groups of several shards, the newest first. */
+  /** Adds a single change or a shard's group. They must be added from the newest to the oldest. */
   add(part: ChangeGroup): void {
     let group = this.#oldestByLikeness.get(part.likeness);
     if (group === undefined || !canReach(group, part.newestMs)) {
@@ -43,7 +46,7 @@ export class ChangeGroups {
     for (const key of part.instanceKeys) group.instanceKeys.add(key);
   }
 
-  /** Whether the first `count` groups exist, and no change from `nextMs` backwards can join one of them. */
+  /** Whether the first `count` groups exist, and no change at or before `nextMs` can join one of them. */
   hasComplete(count: number, nextMs: number): boolean {
     for (; this.#completeCount < count; this.#completeCount += 1) {
       const group = this.#groups[this.#completeCount];
@@ -52,7 +55,7 @@ export class ChangeGroups {
     return true;
   }
 
-  /** The newest first. */
+  /** Returns the groups, the newest first. */
   all(): readonly ChangeGroup[] {
     return this.#groups.map(({ newest, oldestMs, count, instanceKeys }) => ({
       ...newest,

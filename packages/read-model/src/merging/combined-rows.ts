@@ -1,10 +1,13 @@
-/** Rows about the same thing from several read models become one row; then they are sorted and paged here. */
+/** Combines the rows that several read models have for the same key, and then sorts and pages them in memory. */
 import { QueryError, type Json, type Page, type PageRequest, type SortField } from '../query.js';
 import { cursorText, cursorValues } from '../search/cursor.js';
 import type { SqlValue } from '../storage/sqlite.js';
 import { compareValues } from '../search/value-order.js';
 
-/** @param join makes one of two that have the same key; the first comes from the read model before */
+/**
+ * Combines the rows that have the same key.
+ * @param join merges two such rows; the first comes from the earlier read model
+ */
 export function combined<Row>(
   lists: readonly (readonly Row[])[],
   keyOf: (row: Row) => string,
@@ -19,7 +22,7 @@ export function combined<Row>(
   return [...rows.values()];
 }
 
-/** The first row with the sums of both. */
+/** Returns a join function that keeps the first row and sums the given fields of both rows. */
 export function added<Row extends object>(...fields: readonly (keyof Row)[]): (one: Row, other: Row) => Row {
   return (one, other) => {
     const sums = fields.map((field) => [field, Number(one[field]) + Number(other[field])] as const);
@@ -27,7 +30,7 @@ export function added<Row extends object>(...fields: readonly (keyof Row)[]): (o
   };
 }
 
-/** What is sorted and cut after merging has to be there as a whole. */
+/** A request for all rows. Results that are sorted and paged after merging have to be fetched in full. */
 export const EVERY_ROW = { sort: [], from: 0, limit: 2 ** 31 } as const;
 
 export function compareTexts(one: string, other: string): number {
@@ -37,9 +40,9 @@ export function compareTexts(one: string, other: string): number {
 type AnyRow = Readonly<Record<string, Json>>;
 
 /**
- * A page of rows that are all here.
- * @param key names the field that tells them apart
- * @throws {QueryError} for a cursor that is none of them
+ * Sorts rows that are all in memory, and returns one page of them.
+ * @param key the field that identifies a row
+ * @throws {QueryError} for a cursor that matches no row
  */
 export function pageOfCombined(
   rows: readonly AnyRow[],
@@ -74,7 +77,10 @@ export function pageOfCombined(
   };
 }
 
-/** @param keys the fields that tell the rows apart */
+/**
+ * Merges the statistics of several read models into one page.
+ * @param keys the fields that together identify a row
+ */
 export function mergedStatistics(
   pages: readonly Pick<Page, 'items'>[],
   keys: readonly string[],

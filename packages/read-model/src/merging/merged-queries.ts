@@ -28,7 +28,7 @@ function shardsFor<Query, Result>(
   access: Access,
   count: CountPart,
 ): QueryShards<Query, Result> {
-  // `QUERY_DEFINITIONS` gives the name the same types as its definition.
+  // The cast is safe, because `QUERY_DEFINITIONS` gives the name the same types as its definition.
   const name = NAMES.get(definition) as keyof Queries;
   const ask = ({ readModel }: Shard, query: Query) =>
     readModel.ask(name, query as never, access).then(count) as Promise<Result>;

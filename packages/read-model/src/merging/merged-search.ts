@@ -1,4 +1,4 @@
-/** The page of a search over several read models: each gives its rows in order, and the next row is the first of all. */
+/** Runs a search over several read models. Each returns its rows in order, and a merge of these sorted lists gives the page. */
 import type { Access } from '@grevy/protocol';
 import { MAX_PAGE_SIZE } from '../limits.js';
 import type { EntityKind, Page, PageRequest, Query, Row } from '../query.js';
@@ -13,7 +13,10 @@ interface PlacedRow {
   readonly place: Place;
 }
 
-/** @throws {QueryError} */
+/**
+ * Returns one page of the shards' merged rows.
+ * @throws {QueryError} for an invalid query
+ */
 export async function mergedSearch(
   shards: readonly Shard[],
   kind: EntityKind,
@@ -90,7 +93,7 @@ class RowSource {
     );
   }
 
-  /** Makes sure that `next` is there if there is any. */
+  /** Reads the next page if the current one is used up, so that `next` is defined unless no rows are left. */
   async fill(): Promise<void> {
     const last = this.#rows.at(-1);
     if (this.next !== undefined || !this.#hasMore || last === undefined) return;

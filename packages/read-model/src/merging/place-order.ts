@@ -1,7 +1,7 @@
 /**
- * The order of rows from several read models: that of SQLite in each of them, and for equal places the order of the read
- * models. A place is the cursor of a row there; the cursor of a merged page also has the number of the read model and the
- * direction of the last value.
+ * Orders the rows of several read models as SQLite does, and breaks ties by the order of the read models. A place is a row's
+ * cursor within its own read model. The cursor of a merged page also has the index of the read model and the sort direction of
+ * the last value.
  */
 import { QueryError, type PageRequest } from '../query.js';
 import { cursorText, cursorValues } from '../search/cursor.js';
@@ -10,28 +10,31 @@ import type { SqlValue } from '../storage/sqlite.js';
 
 export interface Place {
   readonly values: readonly SqlValue[];
-  /** Number of the read model. */
+  /** The index of the read model among the shards. */
   readonly shard: number;
 }
 
-/** A place with which a search begins. */
+/** The place at which a search begins. */
 export interface StartPlace extends Place {
-  /** Whether the last value descends where nobody looks backwards. */
+  /** Whether the last sort value is in descending order when paging forwards. */
   readonly isLastDescending: boolean;
 }
 
 export class PlaceOrder {
-  /** Taken from the first page. */
+  /** The direction of each sort value, taken from the first page. */
   #isDescending: readonly boolean[] = [];
 
   constructor(private readonly isBackwards: boolean) {}
 
-  /** What every page of the search says. */
+  /** Sets the direction of each sort value, which every page of the search reports alike. */
   set isDescending(directions: readonly boolean[]) {
     this.#isDescending = directions;
   }
 
-  /** @throws {QueryError} */
+  /**
+   * Parses the cursor of a merged page.
+   * @throws {QueryError} for an invalid cursor
+   */
   fromCursor(cursor: string): StartPlace {
     const values = cursorValues(cursor, undefined);
     const [shard, last] = values.slice(-2);
@@ -44,11 +47,12 @@ export class PlaceOrder {
     return cursorText([...values, shard, isLastDescending ? 1 : 0]);
   }
 
-  /** Where the rows behind the start of a search begin in one of the read models. */
+  /** Returns the request for the rows of one read model that come after the start of the search. */
   requestFrom(start: StartPlace, shard: number, limit: number): PageRequest {
     const isBehindEqual = this.isBackwards ? shard >= start.shard : shard <= start.shard;
     if (isBehindEqual) return this.requestBehind(start, limit);
-    // A row at the very same place comes later. The last value is a whole number that tells all rows apart.
+    // In this shard, a row at exactly the same place must be included. The last value is a unique integer, so the cursor is moved
+    // by one.
     const step = start.isLastDescending === this.isBackwards ? -1 : 1;
     const last = Number(start.values.at(-1)) + step;
     return this.requestBehind({ ...start, values: [...start.values.slice(0, -1), last] }, limit);

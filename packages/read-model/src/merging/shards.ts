@@ -1,4 +1,4 @@
-/** Read models of which each knows some partitions, and together they know all. */
+/** The shards of the history. Each shard is a read model that has some of the partitions, and together they have all. */
 import type { Change } from '@grevy/api';
 import { keyFromText, partitionOfKey } from '@grevy/protocol';
 import { ReadModelUnavailableError } from '../storage/open-database.js';
@@ -11,30 +11,30 @@ export interface Shard {
 
 export interface ShardSource {
   /**
-   * In the order of their partitions, which stays the same; added partitions come last.
-   * @throws {ReadModelUnavailableError} while nobody knows which partitions there are
+   * Returns the shards in the stable order of their partitions; added partitions come last.
+   * @throws {ReadModelUnavailableError} while the set of partitions is unknown
    */
   shards(): readonly Shard[];
-  /** Calls after each change in any of them. Returns a function that stops it. */
+  /** Calls the listener after each change in any shard. Returns a function that removes the listener. */
   onChange(listener: (change: Change) => void): () => void;
   close(): Promise<void>;
 }
 
-/** Definitions are deployed there, and have their keys from there. */
+/** The partition on which definitions are deployed, and which assigns their keys. */
 const DEPLOYMENT_PARTITION = 1;
 
 /** The shards that a query is sent to. */
 export class Shards {
   constructor(readonly all: readonly Shard[]) {}
 
-  /** The one that knows most of definitions. */
+  /** The shard of the deployment partition, which has the most complete set of definitions. */
   get definitions(): Shard {
     return this.ofPartition(DEPLOYMENT_PARTITION);
   }
 
-  /** The one with what has a key; any for a key that nothing has. */
+  /** Returns the shard of the key's partition, or an arbitrary shard if the key belongs to no partition. */
   ofKey(key: string): Shard {
-    // Keys of decision instances have a number behind a dash.
+    // The key of a decision instance has a number after a dash.
     const stored = keyFromText(key.split('-')[0] ?? '');
     const partitionId = stored === undefined ? undefined : partitionOfKey(stored);
     return (

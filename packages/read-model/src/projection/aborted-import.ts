@@ -1,16 +1,19 @@
 /**
- * Removes the rows of an import for the event IMPORT ABORTED (ADR 213). The partition was empty when the import began, so these are
- * all of its instances and messages, and all deployed resources.
+ * Removes the rows of an import for the event IMPORT ABORTED (ADR 213). The partition was empty when the import began, so these
+ * are all of its instances and messages, and all deployed resources.
  *
- * Partitions that share a file reach the event one after the other. A late one may remove the resources of the next import, and
- * writes them again when it reaches that import itself.
+ * Partitions that share a file reach the event one after the other. A lagging partition may remove the resources of the next
+ * import, and writes them again when it reaches that import itself.
  */
 import { TABLE_RULES } from '../entities/table-rules.js';
 import { recount } from '../restoring/recount.js';
 import { WHILE_OPEN } from '../retention/table-rule.js';
 import type { Database } from '../storage/sqlite.js';
 
-/** The commands tell who has done what, also to an import. The engine keeps the entities of the others. */
+/**
+ * The tables that an aborted import leaves unchanged. `commands` records who did what, including to the import. The entities of
+ * the other tables remain in the engine.
+ */
 const KEPT_TABLES: readonly string[] = [
   'commands',
   'clusterVariables',
@@ -24,7 +27,7 @@ const OTHER_IMPORTED_TABLES: readonly string[] = [
   'documentReferences',
 ];
 
-/** Must run inside a transaction, after all earlier rows of the partition have been written. */
+/** Removes the imported rows. It must run inside a transaction, after all earlier rows of the partition have been written. */
 export function removeImportedRows(database: Database, partitionId: number): void {
   for (const [table, rule] of Object.entries(TABLE_RULES)) {
     const isImported =
@@ -33,7 +36,7 @@ export function removeImportedRows(database: Database, partitionId: number): voi
       database.prepare(`DELETE FROM ${table} WHERE ${rule.partition} = ?`).run(partitionId);
     else if (rule.resourceKey !== undefined && table !== 'elements') database.exec(`DELETE FROM ${table}`);
   }
-  // Other partitions have the numbers of the elements in memory, so the rows stay, as those of an unknown definition.
+  // Other partitions cache the ids of the elements, so the rows are kept and made to look like those of an unknown definition.
   database.exec('UPDATE elements SET name = NULL, type = NULL, source = NULL, target = NULL');
   recount(database);
 }

@@ -1,4 +1,4 @@
-/** Which instances and definitions were touched since the last time somebody asked. */
+/** Collects the instances and definitions that have changed since the changes were last taken. */
 import { keyToText, type Key } from '@grevy/protocol';
 import { MAX_NAMED_CHANGES } from '../limits.js';
 import type { Change } from '../progress.js';
@@ -6,13 +6,16 @@ import type { Change } from '../progress.js';
 export class Changes {
   #instances = new Set<number>();
   #definitions = new Set<number>();
-  /** Whether an instance was touched whose definition nobody knows. */
+  /** Whether an instance with an unknown definition has changed. */
   #hasUnknownDefinition = false;
   #isAllTouched = false;
-  /** Most records are about the definition of the one before. */
+  /** The definition that was added last. Most records concern the same definition as the previous record. */
   #lastDefinition = 0;
 
-  /** @param definition of the instance; undefined if it is not known */
+  /**
+   * Records a change of a process instance.
+   * @param definition the key of the instance's definition, or undefined if it is unknown
+   */
   touch(processInstanceKey: number, definition: number | undefined): void {
     if (processInstanceKey > 0 && this.#instances.size <= MAX_NAMED_CHANGES)
       this.#instances.add(processInstanceKey);

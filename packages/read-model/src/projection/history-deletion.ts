@@ -15,15 +15,15 @@ export function applyHistoryDeletion(
 ): void {
   const { batchOperationKey, resourceKey: itemKey, decisionNumber } = value;
   const hadHistory = deleteHistory(tables, value, timestamp);
-  // The engine cannot tell whether there was anything to delete.
+  // The item is marked as skipped here, because the engine cannot know whether there was any history to delete.
   if (!hadHistory && batchOperationKey !== NO_KEY) {
     endItem(tables, batchOperationKey, { itemKey, decisionNumber }, 'SKIPPED', timestamp);
   }
 }
 
 /**
- * All rows of a process instance must have been written: see `needsWriteBefore`.
- * @returns false for a process instance that was gone already
+ * Deletes the history of a resource. All rows of a process instance must have been written; see `needsWriteBefore`.
+ * @returns false for a process instance that was already gone
  */
 export function deleteHistory(tables: Tables, deletion: HistoryDeletionValue, deletedMs?: number): boolean {
   const { resourceType, resourceKey, messageType } = deletion;
@@ -40,7 +40,10 @@ export function deleteHistory(tables: Tables, deletion: HistoryDeletionValue, de
   return removeInstances(tables, [resourceKey], deletedMs, deletion.isErasure) > 0;
 }
 
-/** The masks of a call hierarchy depend on its decisions, and an exporter cannot look the hierarchy up after the deletion. */
+/**
+ * Records the root instance of a deleted evaluation. The masks of a call hierarchy depend on its decisions, and an exporter
+ * cannot look the hierarchy up after the deletion.
+ */
 function noteRootOfEvaluation({ statements, noted }: Tables, evaluation: number): void {
   const row = statements
     .prepared<{ root: number }>(
@@ -68,7 +71,8 @@ export function statementsOf({
 
 /**
  * Whether the instance has ended or the decision was evaluated since the last write, as happens when a read model catches up with
- * the log. A deletion reads the rows in the file, so rows that are only in memory would stay counted, or would not be noted.
+ * the log. A deletion reads the file, so it would miss the rows that are only in memory when it corrects the counters and the
+ * change feed.
  */
 export function needsWriteBefore(
   tables: Tables,

@@ -34,7 +34,7 @@ export class PendingStatements {
       statement = this.database.prepare(sql);
       this.#prepared.set(sql, statement);
     }
-    // The same text selects the same columns.
+    // The cast is safe, because the same SQL text always selects the same columns.
     return statement as Statement<Row>;
   }
 

@@ -1,4 +1,6 @@
-/** The parts of an event that the tables need. Restoring makes them up from the engine's state when the event itself is gone. */
+/**
+ * The parts of an event that the tables need. When the event itself is gone, restoring reconstructs them from the engine's state.
+ */
 import type { RecordOf, ValueType } from '@grevy/protocol';
 import { COMPLETED, TERMINATED } from '../storage/states.js';
 
@@ -16,7 +18,10 @@ export interface End {
   readonly tokens: null;
 }
 
-/** @param event ELEMENT_COMPLETED or ELEMENT_TERMINATED */
+/**
+ * Returns the columns for the end of an instance.
+ * @param event an ELEMENT_COMPLETED or ELEMENT_TERMINATED event
+ */
 export function endOf({ intent, timestamp, position }: ProjectedEvent<'PROCESS_INSTANCE'>): End {
   const state = intent === 'ELEMENT_COMPLETED' ? COMPLETED : TERMINATED;
   return { state, endedMs: timestamp, until: position, tokens: null };

@@ -75,7 +75,7 @@ export class Projection {
     return this.#recordTimeMs;
   }
 
-  /** Rows that wait for `write`, roughly. */
+  /** The approximate number of rows that wait for `write`. */
   get unwritten(): number {
     return this.tables.unwritten;
   }
@@ -117,7 +117,7 @@ export class Projection {
     this.#feed.noteGap();
   }
 
-  /** Says that everything that was running after the record at this position has been restored. */
+  /** Records that everything that was running after the record at this position has been restored. */
   endRestoring(position: number): void {
     this.#isRestoring = false;
     this.#position = Math.max(position, this.#position);
@@ -169,7 +169,7 @@ export class Projection {
     this.tables.changes.touchAll();
   }
 
-  /** A crash before the next write repeats the removal, which is harmless. */
+  /** Removes the rows of an aborted import. A crash before the next write repeats the removal, which is harmless. */
   #removeImport(): void {
     this.#store(0);
     inTransaction(this.database, () => removeImportedRows(this.database, this.partitionId));
@@ -182,7 +182,7 @@ export class Projection {
     if (record.valueType === 'IMPORT' && record.intent === 'ABORTED') this.#removeImport();
     if (record.valueType === 'LOWEST_KEY' && record.intent === 'SKIPPED')
       this.#feed.noteSkip(this.tables, record);
-    // Whether the flows of an instance have been imported is read from the file.
+    // Pending rows are written first, because the projection reads from the file whether an instance's flows have been imported.
     const isHistory = record.valueType === 'HISTORY' && record.recordType === 'EVENT';
     if (isHistory || completesStoredParts(record)) this.#store(MAX_CACHED_ROWS);
     const isDeletion = record.valueType === 'HISTORY_DELETION';

@@ -4,11 +4,14 @@ import type { AnyRecord, RecordFor, RecordOf } from '@grevy/protocol';
 /** The value types that name the read model among their `consumers`. */
 export type ProjectedType = RecordFor<'read model'>['valueType'];
 
-/** Has one function for the events of each of these value types. */
+/** A projector has one function for the events of each of the given value types. */
 export type Projector<Types extends ProjectedType> = {
   readonly [V in Types]: (event: RecordOf<V>) => void;
 } & {
-  /** Also gets commands and rejections. All entities see a record this way before any of them applies it as an event. */
+  /**
+   * Receives every record, including commands and rejections. It is called for all entities before any of them applies the record
+   * as an event.
+   */
   readonly everyRecord?: (record: AnyRecord) => void;
 };
 

@@ -8,14 +8,14 @@ import type { Purge } from '../restoring/running-state.js';
 import { LATEST_PURGE_ID } from '../storage/shared-rows.js';
 import type { Database } from '../storage/sqlite.js';
 
-/** They describe how far the file and its export are, and have no history. */
+/** The tables that a purge keeps. They contain the progress of the file and of its export, but no history. */
 const KEPT_TABLES: readonly string[] = ['partitions', 'changeFeeds', 'feedChanges', 'documentScans'];
 
 export function latestPurgeId(database: Database): number {
   return database.prepare<{ id: number }>(`SELECT ${LATEST_PURGE_ID} AS id`).get()?.id ?? 0;
 }
 
-/** Must run inside the transaction that also stores the change id for the partition. */
+/** Removes the purged rows. It must run inside the transaction that also stores the change id for the partition. */
 export function removePurgedRows(database: Database, { changeId, key }: Purge): void {
   if (changeId > latestPurgeId(database)) {
     for (const table of Object.keys(TABLE_RULES)) {

@@ -56,7 +56,7 @@ export class Tables {
   readonly jobActivations;
   /** Counts process instances by definition and state. Running instances with an incident have the state `WITH_INCIDENT`. */
   readonly instanceCounts;
-  /** Counts element instances by element and state in the same way, without multi-instance bodies. */
+  /** Counts element instances by element and state like `instanceCounts`, without multi-instance bodies. */
   readonly elementCounts;
   readonly durationCounts;
   readonly hourlyCounts;
@@ -182,7 +182,7 @@ export class Tables {
     ];
   }
 
-  /** Rows that wait to be written, roughly. */
+  /** The approximate number of rows that wait to be written. */
   get unwritten(): number {
     return (
       this.processInstances.unwritten +
@@ -200,12 +200,12 @@ export class Tables {
     return this.#elementId.get(element)?.elementId;
   }
 
-  /** Drops the ids from memory that a sweep may remove. */
+  /** Drops the cached ids of rows that a sweep may remove. */
   forgetIds(): void {
     for (const cache of [this.processes, this.elements, this.names, this.actors, this.joins]) cache.clear();
   }
 
-  /** Must run inside a transaction. */
+  /** Writes all pending rows. It must run inside a transaction. */
   write(): void {
     this.block.assign([...this.variables.unwrittenRows()]);
     for (const table of this.#written) table.write();
@@ -213,7 +213,7 @@ export class Tables {
   }
 
   /**
-   * Says that the transaction has been committed.
+   * Must be called after the transaction has been committed.
    * @param cachedRows how many rows of each table stay in memory
    */
   written(cachedRows: number): void {

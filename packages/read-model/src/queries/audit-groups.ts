@@ -1,4 +1,4 @@
-/** What people have changed or tried to change, with equal changes counted as one group; the newest first. */
+/** Lists the changes that people have made or attempted, the newest first. Equal changes are counted as one group. */
 import type { CommandLogEntry } from '@grevy/api';
 import {
   type Access,
@@ -22,14 +22,14 @@ import { commandAt, readableCommands } from './command-log.js';
 import type { QueryDefinition } from './query-definition.js';
 
 export interface AuditGroupsQuery {
-  /** Commands for instances and resources; failures that are not among those commands; other changes that are not among them. */
+  /** Which changes are listed: commands for instances and resources, all other failures, or all other successful changes. */
   readonly source: 'commands' | 'failures' | 'administration';
   readonly actorId: string | undefined;
   readonly processDefinitionId: string | undefined;
   readonly from: string | undefined;
   readonly to: string | undefined;
   readonly limit: number;
-  /** Goes back only as far as this many entries of the audit log do. No index has the failures, so they are searched among all. */
+  /** Limits the search to this many of the newest audit entries. No index covers the failures, so all entries have to be read. */
   readonly newest?: number | undefined;
 }
 
@@ -39,7 +39,7 @@ export interface AuditGroup extends ChangeGroup {
 }
 
 export interface AuditGroups {
-  /** May be more than the limit. Only those within the limit have their command. */
+  /** The groups, which may be more than the limit. Only the groups within the limit include their command. */
   readonly groups: readonly AuditGroup[];
   /** The time of the newest change that was not read; null if all were read. */
   readonly unreadMs: number | null;
@@ -50,7 +50,7 @@ interface ChangeRows {
   readonly table: string;
   readonly condition: Condition;
   readonly time: string;
-  /** The rest of the table's index by time. */
+  /** The columns that follow the time in the table's index by time. */
   readonly order: readonly string[];
   readonly key: string;
   readonly process: string;
@@ -58,7 +58,7 @@ interface ChangeRows {
   readonly reason: string;
 }
 
-/** Also has the columns of `time` and `order`, whose names depend on the table. */
+/** A row of changes. It also has the columns of `time` and `order`, whose names depend on the table. */
 interface ChangeRow extends Readonly<SqlRow> {
   readonly changeKey: Key;
   readonly instance: Key | null;
@@ -72,10 +72,13 @@ const ADMINISTERED = [...AUDITED_IDENTITIES, 'RESOURCE', 'VARIABLE'] as const;
 const IS_OF_SETTINGS = `coalesce(instance, resource, deployment) IS NULL
   AND entityType IN (${ADMINISTERED.map((type) => AUDITED_ENTITIES.indexOf(type)).join(', ')})`;
 const IS_START = `entityType = ${AUDITED_ENTITIES.indexOf('PROCESS_INSTANCE')} AND operationType = ${AUDITED_OPERATIONS.indexOf('CREATE')}`;
-/** The commands of an instance are removed with its history, so its entries take their place. Daily work on tasks is not listed. */
+/**
+ * The commands of an instance are removed with its history, so its audit entries are listed instead. Routine work on tasks is not
+ * listed.
+ */
 const IS_OF_REMOVED_INSTANCE = `userTask IS NULL AND operationType <> ${AUDITED_OPERATIONS.indexOf('COMPLETE')}
   AND instance IN (SELECT instance FROM auditedInstances)`;
-/** Only a start with instructions has a description. */
+/** The condition for administrative changes. A start counts only if it has instructions, which is when it has a description. */
 const IS_ADMINISTRATION = `result = ${AuditResult.SUCCESS}
   AND iif(${IS_START}, description IS NOT NULL, ${IS_OF_SETTINGS} OR ${IS_OF_REMOVED_INSTANCE})`;
 
@@ -148,7 +151,7 @@ function mergeAuditGroups(results: readonly AuditGroups[]): AuditGroups {
   };
 }
 
-/** A refused command is listed by its entry in the audit log. */
+/** The condition for the listed commands. A command that was denied as FORBIDDEN is listed by its audit entry instead. */
 function listedCommands(database: Database, access: Access): Condition {
   return join([readableCommands(database, access), sql("rejectionType IS NOT 'FORBIDDEN'")], 'AND');
 }
@@ -243,7 +246,7 @@ function changeOf(
   { changeKey, instance, process, likeness, reason, actorName }: ChangeRow,
   ms: number,
 ): ChangeGroup {
-  // The reason of a rejection names the key of its instance.
+  // Digits are removed, because the reason of a rejection names the key of its instance and would make equal changes differ.
   const reasonWithoutKeys = String(reason).replaceAll(/\d+/g, '');
   return {
     likeness: JSON.stringify([likeness, actorName, process, reasonWithoutKeys]),

@@ -16,7 +16,10 @@ interface FileLink extends Pick<BoundModel, 'kind' | 'id'> {
 
 export interface BoundFilesQuery {
   readonly processDefinitionKey: string;
-  /** The caller's permission on these is not checked, so they must come from the definition's file. */
+  /**
+   * The links to resolve. They must come from the definition's file, because the caller's permission on their targets is not
+   * checked.
+   */
   readonly links: readonly FileLink[];
 }
 
@@ -36,7 +39,7 @@ const DEPLOYMENT = '(SELECT coalesce(min(f.deployment), ?2) FROM deployedFiles f
 const ORDERS = {
   latest: 'version DESC LIMIT 1',
   versionTag: 'version DESC',
-  // The files of a deployment have the keys directly before its own, or after it if the deployment was imported.
+  // The keys of a deployment's files directly precede the deployment's key, or follow it if the deployment was imported.
   deployment: `(key < ${DEPLOYMENT}) = (?2 < ${DEPLOYMENT}) OR ?2 = ${DEPLOYMENT} DESC, abs(key - ${DEPLOYMENT}) LIMIT 1`,
 };
 
@@ -66,7 +69,7 @@ function boundFile(
   return undefined;
 }
 
-/** The tables of forms and decisions have no version tags. */
+/** Reads the version tag from the file, because the tables of forms and decisions have no version tags. */
 function versionTagIn(bytes: Buffer, { kind, id }: Omit<FileLink, 'binding'>): unknown {
   if (kind === 'form')
     return (JSON.parse(new TextDecoder().decode(bytes)) as { versionTag?: unknown }).versionTag;

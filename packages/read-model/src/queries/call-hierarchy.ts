@@ -1,4 +1,4 @@
-/** The instances that have called an instance, from the root down to itself. */
+/** Lists the callers of a process instance, from the root down to the instance itself. */
 import { type Access, isPermitted } from '@grevy/protocol';
 import type { ProcessInstanceRow } from '../entities/process-instances/row.js';
 import { MAX_CALL_DEPTH } from '../limits.js';

@@ -1,4 +1,4 @@
-/** Lets a call activity say what its called instance waits for, also through further call activities. */
+/** Describes what the instance called by a call activity waits for, following nested call activities. */
 import type { CalledWait, WaitState } from '@grevy/api';
 import { MAX_EXPLAINED_CALLS } from '../limits.js';
 

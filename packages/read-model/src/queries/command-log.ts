@@ -22,7 +22,7 @@ export interface CommandLogQuery {
 export interface CommandPlace {
   readonly partitionId: number;
   readonly position: number;
-  /** The date of the entry, which the shards that do not have the entry need. */
+  /** The date of the entry. Shards that do not have the entry need it to find the start of the page. */
   readonly date?: string | undefined;
 }
 
@@ -147,7 +147,7 @@ async function mergeCommandLog(
     .slice(0, limit);
 }
 
-/** The caller names the partition, which may not exist. */
+/** Queries all shards for the date, because the partition comes from the caller and may not exist. */
 async function dateInAnyShard(
   place: CommandPlace,
   shards: QueryShards<CommandPlace, string | undefined>,

@@ -8,7 +8,7 @@ import { hasNoValues, type QueryDefinition } from './query-definition.js';
 import { keyOf, keyTextOf } from './result-rows.js';
 
 export interface DefinitionResourceQuery {
-  /** `any` for whatever has the key, forms and RPA scripts included. */
+  /** The kind of the definition. `any` matches every resource with the key, including forms and RPA scripts. */
   readonly kind:
     | 'process-definitions'
     | 'decision-definitions'
@@ -17,7 +17,7 @@ export interface DefinitionResourceQuery {
     | 'linked-resources'
     | 'any';
   readonly key: string;
-  /** Whether the result is to have `base64`. */
+  /** Whether the result includes `base64`. */
   readonly wantsBytes?: true;
 }
 

@@ -13,7 +13,9 @@ import type { Page, Row, SortField } from '../query.js';
 import { processCondition, READ_INSTANCES } from '../search/permissions.js';
 
 export interface DefinitionStatisticsQuery {
-  /** Items are the contract's ProcessDefinitionInstanceStatisticsResult, or …VersionStatisticsResult. */
+  /**
+   * The grouping. The items are the API's ProcessDefinitionInstanceStatisticsResult or …VersionStatisticsResult, respectively.
+   */
   readonly by: 'process' | 'version';
   /** Lists only this process. */
   readonly processDefinitionId: string | undefined;

@@ -54,7 +54,7 @@ export function elementStatistics(
       ? countsOfDefinition(database, of, access)
       : countsOfInstance(database, of.processInstanceKey, access);
   if (counts === undefined) return [];
-  // A migrated instance has run an element id in several versions.
+  // The counts are summed by element id, because a migrated instance has run the same element in several versions.
   return database
     .prepare<ElementStatistics>(
       `SELECT elementId, sum(n * (state = ${ACTIVE})) AS active, sum(n * (state = ${TERMINATED})) AS canceled,
@@ -113,8 +113,9 @@ const BODY = BPMN_ELEMENT_TYPES.indexOf('MULTI_INSTANCE_BODY');
 const IS_STUCK_BODY = `incidents > 0 AND type = ${BODY} AND incident IS NOT NULL`;
 
 /**
- * @param bodies a condition on the element instances that the counts are about
- * @param index is named, because SQLite would choose the index of all element instances that a definition has ever run
+ * Adds the multi-instance bodies that have an incident of their own to the counts.
+ * @param bodies a condition for the element instances that the counts cover
+ * @param index the index to use, because SQLite would choose that of all element instances that a definition has ever run
  */
 function withStuckBodies(counts: string, bodies: string, index = 'elementInstancesWithIncident'): string {
   return `${counts} UNION ALL SELECT element, ${WITH_INCIDENT}, 1 FROM elementInstances INDEXED BY ${index}

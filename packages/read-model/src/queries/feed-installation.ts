@@ -1,4 +1,7 @@
-/** The id by which the target of the change feed knows this installation. The other partitions take it from the first one. */
+/**
+ * Reads the id by which the target of the change feed knows this installation. All partitions take the id from the first
+ * partition.
+ */
 import { feedOf } from '../change-feed/feed-switch.js';
 import { hasNoValues, type QueryDefinition } from './query-definition.js';
 

@@ -1,4 +1,4 @@
-/** For a list of instances: the most important thing that each waits for, and how many more there are. */
+/** Finds the most important wait state of each instance in a list, and the number of its other wait states. */
 import type { FirstWaitingReason } from '@grevy/api';
 import type { Access } from '@grevy/protocol';
 import type { Database } from '../storage/sqlite.js';
@@ -24,7 +24,7 @@ export const FIRST_WAITING_REASONS: QueryDefinition<FirstWaitingReasonsQuery, re
       masking.ofEach(await maskEachEntry(reasons, query, masking), ({ place }) => shownInstanceOf(place)),
   };
 
-/** In the order of the query. */
+/** Returns the results in the order of the query's keys. */
 export function firstWaitingReasons(
   database: Database,
   { processInstanceKeys }: FirstWaitingReasonsQuery,

@@ -9,7 +9,7 @@ import type { Database } from '../storage/sqlite.js';
 import { exists } from './result-rows.js';
 import { seesEveryProcess } from '../search/permissions.js';
 
-/** What the fields of queries can name. */
+/** The kinds of entities that each key field of a query can refer to. */
 const KINDS_BY_FIELD: Readonly<Record<string, readonly EntityKind[]>> = {
   processDefinitionKey: ['process-definitions'],
   processInstanceKey: ['process-instances'],

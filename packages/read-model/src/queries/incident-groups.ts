@@ -28,15 +28,16 @@ export const INCIDENT_GROUPS: QueryDefinition<IncidentGroupsQuery, readonly Inci
     const masked = (await maskEachEntry(groups, query, masking)).map((group, index) =>
       group.errorMessage === groups[index]?.errorMessage ? group : withMaskedCause(group),
     );
-    // Causes that differ only in masked values are one.
+    // Causes that differ only in masked values are merged into one group.
     const keyOfMasked = (group: IncidentGroup) => `${groupKeyOf(group)} ${group.causeId}`;
     return largestFirst(combined([masked], keyOfMasked, joinGroups));
   },
 };
 
 /**
- * For a group `i` with `cause` and `newestMs`. The highest key need not be the newest, because a key begins with its partition.
- * The index by time would read the incidents of a busy millisecond once for each cause.
+ * SQL for the newest incident of a group `i` with `cause` and `newestMs`. The highest key need not be the newest, because a key
+ * begins with its partition. The index by time is avoided, because it would read the incidents of a busy millisecond once for
+ * each cause.
  */
 export const NEWEST_INCIDENT_KEY = `(SELECT max(key) FROM incidents INDEXED BY activeIncidentsByCause
   WHERE state = 0 AND cause = i.cause AND createdMs = i.newestMs)`;

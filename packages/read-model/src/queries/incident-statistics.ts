@@ -11,7 +11,9 @@ import type { Page, Row, SortField } from '../query.js';
 import { processCondition, READ_INSTANCES } from '../search/permissions.js';
 
 export interface IncidentStatisticsQuery {
-  /** Items are the contract's IncidentProcessInstanceStatisticsByErrorResult, or …ByDefinitionResult. */
+  /**
+   * The grouping. The items are the API's IncidentProcessInstanceStatisticsByErrorResult or …ByDefinitionResult, respectively.
+   */
   readonly by: 'error' | { readonly errorHashCode: number };
   readonly sort: readonly SortField[];
   readonly from: number;

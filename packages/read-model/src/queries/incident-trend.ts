@@ -12,7 +12,7 @@ import { dateOf, hoursOf, keyOf } from './result-rows.js';
 
 export interface IncidentTrendQuery {
   readonly processDefinitionKey: string | undefined;
-  /** ISO 8601. */
+  /** The start of the period, in ISO 8601. */
   readonly from: string;
   readonly to: string;
 }

@@ -70,7 +70,7 @@ export interface PointInTimeState {
   readonly elements: string;
   readonly flows: string;
   readonly variables: string;
-  /** Has one position more than a result may have, if there are more. */
+  /** The positions of the instance's changes. If the list is incomplete, it has one entry more than a result may have. */
   readonly positions: readonly number[];
 }
 

@@ -26,7 +26,7 @@ const FINGERPRINTS = `
       FROM userTasks t INDEXED BY userTasksByInstance WHERE t.instance = i.key AND t.endedMs IS NULL))) AS list
   FROM json_each(?) listed LEFT JOIN processInstances i ON i.key = listed.value`;
 
-/** In the order of the keys. An unknown instance has the empty text. */
+/** Returns the fingerprints in the order of the keys. An unknown instance gets an empty string. */
 export function fingerprintsOf(database: Database, keys: readonly number[]): readonly string[] {
   const row = database.prepare<{ list: string }>(FINGERPRINTS).get(JSON.stringify(keys));
   return JSON.parse(row?.list ?? '[]') as readonly string[];

@@ -1,4 +1,4 @@
-/** For a list of instances: the name of the end event at which each completed one has ended. */
+/** Finds the name of the end event at which each completed instance of a list has ended. */
 import type { Access } from '@grevy/protocol';
 import { outcomeName } from '../entities/process-instances/outcome.js';
 import { READ_INSTANCES } from '../search/permissions.js';

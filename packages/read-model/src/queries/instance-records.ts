@@ -183,7 +183,8 @@ class Files {
     this.#addForms(xml, tenantId);
     this.#addScripts(xml, tenantId);
     if (!DEPLOYMENT_BINDING.test(xml)) return;
-    // Such a process can only be deployed with its targets, whether or not the instance has reached them.
+    // A process with a deployment binding can only be deployed with its targets, so these are added even if the instance never
+    // reached them.
     for (const other of this.database
       .prepare<ProcessFileRow | (GraphFileRow & { processId: null })>(DEPLOYED_TOGETHER)
       .all(key, key)) {

@@ -27,7 +27,10 @@ interface InstanceRow {
   readonly variables: string | null;
 }
 
-/** The element is null in the root scope. The text is the value's first character, unless fields of it are requested. */
+/**
+ * A variable as it is read. `element` is null in the root scope. `text` is the value's first character, unless fields of the
+ * value are requested.
+ */
 type StoredVariable = readonly [name: string, element: number | null, text: string];
 type Value = InstanceGroup['values'][number];
 
@@ -39,7 +42,10 @@ interface TypedVariable {
 
 const INSTANCES_PER_READ = 100;
 
-/** The lists have a line for each row. DISTINCT would create a temporary table for each instance, which costs more than all else. */
+/**
+ * Selects the instances, with lists that have one line per row. The lists may have duplicates, because DISTINCT would create a
+ * temporary table for each instance, which costs more than the rest of the query.
+ */
 const INSTANCES = `
   SELECT p.key, p.tokens,
     (SELECT group_concat(json_array(i.element, i.type, i.tokens,
@@ -60,7 +66,7 @@ const KEYS = `
   SELECT json_group_array(key) AS keys FROM processInstances INDEXED BY runningInstancesByDefinition
   WHERE ${IS_READ} AND definition = ?1 AND state = ${ACTIVE} AND (?2 IS NULL OR key IN (SELECT value FROM json_each(?2)))`;
 
-/** By the first character of the JSON text. Every other one begins a number. */
+/** The type of a value by the first character of its JSON text. Any other character begins a number. */
 const TYPES: Readonly<Record<string, Value['type']>> = {
   '"': 'string',
   t: 'boolean',
@@ -126,7 +132,7 @@ function instanceStates(
   return [...groups.values()];
 }
 
-/** A few at a time, because their objects may be large. */
+/** Yields the instances. They are read a few at a time, because their objects may be large. */
 function* instancesOf(
   database: Database,
   { processDefinitionKey, processInstanceKeys, paths }: InstanceStatesQuery,
@@ -146,7 +152,7 @@ function* instancesOf(
   }
 }
 
-/** The lines, sorted and each once. */
+/** Returns the distinct lines in sorted order. */
 function distinct(lines: string | null): readonly string[] {
   return (lines?.split('\n') ?? []).sort().filter((line, index, all) => line !== all[index - 1]);
 }

@@ -1,4 +1,4 @@
-/** For a list of instances: where their tokens are, and the names of the variables that each token sees. */
+/** Finds the tokens of each instance in a list, and the names of the variables that each token sees. */
 import type { OpenLink } from '@grevy/api';
 import { type Access, BPMN_ELEMENT_TYPES } from '@grevy/protocol';
 import { isNotDropped } from '../entities/variables/row.js';
@@ -15,26 +15,26 @@ export interface InstanceTokensQuery {
 
 export interface InstanceTokens {
   readonly processInstanceKey: string;
-  /** The names in the root scope. */
+  /** The names of the variables in the root scope. */
   readonly variables: readonly string[];
   /** Equal tokens, such as those of a multi-instance activity, are listed once. */
   readonly tokens: readonly InstanceToken[];
-  /** A broker of 1.3 sends neither of these two fields. */
+  /** A broker of version 1.3 sends neither `openLinks` nor `isCalled`. */
   readonly openLinks?: readonly OpenLink[];
   readonly isCalled?: boolean;
 }
 
 interface InstanceToken {
-  /** Of an active element, or of a sequence flow on which a token waits. */
+  /** The id of an active element, or of a sequence flow on which a token waits. */
   readonly elementId: string;
   readonly isMultiInstanceBody: boolean;
-  /** The element has an incident that is not that of a job. */
+  /** Whether the element has an incident that does not belong to a job. */
   readonly isRepeated: boolean;
   readonly locals: readonly { readonly name: string; readonly elementId: string }[];
 }
 
 interface TokenRow {
-  /** Null on a sequence flow. */
+  /** The key of the element instance, or null for a token on a sequence flow. */
   readonly key: number | null;
   readonly scope: number | null;
   readonly elementId: string;

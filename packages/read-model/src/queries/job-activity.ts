@@ -1,6 +1,6 @@
 /**
  * Counts the completions and failures of each job type by the minute in which they happened, and the active jobs of each worker.
- * The job statistics go by the creation of a job instead, so they cannot show when a backlog was drained.
+ * The job statistics group by the creation of a job instead, so they cannot show when a backlog was drained.
  */
 import type { Access } from '@grevy/protocol';
 import { IS_COMPLETED_JOB, IS_OPEN_JOB, JobPhase } from '../entities/jobs/row.js';
@@ -28,7 +28,7 @@ export const JOB_ACTIVITY: QueryDefinition<JobActivityQuery, readonly JobActivit
   mask: hasNoValues,
 };
 
-/** Skips from each type to the next in an index. */
+/** Lists the distinct job types by skipping from each type to the next in an index. */
 const TYPES = `RECURSIVE typeIds(id) AS (
     SELECT min(type) FROM jobs UNION ALL SELECT (SELECT min(type) FROM jobs WHERE type > id) FROM typeIds WHERE id IS NOT NULL),
   types AS (SELECT id, name FROM typeIds CROSS JOIN names USING (id))`;
@@ -43,7 +43,7 @@ function jobActivity(
     (column) => ofElement(ofDefinition('definition', ofProcess(column))),
     access,
   );
-  // SQLite folds a condition that is always false, and then refuses the partial indexes.
+  // Without `coalesce`, SQLite would simplify a condition that is always false, and then reject the partial indexes.
   const isVisible = `coalesce(${visible.sql}, false)`;
   const fromMs = Math.min(...minutes) * 60_000;
   // The tables are not materialized, so each statement reads them through their indexes.

@@ -16,17 +16,17 @@ import type { Database } from '../storage/sqlite.js';
 import { hasNoValues, type QueryDefinition } from './query-definition.js';
 
 export interface JobPoliciesQuery {
-  /** By default all. */
+  /** The job types whose policies are listed. The default is all types. */
   readonly jobTypes?: readonly string[] | undefined;
 }
 
 export interface ListedJobPolicy extends JobPolicyScope {
   readonly policy: JobPolicy;
-  /** The activations that count against the rate. Some may have left its period since. */
+  /** The activations that count against the rate. Some of them may already be older than the rate's period. */
   readonly activations: PermitLedger['activations'];
 }
 
-/** Whoever may replace a policy has to see its present fields. */
+/** The permissions that allow reading a policy. A caller who may replace a policy has to see its current fields. */
 const PERMISSIONS = [READ_INSTANCES, 'PROCESS_DEFINITION.SUSPEND_PROCESS_INSTANCE'] as const;
 
 export const JOB_POLICY_LIST: QueryDefinition<JobPoliciesQuery, readonly ListedJobPolicy[]> = {
@@ -67,7 +67,7 @@ function jobPolicies(
     }));
 }
 
-/** Narrowest first. */
+/** Returns the policies that govern a job, the narrowest first. */
 export function policiesOfJob(database: Database, jobKey: number, jobType: string): readonly JobPolicy[] {
   const job = database
     .prepare<Omit<JobPolicyScope, 'jobType'> & { partition: number }>(

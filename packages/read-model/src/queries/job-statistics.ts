@@ -14,11 +14,14 @@ export type JobGrouping =
   | { readonly by: 'nothing' | 'type' | 'worker' }
   /** Groups the jobs by the time of their creation. */
   | { readonly by: 'time'; readonly resolutionMs: number }
-  /** Only failures. Errors are masked with the values of their instance, so a masked query keeps instances apart. */
+  /**
+   * Groups only the failures, by their error. Errors are masked with the values of their instance, so a masked query keeps
+   * instances apart.
+   */
   | { readonly by: 'error'; readonly separatesInstances?: true };
 
 export interface JobStatisticsQuery {
-  /** ISO 8601; `to` is not included. */
+  /** The period in ISO 8601. It includes `from` and excludes `to`. */
   readonly from: string;
   readonly to: string;
   readonly jobType: string | undefined;
@@ -31,7 +34,7 @@ export type JobStatus = 'created' | 'completed' | 'failed';
 export interface JobEventCount {
   /** The job type, the worker, or the epoch milliseconds at which the period begins; empty for other groupings. */
   readonly group: string | number;
-  /** These three are only set for the grouping by error. */
+  /** This field and the next two are set only for the grouping by error. */
   readonly errorCode: string;
   readonly errorMessage: string;
   readonly processInstanceKey: string | null;

@@ -19,7 +19,7 @@ export type WaitingJobs = Omit<JobType['unserved'][number], 'missingPermission'>
 
 /** The jobs of one element, in one version of its process and in one read model. */
 export interface JobsOfElement extends Omit<JobPolicyScope, 'jobType'> {
-  /** Without the jobs that back off. */
+  /** The number of waiting jobs, excluding those in a backoff. */
   readonly waiting: number;
   readonly activated: number;
   readonly oldestMs: number | null;
@@ -28,7 +28,7 @@ export interface JobsOfElement extends Omit<JobPolicyScope, 'jobType'> {
 export interface OpenJobs extends JobTypeStatus {
   /** The part of `waiting` that backs off. */
   readonly backingOff: number;
-  /** Only for a type that a policy restricts. */
+  /** The open jobs by element. This is set only for a type that a policy restricts. */
   readonly byElement?: readonly JobsOfElement[];
   readonly byProcess?: readonly WaitingJobs[];
 }
@@ -65,7 +65,8 @@ export function jobTypes(
   access: Access,
 ): readonly OpenJobs[] {
   const permitted = processCondition(database, (column) => ofInstance(ofProcess(column)), access);
-  // The job of a suspended instance does not wait for a worker. The index has no instances, so they are read only if need be.
+  // The job of a suspended instance does not count as waiting. The index does not include the instance, so it is checked only if
+  // any instance is suspended.
   const hasSuspended = database.prepare(`SELECT 1 FROM ${SUSPENDED_KEYS} LIMIT 1`).get() !== undefined;
   const visible = hasSuspended
     ? { ...permitted, sql: `(phase IN (1, 3) OR ${IS_UNSUSPENDED_JOB}) AND ${permitted.sql}` }
@@ -131,7 +132,10 @@ export function jobTypes(
     }));
 }
 
-/** Counting by element reads each job. Where the same policies govern all jobs, one element can stand for the others. */
+/**
+ * Attributes all jobs of a type to one element, which is enough if the same policies govern all of them. Counting by element
+ * would read every job.
+ */
 function asOneElement(row: JobTypeRow): JobsOfElement {
   const { tenantId, processId: bpmnProcessId, elementId, activated, oldestMs } = row;
   return { tenantId, bpmnProcessId, elementId, waiting: row.waiting - row.backingOff, activated, oldestMs };

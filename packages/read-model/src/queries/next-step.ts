@@ -32,7 +32,7 @@ import { waitingReasons } from './waiting-reasons.js';
 
 export interface NextStepQuery {
   readonly request: NextStepRequest;
-  /** A replica that does not show this position of the instance's partition gives `behind`. */
+  /** The position that the replica must have reached in the instance's partition. Otherwise the result is `behind`. */
   readonly minPosition: number;
   readonly hasTimedOut: boolean;
 }
@@ -46,7 +46,7 @@ export type NextStepResult =
   | {
       readonly kind: 'step';
       readonly step: Omit<NextStep, 'variables'>;
-      /** Of two with the same name, the later one applies. */
+      /** The variables of the step. If two have the same name, the later one applies. */
       readonly variables: readonly WholeVariable[];
       readonly waitingInstanceKeys: readonly string[];
       /** Whether the engine seems to be still creating parallel tasks. */
@@ -77,7 +77,9 @@ const IS_NAMED =
   '(SELECT m.elementId FROM elements m WHERE m.id = element) IN (SELECT value FROM json_each(?))';
 /** A loop's body has the id of its activity, and is reached before the first user task of the loop opens. */
 const IS_NO_TASK = `e.type NOT IN (${BPMN_ELEMENT_TYPES.indexOf('USER_TASK')}, ${BPMN_ELEMENT_TYPES.indexOf('MULTI_INSTANCE_BODY')})`;
-/** The engine spreads many parallel tasks over several batches. Between those, some scope lacks the children that it will have. */
+/**
+ * The engine creates many parallel tasks over several batches. Between these batches, a scope still lacks some of its children.
+ */
 const CHILDREN = 'FROM elementInstances c INDEXED BY elementInstancesByScope WHERE c.instance';
 const UNFILLED_SCOPE = `${TREE} SELECT e.key FROM tree
   CROSS JOIN elementInstances e INDEXED BY elementInstancesByScope ON e.instance = tree.key
@@ -113,7 +115,8 @@ function nextStep(
   const readsTasks =
     isPermittedAnywhere(access.permissions, 'USER_TASK.READ') ||
     isVisible(database, processInstanceKey, narrowedToProcessesWith(access, READ_TASKS));
-  // The task list shows requesters whether their request is delayed or has ended (ADR 205). A starter who reads no tasks is no requester.
+  // The task list shows requesters whether their request is delayed or has ended (ADR 205). A starter who may not read tasks does
+  // not count as a requester.
   const isRequester =
     readsTasks && access.sender?.kind === 'user' && access.sender.name === instance.username;
   const knowsState = isReader || isRequester;
@@ -181,7 +184,10 @@ function nextStep(
   return { kind: 'step', step, variables, waitingInstanceKeys, mayGrow };
 }
 
-/** The scopes whose variables a step has; a later one wins. Whoever may read a task may read its variables (spec 32 §4). */
+/**
+ * Returns the scopes whose variables a step includes; a later scope overrides an earlier one. A caller who may read a task may
+ * also read its variables (spec 32 §4).
+ */
 function scopesOf(
   database: Database,
   { status, userTasks, incidents, elements }: Omit<NextStep, 'variables'>,

@@ -28,7 +28,10 @@ const LINKS = `
   FROM links l CROSS JOIN elements e ON e.id = l.element
   GROUP BY 1, 2, 3, 4, 5 ORDER BY 1, 2, 3, 4, 5`;
 
-/** By instance, sorted and each once. The links inside a called instance that the caller may not read are left out. */
+/**
+ * Returns the sorted, distinct links of each instance. The links inside a called instance that the caller may not read are left
+ * out.
+ */
 export function openLinksOf(
   database: Database,
   instances: readonly number[],

@@ -115,7 +115,7 @@ interface QueryType<Input, Result> {
   readonly result: Result;
 }
 
-/** A result is undefined when there is no such thing, or the caller has no access to it. */
+/** The queries by name. A result is undefined if the queried entity does not exist, or the caller has no access to it. */
 export interface Queries {
   readonly 'audit-groups': QueryType<AuditGroupsQuery, AuditGroups>;
   readonly 'call-hierarchy': QueryType<CallHierarchyQuery, readonly CallHierarchyEntry[] | undefined>;
@@ -179,7 +179,7 @@ export interface Queries {
   readonly 'wait-states': QueryType<WaitStatesQuery, Page<PlacedWaitState>>;
   readonly 'waiting-reasons': QueryType<WaitingReasonsQuery, readonly WaitState[]>;
 
-  // Only the server itself asks these.
+  // The following queries are used only by the server itself.
   readonly 'case-addresses': QueryType<KeysQuery, readonly MessageAddress[]>;
   readonly 'case-instances': QueryType<KeysQuery, readonly CaseInstance[]>;
   readonly 'case-messages': QueryType<AddressesQuery, readonly CaseMessage[]>;

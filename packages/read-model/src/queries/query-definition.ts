@@ -5,15 +5,18 @@ import type { Database } from '../storage/sqlite.js';
 
 export type QueryDefinition<Query, Result> = Execution<Query, Result> & {
   /**
-   * What the caller needs on a process for the result to tell of it: `isVisible`, `isDefinitionVisible` and `processCondition`
-   * then follow this permission. With 'of-each-kind', `run` asks for the permission of each kind of thing that it finds.
+   * The permission that the caller needs on a process for the result to include it. `isVisible`, `isDefinitionVisible` and
+   * `processCondition` check this permission. With 'of-each-kind', `run` checks the permission of each kind of entity that it
+   * finds.
    */
   readonly permission: Extract<Permission, `PROCESS_DEFINITION.${string}`> | 'of-each-kind';
   /** Answers the query from read models that each know some of the partitions. */
   readonly merge: (query: Query, shards: QueryShards<Query, Result>) => Promise<Result>;
   /** Removes the values of masked variables from the merged result. */
   readonly mask: (result: Result, query: Query, masking: Masking) => Promise<Result>;
-  /** Needed by a query with a filter, which could otherwise be used to guess a masked value. */
+  /**
+   * Masks the query itself. A query with a filter needs this, because the filter could otherwise be used to guess a masked value.
+   */
   readonly maskQuery?: (query: Query, masking: Masking) => Promise<Query>;
 };
 
@@ -23,7 +26,9 @@ type Execution<Query, Result> =
       readonly run: (database: Database, query: Query, access: Access) => Result;
       readonly decode?: undefined;
     }
-  /** Thousands of rows pass between threads faster as text. `decode` reads them on the caller's thread. */
+  /**
+   * `run` may return text, which passes between threads faster than thousands of rows. `decode` parses it on the caller's thread.
+   */
   | {
       readonly run: (database: Database, query: Query, access: Access) => unknown;
       readonly decode: (found: never) => Result;
@@ -32,17 +37,17 @@ type Execution<Query, Result> =
 /** The ways to send one query to the shards, with the access of its caller. */
 export interface QueryShards<Query, Result> {
   askAll(query: Query): Promise<readonly Result[]>;
-  /** Asks the shard of the partition that the key belongs to. */
+  /** Queries the shard of the partition that the key belongs to. */
   askOwner(key: string, query: Query): Promise<Result>;
-  /** Asks each shard that owns some of the keys about those. */
+  /** Queries each shard that owns some of the keys, with only the keys that it owns. */
   askOwners(
     keys: readonly string[],
     queryOf: (ownKeys: readonly string[]) => Query,
   ): Promise<readonly Result[]>;
   askPartition(partitionId: number, query: Query): Promise<Result>;
-  /** Asks the shard that learns of deployments first. */
+  /** Queries the shard that receives deployments first. */
   askDefinitions(query: Query): Promise<Result>;
-  /** The same shards for another query. */
+  /** Returns the same shards for sending another query. */
   of<OtherQuery, OtherResult>(
     other: QueryDefinition<OtherQuery, OtherResult>,
   ): QueryShards<OtherQuery, OtherResult>;

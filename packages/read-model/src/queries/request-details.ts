@@ -24,7 +24,10 @@ interface ActiveElement extends Pick<UserTaskRow, 'assignee' | 'candidateUsers' 
   readonly task: number | null;
 }
 
-/** An element instance has a higher key than its parent, so the limit never separates it from that parent. */
+/**
+ * Selects the active elements. An element instance has a higher key than its parent, so the limit never includes a child without
+ * its parent.
+ */
 const ACTIVE_ELEMENTS = `
   WITH tree AS (SELECT key, parentElement FROM processInstances WHERE (key = ?1 OR root = ?1) AND +state = ${ACTIVE}),
   tasks AS MATERIALIZED (
@@ -36,8 +39,8 @@ const ACTIVE_ELEMENTS = `
   WHERE e.state = ${ACTIVE} ORDER BY e.key LIMIT ${MAX_ELEMENTS_OF_REQUEST}`;
 
 /**
- * A variable that merely looks like an identifier counts only with the value that the instance was started with. Such values are
- * written before the instance is activated. A later one, such as an `apiKey` of a worker, is none of the requester's business.
+ * Selects the variables that may name a case. A variable that merely looks like an identifier counts only with its start value,
+ * which is written before the instance is activated. The requester must not see later values, such as a worker's `apiKey`.
  */
 const CASE_VARIABLES = `
   SELECT n.name, v.value, v.scope FROM variables v INDEXED BY variablesByInstance CROSS JOIN names n ON n.id = v.name
@@ -62,7 +65,10 @@ export class RequestDetails {
     this.#caseVariables = database.prepare(CASE_VARIABLES);
   }
 
-  /** The innermost active elements. Those that look the same are one step, and the requester's own tasks come first. */
+  /**
+   * Returns the innermost active elements as steps. Elements that look the same form one step, and the requester's own tasks come
+   * first.
+   */
   stepsOf(
     root: number,
     username: string | undefined,

@@ -21,8 +21,8 @@ const USER = ACTOR_KINDS.indexOf('USER');
 const TREE = 'WITH tree AS (SELECT key FROM processInstances WHERE key = ?1 OR root = ?1)';
 
 /**
- * The values of a creation are written before the instance is activated at position `?2`. An import writes later values there, so
- * the author has to be the user `?3`, or without a sign-in the sender of a command.
+ * Selects the submitted values, which are written before the instance is activated at position `?2`. An import writes later
+ * values there too, so the author must be the user `?3` or, without authentication, the sender of a command.
  */
 const SUBMITTED = `
   SELECT n.name, w.value, w.whole FROM (
@@ -35,7 +35,10 @@ const SUBMITTED = `
   WHERE iif(?3 IS NULL, a.kind IN (${USER}, ${ACTOR_KINDS.indexOf('CLIENT')}), a.kind = ${USER} AND a.name = ?3)
   ORDER BY w.key LIMIT ${MAX_SUBMITTED_VARIABLES + 1}`;
 
-/** A requester sees these as current steps. Gateways, scripts and decisions would reveal how the process has judged the request. */
+/**
+ * The element types that a requester sees as steps. Gateways, scripts and decisions would reveal how the process has judged the
+ * request.
+ */
 const WAITING_TYPES = (
   ['SERVICE_TASK', 'SEND_TASK', 'RECEIVE_TASK', 'INTERMEDIATE_CATCH_EVENT'] as const
 ).map((type) => BPMN_ELEMENT_TYPES.indexOf(type));
@@ -61,7 +64,7 @@ interface PastStepRow {
   readonly isCanceled: number;
 }
 
-/** Of the user tasks `?2`. A job-based task has the key of its job. */
+/** Selects the users who completed the user tasks `?2`. A job-based task has the key of its job. */
 const COMPLETERS = `${TREE}
   SELECT l.entityKey AS task, a.name FROM tree CROSS JOIN auditLog l INDEXED BY auditLogByInstance ON l.instance = tree.key
   CROSS JOIN actors a ON a.id = l.actor

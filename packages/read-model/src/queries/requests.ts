@@ -1,4 +1,7 @@
-/** The process instances that one person has started, the newest first, with no more than that person may know (ADR 205). */
+/**
+ * Lists the process instances that one person has started, the newest first, with only the details that this person may know (ADR
+ * 205).
+ */
 import type { OwnRequest } from '@grevy/api';
 import type { Access } from '@grevy/protocol';
 import type { ProcessInstanceRow } from '../entities/process-instances/row.js';
@@ -15,15 +18,15 @@ import { type CaseVariables, type FoundStep, RequestDetails } from './request-de
 import { type FoundHistory, requestHistory } from './request-history.js';
 import { dateOf, keyOf, keyTextOf } from './result-rows.js';
 
-/** The place of a request in the order. */
+/** The position of a request in the sort order. */
 export interface RequestPlace {
-  /** 0 if the start is unknown. */
+  /** The start time, or 0 if it is unknown. */
   readonly startedMs: number;
   readonly processInstanceKey: string;
 }
 
 export interface RequestsQuery {
-  /** A username. Without one, the query finds only the instances that it names. */
+  /** The username of the starter. Without a username, the query finds only the instances in `processInstanceKeys`. */
   readonly startedBy: string | undefined;
   readonly processInstanceKeys: readonly string[] | undefined;
   readonly after: RequestPlace | undefined;
@@ -56,7 +59,7 @@ type RequestRow = Omit<ProcessInstanceRow, 'process'> &
     readonly processId: string;
     readonly tenantId: string;
     readonly name: string | null;
-    /** Whether it is banned or suspended. */
+    /** Whether the instance is banned or suspended. */
     readonly isStopped: number;
   };
 
@@ -84,7 +87,10 @@ function requests(database: Database, query: RequestsQuery, access: Access): rea
     }));
 }
 
-/** The statement reads a person's entries of one index in their order, so its cost does not depend on other people's instances. */
+/**
+ * Reads the rows of requests. It reads only the person's own index entries, so its cost does not depend on other people's
+ * instances.
+ */
 export function requestRows(
   database: Database,
   { startedBy, processInstanceKeys, after, limit }: RequestsQuery,
@@ -93,7 +99,7 @@ export function requestRows(
   const named = isAmong('i.key', (processInstanceKeys ?? []).map(keyOf));
   const isByStarter = startedBy !== undefined && processInstanceKeys === undefined;
   const place = isByStarter ? ['s.startedMs', 's.instance'] : ['i.startedMs', 'i.key'];
-  // With the plus, SQLite begins with the named keys, and not with all that the person has ever started.
+  // The unary plus makes SQLite start from the given keys, and not from all instances that the person has ever started.
   const starter = isByStarter ? 's.username' : '+s.username';
   const { sql, parameters } = join(
     [
@@ -142,7 +148,8 @@ async function maskRequests(
     ...found.flatMap((request) => request.steps),
     ...found.flatMap(({ history }) => history?.timeline ?? []),
   ];
-  // One call reads the values of each instance once. Masking keeps the order and the type of the parts.
+  // All parts are masked in one call, so the values of each instance are read only once. Masking keeps the order and the type of
+  // the parts.
   const masked = await masking.ofEach(parts, ({ processInstanceKey }) => processInstanceKey);
   const shownParts = new Map(parts.map((part, index) => [part, masked[index]]));
   const shown = <Part extends (typeof parts)[number]>(part: Part) => shownParts.get(part) as Part;

@@ -12,7 +12,7 @@ import { HOUR_MS } from '../storage/column-values.js';
 import { manyRows, pageOfRows } from '../storage/many-rows.js';
 import type { Database, SqlValue } from '../storage/sqlite.js';
 
-/** The stored form of a key. A text that is no key gives -1, which no row has. */
+/** Converts a key to its stored form. An invalid key becomes -1, which no row has. */
 export function keyOf(text: string): number {
   return keyFromText(text) ?? -1;
 }
@@ -29,7 +29,10 @@ export function dateOf(epochMs: number | null): string | null {
   return epochMs === null ? null : dateText(epochMs);
 }
 
-/** @throws {QueryError} unless the text is a date that exists */
+/**
+ * Converts a date to epoch milliseconds.
+ * @throws {QueryError} unless the text is a valid date
+ */
 export function epochMsOf(date: string): number {
   const epochMs = isOnCalendar(date) ? Date.parse(date) : NaN;
   if (Number.isNaN(epochMs))
@@ -88,11 +91,11 @@ interface SortedPage {
   readonly fields: readonly string[];
   readonly from: number;
   readonly limit: number;
-  /** Columns that tell all rows apart. */
+  /** The columns that together identify a row, and so end the sort order. */
   readonly last: string;
 }
 
-/** A query of texts, numbers and nulls. */
+/** A query whose columns are strings, numbers or null. */
 export interface RowsQuery {
   /** The fields of the result, and where they come from. */
   readonly columns: Readonly<Record<string, string>>;

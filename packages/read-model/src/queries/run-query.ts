@@ -1,4 +1,4 @@
-/** The definition of each query by its name. A query in `Queries` does not compile until it has one. */
+/** Maps the name of each query to its definition. A query in `Queries` does not compile until it has a definition. */
 import type { Access } from '@grevy/protocol';
 import { INCIDENT_CAUSES } from './problems/incident-causes.js';
 import { ADDRESSED_TASKS } from './problems/addressed-tasks.js';
@@ -170,6 +170,7 @@ export const QUERY_DEFINITIONS: { readonly [Name in keyof Queries]: DefinitionOf
 };
 
 /**
+ * Runs the query with this name.
  * @param query a value of the query type that the name has in `Queries`
  * @returns the input of `decodeQueryResult`
  */

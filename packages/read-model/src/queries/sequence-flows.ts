@@ -35,7 +35,7 @@ export function sequenceFlows(
 
   function ofInstance(processInstanceKey: string) {
     if (!isVisible(database, processInstanceKey, access)) return [];
-    // A migrated instance may have taken a flow in several versions.
+    // The counts are summed by element id, because a migrated instance may have taken the same flow in several versions.
     return database
       .prepare<{ elementId: string; taken: number }>(
         `SELECT elementId, sum(taken) AS taken FROM takenFlows f JOIN elements e ON e.id = f.element

@@ -9,7 +9,7 @@ export interface ShownFieldsQuery {
   readonly paths: readonly (readonly string[])[];
 }
 
-/** The names of each path are joined by dots. The caller has checked the permission. */
+/** Returns each path with its names joined by dots. The caller must have checked the permission. */
 export const SHOWN_FIELDS: QueryDefinition<ShownFieldsQuery, readonly string[]> = {
   permission: READ_INSTANCES,
   run: (_database, { paths }) => paths.map((path) => path.join('.')),

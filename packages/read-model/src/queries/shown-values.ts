@@ -1,11 +1,14 @@
-/** The variables of a correction's report before and after it, as the caller may see them. The read model may have neither value. */
+/**
+ * Masks the variables of a correction's report, with their values before and after the correction. The read model may have
+ * neither value.
+ */
 import { scalarsIn } from '../masking/json-tokens.js';
 import { HIDDEN } from '../masking/masked-names.js';
 import { MaskedValues, UNKNOWN_VALUES } from '../masking/masked-values.js';
 import { READ_INSTANCES } from '../search/permissions.js';
 import { askOwnerOfInstance, type QueryDefinition } from './query-definition.js';
 
-/** JSON texts; null for a variable that does not exist. */
+/** The values of a variable before and after a correction, as JSON text. A value is null if the variable does not exist. */
 export interface ChangedValue {
   readonly name: string;
   readonly before: string | null;
@@ -19,7 +22,7 @@ export interface ShownValuesQuery {
   readonly given: readonly { readonly name: string; readonly value: string }[];
 }
 
-/** The caller has checked the permission. */
+/** Masks the changed values. The caller must have checked the permission. */
 export const SHOWN_VALUES: QueryDefinition<ShownValuesQuery, readonly ChangedValue[]> = {
   permission: READ_INSTANCES,
   run: (_database, { variables }) => variables,
@@ -32,7 +35,8 @@ export const SHOWN_VALUES: QueryDefinition<ShownValuesQuery, readonly ChangedVal
       ...variables.flatMap(({ name, before }) => (before === null ? [] : names.valuesIn(name, before))),
     ];
     const sent = given.flatMap(({ name, value }) => names.valuesIn(name, value));
-    // If a sent value under another name were hidden for equalling a masked one, a preview would confirm guesses.
+    // The values that the caller has sent under unmasked names stay visible. If they were hidden for equalling a masked value, a
+    // preview would confirm guesses.
     const own = given.flatMap(({ name, value }) =>
       names.has(name) ? [] : scalarsIn(names.hideFieldsIn(value)),
     );

@@ -10,7 +10,7 @@ import type { QueryDefinition } from './query-definition.js';
 import { dateOf, keyTextOf } from './result-rows.js';
 
 export interface TaskWorkloadQuery {
-  /** ISO 8601. A task is overdue if it was due before. */
+  /** The current time in ISO 8601. A task is overdue if it was due before this time. */
   readonly now: string;
 }
 
@@ -22,11 +22,11 @@ export interface WorkloadShare {
   readonly overdue: number;
   readonly oldestUserTaskKey: string;
   readonly oldestCreationDate: string;
-  /** Of the oldest task. */
+  /** The process instance of the oldest task. */
   readonly processInstanceKey: string;
 }
 
-/** In no particular order. */
+/** The counts of open tasks. The lists have no particular order. */
 export interface WorkloadCounts {
   readonly shares: readonly WorkloadShare[];
   readonly tasks: readonly TaskWorkload[];
@@ -53,7 +53,7 @@ export const TASK_WORKLOAD: QueryDefinition<TaskWorkloadQuery, WorkloadCounts> =
   }),
 };
 
-/** The sums of both, with the older of their oldest tasks. */
+/** Adds up two shares, and keeps the older of their oldest tasks. */
 export function joinShares(one: WorkloadShare, other: WorkloadShare): WorkloadShare {
   const isOlder = compareTexts(other.oldestCreationDate, one.oldestCreationDate) < 0;
   return { ...(isOlder ? other : one), open: one.open + other.open, overdue: one.overdue + other.overdue };

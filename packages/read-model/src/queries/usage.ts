@@ -19,7 +19,7 @@ export interface TenantUsage {
   readonly tenantId: string;
   readonly processInstances: number;
   readonly decisionInstances: number;
-  /** A hash for each assignee, so that the results of several brokers can be united. */
+  /** A hash for each assignee, so that the results of several brokers can be merged without duplicates. */
   readonly assignees: readonly string[];
 }
 
@@ -39,9 +39,9 @@ export const USAGE: QueryDefinition<UsageQuery, readonly TenantUsage[]> = {
 };
 
 /**
- * The counters have whole hours, and outlive the rows that they count. The rows of the first and the last hour that lie outside of the
- * period are subtracted, so the result is exact unless such rows have been removed. The counters of a single broker that has joined
- * a cluster stay with its first partition, so another shard may have a negative share.
+ * Selects the usage in a period. The counters cover whole hours, so the rows of the first and last hour that lie outside the
+ * period are subtracted. The result is exact unless such rows have been removed. A shard's share may be negative, because the
+ * counters of a single broker that has joined a cluster stay with its first partition.
  */
 const COUNTS = `
   SELECT tenantId, kind, n FROM usageCounts WHERE hour >= ?1 / ${HOUR_MS} AND hour < ?4 / ${HOUR_MS}
@@ -60,7 +60,10 @@ const TENANTS = `
   FROM (SELECT *, NULL AS assigneeHash FROM (${COUNTS}) UNION ALL SELECT tenantId, NULL, 0, assigneeHash FROM (${ASSIGNEES}))
   GROUP BY tenantId ORDER BY tenantId`;
 
-/** `?1` and `?4` are the full hours around the period, which lasts from `?2` to `?3`. */
+/**
+ * Returns the condition that a time is in the first or last hour, but outside the period. The period lasts from `?2` to `?3`, and
+ * `?1` and `?4` are the full hours around it.
+ */
 function isOutsideOfPeriod(column: string): string {
   return `(${column} >= ?1 AND ${column} < ?2 OR ${column} >= ?3 AND ${column} < ?4)`;
 }

@@ -14,11 +14,11 @@ export interface VariableValuesQuery {
   readonly processInstanceKeys: readonly string[];
   /** A regular expression for the names of the variables; case does not matter. */
   readonly namePattern: string;
-  /** Leaves out the independent texts. */
+  /** Whether the independent texts are left out. */
   readonly onlyValues?: boolean;
 }
 
-/** Instances without such variables are left out. */
+/** The masked values of one instance. Instances without matching variables are left out of the result. */
 export interface VariableValues extends InstanceMask {
   readonly processInstanceKey: string;
 }
@@ -33,7 +33,7 @@ export const VARIABLE_VALUES: QueryDefinition<VariableValuesQuery, readonly Vari
         processInstanceKeys,
       }))
     ).flat(),
-  // These are the very values that masking hides.
+  // A caller with masks gets an empty result, because these are exactly the values that masking hides.
   mask: () => Promise.resolve([]),
 };
 
@@ -50,7 +50,7 @@ function variableValues(
     const mask = masks.of(keyOf(processInstanceKey), !onlyValues);
     if (mask.values.length === 0 && !mask.isTooLarge && mask.sentences === undefined) continue;
     const bytes = estimatedBytes(mask);
-    // Half stays free, so that the small masks of later instances still fit.
+    // A mask may take only half of the remaining bytes, so that the small masks of later instances still fit.
     const fits = bytes <= freeBytes / 2;
     if (fits) freeBytes -= bytes;
     found.push({ processInstanceKey, ...(fits ? mask : TOO_LARGE_MASK) });

@@ -45,7 +45,10 @@ export const WAITING_REASONS: QueryDefinition<WaitingReasonsQuery, readonly Wait
     masking.ofInstances(waitStates, [processInstanceKey, ...waitStates.map(shownInstanceOf)]),
 };
 
-/** A suspension comes first, and then incidents, including those of called instances, and deadlocks. Boundary events and event sub-processes come last. */
+/**
+ * Returns the wait states by importance: first a suspension, then incidents (including those of called instances) and deadlocks.
+ * Boundary events and event sub-processes come last.
+ */
 export function waitingReasons(
   database: Database,
   { processInstanceKey }: WaitingReasonsQuery,
@@ -118,7 +121,7 @@ function eventQuery(columns: string, table: string, join: string): string {
 }
 
 interface ReasonQuery<Columns> {
-  /** Takes the key of the process instance, and selects `PlaceColumns` and `Columns`. */
+  /** SQL that takes the key of the process instance, and selects `PlaceColumns` and `Columns`. */
   readonly query: string;
   reasonOf(row: Columns, database: Database, access: Access): WaitingReason;
 }

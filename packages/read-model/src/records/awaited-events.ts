@@ -1,18 +1,24 @@
-/** What the events of a process wait for that no table tells any more once it has happened: timers, signals and conditions. */
+/**
+ * Reads from a model which timers, signals and conditions its events wait for, because no table records that after they have
+ * occurred.
+ */
 import { BPMN_NAMESPACE, CATCH_EVENTS, childOf, childrenOf } from '@grevy/bpmn/document';
 import { descendantsOf, parseXml } from '@grevy/xml';
 
 export interface AwaitedEvent {
   readonly kind: 'timer' | 'signal' | 'condition';
-  /** Where it is waited for: at the element that it is attached to, or at the gateway before it; undefined for its own place. */
+  /**
+   * The element that waits for the event: the element that it is attached to, or the gateway before it. It is undefined if the
+   * event itself waits.
+   */
   readonly waitsAt: string | undefined;
-  /** Of signals. */
+  /** The name of the signal, if the event is a signal event. */
   readonly signalName: string;
   /** Whether a timer is due at a date, not after a duration. */
   readonly isDate: boolean;
 }
 
-/** By the id of the event. */
+/** Returns the awaited events of a model by their ids. */
 export function awaitedEvents(file: Uint8Array): ReadonlyMap<string, AwaitedEvent> {
   const parsed = parseXml(file);
   if (!parsed.ok) return new Map();

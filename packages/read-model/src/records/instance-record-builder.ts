@@ -80,7 +80,10 @@ export class InstanceRecordBuilder {
     return this.#gap ?? this.#values.gap;
   }
 
-  /** @param isRoot whether the records show the instance as started from outside, and not as called by another instance */
+  /**
+   * Adds the records of the instance.
+   * @param isRoot whether the records show the instance as started from outside, and not as called by another instance
+   */
   addRecords(isRoot: boolean): void {
     const { since } = this.#times;
     const isTrimmed = this.#rows('SELECT 1 FROM trimmedInstances WHERE instance = ?').length > 0;
@@ -209,10 +212,10 @@ export class InstanceRecordBuilder {
       if (state === TERMINATED)
         this.list.add({ ...life, at: until, timestamp: endedMs, intent: 'ELEMENT_TERMINATED' });
     }
-    // Later events come first, because each signal takes the variables that were written after its position.
+    // The events are processed from last to first, because each signal takes the variables that were written after its position.
     for (const element of [...this.#elements].reverse()) {
       const event = this.awaited.get(element.elementId);
-      // A condition follows from the variables.
+      // A conditional event needs no record, because it follows from the variables.
       if (event !== undefined && event.kind !== 'condition') this.#addEvent(element, event);
     }
   }
@@ -379,7 +382,7 @@ export class InstanceRecordBuilder {
       .all(this.#key, key);
     for (const update of updates) {
       const at = update.position;
-      // Each failure has used up one retry.
+      // The retries that were set are one more than the next failure has left, because each failure uses up one retry.
       const next = failures.find((failure) => failure.since > at)?.retries;
       const retries = Math.max(1, next === undefined ? row.retries : next + 1);
       const draft = { at, timestamp: update.sentMs };

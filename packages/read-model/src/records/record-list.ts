@@ -1,4 +1,4 @@
-/** Puts what the tables tell into the order in which it happened, as records. */
+/** Sorts the facts from the tables into the order in which they happened, and turns them into records. */
 import {
   NO_KEY,
   VALUE_TYPES,
@@ -9,10 +9,10 @@ import {
   type ValueType,
 } from '@grevy/protocol';
 
-/** What `create` of a value type takes. */
+/** The input of a value type's `create` function. */
 type InputOf<V extends ValueType> = Parameters<(typeof VALUE_TYPES)[V]['value']['create']>[0];
 
-/** Of what happened at one position, causes come before their effects. */
+/** The order of the records at one position: causes come before their effects. */
 export const Order = { CAUSE: -1, EFFECT: 0, FOLLOWING: 1 } as const;
 
 export interface RecordDraft<V extends ValueType> {
@@ -24,11 +24,11 @@ export interface RecordDraft<V extends ValueType> {
   readonly valueType: V;
   readonly intent: IntentOf<V>;
   readonly value: InputOf<V>;
-  /** The record whose processing wrote it. */
+  /** The record whose processing wrote this record. */
   readonly source?: object;
 }
 
-/** The same of any value type. */
+/** A `RecordDraft` of any value type. */
 type AnyDraft = Omit<RecordDraft<ValueType>, 'intent' | 'value'> & {
   readonly intent: string;
   readonly value: unknown;
@@ -39,13 +39,13 @@ export class RecordList {
 
   constructor(private readonly partitionId: number) {}
 
-  /** Answers what later records can name as their source. */
+  /** Adds a record, and returns a handle that later records can use as their `source`. */
   add<V extends ValueType>(draft: RecordDraft<V>): object {
     this.#drafts.push(draft);
     return draft;
   }
 
-  /** Positions are counted anew: those between belong to others. */
+  /** Returns the sorted records. Their positions are renumbered, because the positions in between belong to other instances. */
   records(): readonly AnyRecord[] {
     const sorted = this.#drafts
       .map((draft, index) => ({ draft, index }))

@@ -85,7 +85,7 @@ export class VariableWrites {
     return this.#take(({ by, since }) => by?.kind === kind && by.name === name && since >= at);
   }
 
-  /** The variables that clients have set while the instance ran. This method must be called last. */
+  /** Returns the variables that clients have set while the instance ran. It must be called after the other methods. */
   ofClients(): readonly SetVariables[] {
     const isSet = ({ by, job }: VariableWrite) =>
       job === null && (by?.kind === 'USER' || by?.kind === 'CLIENT');
@@ -107,7 +107,7 @@ export class VariableWrites {
   }
 }
 
-/** A value may have been set in several scopes. */
+/** Builds a document with one value for each name, although a variable may have been set in several scopes. */
 function documentOf(values: readonly VariableWrite[]): JsonDocument {
   return documentFromEntries(new Map(values.map(({ name, value }) => [name, value as JsonText])));
 }

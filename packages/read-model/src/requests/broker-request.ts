@@ -22,7 +22,7 @@ export interface NarrowedResponse {
   readonly result?: unknown;
 }
 
-/** The sender only decides whose turn a query takes. */
+/** A request with its caller. The sender is used only to schedule queries fairly between callers. */
 export type WithCaller<Fields> = WithTenantIds<Fields> & Partial<Pick<Access, 'sender'>>;
 
 export type BrokerReadModelRequest =
@@ -54,7 +54,7 @@ export function resultOfBrokerResponse(request: BrokerReadModelRequest, response
   return withAllFields(request.request, (response as NarrowedResponse).result);
 }
 
-/** The rows of an older broker lack the fields that were added since, and clients throw if one of them is missing. */
+/** Sets the missing fields of an older broker's rows to null, because clients throw if a field is missing. */
 function withAllFields(request: BrokerReadModelRequest | DataRequest, result: unknown): unknown {
   if ((request.kind !== 'search' && request.kind !== 'find') || result === undefined || result === null)
     return result;

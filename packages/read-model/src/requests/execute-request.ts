@@ -6,7 +6,10 @@ import { ReadModelUnavailableError } from '../storage/open-database.js';
 import { type QueriedReadModel, untilAborted } from '../until-aborted.js';
 import type { BrokerReadModelRequest, DataRequest, NarrowedResponse, WithCaller } from './broker-request.js';
 
-/** @throws {QueryError} for a request that makes no sense */
+/**
+ * Executes a request on the local read model.
+ * @throws {QueryError} for an invalid request
+ */
 export function executeRequest(
   own: ReadModel,
   request: BrokerReadModelRequest,
@@ -27,7 +30,7 @@ export function executeRequest(
     case 'reached':
       return readModel.reached(request.partitionId, request.position, request.timeoutMs);
     default:
-      // A gateway of another version must not take silence for success.
+      // An unknown request fails explicitly, so that a gateway of another version does not mistake an empty response for success.
       throw new ReadModelUnavailableError(upgradeNotFinishedMessage('This request'));
   }
 }

@@ -1,4 +1,4 @@
-/** Queries to a read model as plain data: they go to another thread or to another process. */
+/** The queries to a read model as plain data, so that they can be sent to another thread or process. */
 import type { Access } from '@grevy/protocol';
 import type { EntityKind, Query } from '../query.js';
 import type { Queries } from '../queries/queries.js';
@@ -9,7 +9,7 @@ export type Request =
   | { readonly kind: 'ask'; readonly name: keyof Queries; readonly query: object; readonly access: Access }
   | { readonly kind: 'progress' };
 
-/** Waits until a record is shown; only for other processes, since it asks no table. */
+/** A request to wait until a record is visible. It is sent only between processes, because it reads no table. */
 export interface PositionRequest {
   readonly kind: 'reached';
   readonly partitionId: number;

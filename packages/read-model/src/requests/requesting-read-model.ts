@@ -1,4 +1,4 @@
-/** The part of a read model that only forwards queries, for one whose results come from elsewhere. */
+/** The base class of a read model that forwards its queries to another thread or process. */
 import type { Access } from '@grevy/protocol';
 import { MaskingReadModel } from '../masking/masking-read-model.js';
 import type { Progress } from '../progress.js';
@@ -37,6 +37,6 @@ export abstract class RequestingReadModel
     return this.request({ kind: 'ask', name, query, access }, signal) as Promise<Queries[Name]['result']>;
   }
 
-  /** The other side answers with what the method of the same name returns. */
+  /** Sends a request. The receiver responds with the result of the `ReadModel` method that the request names. */
   protected abstract request(request: Request, signal?: AbortSignal): Promise<unknown>;
 }

@@ -7,7 +7,7 @@ import type { RequireSpace } from '../storage/free-space.js';
 import type { ThreadRequest } from '../thread/messages.js';
 import { QueryThread } from '../thread/query-thread.js';
 
-/** Nobody else may have the file open, and the target must not exist. */
+/** Copies one partition into a new file. The source must not be open elsewhere, and the target must not exist. */
 export async function copyPartition(
   file: string,
   partitionId: number,
@@ -19,7 +19,7 @@ export async function copyPartition(
   await reduceToPartition(target, partitionId, requireSpace);
 }
 
-/** For a copy that nobody else has open. The file is compacted if the other partitions have left many pages free. */
+/** Removes all other partitions from a copy that is not open elsewhere. The file is compacted if that leaves many pages free. */
 export async function reduceToPartition(
   file: string,
   partitionId: number,
@@ -34,7 +34,7 @@ export async function reduceToPartition(
   await rename(target, file);
 }
 
-/** The end of the thread releases the file. */
+/** Runs a request on a new thread, which is then closed to release the file. */
 function onThread<Result>(file: string, request: ThreadRequest): Promise<Result> {
   const thread = new QueryThread();
   return thread.ask<Result>(file, request).finally(() => thread.close());

@@ -12,21 +12,26 @@ import { acceptGaps } from '../storage/history-gaps.js';
 import { openDatabase } from '../storage/open-database.js';
 import { restore, type Past } from './restore.js';
 
-/** What a read model has missed of a partition. */
+/** The operations on the gaps of a read model, which are the records that it has missed of a partition. */
 export interface Gaps {
   /** Whether records are missing up to the oldest one that the log of a partition still has. */
   lacks(partitionId: number, firstPosition: number): Promise<boolean>;
   /** Publishes the progress as if the gap were recorded, so that it can be compared with other replicas. The file is unchanged. */
   announce(partitionId: number, firstPosition: number): Promise<void>;
-  /** Fills the gap, before the partition's exporter opens. If the disk has no space, it throws, and can be repeated. */
+  /**
+   * Fills the gap. It must be called before the partition's exporter opens. If the disk is full, it throws and can be repeated.
+   */
   restore(partitionId: number, past: Past): Promise<void>;
-  /** Projects records as the exporter would, which must not be open. They have to continue what the file has. */
+  /** Projects records as the exporter would. The exporter must not be open, and the records must continue where the file ends. */
   catchUp(partitionId: number, records: Past['records']): Promise<void>;
-  /** Notes that an operator has accepted the loss of what the partition's history lacks now. */
+  /** Records that an operator has accepted the loss of the partition's current gaps. */
   acceptLoss(partitionId: number): Promise<Progress>;
 }
 
-/** @param file one that `startReadModel` has opened */
+/**
+ * Returns the gap operations of a file.
+ * @param file a file that `startReadModel` has opened
+ */
 export function gapsOf(file: string, runtime: Runtime, requireSpace?: RequireSpace): Gaps {
   return {
     lacks: (partitionId, firstPosition) =>
@@ -41,10 +46,11 @@ export function gapsOf(file: string, runtime: Runtime, requireSpace?: RequireSpa
     restore: (partitionId, past) =>
       withProjection(file, partitionId, async (projection) => {
         const purpose = `filling the gap in the history of partition ${partitionId}`;
-        // The rows are about as large as the state, and the file may have some already. The steps catch a wrong estimate.
+        // The rows are about as large as the state, and the file may have some of them already. If the estimate is wrong, the
+        // check at each step catches it.
         const growthBytes = Math.max(0, (past.stateBytes ?? 0) - statSync(file).size);
         await requireSpace?.(growthBytes + RESTORING_STEP_SPACE_BYTES, purpose);
-        // Whoever answers from the file must know of the gap before any of it is filled.
+        // The readers of the file must learn of the gap before any of it is filled.
         publish(file, { ...projection.progress, completeSinceMs: runtime.now() });
         await restore(projection, past, runtime.now(), async () => {
           await requireSpace?.(RESTORING_STEP_SPACE_BYTES, purpose);
@@ -68,7 +74,7 @@ export function gapsOf(file: string, runtime: Runtime, requireSpace?: RequireSpa
   };
 }
 
-/** Tells the process what the file says now, after somebody else than an exporter has changed it. */
+/** Publishes the progress stored in the file, after something other than an exporter has changed the file. */
 export function publishProgress(file: string, partitionId: number): Promise<void> {
   return withProjection(file, partitionId, (projection) => publish(file, projection.progress));
 }

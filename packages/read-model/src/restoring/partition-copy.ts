@@ -10,7 +10,7 @@ import { inTransaction } from '../storage/transaction.js';
 import { recount } from './recount.js';
 
 /**
- * Nobody else may have the file open, and it is of no use if this is interrupted.
+ * Removes all other partitions. The file must not be open elsewhere, and is unusable if this is interrupted.
  * @returns the bytes of the pages that are still in use
  */
 export function keepOnlyPartition(file: string, partitionId: number): number {
@@ -22,7 +22,7 @@ export function keepOnlyPartition(file: string, partitionId: number): number {
       recount(database);
       keepOnlyOwnShare(database, partitionId);
     });
-    // The file may be sent on without its write-ahead log.
+    // The write-ahead log is checkpointed, because the file may be transferred without it.
     database.exec('PRAGMA wal_checkpoint(TRUNCATE)');
     return (
       (pragma(database, 'page_count') - pragma(database, 'freelist_count')) * pragma(database, 'page_size')
@@ -30,7 +30,7 @@ export function keepOnlyPartition(file: string, partitionId: number): number {
   });
 }
 
-/** One transaction would make the write-ahead log as large as the file. */
+/** Deletes rows in several transactions, because a single one would make the write-ahead log as large as the file. */
 function deleteInSteps(database: Database, table: string, condition: string): void {
   const key = primaryKeyOf(database, table);
   const keyIs = (operator: string, values: readonly SqlValue[]): string =>

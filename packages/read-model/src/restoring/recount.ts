@@ -3,7 +3,7 @@ import { MERGE_RULES } from '../entities/table-rules.js';
 import type { Database } from '../storage/sqlite.js';
 import { counterColumnsOf } from '../storage/table-columns.js';
 
-/** Must run inside a transaction. */
+/** Recomputes all counters. It must run inside a transaction. */
 export function recount(database: Database): void {
   for (const [table, rule] of Object.entries(MERGE_RULES)) {
     if (rule.kind !== 'counters') continue;

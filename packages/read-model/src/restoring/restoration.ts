@@ -1,6 +1,6 @@
 /**
- * Helps the entities to make their rows agree with the engine's state when records are missing. Whatever is running gets its rows,
- * and whatever has ended unseen is ended now.
+ * Helps the entities to make their rows agree with the engine's state when records are missing. Every running entity gets its
+ * rows, and every entity that has ended in the gap is ended at the current time.
  *
  * Invariant: restoring may be interrupted and started again, because it sets values and never adds to them.
  */
@@ -22,7 +22,7 @@ interface RowWriter {
 export class Restoration {
   #stepBytes = 0;
 
-  /** @param nowMs the end of whatever has ended unseen, and the start of whatever has no known start */
+  /** @param nowMs the end time of entities that ended in the gap, and the start time of entities whose start is unknown */
   constructor(
     private readonly writer: RowWriter,
     readonly running: RunningState,
@@ -68,14 +68,16 @@ export class Restoration {
     }
   }
 
-  /** A replica fills a gap on the thread of its partition, which has to keep following the log. */
+  /**
+   * Ends a step and yields the thread. A replica fills a gap on the thread of its partition, which has to keep following the log.
+   */
   async #endStep(): Promise<void> {
     this.#stepBytes = 0;
     this.writer.write();
     await this.yieldThread();
   }
 
-  /** Makes up the event that the projection has missed. */
+  /** Reconstructs the event that the projection has missed. */
   eventOf<V extends ValueType>(
     { key, value }: StateEntry<V>,
     intent: IntentOf<V>,

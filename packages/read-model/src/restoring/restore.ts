@@ -1,4 +1,4 @@
-/** Brings the read model of a partition over a gap in its records. */
+/** Recovers the read model of a partition from a gap in its records. */
 import type { AnyRecord } from '@grevy/protocol';
 import { ALL_ENTITIES } from '../entities/entities.js';
 import { deleteHistory } from '../projection/history-deletion.js';
@@ -10,7 +10,7 @@ export interface Past {
   /** The records that the log still has, up to the position of `running`. */
   readonly records: AsyncIterable<readonly AnyRecord[]>;
   readonly running: RunningState;
-  /** The size of that state in its checkpoint. */
+  /** The size of the state `running` in its checkpoint. */
   readonly stateBytes?: number | undefined;
 }
 
@@ -20,7 +20,7 @@ export async function restore(
   nowMs: number,
   yieldThread = (): Promise<void> => Promise.resolve(),
 ): Promise<void> {
-  // The gap may have had a purge.
+  // A purge may have happened during the gap.
   if (running.purge !== undefined) projection.purge(running.purge);
   const restoration = new Restoration(projection, running, nowMs, yieldThread);
   await restoreEntities(restoration, { areDeployed: true });

@@ -1,6 +1,6 @@
 /**
- * Says how an entity gets over a gap in the records: first from the engine's state, and later from an older file if there is one
- * (ADR 49).
+ * Defines how an entity recovers from a gap in the records: first from the engine's state, and later from an older file if there
+ * is one (ADR 49).
  */
 import type { Database } from '../storage/sqlite.js';
 import type { Restoration } from './restoration.js';
@@ -19,21 +19,24 @@ export interface Restoring<Rows> {
   readonly completeRows?: (database: Database, nowMs: number) => void;
 }
 
-/** Rows are added in the order of the properties. */
+/** The merge rule of each table. Rows are added in the order of the properties. */
 export type MergeRules<Rows> = { readonly [Table in keyof Rows]: MergeRule<keyof Rows[Table] & string> };
 
-/** What the current file takes from a table of an older file. */
+/** Defines which rows the current file takes from a table of an older file. */
 export type MergeRule<Column extends string = string> =
   | HistoryTable<Column>
   | NumberedTable<Column>
-  /** The sums outlive the rows that they count, so the current file takes the highest of its own sum and the lower bounds. */
+  /**
+   * A table of sums, which outlive the rows that they count. The current file takes the maximum of its own sum and the lower
+   * bounds.
+   */
   | { readonly kind: 'sums'; readonly lowerBounds?: string }
   /** The counters are replaced with the result of the query `rows`. */
   | { readonly kind: 'counters'; readonly rows: string }
-  /** The table describes the present, which the current file has from the engine. */
+  /** The table describes the current state, which the current file already has from the engine. */
   | { readonly kind: 'present' };
 
-/** The current file gets the rows that it lacks. */
+/** A table of history, from which the current file takes the rows that it lacks. */
 interface HistoryTable<Column extends string> {
   readonly kind: 'history';
   /** A further condition for the older row `o`. */
@@ -44,7 +47,7 @@ interface HistoryTable<Column extends string> {
   readonly references?: Readonly<Partial<Record<Column, string>>>;
 }
 
-/** Each file numbers these rows by itself, so the references to them are translated. */
+/** A table whose rows each file numbers independently, so the references to them are translated. */
 export interface NumberedTable<Column extends string = string> {
   readonly kind: 'numbered';
   readonly id: Column;
@@ -55,5 +58,5 @@ export interface NumberedTable<Column extends string = string> {
 export const HISTORY = { kind: 'history' } as const;
 export const PRESENT = { kind: 'present' } as const;
 
-/** The reason of an entity of which the engine remembers nothing. */
+/** The `fromState` reason for an entity that is not part of the engine's state. */
 export const ONLY_HISTORY = "The engine's state has no trace of these rows.";

@@ -5,7 +5,10 @@ import type { Tables } from '../projection/tables.js';
 /** A long text counts as several rows, because each of its pages is overwritten. */
 const rowsWith = (bytes: string): string => `total(1 + (${bytes}) / ${BYTES_PER_REMOVED_ROW})`;
 
-/** Estimates the rows of the instance `?1`. The tables that are not named grow in proportion to one of those that are. */
+/**
+ * SQL that estimates the number of rows of the instance `?1`. The tables that it does not count grow in proportion to a counted
+ * table.
+ */
 const SIZES = {
   history: `SELECT 1 + (SELECT count(*) FROM elementInstances WHERE instance = ?1)
     + (SELECT count(*) FROM commands WHERE instance = ?1)
@@ -36,12 +39,15 @@ export class BoundedSet {
     private readonly bound = USUAL_BOUND,
   ) {}
 
-  /** How many candidates are worth selecting. */
+  /** The number of further instances that the set can take. */
   get room(): number {
     return this.#isFull ? 0 : this.bound.instances - this.keys.length;
   }
 
-  /** Takes the first candidates that fit. An instance is removed as a whole, so one that exceeds the bound is a set by itself. */
+  /**
+   * Adds the first candidates that fit. An instance is removed as a whole, so an instance that exceeds the bound forms a set by
+   * itself.
+   */
   fill(candidates: readonly { readonly key: number }[]): void {
     const size = this.tables.statements.prepared<{ size: number }>(SIZES[this.kind]);
     for (const { key } of candidates.slice(0, this.room)) {

@@ -17,7 +17,7 @@ import { releaseIds } from './unused-rows.js';
 
 export interface CleanupSettings {
   readonly retention: Retention;
-  /** Whether the engine's clock is that of the machine. Otherwise only the records say what time it is. */
+  /** Whether the engine's clock is that of the machine. Otherwise the current time is taken only from the records. */
   readonly followsWallClock?: boolean;
 }
 
@@ -28,7 +28,10 @@ export class Cleanup {
   readonly shortestMs: number;
   /** The time of the newest record when the file was opened, or that of the first record of a new file. */
   openedMs: number;
-  /** The current round ends when all that had expired at its `nowMs` is gone. `writtenRows` is the count after its last step. */
+  /**
+   * The current round, which ends when everything that had expired at its `nowMs` is removed. `writtenRows` is the count after
+   * its last step.
+   */
   #round: { readonly nowMs: number; readonly writtenRows: number } | undefined;
   /** The time from the next step to the next round, if that step only releases free pages. */
   #untilRoundMs = 0;
@@ -52,14 +55,14 @@ export class Cleanup {
     this.#load = new FileLoad(this.periodMs);
   }
 
-  /** Takes every record. */
+  /** Must be called for every record. */
   observe({ timestamp }: AnyRecord): void {
     this.openedMs ||= timestamp;
   }
 
   /**
-   * A step may remove more rows than were written since the one before, so the cleanup gains on any load.
-   * @param write writes what the projection has in memory
+   * Runs one step. It may remove more rows than were written since the previous step, so the cleanup keeps up with any load.
+   * @param write writes the projection's pending changes
    * @returns the milliseconds until the next step
    */
   step(wallClockMs: number, write: () => void): number {
@@ -68,7 +71,7 @@ export class Cleanup {
     const round = this.#round;
     this.#round = undefined;
     const nowMs = round?.nowMs ?? this.nowMs(wallClockMs);
-    // Rows that are only in memory would be left behind.
+    // Pending changes are written first, because the removal would miss rows that are only in memory.
     write();
     releaseIds(projection);
     const { tables } = projection;
@@ -93,14 +96,17 @@ export class Cleanup {
 
   #betweenRounds(wallClockMs: number): number {
     const untilRoundMs = this.#untilRoundMs;
-    // After an error, the next step is a period away.
+    // If the release throws, the next step comes a full period later, so it should begin a round.
     this.#untilRoundMs = 0;
     const hasFreePages = this.#releaseFreePages(wallClockMs);
     this.#untilRoundMs = untilRoundMs;
     return this.#pauseBetweenRounds(hasFreePages ? MIN_HOUSEKEEPING_PAUSE_MS : undefined);
   }
 
-  /** A full disk stops the load. The pages that were kept for that load are then released without waiting for the next round. */
+  /**
+   * Returns the pause until the next step between rounds. If a full disk stops the load, the pages that were kept for the load
+   * are released without waiting for the next round.
+   */
   #pauseBetweenRounds(checkMs = this.#load.windowMs): number {
     const keepsPages = hasManyFreePages(this.projection.tables.database);
     const pauseMs = Math.min(this.#untilRoundMs, keepsPages ? checkMs : Infinity);
@@ -108,13 +114,19 @@ export class Cleanup {
     return pauseMs;
   }
 
-  /** @returns whether there may be more to release */
+  /**
+   * Releases some free pages.
+   * @returns whether there may be more to release
+   */
   #releaseFreePages(wallClockMs: number): boolean {
     const { tables } = this.projection;
     return releaseFreePages(tables.database, this.#load.neededPages(tables, wallClockMs));
   }
 
-  /** After a long stop or a jump of the clock, released references would expire before their documents are deleted. */
+  /**
+   * Returns the time up to which the document sweep has had time to see released references. Without this limit, they could
+   * expire before their documents are deleted after a long stop or a clock jump.
+   */
   #sweptMs(wallClockMs: number): number {
     const graceMs =
       RELEASED_REFERENCE_GRACE_MS[this.settings.followsWallClock === true ? 'wallClock' : 'controlledClock'];

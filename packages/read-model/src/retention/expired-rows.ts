@@ -1,11 +1,14 @@
-/** Removes the rows of one table that have expired by themselves. A step reads a bounded number of rows that stay. */
+/** Removes the rows of one table that have expired by themselves. A step reads only a bounded number of unexpired rows. */
 import { CHECKED_ROWS_PER_CLEANUP, ROWS_PER_CLEANUP } from '../limits.js';
 import type { Tables } from '../projection/tables.js';
 import { primaryKeyOf } from '../storage/primary-key.js';
 import type { SqlRow } from '../storage/sqlite.js';
 import type { TableRule } from './table-rule.js';
 
-/** @returns whether there may be more to remove */
+/**
+ * Removes some expired rows of a table.
+ * @returns whether there may be more to remove
+ */
 export function removeFromTable(
   tables: Tables,
   table: string,
@@ -26,8 +29,8 @@ export function removeFromTable(
 }
 
 /**
- * Such rows are left over from a removal, and usually lie next to each other. A round therefore goes on for as long as it finds
- * some, and the next round continues behind them.
+ * Checks the next part of a table for expired rows. They are left over from a removal and are usually adjacent, so a round
+ * continues as long as it finds some. The next round continues after them.
  */
 function removeFromNextPart(
   { statements, nextCheckedKeys }: Tables,

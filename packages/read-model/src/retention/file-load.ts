@@ -8,7 +8,7 @@ const RECORDS = 'SELECT total(position) AS records FROM partitions';
 export class FileLoad {
   /** After this time without records, the estimate is 0. */
   readonly windowMs: number;
-  /** The first sample is the newest one from before the window. */
+  /** The samples within the window, preceded by the newest sample from before the window. */
   #samples: { readonly wallClockMs: number; readonly records: number }[] = [];
 
   constructor(private readonly periodMs: number) {

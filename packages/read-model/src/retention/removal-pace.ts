@@ -9,7 +9,11 @@ export class RemovalPace {
   /** The share of the usual bound that can be removed in `MAX_REMOVAL_MS`. */
   #share = 1;
 
-  /** @param addedRows the rows that were written since the last step; they never shrink, so the cleanup gains on any load */
+  /**
+   * Returns the bound of the next set.
+   * @param addedRows the rows written since the last step. They are always added in full, so that the cleanup keeps up with any
+   * load.
+   */
   boundFor(addedRows: number): SetBound {
     return {
       instances: Math.ceil(USUAL_BOUND.instances * this.#share) + addedRows,
@@ -19,7 +23,7 @@ export class RemovalPace {
 
   removed({ rows }: SetBound, durationMs: number): void {
     const fitting = (rows / USUAL_BOUND.rows) * (MAX_REMOVAL_MS / durationMs);
-    // The last set of a round is not full, so a quick step only doubles the share.
+    // The share at most doubles, because a step may be quick only because the last set of a round is not full.
     this.#share = Math.max(MIN_REMOVAL_SHARE, Math.min(fitting, 2 * this.#share, 1));
   }
 }

@@ -16,11 +16,16 @@ import { removeInstances } from './remove-instances.js';
 /** How long history is kept after its end, in milliseconds. Null means for ever. */
 export interface Retention {
   readonly afterEndMs: number | null;
-  /** The retention of the processes that differ from the default, by process id. An id in another spelling only lengthens it. */
+  /**
+   * The retention of the processes that differ from the default, by process id. An id that is spelled differently can only
+   * lengthen a process's retention.
+   */
   readonly ofProcess: Readonly<Record<string, number | null>>;
   /** The audit log is kept this long, or as long as the history if that is longer. Default: 30 days. */
   readonly auditMs?: number | null;
-  /** A running instance keeps what has ended for this long, or for the retention of its process if that is longer. Default: null. */
+  /**
+   * A running instance keeps its ended parts for this long, or for the retention of its process if that is longer. Default: null.
+   */
   readonly whileRunningMs?: number | null;
   /** How long a deleted resource can still be read. Default: null. */
   readonly deletedResourcesMs?: number | null;
@@ -29,9 +34,8 @@ export interface Retention {
 }
 
 /**
- * Does one step. Everything that the projection has applied must be written before the step, and the projection must write again
- * after the step.
- * @param sweptMs the sweep of documents has had time to see the references that were released until then
+ * Runs one step of the removal. The projection must write everything before the step, and must write again after it.
+ * @param sweptMs the time up to which the document sweep has had time to see the released references
  * @returns whether there may be more to remove
  */
 export function removeExpired(

@@ -20,8 +20,8 @@ export const INSTANCE_DELETIONS = [
 const ELEMENTS = `SELECT key, element, type, state, incidents, startedMs, endedMs FROM elementInstances WHERE instance ${IN_INSTANCES}`;
 
 /**
- * Plans the removal, which happens when the tables are written. Each table gets one statement for the whole set.
- * @param deletedMs null unless a record deletes the instances now
+ * Queues the removal, which runs when the tables are written. Each table gets one statement for the whole set.
+ * @param deletedMs the time of the record that deletes the instances, or null if no record deletes them
  * @returns how many of the instances are finished and were not removed before
  */
 export function removeInstances(

@@ -35,7 +35,8 @@ export class Sweep {
   }
 
   /**
-   * @param write writes what the projection has in memory
+   * Runs one step of the sweep.
+   * @param write writes the projection's pending changes
    * @returns the milliseconds until the next step
    */
   step(write: () => void): number {

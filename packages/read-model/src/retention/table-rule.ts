@@ -5,7 +5,7 @@
 import { BPMN_ELEMENT_TYPES, type HistoryDeletionValue } from '@grevy/protocol';
 import { HOUR_MS, KEYS_PER_PARTITION } from '../storage/column-values.js';
 
-/** Says which rows nothing refers to any more; see `unused-rows.ts`. */
+/** Defines which rows are no longer referenced; see `unused-rows.ts`. */
 export interface UnusedRule {
   readonly id: 'id' | 'key';
   /** A condition that rules out the references which an index finds. */
@@ -21,13 +21,19 @@ interface RuleOptions {
   readonly partition: string | null;
   /** A condition for the rows that are removed together with a set of process instances; see `IN_INSTANCES`. */
   readonly ofInstance?: string;
-  /** Statements for the rows that these instances share with others. They run before any of their own rows is removed. */
+  /**
+   * Statements for the rows that the removed instances share with other instances. They run before any of the instances' own rows
+   * is removed.
+   */
   readonly sharedWithInstance?: readonly string[];
   /** A condition for the rows that have expired by themselves. `?1` is the time before which everything that ended has expired. */
   readonly expired?: string;
-  /** Whether no index finds these rows in a table that grows with the history. Each round then checks only a part of the table. */
+  /**
+   * Whether the table grows with the history and no index finds its expired rows. Each round then checks only a part of the
+   * table.
+   */
   readonly isCheckedInParts?: true;
-  /** The tables whose rows go with an expired row, each with its column that has the key of that row. */
+  /** The tables whose rows are removed with an expired row, each with the column that refers to that row. */
   readonly expiredDetails?: Readonly<Record<string, string>>;
   /**
    * A condition for the rows of the running process instance `?1` that have ended before the time `?2`. For the audit log, that
@@ -64,7 +70,7 @@ export type TableRule = RuleOptions &
 /** Rows are removed in the order of the properties, so a table comes before the tables that its conditions read. */
 export type TableRules<Rows> = { readonly [Table in keyof Rows]: TableRule };
 
-/** For `ofInstance` and `sharedWithInstance`, whose parameter `?1` is a JSON list with the keys of the process instances. */
+/** SQL for `ofInstance` and `sharedWithInstance`, whose parameter `?1` is a JSON list with the keys of the process instances. */
 export const IN_INSTANCES = 'IN (SELECT value FROM json_each(?1))';
 
 export function partitionOf(keyColumn: string): string {
@@ -74,7 +80,7 @@ export function partitionOf(keyColumn: string): string {
 /** Sums over several partitions cannot be divided. They stay with the first partition, so that merged results are exact. */
 export const FIRST_PARTITION = '1';
 
-/** For a table of sums with the column `hour`. */
+/** Returns the rule for a table of sums with the column `hour`. */
 export function hourlySums(retentionMs: number): TableRule {
   return { partition: FIRST_PARTITION, expired: `hour < ?1 / ${HOUR_MS} - 1`, retentionMs };
 }
@@ -98,7 +104,10 @@ export function isInNoneOf(value: string, ...columns: readonly `${string}.${stri
     .join(' AND ');
 }
 
-/** A deleted resource whose file is gone is not shown (ADR 125). Its rows stay until no history refers to them. */
+/**
+ * Returns the rule for a deployed resource. A deleted resource whose file is gone is not shown (ADR 125), but its rows stay until
+ * no history refers to them.
+ */
 export function deletableResource(
   table: string,
   { condition = 'true', references = [] }: Partial<UnusedRule> = {},
@@ -110,7 +119,10 @@ export function deletableResource(
   };
 }
 
-/** For `trimmed`: the keys of the old element instances. A multi-instance body keeps its children, which show its progress. */
+/**
+ * SQL for the `trimmed` rules: the keys of the old element instances. A multi-instance body keeps its children, which show its
+ * progress.
+ */
 export const TRIMMED_ELEMENTS = `SELECT key FROM elementInstances old WHERE instance = ?1 AND endedMs < ?2 AND NOT EXISTS (
   SELECT 1 FROM elementInstances body WHERE body.key = old.scope AND coalesce(body.endedMs, ?2) >= ?2
     AND body.type = ${BPMN_ELEMENT_TYPES.indexOf('MULTI_INSTANCE_BODY')})`;

@@ -60,7 +60,8 @@ export class InstanceTrimming {
     if (whileRunningMs === null) return;
     const { tables, partitionId } = this.projection;
     const { fromMs: heldFromMs } = retentionHold(tables.database, partitionId);
-    // A trim reads all that stays of an instance, so the limit moves in steps. They are the same on every replica.
+    // The limit advances in steps, because each trim reads all remaining rows of an instance. The steps are the same on every
+    // replica.
     const limitOf = (retentionMs: number | null) => {
       if (retentionMs === null) return 0;
       const beforeMs = Math.min(nowMs - retentionMs, heldFromMs);
@@ -110,7 +111,10 @@ export class InstanceTrimming {
   }
 }
 
-/** The other rows are found by their element instances, so those are removed last, and an interrupted trim leaves no orphans. */
+/**
+ * Trims one instance. Element instances are removed last, because the other rows are found through them. An interrupted trim
+ * therefore leaves no orphans.
+ */
 function* trimInstance(tables: Tables, trim: Trim): Pass {
   const { statements } = tables;
   const [instance, beforeMs] = trim;
@@ -125,7 +129,7 @@ function* trimInstance(tables: Tables, trim: Trim): Pass {
     );
     while (Number(remove.run(...trim).changes) === ROWS_PER_CLEANUP) yield 'removed';
   }
-  // All values go in one transaction, so that no query sees a copy without the masked value that hides it.
+  // All values are removed in one transaction, so that no query sees a copy without the masked value that hides it.
   const repeated = repeatedTrimmedValues(tables, instance, beforeMs);
   statements.add('UPDATE trimmedInstances SET writtenValues = ? WHERE instance = ?', repeated, instance);
   for (const { table, trimmed } of RULES.filter(({ hasValues }) => hasValues))

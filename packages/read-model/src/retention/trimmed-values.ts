@@ -1,6 +1,7 @@
 /**
  * Masking recognizes a copy by the value that it repeats (ADR 149). When the old values of a running instance are removed, the
- * strings and numbers that its remaining history repeats therefore stay. The masks can change later, so this does not depend on them.
+ * strings and numbers that its remaining history repeats are therefore kept. This happens regardless of the masks, because they
+ * can change later.
  */
 import { TABLE_RULES } from '../entities/table-rules.js';
 import { CALLED_INSTANCES } from '../entities/variables/removed-callers.js';
@@ -20,7 +21,10 @@ import { IN_INSTANCES } from './table-rule.js';
 const IS_TRIMMED_FORMER = `(${IS_TRIMMED_VARIABLE} OR ${IS_OVERWRITTEN})`;
 const TRIMMED_VALUES = selectWrittenValues(IS_TRIMMED_VARIABLE, IS_TRIMMED_FORMER);
 
-/** Every text column counts, so that a new column cannot be forgotten here. The rules of the tables are narrowed to one instance. */
+/**
+ * Selects the rows that remain of an instance, by narrowing the rules of the tables to that instance. All columns are selected,
+ * so that a new text column cannot be forgotten.
+ */
 const REMAINING_ROWS = [
   `SELECT value FROM (${selectWrittenValues(`NOT ${IS_TRIMMED_VARIABLE}`, `NOT ${IS_TRIMMED_FORMER}`)})`,
   ...['auditLog', 'batchOperationItems'].map((table) => `SELECT * FROM ${table} WHERE instance = ?1`),
@@ -31,7 +35,7 @@ const REMAINING_ROWS = [
   ),
 ];
 
-/** @returns a JSON list of `WrittenValue` */
+/** Returns the trimmed values that the remaining history repeats, as a JSON list of `WrittenValue`. */
 export function repeatedTrimmedValues(tables: Tables, instance: number, beforeMs: number): string {
   const kept = new Map<string, string>();
   for (const page of trimmedValues(tables, instance, beforeMs)) {
@@ -44,7 +48,8 @@ export function repeatedTrimmedValues(tables: Tables, instance: number, beforeMs
     for (const written of page) {
       const parts = scalarsIn(written.value).map((scalar) => repeated.commonStart(scalar));
       if (parts.every((part) => part === '')) continue;
-      // Values such as tokens all begin alike, and would pile up. Of those that hide the same parts, one is enough.
+      // Only one of the values that hide the same parts is kept. Values such as tokens all begin alike, and would otherwise pile
+      // up.
       const likeness = JSON.stringify({ ...written, value: keepScalars(written.value, () => false), parts });
       const rest = JSON.stringify({
         ...written,
@@ -56,7 +61,10 @@ export function repeatedTrimmedValues(tables: Tables, instance: number, beforeMs
   return `[${[...kept.values()].sort().join(',')}]`;
 }
 
-/** The values that earlier trims have kept are among them, because their last copy may be gone now. */
+/**
+ * Yields the values that a trim removes, in pages. The values that earlier trims have kept are included, because their last copy
+ * may be gone by now.
+ */
 function* trimmedValues(
   { statements }: Tables,
   instance: number,

@@ -1,9 +1,9 @@
 /**
  * Removes the names and the deleted resources that no row refers to, by mark and sweep (ADR 125). Other threads write the file
- * meanwhile, and have the ids of such rows in memory:
- *  1. The first partition of the file marks the candidates, and then every partition.
- *  2. Each partition writes its rows, forgets its ids and removes its own mark. Whoever looks up an id removes the mark of that row.
- *  3. When no partition is marked, the references in the file remove further marks. The rows that are still marked are unused.
+ * meanwhile, and cache the ids of such rows, so a sweep has three phases:
+ *   1. The first partition of the file marks the candidate rows, and then marks every partition.
+ *   2. Each partition writes its rows, drops its cached ids and removes its own mark. Looking up an id unmarks that row.
+ *   3. When no partition is marked, the rows that the file refers to are unmarked. The rows that are still marked are unused.
  */
 import { retentionHold } from '../change-feed/retention-hold.js';
 import { TABLE_RULES } from '../entities/table-rules.js';
@@ -44,7 +44,10 @@ export function* removeUnusedRows(projection: Projection, retention: Retention, 
   }
 }
 
-/** Lets a sweep continue that waits for this partition. Everything that the projection has applied must have been written. */
+/**
+ * Drops the partition's cached ids, so that a sweep that waits for it can continue. The projection must have written all its
+ * changes.
+ */
 export function releaseIds({ tables, partitionId }: Projection): void {
   const { changes } = tables.statements
     .prepared("DELETE FROM sweepMarks WHERE tableName = 'partitions' AND marked = ?")
@@ -52,7 +55,10 @@ export function releaseIds({ tables, partitionId }: Projection): void {
   if (changes > 0) tables.forgetIds();
 }
 
-/** Without its file, a deleted resource is like one that was deleted with its history (ADR 125). */
+/**
+ * Removes the files of deleted resources after their retention. Such a resource then looks as if it was deleted with its history
+ * (ADR 125).
+ */
 function* removeDeletedFiles(
   { tables, partitionId }: Projection,
   { deletedResourcesMs = null }: Retention,
@@ -75,7 +81,10 @@ function* removeDeletedFiles(
   }
 }
 
-/** The references that earlier sweeps have found are tried first, so that a large table is read only for a new or an unused row. */
+/**
+ * Unmarks the rows that are still referenced. The references that earlier sweeps have found are tried first, so that a large
+ * table is read only for a new or an unused row.
+ */
 function* unmarkReferenced(tables: Tables, table: string, { references = [] }: UnusedRule): Pass {
   const { database, statements } = tables;
   const ofTable = `tableName = '${table}'`;
@@ -148,7 +157,7 @@ function* inPages(
   const next = statements.prepared<SqlRow>(`SELECT ${key} ${rest} LIMIT 1 OFFSET ${ROWS_PER_CLEANUP}`);
   let from: readonly SqlValue[] = keyColumns.map(() => Number.MIN_SAFE_INTEGER);
   while (from.length > 0) {
-    // The disk is read before the write lock is taken.
+    // This read loads the page from the disk before the write lock is taken.
     next.get(...from);
     // Without the transaction, a removal between the two statements would make the next page skip rows.
     from = inTransaction(database, () => {

@@ -1,12 +1,12 @@
 /**
- * Checksums that compare a table with its indexes without a lookup. A bucket is a range of the table's first key column. The rows
- * add the hashes of the index entries that they should have to their bucket, and the indexes subtract those that they have.
- * Whatever the order of the entries, only a bucket that is damaged or was written meanwhile is left with a sum.
+ * Checksums that compare a table with its indexes without lookups. A bucket is a range of the table's first key column. Each row
+ * adds the hashes of its expected index entries to its bucket, and each actual index entry subtracts its hash. Only a bucket that
+ * is damaged, or was written meanwhile, ends up with a non-zero sum.
  */
 import { KEYS_PER_SCRUB_BUCKET } from '../limits.js';
 import type { IndexDefinition } from '../storage/table-indexes.js';
 
-/** UTF-8 never has this byte. */
+/** The byte that separates entries. It never occurs in UTF-8. */
 const SEPARATOR = 0xff;
 const [MINUS, ZERO, NINE] = [0x2d, 0x30, 0x39];
 const FNV = { offset: 0x811c9dc5 | 0, prime: 0x01000193 } as const;
@@ -28,19 +28,23 @@ export class BucketSums {
     this.#sums = new Map(stored);
   }
 
-  /** The first keys of the buckets that have a sum, in descending order. */
+  /** The first keys of the buckets whose sum is not zero, in descending order. */
   get differing(): number[] {
     return [...this.#sums.keys()].sort((a, b) => b - a).map((bucket) => bucket * KEYS_PER_SCRUB_BUCKET);
   }
 
-  /** @param joined the result of `joinedSql` */
+  /**
+   * Adds the hashes of entries to their buckets, or subtracts them.
+   * @param joined the result of `joinedSql`
+   */
   add(joined: Uint8Array, sign: 1 | -1): void {
     for (let at = 0; at < joined.length; at++) {
       const bucket = Math.floor(keyAt(joined, at) / KEYS_PER_SCRUB_BUCKET);
       let hash = FNV.offset;
       for (; at < joined.length && joined[at] !== SEPARATOR; at++)
         hash = Math.imul(hash ^ (joined[at] ?? 0), FNV.prime);
-      // The last bytes reach only a few bits of an FNV hash, so two similar changes could cancel each other in a sum.
+      // The hash is mixed further, because the last bytes affect only a few bits of an FNV hash. Two similar changes could
+      // otherwise cancel each other in a sum.
       hash = Math.imul(hash ^ (hash >>> 15), 0x2c1b3c6d);
       const sum = ((this.#sums.get(bucket) ?? 0) + sign * (hash ^ (hash >>> 12))) | 0;
       if (sum === 0) this.#sums.delete(bucket);
@@ -53,7 +57,10 @@ export class BucketSums {
   }
 }
 
-/** A damaged key gives a wrong number, and the bucket of the right one is then left with a sum. */
+/**
+ * Parses the key at the start of an entry. A damaged key gives a wrong number, which leaves the bucket of the correct key with a
+ * non-zero sum.
+ */
 function keyAt(joined: Uint8Array, start: number): number {
   const isNegative = joined[start] === MINUS;
   let key = 0;

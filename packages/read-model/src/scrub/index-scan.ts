@@ -8,7 +8,7 @@ import { parameterSql, type Place, placeAt, placeSql } from './places.js';
 export interface ScannedEntries {
   readonly count: number;
   readonly joined: Uint8Array | null;
-  /** Undefined at the end of the index. */
+  /** The place of the last entry that was read, or undefined at the end of the index. */
   readonly last: Place | undefined;
 }
 
@@ -31,7 +31,10 @@ export class IndexScan {
       .map(({ desc }) => desc === 1);
   }
 
-  /** @param after empty at the beginning */
+  /**
+   * Reads the next entries.
+   * @param after the place of the last entry that was read, or an empty list at the beginning
+   */
   read(after: Place): ScannedEntries {
     const { database, index, key } = this;
     const entries = this.query(`${entrySql(index, key)} AS entry`, after);
@@ -47,11 +50,15 @@ export class IndexScan {
       after,
       SCRUBBED_ENTRIES_PER_STEP,
     );
-    // A damaged entry can lead back to earlier ones. The entries that are then left out make their buckets differ.
+    // A damaged entry can lead back to earlier entries, so the scan ends if it makes no progress. The skipped entries make their
+    // buckets differ.
     return { count, joined, last: last?.join() === after.join() ? undefined : last };
   }
 
-  /** SQLite cannot seek by a row value that has an expression or a null, so each term gets a range of its own, the last term first. */
+  /**
+   * Returns SQL for the entries after a place. SQLite cannot seek by a row value with an expression or a null, so each term gets
+   * its own range, starting with the last term.
+   */
   query(columns: string, after: Place): string {
     const { name, condition } = this.index;
     const select = (conditions: readonly string[]) =>

@@ -1,7 +1,9 @@
 /** A place in a table or an index, as the values of the last entry that was read. It survives any write, and fits into JSON. */
 import type { Database, SqlRow, SqlValue } from '../storage/sqlite.js';
 
-/** A string is the hexadecimal form of a text, because the drivers change some texts, such as those with a NUL character. */
+/**
+ * The values of an entry. Texts are in hexadecimal, because the drivers change some texts, such as those with a NUL character.
+ */
 export type Place = readonly (null | number | string)[];
 
 /** SQL for the columns from which `placeAt` reads a place. */
@@ -16,7 +18,7 @@ export function parameterSql(value: Place[number], number: number): string {
   return typeof value === 'string' ? `(unhex(?${number}) || '')` : `?${number}`;
 }
 
-/** @returns undefined if the query has fewer entries */
+/** Returns the place of the query's entry number `count`, or undefined if the query has fewer entries. */
 export function placeAt(
   database: Database,
   query: string,

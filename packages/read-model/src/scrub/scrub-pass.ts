@@ -18,7 +18,10 @@ import { IndexScan } from './index-scan.js';
 import type { Place } from './places.js';
 import { TableScan } from './table-scan.js';
 
-/** This is stored, as docs/contributing/stored-formats.md describes. Tables are read in the order of their names. */
+/**
+ * The position of a pass, which reads the tables in the order of their names. It is stored, as
+ * docs/contributing/stored-formats.md describes.
+ */
 interface Position {
   readonly table: string;
   readonly phase: 'rows' | 'index' | 'lookups' | 'done';
@@ -38,7 +41,7 @@ export class ScrubPass {
   /** The first keys of the buckets that have yet to be looked up, in descending order. */
   #differing: number[] | undefined;
 
-  /** @param position of an earlier pass over the same file with the same schema */
+  /** @param position the position at which an earlier pass over the same file with the same schema has stopped */
   constructor(
     private readonly database: Database,
     position?: string,
@@ -53,8 +56,9 @@ export class ScrubPass {
   }
 
   /**
-   * @returns undefined after the last table
-   * @throws {Error} for which `isDamage` holds
+   * Runs one step of the pass.
+   * @returns the work done, or undefined after the last table
+   * @throws {Error} an error that `isDamage` recognizes, if the file is damaged
    */
   step(): Work | undefined {
     return inSnapshot(this.database, () => {

@@ -13,7 +13,7 @@ export interface ScannedRows {
   readonly bytes: number;
   /** For each index that was not looked up, the entries that the rows should have. */
   readonly entries: readonly Uint8Array[];
-  /** Undefined at the end of the table. */
+  /** The place of the last row that was read, or undefined at the end of the table. */
   readonly last: Place | undefined;
 }
 
@@ -37,10 +37,10 @@ export class TableScan {
   }
 
   /**
-   * Reads the next rows whole, and looks each up by its key.
-   * @param after may have only the first key column; empty at the beginning
+   * Reads the next rows in full, and looks each up by its key.
+   * @param after the place to start after. It may have only the first key column, and is empty at the beginning.
    * @param looksUp whether each row is also looked up in every index
-   * @throws {Error} for which `isDamage` holds
+   * @throws {Error} an error that `isDamage` recognizes, if the file is damaged
    */
   read(after: Place, looksUp: boolean): ScannedRows {
     const { database, table, key } = this;

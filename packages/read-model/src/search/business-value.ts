@@ -35,7 +35,7 @@ const ORDER = { $gt: '>', $gte: '>=', $lt: '<', $lte: '<=' } as const;
 
 const LITERALS = ['true', 'false', 'null'];
 
-/** A short value is whole in the index, so its row is neither read nor counted. */
+/** SQL for the value to search. The index contains a short value in full, so its row is neither read nor counted. */
 const SEARCHED_VALUE = `CASE WHEN length(${INDEXED_VALUE}) < ${INDEXED_VALUE_LENGTH} THEN ${INDEXED_VALUE}
   WHEN ${IS_READ} THEN ${WHOLE_VALUE} END`;
 
@@ -62,7 +62,8 @@ export function variablesWithValue(database: Database, filter: ValueFilter): rea
     const isNamed = { sql: `name = ${id}`, parameters: [] };
     const own = fields.length === 0 ? scalars(comparison) : [];
     const within = ['[', '{'].map((bracket) => inStructure(bracket, fields, comparison));
-    // Nearly all rows differ from a value, and masking each would hide nothing that the filter `variables` does not tell.
+    // Negations are not masked: nearly all rows match them, and masking each row would hide nothing that the filter `variables`
+    // does not reveal anyway.
     if (/^\$n/.test(comparison.operator) && comparison.timeZone === undefined)
       return [
         ...own.map((value) => join([isNamed, blocks, value], 'AND')),
@@ -72,7 +73,10 @@ export function variablesWithValue(database: Database, filter: ValueFilter): rea
   });
 }
 
-/** The name of a variable may contain dots, so a path can be divided at each of them. */
+/**
+ * Returns every way to split a path into a variable name and fields. A variable name may contain dots, so each dot can be the
+ * boundary.
+ */
 export function variablesOfPath(path: string): readonly { name: string; fields: readonly string[] }[] {
   const parts = path.split('.');
   return parts.map((_, index) => ({
@@ -149,7 +153,7 @@ function scalars(comparison: Comparison): readonly Condition[] {
   }
 }
 
-/** An index alone rules out the values on the wrong side of the bound. */
+/** Returns the conditions for a range comparison. The index alone rules out the values on the wrong side of the bound. */
 function ordered(operator: string, bound: string, isMet: Condition): readonly Condition[] {
   const date = writtenTimeOf(bound);
   if (date !== undefined) return dateRanges([date], operator).map((range) => join([range, isMet], 'AND'));
@@ -171,8 +175,8 @@ function ordered(operator: string, bound: string, isMet: Condition): readonly Co
 }
 
 /**
- * The strings that may be times at, before or after these dates, for each separator that a date may have. The index has the dates
- * of one year in the order of these separators, so the earlier years adjoin the first range, and the later years the last one.
+ * Returns the ranges of strings that may be times at, before or after these dates, one for each possible date separator. The
+ * index sorts a year's dates by separator, so earlier years adjoin the first range, and later years adjoin the last.
  */
 function dateRanges(dates: readonly WrittenTime[], operator: string): readonly Condition[] {
   const days = dates.flatMap(daysAround).sort();
@@ -201,8 +205,8 @@ function meets(match: ValueMatch): Condition {
 }
 
 /**
- * The call counts as a row that is read. The counting is inside the call, because SQLite would evaluate a separate condition
- * first.
+ * Returns a condition that calls the SQL function `hasValue`, and counts the call as a row read. The counting is in the same
+ * expression, because SQLite would evaluate a separate condition first.
  */
 function hasValue(json: string, match: ValueMatch): Condition {
   return readingValue({
@@ -217,7 +221,7 @@ function mentions(json: string, comparison: Comparison): Condition {
     comparison.operator === '$like'
       ? [longestLiteral(comparison.value)]
       : equalTexts(comparison)?.flatMap(withExactNumber);
-  // Very large and very small numbers are stored with an exponent.
+  // The prefilter is skipped for very large and very small numbers, among other cases, because they are stored with an exponent.
   if (
     texts === undefined ||
     equalDates(comparison).length > 0 ||

@@ -1,6 +1,6 @@
 /**
- * The rows that the simpler conditions of a filter leave, such as the instances of one day or the running ones. If these rows are
- * few, the other conditions are checked for each of them, so that the search does not grow with the rest of the history (ADR 189).
+ * The candidates are the rows that match the simpler conditions of a filter, such as the instances of one day. If they are few,
+ * the other conditions are checked for each of them, so that the search does not grow with the rest of the history (ADR 189).
  */
 import { MAX_FEW_CANDIDATES } from '../limits.js';
 import { IS_READ, withinRows } from '../storage/long-search.js';
@@ -13,7 +13,7 @@ import { ALWAYS, join } from './sql-conditions.js';
 export interface Plan {
   /** Every result is one of these rows, so a condition only has to be right for them. */
   readonly candidates: Candidates;
-  /** Whether related rows are looked up however many they are, unless the candidates are fewer. */
+  /** Whether related rows are looked up regardless of their number, unless there are fewer candidates. */
   readonly isLookingUp: boolean;
 }
 
@@ -26,12 +26,12 @@ export class Candidates {
     private readonly condition: Condition,
   ) {}
 
-  /** Their number if they are few, and otherwise undefined. They are counted at the first use. */
+  /** The number of candidates if they are few, and otherwise undefined. They are counted at the first use. */
   get fewCount(): number | undefined {
     return (this.#few ??= { count: this.countWithin(MAX_FEW_CANDIDATES) }).count;
   }
 
-  /** Undefined if finding them takes reading more rows. */
+  /** Counts the candidates, or returns undefined if that takes reading more than this many rows. */
   countWithin(rows: number): number | undefined {
     if (this.condition.sql === ALWAYS.sql) return undefined;
     return withinRows(rows, () => countOf(this.database, this.select('1')));
@@ -42,7 +42,10 @@ export class Candidates {
     return { sql: `SELECT ${column} FROM ${this.table} WHERE ${IS_READ} AND ${sql}`, parameters };
   }
 
-  /** Ignores the conditions that try each row, because counting the rows that meet them would be the whole search. */
+  /**
+   * Returns the candidates that also meet these conditions. Conditions that check each row are ignored, because counting their
+   * matches would cost as much as the whole search.
+   */
   narrowedBy(conditions: readonly Condition[]): Candidates {
     const added = conditions.filter(({ sql, triesRows }) => sql !== ALWAYS.sql && triesRows !== true);
     if (added.length === 0) return this;

@@ -46,7 +46,10 @@ function stageOf(entity: Searchable, filter: Filter): (typeof STAGES)[number] {
   return !isInside && ['$eq', '$in'].includes(filter.comparison.operator) ? 'whole values' : 'other values';
 }
 
-/** @param siblings all filters that must hold together with these */
+/**
+ * Builds the conditions of some filters.
+ * @param siblings all filters that must be met together with these
+ */
 function conditionsOf(
   database: Database,
   entity: Searchable,

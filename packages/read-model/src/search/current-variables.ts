@@ -1,6 +1,6 @@
 /**
- * The variables that a filter for process instances goes by: those that an instance has now, or had at its end (ADR 189). The
- * table `variables` also keeps the local variables of elements that have ended, and these often are outdated copies.
+ * Defines the variables that a filter for process instances matches: those that an instance has now, or had at its end (ADR 189).
+ * The table `variables` also keeps the local variables of ended elements, which often are outdated copies.
  */
 import { COMMAND_RESULTS } from '../entities/commands/row.js';
 import { isNotDropped } from '../entities/variables/row.js';
@@ -16,7 +16,10 @@ const CANCEL_POSITION = `(
   WHERE instance = coalesce(ended.root, ended.key) AND intent = 'CANCEL' AND result = ${COMMAND_RESULTS.indexOf('DONE')}
   AND position < ended.until)`;
 
-/** Null for history that was imported or that an older release has projected, unless a command has canceled the instance. */
+/**
+ * SQL for the position at which the termination began. It is null for history that was imported or projected by an older release,
+ * unless a command has canceled the instance.
+ */
 const TERMINATION_POSITION = `coalesce(
   (SELECT commandPosition FROM instanceTerminations WHERE instance = ended.key), ${CANCEL_POSITION})`;
 
@@ -47,10 +50,10 @@ export const IS_CURRENT_VARIABLE = `(${IS_IN_CURRENT_SCOPE} AND (variables.scope
   SELECT 1 FROM (SELECT variables.instance AS instance, variables.name AS localName) found WHERE EXISTS (${OWN_VARIABLE}))))`;
 
 /**
- * Selects the column `instance`: the process instances that have such a variable, some of them more than once. A local variable
+ * Selects the column `instance`: the process instances that have a matching variable, possibly with duplicates. A local variable
  * counts while its element is active, unless the process instance itself has a variable of that name.
  * @param variable a condition on the rows of `variables`
- * @param from that table, with an index if a certain one has to be used
+ * @param from the table `variables`, with an index if a certain one has to be used
  */
 export function currentOwners(variable: Condition, from = 'variables'): Condition {
   // Without DISTINCT, each item of a large multi-instance activity would look through all variables of the instance.
@@ -63,8 +66,8 @@ export function currentOwners(variable: Condition, from = 'variables'): Conditio
 }
 
 /**
- * Runs such a query at once, and gives a condition with the keys that it has found. A filter with hundreds of conditions would be
- * many times slower as one statement with all of their queries.
+ * Runs a query of `currentOwners` immediately, and returns a condition that lists the keys found. A filter with hundreds of
+ * conditions would be many times slower as one statement with all of their queries.
  */
 export function isListedOwner(database: Database, { sql, parameters }: Condition): Condition {
   const keys = database
@@ -78,7 +81,7 @@ export function isListedOwner(database: Database, { sql, parameters }: Condition
   };
 }
 
-/** The rule of `currentOwners` as a condition that tries one row of `processInstances`. */
+/** The rule of `currentOwners` as a condition that checks one row of `processInstances`. */
 export function hasCurrentVariable({ sql, parameters, isBroad = false }: Condition): Condition {
   if (sql === NEVER.sql) return NEVER;
   const ofInstance = `${isReadFrom('variables')} AND instance = processInstances.key AND ${sql}`;

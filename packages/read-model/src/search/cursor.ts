@@ -22,8 +22,9 @@ export function cursorText(values: readonly SqlValue[]): string {
 }
 
 /**
+ * Decodes the values of a cursor.
  * @param count the number of values that the cursor must have, or undefined for any number
- * @throws {QueryError}
+ * @throws {QueryError} for an invalid cursor
  */
 export function cursorValues(cursor: string, count: number | undefined): readonly SqlValue[] {
   const values = parsed(Buffer.from(cursor, 'base64').toString());

@@ -1,6 +1,6 @@
 /**
- * The variables of a completed or canceled user task, as they were at its end. Whoever may read only the task must not learn what
- * the process instance has stored later. Each argument `task` is SQL for the key of the task.
+ * Reads the variables of a completed or canceled user task as they were at its end. A caller who may read only the task must not
+ * learn what the process instance has stored later. Each argument `task` is SQL for the key of the task.
  */
 import { JOB_KINDS } from '@grevy/protocol';
 import { WHOLE_FORMER_VALUE, WHOLE_VALUE } from './variable-value.js';
@@ -12,8 +12,8 @@ const IS_DELAYED = `(place.until IS NULL OR place.isOutcomeUnknown
     AND kind = ${JOB_KINDS.indexOf('EXECUTION_LISTENER')}))`;
 
 /**
- * The submitted variables are written after the task's last record, so the end of its element counts. Local variables belong to the
- * task whenever they were written.
+ * Returns the condition that a value was written by the end of the task. The end of the task's element is used, because submitted
+ * variables are written after the task's last record. The task's local variables always count.
  */
 function isWrittenBy(task: string, variable: string, write: string): string {
   return `EXISTS (
@@ -46,7 +46,7 @@ export function existedAtEnd(task: string, variable: string): string {
   return `${columnAtEnd(task, variable, 'since')} IS NOT NULL`;
 }
 
-/** Null if only the beginning of the value was kept. */
+/** Returns SQL for the whole value at the end of the task, which is null if only the beginning of the value was kept. */
 export function wholeValueAtEnd(task: string): string {
   return atEnd(task, 'variables', WHOLE_VALUE, WHOLE_FORMER_VALUE);
 }

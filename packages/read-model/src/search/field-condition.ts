@@ -149,7 +149,10 @@ function listCondition(list: string, name: string, comparison: Comparison): Cond
   }
 }
 
-/** A text never equals a number. As with a null, a missing entry meets the negative comparisons. */
+/**
+ * Compares an entry of a JSON object. A string never equals a number. A missing entry meets the negative comparisons, as null
+ * does.
+ */
 function entryCondition(map: string, name: string, comparison: Comparison): Condition {
   const { operator, value } = comparison;
   if (operator === '$neq') return not(entryCondition(map, name, { operator: '$eq', value }));
@@ -160,7 +163,7 @@ function entryCondition(map: string, name: string, comparison: Comparison): Cond
     toSql: (each) => (typeof each === 'number' ? each : String(each)),
   };
   const { sql, parameters } = compareValue('entry.value', entry, name, comparison);
-  // SQLite sorts every text after every number, and reads a number as text for a pattern.
+  // The types must match, because SQLite sorts every text after every number, and reads a number as text for a pattern.
   const ofSameType =
     operator === '$exists' || operator === '$in'
       ? '1'

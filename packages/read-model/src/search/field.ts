@@ -13,7 +13,7 @@ export interface Reference {
   /** The column of the other table that `column` refers to. */
   readonly key: string;
   readonly of: Source;
-  /** The column may be null; the value is null then. */
+  /** Whether the column may be null, in which case the value is null too. */
   readonly isOptional?: true;
 }
 
@@ -23,23 +23,26 @@ export interface Condition {
   readonly parameters: readonly SqlValue[];
   /** Set if only rows of this small subset can meet the condition. */
   readonly subset?: Subset | undefined;
-  /** Whether the condition tries each row against its related rows, instead of looking those up first. */
+  /** Whether the condition checks each row against its related rows, instead of looking the related rows up first. */
   readonly triesRows?: boolean;
-  /** Whether the rows that it tries are few, because its other parts are selective. */
+  /** Whether the condition checks only few rows, because its other parts are selective. */
   readonly hasFewCandidates?: boolean;
   /** Whether a condition on `variables` needs more of a value than the beginning that `variablesByValue` has. */
   readonly readsValue?: boolean;
-  /** If it does: a weaker condition that the index alone can check. */
+  /** If `readsValue` is set, a weaker condition that the index alone can check. */
   readonly indexed?: Condition | undefined;
   /** Whether the index cannot narrow the variables to the matching ones, as for a field of an object or the pattern `*x*`. */
   readonly isBroad?: boolean;
-  /** Whether it names whole values, whose entries the index has in the order of their instances. */
+  /** Whether the condition names whole values. The index has the entries of such a value in the order of their instances. */
   readonly isWholeValue?: boolean;
   /** Whether a condition on `variables` is a range of the index `numericVariables`. */
   readonly isNumericRange?: boolean;
 }
 
-/** Rows that stay few however long the history grows, and that have partial indexes. Those of `open` rows lack the order of keys. */
+/**
+ * A set of rows that stays small however long the history grows, and that has partial indexes. The indexes of `open` rows are not
+ * ordered by key.
+ */
 export type Subset = 'active' | 'with incident' | 'open';
 
 export interface Field {
@@ -68,7 +71,7 @@ export interface Field {
   readonly sortedBy?: string;
   /** The source of the value in results, if it differs from the source for filters and sorting. */
   readonly shown?: Source;
-  /** See `newer`. */
+  /** Whether brokers of the previous minor version lack this field; see `newer`. */
   readonly isNewer?: true;
   /** Converts a value of the API to its stored form. Undefined if no row can have the value. */
   toSql(value: string | number | boolean, name: string): SqlValue | undefined;
@@ -139,12 +142,18 @@ export function boolean(condition: Source): Field {
   };
 }
 
-/** A condition that is null for the rows to which it does not apply. These match neither true nor false. */
+/**
+ * Returns a boolean field whose condition is null for the rows to which it does not apply. Such rows match neither true nor
+ * false.
+ */
 export function optionalBoolean(condition: Source): Field {
   return { ...boolean(condition), toJson: (value) => (value === null ? null : value === 1) };
 }
 
-/** @param names the names that the numbers of the column stand for */
+/**
+ * Returns a field whose column stores the index of a name.
+ * @param names the names that the numbers of the column stand for
+ */
 export function enumeration(source: Source, names: readonly string[]): Field {
   return {
     source,

@@ -23,7 +23,9 @@ export interface FrequentVariable {
   readonly others: Condition;
 }
 
-/** Undefined unless the filter asks for a variable that the index finds in very many instances. */
+/**
+ * Returns the filter's frequent variable, or undefined unless the index finds a variable of the filter in very many instances.
+ */
 export function frequentVariable(
   database: Database,
   entity: Searchable,
@@ -42,7 +44,10 @@ export function frequentVariable(
   return undefined;
 }
 
-/** Takes the variables out of nested filters. The fields of related rows stay together, because they describe one such row. */
+/**
+ * Flattens nested filters to separate their variable conditions. Field conditions stay together, because those on related rows
+ * must match the same row.
+ */
 function partsOf(filter: Filter): readonly Filter[] {
   if (filter.kind !== 'all') return [filter];
   const fields = filter.filters.filter(({ kind }) => kind === 'field');
@@ -51,9 +56,9 @@ function partsOf(filter: Filter): readonly Filter[] {
 }
 
 /**
- * Finds the keys of a page that is sorted by key, or that has the newest instances first. The index of values has the keys of the
- * instances. Keys grow with time unless the clock was set back, and `partitions` has a bound for that difference.
- * @returns undefined if the list has another order, or if it is not certain that the found instances are the first ones
+ * Finds the keys of a page that is sorted by key or by newest start, using the instance keys in the index of values. Keys grow
+ * with time unless the clock was set back, and `partitions` has a bound for that difference.
+ * @returns undefined if the list has another order, or if the found instances may not be the first ones
  */
 export function keysByVariable(
   database: Database,
@@ -88,7 +93,7 @@ export function keysByVariable(
   return undefined;
 }
 
-/** A caller may sort by the key, and every order ends with it. */
+/** Whether a criterion sorts by the key. A caller may request that, and every order ends with the key. */
 function isKey({ value }: Criterion): boolean {
   return value === 'key' || value === 'processInstances.key';
 }
@@ -141,9 +146,9 @@ function ownersWithin(list: InstanceList, range: KeyRange, count: number): Condi
   if (variable.isWholeValue === true) return { sql, parameters: [...variable.parameters, ...range] };
   const bound = boundOf(list, range, count);
   const narrowed = bound === undefined ? range : isDescending ? [bound, range[1]] : [range[0], bound];
-  // With a bound, few entries have to be sorted, so the index is read forwards, which is several times faster from a disk. Without
-  // a bound, reading starts at the end that has the wanted instances if values grow with time. The sorter can then drop the other
-  // entries at once.
+  // With a bound, few entries have to be sorted, so the index is read forwards, which is several times faster from a disk.
+  // Without a bound, reading starts at the end where the wanted instances are if values grow with time, so the sorter can drop
+  // the other entries at once.
   const way = bound === undefined && isDescending ? 'DESC' : 'ASC';
   return {
     sql: `${sql} ORDER BY ${indexOrder(database, way)} LIMIT -1`,
@@ -156,8 +161,8 @@ function indexOrder(database: Database, direction: 'ASC' | 'DESC'): string {
 }
 
 /**
- * Samples the first variables in the order of the index, and gives an instance key that `count` of them reach. The wanted
- * instances reach that key too. The bound is tight for values that grow with time, such as order numbers.
+ * Samples the first variables in index order, and returns an instance key that `count` of them reach. That key is a bound for the
+ * wanted instances too, and is tight for values that grow with time, such as order numbers.
  */
 function boundOf(
   { database, variable, isDescending }: InstanceList,
@@ -187,7 +192,10 @@ function firstByKey(
   return isWhole || instances.length >= wanted ? instances : undefined;
 }
 
-/** @param startMs the start of the instance before the page */
+/**
+ * Returns the newest matching instances.
+ * @param startMs the start time of the last instance of the previous page
+ */
 function newest(
   list: InstanceList,
   startMs: SqlValue | undefined,
@@ -195,7 +203,7 @@ function newest(
   count: number,
 ): readonly Instance[] | undefined {
   const { database } = list;
-  // Instances from before the history that is kept are the oldest ones, whatever their keys are.
+  // Instances from before the kept history sort as the oldest regardless of their keys, so the key order cannot be used.
   if (database.prepare('SELECT 1 FROM processInstances WHERE startedMs = 0 LIMIT 1').get() !== undefined) {
     return undefined;
   }

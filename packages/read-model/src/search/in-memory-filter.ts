@@ -3,7 +3,7 @@ import { type CountSteps, holds, like } from '@grevy/api/compared-values';
 import { MAX_IN_MEMORY_STEPS, STEPS_PER_COMPARISON, STEPS_PER_PATTERN_CHARACTER } from '../limits.js';
 import { type Comparison, type Filter, type Json, QueryError, type Row } from '../query.js';
 
-/** The test for the rows of one search. It throws a `QueryError` when the budget is used up. */
+/** Returns a predicate for the rows of one search. The predicate throws a `QueryError` when the budget is used up. */
 export function inMemoryFilter(filter: Filter): (row: Row) => boolean {
   let usedSteps = 0;
   return rowTest(filter, (steps) => {
@@ -27,7 +27,7 @@ function rowTest(filter: Filter, countSteps: CountSteps): (row: Row) => boolean 
         return test(row[filter.field] ?? null);
       };
     }
-    // Such rows have no variables.
+    // Rows that are filtered in memory have no variables.
     case 'variable':
     case 'value':
       return () => false;

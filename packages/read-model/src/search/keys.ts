@@ -19,7 +19,7 @@ export interface KeyPage {
   /** The number of rows to skip. */
   readonly from?: number;
   readonly limit: number;
-  /** Whether the matching rows are to be found first and then sorted, whatever index has the order. */
+  /** Whether the matching rows are found first and then sorted, even if an index has the requested order. */
   readonly isSorted?: boolean;
 }
 

@@ -2,7 +2,10 @@
 import { MAX_PAGE_SIZE } from '../limits.js';
 import { QueryError } from '../query.js';
 
-/** @throws {QueryError} */
+/**
+ * Checks the size of a page.
+ * @throws {QueryError} if the limit is not allowed
+ */
 export function refuseLimit(limit: number): void {
   if (limit >= 1 && limit <= MAX_PAGE_SIZE) return;
   throw new QueryError(`The limit of a page is from 1 to ${MAX_PAGE_SIZE}, but was ${limit}.`);

@@ -11,7 +11,10 @@ import type { Condition, Searchable } from './searchable.js';
 import { allTenantsCondition, tenantCondition } from './tenants.js';
 import { permissionCondition } from './permissions.js';
 
-/** @param isLookingUp see `Plan` */
+/**
+ * Returns the condition for the rows that match the filter and that the caller may see.
+ * @param isLookingUp see `Plan`
+ */
 export function matchingCondition(
   database: Database,
   entity: Searchable,

@@ -42,7 +42,7 @@ export function searchNeededRows(
   );
 }
 
-/** Undefined unless they are few. */
+/** Returns the process instances that the other search can find, or undefined unless they are few. */
 function instancesOf(database: Database, { entity, filter }: OtherSearch): readonly string[] | undefined {
   const { table, variablesOf } = entity;
   if (variablesOf === undefined) return undefined;

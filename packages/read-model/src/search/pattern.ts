@@ -1,4 +1,4 @@
-/** Patterns of `$like`: `*` any characters, `?` one, `\` escapes. */
+/** Matches the patterns of `$like`, in which `*` matches any characters, `?` matches one character, and `\` escapes. */
 import { like } from '@grevy/api/compared-values';
 import { MAX_GLOB_STEPS, MAX_KEPT_VALUE_MATCHES, MAX_PREFILTER_LENGTH } from '../limits.js';
 import { checkInterruption, SAMPLE_INTERRUPTION } from '../storage/interruption.js';
@@ -6,7 +6,8 @@ import type { Database } from '../storage/sqlite.js';
 import type { Condition } from './field.js';
 
 /**
- * GLOB may take the product of both lengths, and cannot be interrupted, so long values are left to `isLike`.
+ * Returns the condition that a value matches a pattern. Long values are left to `isLike`, because GLOB cannot be interrupted and
+ * its time may grow with the product of both lengths.
  * @param value SQL without parameters
  */
 export function patternCondition(value: string, pattern: string): Condition {
@@ -20,7 +21,7 @@ export function patternCondition(value: string, pattern: string): Condition {
   };
 }
 
-/** Makes `isLike(value, pattern)` known to the queries of a connection. */
+/** Registers the SQL function `isLike(value, pattern)` on a connection. */
 export function addPatternMatching(database: Database): void {
   const tests = new Map<string, (text: string) => boolean>();
   database.function('isLike', (value, pattern) => {
@@ -36,13 +37,16 @@ export function interruptibleLike(pattern: string): (text: string) => boolean {
   return like(pattern, () => checkInterruption());
 }
 
-/** Rules out the values that lack the beginning of a text. For the whole text, `instr` could take the product of both lengths. */
+/**
+ * Rules out the values that do not contain the beginning of a text. With the whole text, the time of `instr` could grow with the
+ * product of both lengths.
+ */
 export function mayContain(value: string, text: string): Condition {
   const start = text.slice(0, MAX_PREFILTER_LENGTH).replace(/[\ud800-\udbff]$/, '');
   return { sql: `instr(${value}, ?) > 0`, parameters: [start] };
 }
 
-/** The same pattern for SQLite's GLOB, which has no escape but sets of characters. */
+/** Converts a pattern for SQLite's GLOB, which has no escape character, so character sets are used instead. */
 function globOf(pattern: string): string {
   return pattern.replace(/\\(.)|\[/gs, (match, escaped: string | undefined) => {
     const character = escaped ?? match;

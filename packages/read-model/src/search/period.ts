@@ -1,6 +1,6 @@
 /**
- * Makes SQLite begin with the period of a filter if that period has few rows. Without statistics, SQLite would prefer the index
- * of the order or of an equal value, and pass the whole history in it.
+ * Makes SQLite start from the period of a filter if that period has few rows. Without statistics, SQLite would prefer the index
+ * of the sort order or of an equality condition, and scan the whole history in it.
  */
 import { FEW_LOOKED_UP_ROWS, FEW_TRIED_ROWS } from '../limits.js';
 import type { Filter } from '../query.js';
@@ -14,7 +14,7 @@ import { ALWAYS, join } from './sql-conditions.js';
 const BOUNDS: readonly string[] = ['$gt', '$gte', '$lt', '$lte'];
 
 /**
- * Repeats the bounds of a period with a hint for the query planner. `ALWAYS` if the filters have no period with few rows.
+ * Repeats the bounds of a period with a hint for the query planner. Returns `ALWAYS` if the filters have no period with few rows.
  * @param all the condition of these filters
  */
 export function periodHint(

@@ -17,7 +17,10 @@ import { tenantCondition } from './tenants.js';
 export const READ_DEFINITIONS = 'PROCESS_DEFINITION.READ_PROCESS_DEFINITION';
 export const READ_INSTANCES = 'PROCESS_DEFINITION.READ_PROCESS_INSTANCE';
 
-/** @param table the name of the table, if its rows may be tried one after the other */
+/**
+ * Returns the condition for the rows that the caller's permissions allow.
+ * @param table the name of the table, if its rows may be checked one by one
+ */
 export function permissionCondition(
   database: Database,
   { name, resourceId, otherwise }: RowPermission,
@@ -34,8 +37,8 @@ export function permissionCondition(
 }
 
 /**
- * A condition for the rows of the processes whose instances the caller may read, by tenant and by permission.
- * @param ofProcess the way from a row to a column of the table `processes`
+ * Returns a condition for the rows of the processes whose instances the caller may read, by tenant and by permission.
+ * @param ofProcess returns the source that leads from a row to a column of the table `processes`
  */
 export function processCondition(
   database: Database,

@@ -1,4 +1,4 @@
-/** A value on its own that is the id of a process means that process, as in `grevy instances order`. */
+/** Treats a bare search value that equals a process id as a filter by that process, as in `grevy instances order`. */
 import type { Access } from '@grevy/protocol';
 import type { Comparison, Filter } from '../query.js';
 import type { Database } from '../storage/sqlite.js';
@@ -6,7 +6,7 @@ import { patternCondition } from './pattern.js';
 import { processCondition } from './permissions.js';
 import { isAmong, join, NEVER } from './sql-conditions.js';
 
-/** The filter with a condition on the process in place of each such value. */
+/** Returns the filter with a condition on the process in place of each bare value that is a process id. */
 export function withProcessWords(database: Database, filter: Filter, access: Access): Filter {
   if ('filters' in filter) {
     return { ...filter, filters: filter.filters.map((part) => withProcessWords(database, part, access)) };

@@ -11,7 +11,7 @@ export const MAX_LISTED = 50;
 /**
  * Looks up the referred rows that meet a condition, and lists their keys if they are few. Every column must refer to an existing
  * row.
- * @param table the name of the referring table, if its rows may be tried one after the other
+ * @param table the name of the referring table, if its rows may be checked one by one
  */
 export function within(
   database: Database,
@@ -56,8 +56,8 @@ function withinOptional(
 }
 
 /**
- * A condition that most processes meet is also met by most rows. Reading in the order of the list then fills a page faster than an
- * index does.
+ * Whether most processes meet a condition. Most rows then meet it too, and reading in the order of the list fills a page faster
+ * than an index does.
  */
 function holdsForMost(
   database: Database,
@@ -74,7 +74,10 @@ function holdsForMost(
   return n < total && 2 * n > total;
 }
 
-/** Most installations have one tenant or one process. A condition that every process meets needs no check of the rows. */
+/**
+ * Whether every referred row meets a condition, so that the referring rows need no check. Most installations have one tenant or
+ * one process.
+ */
 function holdsForAll(database: Database, { table }: Reference, { sql, parameters }: Condition): boolean {
   if (table !== 'processes') return false;
   return (

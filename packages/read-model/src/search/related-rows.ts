@@ -18,8 +18,8 @@ export interface RelatedComparison {
 }
 
 /**
- * The comparisons of one related table hold for one and the same of its rows. If all of them are negative, no related row may
- * have any of the values, which is also true where there is no related row at all.
+ * Builds the conditions on related rows. All comparisons on one table must match the same related row. If all of them are
+ * negative, no related row may have any of the values, which is also true if there is no related row.
  */
 export function relatedConditions(
   database: Database,
@@ -56,7 +56,7 @@ function excludedBy({ operator, value }: Comparison): Comparison | undefined {
 
 /**
  * Looks up the related rows first if they are few, as active rows and rows with an incident always are. Otherwise each candidate
- * is tried.
+ * is checked.
  */
 function relatedCondition(
   database: Database,
@@ -85,7 +85,7 @@ function relatedCondition(
   };
 }
 
-/** Whether finding the rows of a table that meet a condition costs less than trying each candidate. */
+/** Whether finding the rows of a table that meet a condition costs less than checking each candidate. */
 export function paysToLookUp(
   database: Database,
   table: string,

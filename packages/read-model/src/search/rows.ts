@@ -21,7 +21,10 @@ export function decodePage(entity: Searchable, { rows, ...page }: FoundPage): Pa
   return { items: rowsIn(rows, entity.fields), ...page };
 }
 
-/** @param keys values of the table's column `key`; the rows come in the same order */
+/**
+ * Reads the rows with these keys as JSON text.
+ * @param keys values of the table's column `key`; the rows come in the same order
+ */
 export function textOfRows(
   database: Database,
   { table }: Searchable,

@@ -31,7 +31,7 @@ export function withinDepth(database: Database, entity: Searchable, query: Query
   return { entity: { ...entity, ...limited }, unsearchedMs };
 }
 
-/** A value without a path may be a tag. */
+/** Whether a filter searches tags. A business value without a path may match a tag too. */
 function searchesTags(filter: Filter): boolean {
   if ('filters' in filter) return filter.filters.some(searchesTags);
   return filter.kind === 'value'

@@ -33,7 +33,8 @@ import {
 } from './total.js';
 
 /**
- * @throws {QueryError}
+ * Returns one page of a search.
+ * @throws {QueryError} for an invalid query
  * @throws {LongSearch} if the search reads more rows than `readingAtMost` allows
  */
 export function search(database: Database, current: Searchable, query: Query, access: Access): FoundPage {
@@ -92,7 +93,7 @@ function keysOfPage(database: Database, entity: Searchable, asked: Query, access
   const order = orderOf(entity, query, isBackwards);
   const start = page.kind === 'offset' ? undefined : cursorValues(page.cursor, order.length);
   const mayStopCounting = isScan(matching) && query.isTotalOptional === true && page.kind === 'offset';
-  // One row more shows that a total which was not counted is higher.
+  // If counting may stop, one extra row is read to show whether there are more matches.
   const wanted = { start, ...page, limit: page.limit + Number(mayStopCounting) };
   const frequent = triesMany ? frequentVariable(database, entity, filter, access) : undefined;
   let total = cappedTotal(query, sole?.atLeast ?? 0);
@@ -118,7 +119,7 @@ function keysOfPage(database: Database, entity: Searchable, asked: Query, access
   return { found, order, counted: () => total ?? cheapTotal(database, entity, asked, access) ?? atLeast };
 }
 
-/** The ways to the keys of a page. */
+/** The alternative plans for finding the keys of a page. */
 interface Plans {
   /** Reads the rows in the order of the list until the page is full. */
   readonly inOrder: () => SortedKey[];
@@ -130,7 +131,10 @@ interface Plans {
   readonly lookedUp: () => SortedKey[];
 }
 
-/** If rows are tried, it is unknown where in the order the matching rows are, so several plans compete. */
+/**
+ * Returns the keys from the fastest plan. If a condition checks each row, it is unknown where in the order the matches are, so
+ * several plans compete.
+ */
 function soonestKeys(
   matching: Condition,
   order: readonly Criterion[],
@@ -157,7 +161,7 @@ function readerOf(entity: Searchable, order: readonly Criterion[], counted: () =
     : keysOf;
 }
 
-/** The whole row with this key of the API. */
+/** Returns the row with this API key, with all its fields. */
 export function find(database: Database, entity: Searchable, key: string, access: Access): Row | undefined {
   const comparison = { operator: '$eq', value: key } as const;
   const filter = { kind: 'field', field: entity.keyField, comparison } as const;

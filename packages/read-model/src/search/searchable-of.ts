@@ -1,5 +1,5 @@
 /**
- * Ties the fields of an entity to its resource in `@grevy/api`. They do not compile until they have every field that the API
+ * Ties the fields of an entity to its resource in `@grevy/api`. An entity does not compile until it has every field that the API
  * describes.
  */
 import type { ComparedFields, FieldsWith, ResourceKind, RESOURCES, ResultFields } from '@grevy/api';
@@ -17,7 +17,9 @@ type MissingFields<F, E> =
 /** The compiler's message names the fields in the type of `missingFields`. */
 type Complete<Missing> = [Missing] extends [never] ? unknown : { readonly missingFields: Missing };
 
-/** An entity may have further fields, for the server's own searches. */
+/**
+ * Checks at compile time that an entity has all fields of its resource. It may have further fields for the server's own searches.
+ */
 export function searchableOf<Kind extends ResourceKind, E extends Searchable>(
   _kind: Kind,
   entity: E & NoInfer<Complete<MissingFields<(typeof RESOURCES)[Kind]['fields'], E>>>,

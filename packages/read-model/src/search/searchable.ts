@@ -36,11 +36,11 @@ export interface Searchable {
   readonly periodFields?: readonly string[];
   /** How a query's `searchDepth` finds the newest `rows` by their `time`, and whether it limits the whole search or only its tags. */
   readonly newestFirst?: { readonly rows: string; readonly time: string; readonly limits: 'rows' | 'tags' };
-  /** A condition for the process instances whose tags are searched, if those are not all. */
+  /** A condition that limits the process instances whose tags are searched. By default, all are searched. */
   readonly tagsOnlyOf?: string;
   /** The fields that serve only filters and sorting. */
   readonly hidden?: Readonly<Record<string, Field>>;
-  /** The fields of the rows that belong to a row. The comparisons of one table hold for one and the same related row. */
+  /** The fields of related rows. All comparisons on one related table must match the same row. */
   readonly related?: Readonly<Record<string, RelatedField>>;
   /**
    * The filter fields that search a JSON list of strings, each with the column of its list. That column is null for an empty list.
@@ -48,7 +48,10 @@ export interface Searchable {
   readonly lists?: Readonly<Record<string, string>>;
   /** Quicker conditions for some fields and lists. */
   readonly lookUps?: Readonly<Record<string, LookUp>>;
-  /** The JSON objects of texts and numbers whose entries can be compared, as the filter field `map.name`. Null is an empty one. */
+  /**
+   * The JSON objects of strings and numbers whose entries can be compared, as the filter field `map.name`. Null counts as an
+   * empty object.
+   */
   readonly maps?: Readonly<Record<string, string>>;
   /** The filter fields that take one value and build their own condition from it. */
   readonly special?: Readonly<Record<string, (value: Json) => Condition>>;
@@ -59,7 +62,7 @@ export interface Searchable {
   /** A table of counters that has some of the fields. It gives exact totals for the filters that use no other fields. */
   readonly counters?: {
     readonly table: string;
-    /** A query that stands in for the table. */
+    /** A query that is used instead of the table. */
     readonly rows?: string;
     readonly fields: Readonly<Record<string, Field>>;
   };
@@ -74,7 +77,7 @@ export interface Searchable {
   readonly whole?: Readonly<Record<string, Field>>;
 }
 
-/** Gives a faster condition. Undefined if the comparison, or the filters that must hold beside it, do not allow one. */
+/** Returns a faster condition for a comparison, or undefined if the comparison or its sibling filters do not allow one. */
 export type LookUp = (
   database: Database,
   comparison: Comparison,
@@ -94,14 +97,14 @@ export interface RelatedField {
   readonly table: string;
   /** The column with the key of the row that a related row belongs to. */
   readonly owner: string;
-  /** The index of that column, if there is one. */
+  /** The index on the column `owner`, if there is one. */
   readonly index?: string;
   /** The partial index of the rows with an incident. SQLite would prefer an index of all rows that has the same columns. */
   readonly indexWithIncident?: string;
   /** A condition for the related rows that count. */
   readonly only?: Condition;
   readonly field: Field;
-  /** Every related row has this field, so even a negative comparison of it asks for a related row that meets it. */
+  /** Whether every related row has this field, so that even a negative comparison requires a related row that meets it. */
   readonly isQualifier?: true;
   /** Gives a field that has fewer rows to read, if the filters beside the comparison allow that. */
   readonly narrowed?: (filters: readonly Filter[]) => Field | undefined;

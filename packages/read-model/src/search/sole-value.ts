@@ -1,6 +1,6 @@
 /**
- * Searches for process instances by nothing but a business value or a tag. The total needs one pass through the candidates in any
- * case, so that pass also lists their keys, and the page is taken from that list.
+ * Searches for process instances whose only filter is a business value or a tag. The total needs one pass through the candidates
+ * anyway, so that pass also lists their keys, and the page is taken from that list.
  */
 import type { ValueFilter } from '@grevy/api';
 import type { Access } from '@grevy/protocol';
@@ -28,8 +28,9 @@ export interface SoleValue {
 }
 
 /**
- * Undefined for any other search, and if very many variables would have to be read that may not match.
- * @param maxListed the listing stops after so many instances
+ * Lists the instances of a search by a single value. Returns undefined for any other search, or if too many variables would have
+ * to be read.
+ * @param maxListed the number of instances after which the listing stops
  */
 export function soleValue(
   database: Database,
@@ -57,13 +58,16 @@ export function partsOf(filter: Filter): readonly Filter[] {
 
 const TAGGED = 'processInstances INDEXED BY taggedInstances';
 
-/** Selects the keys of the instances that one of their indexes finds; nothing if no instance can match. */
+/** Returns a query for the instances that an index on their business id or tags finds, or no query if no instance can match. */
 function labeled(from: string, { sql, parameters }: Condition): readonly Condition[] {
   if (sql === NEVER.sql) return [];
   return [{ sql: `SELECT key AS instance FROM ${from} WHERE ${IS_PASSED} AND ${sql}`, parameters }];
 }
 
-/** One query for each of the places where matching instances are found. Undefined for a place that has too many rows to read. */
+/**
+ * Yields one query for each place where an instance may have the value. Yields undefined for a place that has too many rows to
+ * read.
+ */
 function* ownersOfValue(
   database: Database,
   entity: Searchable,
@@ -75,11 +79,14 @@ function* ownersOfValue(
     if (each.isBroad === true) yield* ownersOfBroad(database, each);
     else if (each.sql !== NEVER.sql) yield ownersInIndexOrder(each);
   }
-  // No index finds a tag, so the tags come last. A frequent value has filled the list before.
+  // No index finds a tag, so the tags come last. For a frequent value, the list is full before they are read.
   yield* labeled(TAGGED, tags);
 }
 
-/** The index decides about short values. The rows of long values are read in the order of the file, unless they are many. */
+/**
+ * Yields the queries for a broad condition. Short values are checked in the index alone. The rows of long values are read in file
+ * order, unless there are too many.
+ */
 function* ownersOfBroad(database: Database, variable: Condition): Generator<Condition | undefined> {
   expectScan();
   let found = listedVariables(database, variable, FEW_TRIED_ROWS);
@@ -87,7 +94,7 @@ function* ownersOfBroad(database: Database, variable: Condition): Generator<Cond
     const listLong = () => ({
       keys: listedVariables(database, join([IS_LONG_VALUE, variable], 'AND'), MAX_TRIED_ROWS),
     });
-    // If most values are long, that shows within the first entries, and the pass for the short ones is saved.
+    // If most values are long, the first entries reveal that, and the pass for the short values is skipped.
     const early = withinRows(MAX_TRIED_ROWS / 4, listLong);
     if (early === undefined || early.keys !== undefined)
       yield ownersInIndexOrder(join([not(IS_LONG_VALUE), variable], 'AND'));
@@ -119,7 +126,7 @@ function listed(
     if (place === undefined) return undefined;
     const { sql, parameters } = place;
     const select = `SELECT DISTINCT instance FROM (${sql}) LIMIT ${maxListed + 1}`;
-    // One text is read many times faster than ten thousand rows.
+    // The keys are read as one JSON text, which is many times faster than reading ten thousand rows.
     const found = database
       .prepare<{ keys: string }>(
         `WITH owners (key) AS (${select}) SELECT json_group_array(key) AS keys FROM owners`,

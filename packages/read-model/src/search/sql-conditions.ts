@@ -33,7 +33,10 @@ export function join(conditions: readonly Condition[], word: 'AND' | 'OR'): Cond
   };
 }
 
-/** The part of a condition on `variables` that needs no row. Every variable that meets the condition meets this part. */
+/**
+ * Returns the part of a condition on `variables` that the index alone can check. Every variable that meets the condition meets
+ * this part.
+ */
 export function indexedPart(condition: Condition): Condition {
   return condition.readsValue === true ? (condition.indexed ?? ALWAYS) : condition;
 }
@@ -50,12 +53,18 @@ export function not({ sql, parameters, triesRows = false, readsValue = false }: 
   return sql === NEVER.sql ? ALWAYS : { sql: `NOT (${sql})`, parameters, triesRows, readsValue };
 }
 
-/** Tries each row of the outer query. @param from the inner query after the word FROM */
+/**
+ * Returns an EXISTS condition that is checked for each row of the outer query.
+ * @param from the inner query after the word FROM
+ */
 export function tried(from: string, parameters: readonly SqlValue[]): Condition {
   return { sql: `EXISTS (SELECT 1 FROM ${from})`, parameters, triesRows: true };
 }
 
-/** @param values texts or numbers */
+/**
+ * Returns the condition that an expression has one of the values.
+ * @param values strings or numbers
+ */
 export function isAmong(expression: string, values: readonly SqlValue[]): Condition {
   if (values.length === 0) return NEVER;
   if (values.length > MAX_LISTED_VALUES) {

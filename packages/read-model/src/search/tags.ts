@@ -3,14 +3,14 @@ import type { Json } from '../query.js';
 import type { Condition } from './field.js';
 
 /**
- * Lets SQLite use the index of tagged instances.
+ * Returns the condition that an instance has tags, which lets SQLite use the index of tagged instances.
  * @param onlyOf see `tagsOnlyOf` of `Searchable`
  */
 export function isTagged(onlyOf?: string): string {
   return onlyOf === undefined ? 'tags IS NOT NULL' : `tags IS NOT NULL AND ${onlyOf}`;
 }
 
-/** The call of `instr` rules out most lists without parsing them. */
+/** Returns the condition that an instance has the tag. The call of `instr` rules out most lists without parsing them. */
 export function hasTag(tag: Json, onlyOf?: string): Condition {
   return {
     sql: `(${isTagged(onlyOf)} AND instr(tags, ?) > 0 AND EXISTS (SELECT 1 FROM json_each(tags) WHERE value = ?))`,

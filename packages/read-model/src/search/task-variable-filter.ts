@@ -20,7 +20,8 @@ const FORMER_BY_VARIABLE = 'CROSS JOIN formerValues former ON former.variable = 
 const FORMER_BY_VALUE = 'formerValues former CROSS JOIN variables ON variables.key = former.variable';
 
 /**
- * A condition on `userTasks`. Few candidates are tried unless the former values can be looked up as cheaply as the current ones.
+ * Returns a condition on `userTasks`. If the candidates are few, each is checked, unless the former values can be looked up as
+ * cheaply as the current ones.
  * @param found the result of `lookedUpVariables`
  */
 export function taskVariableCondition(
@@ -65,7 +66,7 @@ function formerValuesOfName(database: Database, { name }: VariableFilter): strin
     CROSS JOIN variables ON variables.key = named`;
 }
 
-/** The same rule as a condition that tries one row of `userTasks`. */
+/** The rule of `isAmongTasksWith` as a condition that checks one row of `userTasks`. */
 function taskHasVariable(variable: Condition, filter: VariableFilter): Condition {
   const ofInstance = { ...variable, sql: `instance = userTasks.instance AND ${variable.sql}` };
   const from = 'variables INDEXED BY variablesByInstance';
@@ -76,7 +77,9 @@ function taskHasVariable(variable: Condition, filter: VariableFilter): Condition
   };
 }
 
-/** The table `found` has a variable once for each of its matching values. `valueSince` tells these values apart. */
+/**
+ * Defines the table `found`, which has one row for each matching value of a variable. `valueSince` distinguishes these values.
+ */
 function matchingValues(
   { sql, parameters }: Condition,
   { comparison, maskedNames }: VariableFilter,
@@ -105,7 +108,10 @@ function matchingValues(
   };
 }
 
-/** A local variable of the task or of a scope around it counts unless the process instance has a variable of the same name. */
+/**
+ * Returns the condition that a task sees a variable. A local variable of the task or of an enclosing scope counts unless the
+ * process instance has a variable of the same name.
+ */
 function isSeenBy(task: string): string {
   const scopes = `WITH RECURSIVE around (key) AS (
     SELECT ${task}.elementInstance

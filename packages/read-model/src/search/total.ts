@@ -23,8 +23,9 @@ import { partsOf } from './sole-value.js';
 export type Total = Pick<Page, 'totalItems' | 'hasMoreTotalItems'>;
 
 /**
+ * Returns the total of a search.
  * @param matching the condition of the whole query
- * @param frequent a frequent variable that the query asks for
+ * @param frequent a frequent variable in the query's filter
  */
 export function totalOf(
   database: Database,
@@ -64,13 +65,18 @@ export function cheapTotal(
   return total === undefined ? undefined : (cappedTotal(query, total) ?? exactTotal(total));
 }
 
-/** Where counting stops if it reads the rows of each match. Undefined unless the caller only shows the total. */
+/**
+ * Returns the number at which counting stops if it has to read the rows of each match, or undefined unless the total is optional.
+ */
 export function optionalTotalCap({ isTotalOptional, maxTotal, page }: Query): number | undefined {
   if (isTotalOptional !== true || maxTotal !== undefined || page.kind !== 'offset') return undefined;
   return Math.min(Math.max(MAX_OPTIONAL_TOTAL, page.from + page.limit), MAX_COUNTED_ROWS);
 }
 
-/** Whether only the lack of a parent keeps the counters from giving the total. No index finds the instances without a parent. */
+/**
+ * Whether the counters could give the total if the filter did not ask for instances without a parent. No index finds those
+ * instances.
+ */
 export function countsAllRoots({ counters }: Searchable, filter: Filter, { subset }: Condition): boolean {
   if (counters === undefined || subset !== undefined) return false;
   const [only, other] = partsOf(filter).filter((part) => !usesOnly(part, counters.fields));
@@ -103,7 +109,7 @@ function countWithVariable(
   if (most > limit) return most;
   const byVariable = () => countBeyond(database, rowsByVariable(frequent), limit);
   if (frequent.others.sql === IS_READ) return byVariable();
-  // The other conditions may leave far fewer instances than have the variable, as `state = ACTIVE` does in a long history.
+  // The other conditions may match far fewer instances than the variable does, as `state = ACTIVE` does in a long history.
   const byInstance = () => countBeyond(database, rows, limit);
   return withinRows(MAX_ROWS_COUNTED_BY_VARIABLE, byVariable) ?? soonerOf(byInstance, byVariable);
 }
@@ -134,12 +140,12 @@ function ownersOf({ variable, others }: FrequentVariable): Condition | undefined
   return { sql: `SELECT DISTINCT instance FROM (${sql})`, parameters };
 }
 
-/** Stops one row after the limit. */
+/** Counts the rows of a query, and stops one row after the limit. */
 function countBeyond(database: Database, { sql, parameters }: Condition, limit: number): number {
   return countOf(database, { sql: `${sql} LIMIT ${limit + 1}`, parameters });
 }
 
-/** The same rows as the whole query finds, beginning with the variable's value. */
+/** Selects the same rows as the whole query, but starts from the variable's value. */
 function rowsByVariable({ variable, others }: FrequentVariable): Condition {
   const owners = currentOwners(variable);
   return {

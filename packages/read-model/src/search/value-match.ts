@@ -19,9 +19,9 @@ export interface ValueMatch {
 type Comparison = ValueMatch['comparison'];
 type Test = (json: string) => boolean;
 
-/** Makes `hasValue(json, match)` known to the queries of a connection. */
+/** Registers the SQL function `hasValue(json, match)` on a connection. */
 export function addValueMatching(database: Database): void {
-  // A query passes the same few matches for every row.
+  // The tests are cached, because a query passes the same few matches for every row.
   const tests = new Map<string, Test>();
   database.function('hasValue', (json, match) => {
     checkInterruption();
@@ -41,7 +41,8 @@ function testOf({ fields, comparison, isMasked = false }: ValueMatch): Test {
   const asksForPresence = operator === '$exists' || (operator === '$like' && operand === '*');
   const isNegation = operator === '$neq' || operator === '$notIn';
   return (json) => {
-    // A negation needs the field, or an empty list on the way. Otherwise a misspelled field would match everything.
+    // A negation matches only if the field exists, or its path leads through an empty list. Otherwise a misspelled field would
+    // match everything.
     let isPresent = false;
     // A stack instead of recursion: values may be nested deeply.
     const open: (readonly [value: unknown, depth: number])[] = [[parsed(json), 0]];
@@ -68,7 +69,7 @@ function testOf({ fields, comparison, isMasked = false }: ValueMatch): Test {
 /** A double may not hold a number of this many digits. */
 const LONG_NUMBER = /[\d.]{16}/;
 
-/** Long numbers become strings, so that they keep their digits. */
+/** Parses a JSON text. Long numbers become strings, so that they keep their digits. */
 function parsed(json: string): unknown {
   if (!LONG_NUMBER.test(json)) return JSON.parse(json);
   return JSON.parse(
@@ -80,7 +81,7 @@ function parsed(json: string): unknown {
   );
 }
 
-/** For a negation, this is the test that no value may pass. */
+/** Returns the test for a single value. For a negation, it is the test that no value may pass. */
 function scalarTest(comparison: Comparison): (value: unknown) => boolean {
   switch (comparison.operator) {
     case '$exists':
@@ -117,7 +118,7 @@ function equalityTest(comparison: Comparison): (value: unknown) => boolean {
   };
 }
 
-/** The operands that equal every time within them. */
+/** Returns the operands that are dates. Such an operand equals every time within its period. */
 export function equalDates({ value, timeZone }: Comparison): readonly WrittenTime[] {
   if (timeZone === undefined) return [];
   return [value]
@@ -140,13 +141,14 @@ function orderOf(bound: string, timeZone: string | undefined): (text: string) =>
   return (text) => {
     const time = writtenTimeOf(text);
     if (time !== undefined) return position(time);
-    // IDs such as `2026-12-24-001` begin like the bound, and their alphabetical order is that of time.
+    // An ID such as `2026-12-24-001` begins like the bound, so it is compared alphabetically, which is also its chronological
+    // order.
     const isAlike = /^\d{4}\D\d\d/.test(text) && text[4] === bound[4] && !NUMBER.test(text);
     return isAlike ? signOf(text.slice(0, bound.length), bound) : NaN;
   };
 }
 
-/** `12.50` also stands for the number 12.5, but `007` is no number. */
+/** Returns the text and, if it is a number, its exact form. `12.50` also matches the number 12.5, but `007` is not a number. */
 export function withExactNumber(text: string): readonly string[] {
   return NUMBER.test(text) && !/^-?0\d/.test(text) ? [text, exactNumber(text)] : [text];
 }

@@ -1,7 +1,7 @@
-/** The order of values where SQLite does not sort them itself. */
+/** Orders values in JavaScript, for the cases in which SQLite does not sort them. */
 import type { SqlValue } from '../storage/sqlite.js';
 
-/** As SQLite sorts: null, numbers, texts by their bytes. */
+/** Compares two values as SQLite does: null comes first, then numbers, then strings by their bytes. */
 export function compareValues(one: SqlValue, other: SqlValue): number {
   if (typeof one === 'number' && typeof other === 'number') return one - other;
   if (typeof one === 'string' && typeof other === 'string') {

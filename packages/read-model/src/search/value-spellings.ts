@@ -10,7 +10,7 @@ export const NUMBER = /^-?\d+(\.\d+)?(e[+-]?\d+)?$/i;
 const INTEGER = /^-?\d+$/;
 const ESCAPE = /\\(?:u(D[89A-F][0-9A-F]{2})|.)/g;
 
-/** Makes `normalForm` and `withoutSurrogateEscapes` known to the queries of a connection. */
+/** Registers the SQL functions `normalForm` and `withoutSurrogateEscapes` on a connection. */
 export function addValueFunctions(database: Database): void {
   database.function('normalForm', (json) => {
     checkInterruption();
@@ -19,13 +19,13 @@ export function addValueFunctions(database: Database): void {
   database.function('withoutSurrogateEscapes', (json) => withoutSurrogateEscapes(String(json)));
 }
 
-/** The text as a variable with that value has it; what is not JSON stays as it is. */
+/** Returns the JSON text as a variable with that value would store it. Invalid JSON is returned unchanged. */
 export function storedText(json: string): string {
   const parsed = canonicalJson(json);
   return parsed.kind === 'value' && json.slice(parsed.end).trim() === '' ? parsed.text : json;
 }
 
-/** All stored texts that have the same value as this one, which is no object or list. */
+/** Returns all stored texts that have the same value as the given one, which must not be an object or a list. */
 export function spellingsOf(stored: string): readonly string[] {
   if (!NUMBER.test(stored)) return [stored];
   const exact = exactNumber(stored);
@@ -40,12 +40,15 @@ export function normalForm(json: string): string {
   try {
     return JSON.stringify(JSON.parse(json, normalPart));
   } catch {
-    // It is not JSON, or nested too deeply to be parsed: then it equals only itself.
+    // A text that is not JSON, or is nested too deeply to be parsed, equals only itself.
     return json;
   }
 }
 
-/** Numbers become strings to keep all their digits; a letter in front keeps the two apart. */
+/**
+ * Normalizes one value. Numbers become strings to keep all their digits, and a prefix letter distinguishes them from real
+ * strings.
+ */
 function normalPart(_name: string, value: unknown, context?: { readonly source?: string }): unknown {
   if (typeof value === 'number') return `n${exactNumber(context?.source ?? String(value))}`;
   if (typeof value === 'string') return `s${value}`;
@@ -53,7 +56,7 @@ function normalPart(_name: string, value: unknown, context?: { readonly source?:
   return Object.fromEntries(Object.entries(value).sort(([one], [other]) => (one < other ? -1 : 1)));
 }
 
-/** Whole numbers and long decimals with all their digits, and the others in their shortest form. */
+/** Formats integers and long decimals with all their digits, and other numbers in their shortest form. */
 export function exactNumber(text: string): string {
   if (INTEGER.test(text)) return String(BigInt(text));
   if (isLongDecimal(text)) return storedText(text).replace(/\.0$/, '');

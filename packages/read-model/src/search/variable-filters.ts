@@ -41,7 +41,7 @@ function isPossible({ sql }: Condition): boolean {
   return sql !== NEVER.sql;
 }
 
-/** Looks up the owners of the variables first if that pays. Otherwise each candidate is tried. */
+/** Looks up the owners of the variables first if that is cheaper. Otherwise each candidate is checked. */
 export function variableCondition(
   database: Database,
   entity: Searchable,
@@ -87,7 +87,10 @@ export function ownersOfFound({ sql, parameters }: Condition): Condition {
   return currentOwners({ sql: `${IS_READ} AND ${sql}`, parameters }, VARIABLES_BY_KEY);
 }
 
-/** Each of the places where an instance may have the value is either looked up or tried, as a variable is. */
+/**
+ * Returns the condition for a business value. Each place where an instance may have the value is either looked up or checked per
+ * candidate, as for a variable.
+ */
 export function businessValueCondition(
   database: Database,
   entity: Searchable,
@@ -129,7 +132,10 @@ export function businessValueCondition(
 
 const IS_TAGGED: Condition = { sql: 'tags IS NOT NULL', parameters: [] };
 
-/** No index finds a tag, so its look-up passes all tagged instances. */
+/**
+ * Whether looking up business ids and tags is cheaper than checking each candidate. No index finds a tag, so its lookup scans all
+ * tagged instances.
+ */
 function paysToLookUpLabels(database: Database, businessId: Condition, tags: Condition, plan: Plan): boolean {
   if (isPossible(businessId) && !paysToLookUp(database, 'processInstances', businessId, plan)) return false;
   return (
@@ -139,7 +145,7 @@ function paysToLookUpLabels(database: Database, businessId: Condition, tags: Con
   );
 }
 
-/** Tries each process instance for a business value. */
+/** Returns a condition that checks each process instance for a business value. */
 export function triedValue(database: Database, entity: Searchable, filter: ValueFilter): Condition {
   const { businessId, tags } = labelsWithValue(filter, entity);
   return join([businessId, tags, hasCurrentVariable(join(variablesWithValue(database, filter), 'OR'))], 'OR');

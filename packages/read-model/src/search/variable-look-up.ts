@@ -1,6 +1,6 @@
 /**
- * Finds variables in the index of values. Neighbours in that index have their rows anywhere in the file, so each row may cost a disk
- * request. The index alone therefore decides whether a look-up pays, and the rows are then read in the order of their keys.
+ * Finds variables in the index of values. Adjacent entries have their rows anywhere in the file, so each row may cost a disk
+ * read. The index alone therefore decides whether a lookup is worthwhile, and the rows are then read in key order.
  */
 import {
   ENTRIES_PER_CANDIDATE,
@@ -16,7 +16,7 @@ import { countOf } from './count.js';
 import type { Condition } from './field.js';
 import { indexedPart, join, NEVER } from './sql-conditions.js';
 
-/** The table for a condition that one of these functions has returned. */
+/** The table to use with a condition that a function of this file has returned. */
 export const VARIABLES_BY_KEY = 'variables NOT INDEXED';
 
 /** The table `variables` with the index that suits a condition. */
@@ -25,9 +25,9 @@ export function indexedVariables({ isNumericRange }: Condition): string {
 }
 
 /**
- * The condition with the keys of the variables that may meet it. Undefined if it is cheaper to try each candidate.
+ * Returns the condition with the keys of the variables that may meet it, or undefined if checking each candidate is cheaper.
  * @param instance the column of the candidates that has the key of their process instance
- * @throws {LongSearch} if a plan that is looking up would read more rows than it may
+ * @throws {LongSearch} if a plan with `isLookingUp` would exceed its limit of rows
  */
 export function lookedUpVariables(
   database: Database,
@@ -45,7 +45,7 @@ export function lookedUpVariables(
     const { sql, parameters } = candidates.select(instance);
     const ofCandidates = (column: string) =>
       withIndexedKeys(variable, join([{ sql: `${column} IN (${sql})`, parameters }, variable], 'AND'));
-    // The plus makes SQLite pass the entries, instead of seeking the entry of each candidate.
+    // The unary plus makes SQLite scan the entries, instead of seeking the entry of each candidate.
     if (passesAtMost(database, variable, ENTRIES_PER_CANDIDATE * fewCount)) return ofCandidates('+instance');
     return variable.isWholeValue === true ? ofCandidates('instance') : undefined;
   }
@@ -56,7 +56,7 @@ export function lookedUpVariables(
   return candidates.countWithin(rows / 2) === undefined ? withIndexedKeys(variable) : undefined;
 }
 
-/** Lists the keys at once. Undefined if they are more than the limit. */
+/** Lists the keys of the variables immediately, or returns undefined if there are more than the limit. */
 export function listedVariables(
   database: Database,
   variable: Condition,
@@ -74,7 +74,7 @@ export function listedVariables(
   return hasKeyAmong({ sql: 'SELECT value FROM json_each(?)', parameters: [keys] }, variable);
 }
 
-/** Leaves the listing to SQLite, which sorts any number of keys. */
+/** Narrows the condition to the keys that a subquery finds in the index. SQLite can sort any number of these keys. */
 export function withIndexedKeys(variable: Condition, narrowed = variable): Condition {
   return hasKeyAmong(indexedKeys(narrowed), variable);
 }
@@ -89,14 +89,14 @@ function indexedKeys(variable: Condition): Condition {
   return { sql: `SELECT key FROM ${indexedVariables(variable)} WHERE ${IS_PASSED} AND ${sql}`, parameters };
 }
 
-/** Stops one entry after the limit. */
+/** Counts the matching index entries, and stops one entry after the limit. */
 function countOfEntries(database: Database, variable: Condition, limit: number): number {
   const { sql, parameters } = indexedKeys(variable);
   const last = limit === Infinity ? -1 : Math.max(0, Math.floor(limit)) + 1;
   return countOf(database, { sql: `${sql} LIMIT ?`, parameters: [...parameters, last] });
 }
 
-/** The entries that the index rules out count too. */
+/** Whether a lookup scans at most this many index entries, including the entries that do not match. */
 function passesAtMost(database: Database, variable: Condition, entries: number): boolean {
   const count = withinRows(entries / ENTRIES_PER_ROW, () => countOfEntries(database, variable, entries));
   return count !== undefined && count <= entries;

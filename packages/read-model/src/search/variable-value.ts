@@ -27,7 +27,7 @@ export const WHOLE_VALUE = `iif(isTruncated AND ${CHECK_INTERRUPTION}, coalesce(
   (SELECT '[' || group_concat(item, ',') || ']'
    FROM (SELECT item FROM listItems WHERE variable = variables.key ORDER BY place))), value)`;
 
-/** The same for the row `former` of `formerValues`. Null if only the beginning of a long value was kept. */
+/** Like `WHOLE_VALUE`, but for the row `former` of `formerValues`. It is null if only the beginning of a long value was kept. */
 export const WHOLE_FORMER_VALUE = `iif(former.isTruncated AND ${CHECK_INTERRUPTION},
   (SELECT l.value FROM largeFormerValues l WHERE l.variable = former.variable AND l.since = former.since), former.value)`;
 
@@ -37,7 +37,7 @@ export function readingValue(condition: Condition): Condition {
 }
 
 /**
- * A test of the whole value. The index has short values as a whole, so it rules them out without their rows.
+ * Returns a test of the whole value. The index contains short values in full, so it rules them out without reading their rows.
  * @param test builds the condition for an SQL expression of the value
  */
 export function testingValue(test: (value: string) => Condition, value = WHOLE_VALUE): Condition {
@@ -49,7 +49,7 @@ export function broad(condition: Condition): Condition {
   return { ...condition, isBroad: true };
 }
 
-/** For rows of the table `variables`; the operands are JSON texts. */
+/** Returns a condition on the values in the table `variables`. The operands are JSON texts. */
 export function valueCondition(comparison: Comparison): Condition {
   switch (comparison.operator) {
     case '$exists':

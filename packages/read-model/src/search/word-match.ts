@@ -9,13 +9,13 @@ import type { Condition } from './field.js';
 
 /** SQL expressions for a JSON text. */
 interface SearchedJson {
-  /** Only the beginning of the text if `isCut` is true. */
+  /** The JSON text, or only its beginning if `isCut` is true. */
   readonly value: string;
   readonly isCut: string;
   readonly whole: string;
 }
 
-/** Makes the function behind `hasWord` known to the queries of a connection. */
+/** Registers the SQL function that `hasWord` uses on a connection. */
 export function addWordMatching(database: Database): void {
   let masked: MaskedNames | undefined;
   let word: SearchWord | undefined;
@@ -39,7 +39,7 @@ export function hasWord(
   word: SearchWord,
   masked: MaskedNames | undefined,
 ): Condition {
-  // A JSON text has the other characters as escapes, or they are no ASCII.
+  // The pattern uses only printable ASCII characters that JSON does not escape.
   const unescaped = word.characters.filter((character) => !/[^ -~]|["\\]/.test(character));
   // `%` and `_` in the word stay wildcards here, which only lets more texts through.
   const pattern = unescaped.length === 0 ? '%\\%' : `%${unescaped.join('%')}%`;
@@ -69,7 +69,10 @@ export function matchIn(
   };
 }
 
-/** The placeholder of a masked value matches nothing, or a search for its letters would reveal that the value has them too. */
+/**
+ * Finds the first scalar that contains the word. The placeholder of a masked value never matches, or a search for its letters
+ * would reveal that the value has them too.
+ */
 function partWith(
   json: string,
   word: SearchWord,

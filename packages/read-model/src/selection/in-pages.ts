@@ -1,4 +1,4 @@
-/** Asks about a long list page by page, so that no single query or message between brokers grows with the list. */
+/** Sends a query about a long list page by page, so that no single query or message between brokers grows with the list. */
 import { FULL_ACCESS } from '@grevy/protocol';
 import { SELECTED_ITEMS_PER_PAGE } from '../limits.js';
 import type { ReadModel } from '../read-model.js';
@@ -13,7 +13,7 @@ export async function inPages<Item, Row>(
   return results.flat();
 }
 
-/** Those of the process instances that run, or whose history is kept. */
+/** Returns those of the given process instances that are running or whose history is kept. */
 export async function existingInstances(
   readModel: ReadModel,
   all: readonly number[],

@@ -26,7 +26,7 @@ export function resourceHistoryOf(
       await catchUp(readModel, await logEnds());
       const { ofProcess, ofGraph } = filtersOf(resourceKey);
       const has = (kind: EntityKind, filter: Filter) => hasAny(readModel, kind, filter, access);
-      // The instances of a definition that is gone remain if the batch operation for them was canceled.
+      // Instances are checked too, because they outlive a deleted definition if their batch operation was canceled.
       if ((await has('process-definitions', ofProcess)) || (await has('process-instances', ofProcess)))
         return 'process';
       // A search does not find a deleted graph, but its file and its evaluations remain.
@@ -76,7 +76,10 @@ async function hasAny(
   return (await readModel.search(kind, { filter, sort: [], page }, access)).items.length > 0;
 }
 
-/** @throws {ReadModelUnavailableError} unless the read model shows everything up to these positions in time */
+/**
+ * Waits until the read model has reached these positions.
+ * @throws {ReadModelUnavailableError} if that takes too long
+ */
 export async function catchUp(readModel: ReadModel, { partitionCount, partitions }: LogEnds): Promise<void> {
   if (partitions.length < partitionCount) {
     throw new ReadModelUnavailableError('A partition has no leader at present.');

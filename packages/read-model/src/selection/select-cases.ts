@@ -27,7 +27,10 @@ export interface SelectedCases {
   readonly tenantsOfRunningCases: ReadonlySet<string>;
 }
 
-/** @throws {QueryError} as a search with the filter does, or if the filter selects too much */
+/**
+ * Selects the cases that a filter matches.
+ * @throws {QueryError} as a search with the filter does, or if the filter selects too much
+ */
 export async function selectCases(
   readModel: ReadModel,
   filter: Filter,
@@ -59,7 +62,7 @@ export async function selectCases(
   for (const [root, members] of cases) {
     members.sort((one, other) => other.key - one.key);
     const processInstanceKey = keyToText(members.findLast(({ key }) => matching.has(key))?.key ?? root);
-    // The instances that the deletion of their root has left behind are erased together.
+    // If the root is already deleted, the remaining instances of the case are erased together and are not skipped as called.
     const reason = found.has(root) && !matching.has(root) ? 'CALLED' : obstacleOf(members, access);
     if (reason !== undefined) {
       skipped.push({ processInstanceKey, rootProcessInstanceKey: keyToText(root), reason } as const);
@@ -73,7 +76,10 @@ export async function selectCases(
   return { caseKeys, instances, skipped, tenantsOfRunningCases };
 }
 
-/** An instance that the caller can list but not delete matches too, so that it is reported as skipped. */
+/**
+ * Yields the pages of matching instances. An instance that the caller can list but not delete is included, so that it is reported
+ * as skipped.
+ */
 async function* matchingPages(
   readModel: ReadModel,
   filter: Filter,

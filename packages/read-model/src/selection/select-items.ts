@@ -1,4 +1,4 @@
-/** The items of a batch operation: what its filter matches, as far as the operation can change it (ADR 124). */
+/** Selects the items of a batch operation: the entities that its filter matches and that the operation can change (ADR 124). */
 import { type RowOf, RUNNING_INSTANCE_STATES } from '@grevy/api';
 import {
   type Access,
@@ -39,8 +39,8 @@ const CHANGEABLE_INSTANCES = {
 } as const;
 
 /**
- * Gives each item that the caller may change once, page by page.
- * @param filter of decision instances or of jobs if the operation is about those, otherwise of process instances
+ * Yields each item that the caller may change once, page by page.
+ * @param filter a filter of decision instances or of jobs if the operation is about those, and otherwise of process instances
  * @throws {QueryError} as a search with the filter does
  */
 export async function* selectItems(
@@ -99,7 +99,10 @@ export async function countItems(
   ).totalItems;
 }
 
-/** A filter that names a cause means the incidents of that cause, and not the others of the same instances. */
+/**
+ * Returns the filter's conditions on the cause. They select the incidents of that cause, and not the other incidents of the same
+ * instances.
+ */
 function causeConditions(filter: Filter): readonly Filter[] {
   if (filter.kind === 'all') return filter.filters.flatMap(causeConditions);
   return filter.kind === 'field' && filter.field === 'incidentCauseId'
@@ -145,7 +148,10 @@ export async function* pagesOf<Kind extends EntityKind>(
   }
 }
 
-/** @param name a key, with a number behind a dash for a decision of an evaluation */
+/**
+ * Builds an item.
+ * @param name a key, followed by a dash and a number for one decision of an evaluation
+ */
 function itemOf(
   name: string,
   { processInstanceKey, tenantId }: { readonly processInstanceKey: string | null; readonly tenantId: string },

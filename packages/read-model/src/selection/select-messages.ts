@@ -15,7 +15,10 @@ export interface SelectedMessages {
   readonly waitingMessages: number;
 }
 
-/** @param includesWaiting also selects buffered messages without a receiver, which may be meant for the next case with their key */
+/**
+ * Selects the messages of the erased cases.
+ * @param includesWaiting also selects buffered messages without a receiver, which may be meant for the next case with their key
+ */
 export async function selectMessages(
   readModel: ReadModel,
   cases: SelectedCases,
@@ -29,7 +32,7 @@ export async function selectMessages(
   const rows = await inPages(addresses, (page) =>
     readModel.ask('case-messages', { addresses: page }, FULL_ACCESS),
   );
-  // A buffered message has no row if an earlier receiver has taken the row with it.
+  // A buffered message has no row if the row was removed together with an earlier receiver.
   const received = addresses.flatMap(({ message: key, tenantId, correlationKey }): CaseMessage[] =>
     key !== null && key > 0 ? [{ key, tenantId, correlationKey, expiryMs: Infinity, receivers: '[]' }] : [],
   );
@@ -44,7 +47,8 @@ export async function selectMessages(
   const waiting = new Set(buffered.filter(({ receivers }) => receivers === null && !includesWaiting));
   for (const tenantId of new Set(buffered.map((message) => message.tenantId))) {
     const ofTenant = buffered.filter((message) => message.tenantId === tenantId && !waiting.has(message));
-    // Nobody knows which correlation keys a skipped case is going to compute.
+    // If a skipped case is still running, all buffered messages of its tenant are kept, because its future correlation keys are
+    // unknown.
     const needed = cases.tenantsOfRunningCases.has(tenantId)
       ? ofTenant
       : await inPages(ofTenant, (page) => addressedToRunning(readModel, tenantId, page));

@@ -1,4 +1,4 @@
-/** Which rows a caller's filter is applied to when it selects the items of a batch operation (spec 32 §4). */
+/** Determines the rows to which a caller's filter is applied when it selects the items of a batch operation (spec 32 §4). */
 import {
   type Access,
   type BatchOperationType,
@@ -11,7 +11,7 @@ import {
 import { permissionToRead } from '../entities/entities.js';
 import type { EntityKind, Filter } from '../query.js';
 
-/** What the single command needs that an operation stands for. */
+/** The permission of the single command that each type of batch operation applies to its items. */
 export const ITEM_PERMISSIONS: Readonly<Record<BatchOperationType, Permission>> = {
   CANCEL_PROCESS_INSTANCE: 'PROCESS_DEFINITION.CANCEL_PROCESS_INSTANCE',
   DELETE_DECISION_INSTANCE: 'DECISION_DEFINITION.DELETE_DECISION_INSTANCE',
@@ -39,13 +39,19 @@ const STRUCTURAL_FIELDS: ReadonlySet<string> = new Set([
   ...['creationTime', 'lastUpdateTime', 'deadline', 'endTime'],
 ]);
 
-/** The number of selected items tells whether a filter has matched, so such a filter is a way of reading. */
+/**
+ * Whether a filter tests business data. Such a filter counts as reading, because the number of selected items reveals whether it
+ * has matched.
+ */
 function testsBusinessData(filter: Filter): boolean {
   if (filter.kind === 'all' || filter.kind === 'any') return filter.filters.some(testsBusinessData);
   return filter.kind !== 'field' || !STRUCTURAL_FIELDS.has(filter.field);
 }
 
-/** The permission to read that a selection needs besides that of its items; undefined if its filter reads nothing. */
+/**
+ * Returns the read permission that a selection needs besides the permission for its items, or undefined if its filter tests no
+ * business data.
+ */
 export function permissionToFilter(type: BatchOperationType, filter: Filter): Permission | undefined {
   if (!testsBusinessData(filter)) return undefined;
   return permissionToRead(type === 'DELETE_DECISION_INSTANCE' ? 'decision-instances' : 'process-instances');

@@ -23,7 +23,7 @@ export function hasWholeSelection(itemCount: number): BatchOperationCheck {
     state === 'FAILED' || (state !== 'CREATED' && operationsTotalCount >= itemCount);
 }
 
-/** Resolves to false when that takes too long. */
+/** Waits until the read model shows the batch operation. Resolves to false if that takes too long. */
 export async function showsBatchOperation(
   readModel: ReadModel,
   key: string,

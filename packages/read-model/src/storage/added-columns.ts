@@ -9,7 +9,7 @@ import { inTransaction } from './transaction.js';
 interface AddedColumn {
   readonly table: string;
   readonly name: string;
-  /** Such as `TEXT` or `INTEGER NOT NULL DEFAULT 0`. */
+  /** The SQL definition of the column, such as `TEXT` or `INTEGER NOT NULL DEFAULT 0`. */
   readonly definition: string;
 }
 

@@ -5,7 +5,7 @@ const HEADER = { firstFreeBlock: 1, cellCount: 3, content: 5, fragments: 7, righ
 /** The header of the database precedes the b-tree of the first page. */
 const FILE_HEADER_BYTES = 100;
 const MAX_VARINT_BYTES = 9;
-/** By serial type, up to the types of blobs and strings. */
+/** The size of a value by its serial type, for all types below those of blobs and strings. */
 const FIXED_VALUE_BYTES = [0, 1, 2, 3, 4, 6, 8, 8, 0, 0, NaN, NaN];
 
 /** The size of a page number, of the header of a free block, and of the smallest cell. */
@@ -32,7 +32,10 @@ export class BTreePage {
   #at = 0;
   #lastRowid = -Infinity;
 
-  /** @throws unless cells and free blocks add up exactly, each record has the size of its cell, and the rowids ascend */
+  /**
+   * Parses and checks a page.
+   * @throws unless cells and free blocks add up exactly, each record has the size of its cell, and the rowids ascend
+   */
   constructor(
     private readonly page: number,
     private readonly bytes: Buffer,
@@ -66,7 +69,7 @@ export class BTreePage {
     this.#require(fragmentBytes(lengths, content, bytes.length) === bytes[header + HEADER.fragments]);
   }
 
-  /** @returns the end of the cell */
+  /** Reads a cell, and returns the offset of its end. */
   #readCell(offset: number): number {
     const { bytes } = this;
     this.#at = offset;

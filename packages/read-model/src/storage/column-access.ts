@@ -2,7 +2,7 @@
 import { generated } from '@grevy/protocol/schema';
 import type { SqlValue } from './sqlite.js';
 
-/** One bit for each column, the lowest for the first. Beyond 32 columns, several share a bit. */
+/** A set of columns with one bit for each, starting at the lowest bit. Beyond 32 columns, several share a bit. */
 export type ColumnMask = number;
 
 /** Appends the values of some columns. */
@@ -15,7 +15,7 @@ export function columnReader<Row>(columns: readonly (keyof Row & string)[]): Rea
   );
 }
 
-/** The function tells in which columns two rows differ. */
+/** Generates a function that returns the columns in which two rows differ. */
 export function columnComparer<Row>(
   columns: readonly (keyof Row & string)[],
 ): (one: Row, other: Row) => ColumnMask {

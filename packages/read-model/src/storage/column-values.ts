@@ -1,10 +1,13 @@
 /** Numbers that both the tables and the queries over them depend on. */
 
-/** Keys of partition 1 begin there, those of partition 2 at twice as much. */
+/**
+ * The size of each partition's key range. The keys of partition 1 begin at this number, and those of partition 2 at twice this
+ * number.
+ */
 export const KEYS_PER_PARTITION = 2 ** 45;
 
-/** Stands for a missing date where those are sorted last. */
+/** The value that replaces a missing date where rows without a date are sorted last. */
 export const NO_DATE_MS = Number.MAX_SAFE_INTEGER;
 
-/** Counters number the hours since 1970. */
+/** The length of an hour. Counters identify an hour by the number of hours since 1970. */
 export const HOUR_MS = 3_600_000;

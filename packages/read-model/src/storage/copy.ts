@@ -3,7 +3,10 @@ import { forgetIdentity } from './identity.js';
 import { checkWholeFile } from './integrity.js';
 import { connect, type Database } from './sqlite.js';
 
-/** @param target must not exist. It becomes a read model of its own: its exporter does not go on with positions of this one. */
+/**
+ * Copies the database into a new read model, whose exporter does not continue at this file's positions.
+ * @param target the new file, which must not exist
+ */
 export function copyInto(database: Database, target: string): void {
   database.prepare('VACUUM INTO ?').run(target);
   // Without a write-ahead log, the copy stays one file.

@@ -1,4 +1,7 @@
-/** Numbers that are kept up to date instead of being counted; changes are added up in memory and written together. */
+/**
+ * A table of counters that are kept up to date, so that no rows have to be counted. Changes are added up in memory and written
+ * together.
+ */
 import type { Database, SqlValue, Statement } from './sqlite.js';
 import { TupleMap } from './tuple-map.js';
 
@@ -6,7 +9,7 @@ export class CounterTable<Key extends readonly SqlValue[]> {
   readonly #changes = new TupleMap<Key, { readonly key: Key; n: number }>();
   readonly #add: Statement;
 
-  /** @param columns of the primary key; the number is `n` */
+  /** @param columns the columns of the primary key; the count is in the column `n` */
   constructor(database: Database, name: string, columns: { readonly [Index in keyof Key]: string }) {
     const key = columns.join(', ');
     this.#add = database.prepare(

@@ -6,13 +6,13 @@ import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'nod
 import { basename, dirname, join } from 'node:path';
 import { closedFilesReleased } from './file-release.js';
 
-/** Whether an error says that the file is no database, or not a whole one. */
+/** Whether an error means that the file is corrupt or is not a database. */
 export function isDamage(error: unknown): boolean {
   const texts = [error, error instanceof Error ? error.cause : undefined].map(String);
   return texts.some((text) => /malformed|not a database|database corruption/i.test(text));
 }
 
-/** Remembers for the next start what was found while others had the file open. */
+/** Marks the file as damaged for the next start, because the damage was found while the file was in use. */
 export function markDamaged(file: string): void {
   writeFileSync(markOf(file), '');
 }
@@ -21,21 +21,24 @@ export function isMarkedDamaged(file: string): boolean {
   return existsSync(markOf(file));
 }
 
-/** The history of a damaged file is noted as yet to be saved. @returns where the file is now */
+/**
+ * Moves a file aside. If it is damaged, a note records that its history has yet to be salvaged.
+ * @returns the new path of the file
+ */
 export function moveAside(file: string, nowMs: number): string {
   const reason = isMarkedDamaged(file) ? 'damaged' : 'replaced';
   const target = `${file}.${reason}-${new Date(nowMs).toISOString().replaceAll(/[:.]/g, '-')}`;
   // The note comes first, because after a crash nothing else would lead to the moved file.
   if (reason === 'damaged' && existsSync(file))
     writeFileSync(salvageNoteOf(file), basename(target), { flush: true });
-  // The log of writes belongs to its file.
+  // The write-ahead log is moved together with its database file.
   for (const part of ['', '-wal']) if (existsSync(file + part)) renameSync(file + part, target + part);
   rmSync(`${file}-shm`, { force: true });
   rmSync(markOf(file), { force: true });
   return target;
 }
 
-/** Puts a whole copy in the place of a file that nobody has open. A damaged file is always kept. */
+/** Replaces a file that is not open with a complete copy. A damaged file is always kept. */
 export function replaceReadModel(
   file: string,
   copy: string,

@@ -1,6 +1,6 @@
 /**
- * Gives small numbers to texts that many rows share. A new text is written at once. If the row that needed it is lost, the text is
- * already there when the record comes again. Looking a text up protects it from the current sweep (`retention/unused-rows.ts`).
+ * Assigns small ids to texts that many rows share. A new text is written immediately, so it already exists if its row is lost and
+ * the record is replayed. Looking a text up protects it from the current sweep (`retention/unused-rows.ts`).
  */
 import type { Database, SqlValue, Statement } from './sqlite.js';
 import { TupleMap } from './tuple-map.js';
@@ -14,7 +14,7 @@ export class Dictionary<Key extends readonly SqlValue[]> {
 
   /**
    * @param columns the columns of a unique key; the number is in the column `id`
-   * @param owner the table with whose rows a sweep removes the texts, and the column that refers to it
+   * @param owner the table whose rows a sweep removes together with the texts, and the column that refers to that table
    */
   constructor(
     database: Database,
@@ -38,7 +38,7 @@ export class Dictionary<Key extends readonly SqlValue[]> {
     return this.#ids.get(key) ?? this.#keep(key, this.#stored(key) ?? this.#added(key));
   }
 
-  /** Undefined unless `idOf` has given this number lately. */
+  /** Returns the key of an id, or undefined unless `idOf` has returned this id recently. */
   cachedKeyOf(id: number): Key | undefined {
     return this.#keys.get(id);
   }
@@ -59,7 +59,7 @@ export class Dictionary<Key extends readonly SqlValue[]> {
     const row = this.#select.get(...key);
     if (row === undefined || row.marked === null) return row?.id;
     this.#unmark.run(row.marked);
-    // Another thread may have removed the row just before.
+    // The row is read again, because another thread may have removed it just before it was unmarked.
     return this.#select.get(...key)?.id;
   }
 

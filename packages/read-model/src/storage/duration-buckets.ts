@@ -1,6 +1,6 @@
 /** Durations are counted in buckets on a logarithmic scale, so that percentiles need no rows. */
 
-/** Four buckets double the time; bucket 0 is below a millisecond. */
+/** The duration doubles every four buckets. Bucket 0 is for durations below a millisecond. */
 const BUCKETS_PER_DOUBLING = 4;
 
 export function durationBucket(durationMs: number): number {

@@ -15,14 +15,17 @@ import { pragma } from './pragma.js';
 import { connect, type Database } from './sqlite.js';
 import { inTransaction } from './transaction.js';
 
-/** The highest page that is left, so 0 at the end. The steps go backwards, because a shrinking file moves pages to the front. */
+/**
+ * The highest page that remains to be erased, or 0 at the end. The steps go backwards, because a shrinking file moves pages to
+ * the front.
+ */
 export type ErasureCursor = 'start' | number;
 
 export class FileErasure {
   readonly #database: Database;
   readonly #pageBytes: number;
 
-  /** @param descriptor of the same file, open for writing */
+  /** @param descriptor a file descriptor of `file` that is open for writing */
   constructor(
     private readonly file: string,
     private readonly descriptor: number,
@@ -32,7 +35,7 @@ export class FileErasure {
     this.#pageBytes = pragma(this.#database, 'page_size');
   }
 
-  /** Returns the same cursor while readers or writers are in the way. */
+  /** Erases the next pages and returns the new cursor. The cursor is unchanged while readers or writers block the step. */
   step(cursor: ErasureCursor): ErasureCursor {
     try {
       return cursor === 'start' ? this.#releaseFreePages() : this.#overwriteUpTo(cursor);
@@ -68,7 +71,10 @@ export class FileErasure {
     return next > 0 || this.#emptyLog() ? next : last;
   }
 
-  /** Reads without the lock, so that writers wait neither for clean pages nor for the disk. */
+  /**
+   * Whether the pages may contain remains. It reads without the lock, so that writers do not wait for the check of clean pages or
+   * for the disk.
+   */
   #mayHaveRemains(first: number, last: number): boolean {
     try {
       return this.#remainsIn(first, last).length > 0;
@@ -97,7 +103,7 @@ export class FileErasure {
     return Array.from({ length }, (_, index) => pages.unusedBytes(first + index)).flat();
   }
 
-  /** The passive checkpoint does most of the work without blocking writers. */
+  /** Empties the write-ahead log. A passive checkpoint first does most of the work without blocking writers. */
   #emptyLog(): boolean {
     this.#database.exec('PRAGMA wal_checkpoint(PASSIVE)');
     return this.#database.prepare<{ busy: number }>('PRAGMA wal_checkpoint(TRUNCATE)').get()?.busy === 0;

@@ -1,9 +1,9 @@
 /**
  * Checks the pages of a database file, and finds their bytes that belong to no row. The format is that of
- * https://www.sqlite.org/fileformat.html, with a pointer map. That map names the type and the parent of each page, so the pages can
- * be read in the order of the file, and no b-tree has to be walked.
+ * https://www.sqlite.org/fileformat.html, with a pointer map. That map names the type and the parent of each page, so the pages
+ * can be read in the order of the file, and no b-tree has to be walked.
  *
- * Invariant: nothing is reported of a page unless it has passed the check, so damage never spreads.
+ * Invariant: unused bytes are reported only for a page that has passed the check, so damage never spreads.
  */
 import { BTreePage, type ByteRange, LINK_BYTES, malformed } from './b-tree-page.js';
 
@@ -12,7 +12,7 @@ const POINTER_BYTES = 5;
 const POINTER_TYPES = { root: 1, free: 2, firstOverflow: 3, laterOverflow: 4, child: 5 } as const;
 /** SQLite never uses the page at this offset, whose bytes it locks. */
 const LOCK_OFFSET = 2 ** 30;
-/** SQLite stores no longer row, so a longer chain of overflow pages is a cycle. */
+/** The maximum size of a row in SQLite. A longer chain of overflow pages must be a cycle. */
 const MAX_ROW_BYTES = 2 ** 31;
 
 interface Pointer {
@@ -45,7 +45,7 @@ export class FilePages {
       .map(({ offset, length }) => ({ offset: (page - 1) * this.pageBytes + offset, length }));
   }
 
-  /** @returns the unused ranges, by their offsets in the page */
+  /** Checks a page, and returns its unused ranges by their offsets in the page. */
   #checked(page: number, bytes: Buffer, { type }: Pointer): readonly ByteRange[] {
     if (type === POINTER_TYPES.firstOverflow || type === POINTER_TYPES.laterOverflow) {
       const next = bytes.readUInt32BE(0);
@@ -61,7 +61,10 @@ export class FilePages {
     return unused;
   }
 
-  /** Only the cell of a value has its length. The pointer map leads to that cell, without a read of the other overflow pages. */
+  /**
+   * Returns the unused end of a value's last overflow page. Only the value's cell has its length, and the pointer map leads to
+   * that cell without reading the other overflow pages.
+   */
   #restOfLastOverflow(last: number): ByteRange {
     const capacity = this.pageBytes - LINK_BYTES;
     let [first, earlierBytes, pointer] = [last, 0, this.#pointerOf(last)];
@@ -83,7 +86,10 @@ export class FilePages {
     if (pointer?.type !== type || pointer.parent !== parent) throw malformed(parent);
   }
 
-  /** Undefined for the lock page and for the pages of the pointer map. The first page is the root of the schema. */
+  /**
+   * Returns the pointer map entry of a page, or undefined for the lock page and the pages of the map itself. The first page is
+   * the root of the schema.
+   */
   #pointerOf(page: number): Pointer | undefined {
     if (page === 1) return { type: POINTER_TYPES.root, parent: 0 };
     const lockPage = LOCK_OFFSET / this.pageBytes + 1;

@@ -11,7 +11,7 @@ let collectGarbage: (() => void) | undefined;
 let released = Promise.resolve();
 let isScheduled = false;
 
-/** Connections that are closed in the same turn of the event loop share one collection. */
+/** Schedules a garbage collection. Connections that are closed in the same turn of the event loop share one collection. */
 export function releaseClosedFiles(): void {
   if (isScheduled) return;
   isScheduled = true;
@@ -27,7 +27,10 @@ export function closedFilesReleased(): Promise<void> {
   return released;
 }
 
-/** The flag adds the function only to contexts that are created afterwards. */
+/**
+ * Returns V8's `gc` function. It comes from a new context, because the flag exposes it only in contexts that are created
+ * afterwards.
+ */
 function garbageCollector(): () => void {
   setFlagsFromString('--expose-gc');
   return runInNewContext('gc') as () => void;

@@ -12,21 +12,21 @@ import { openDatabase } from './open-database.js';
 import { pragma } from './pragma.js';
 import type { Database } from './sqlite.js';
 
-/** Rejects with the number of missing bytes unless the disk of the read model can take so many more. */
+/** Rejects with the number of missing bytes unless the read model's disk has space for this many more bytes. */
 export type RequireSpace = (bytes: number, purpose: string) => Promise<void>;
 
 /** The value of SQLite's `auto_vacuum` with which a file can shrink step by step. */
 const INCREMENTAL = 2;
 
 /**
- * Does one step. A small share of free pages stays, because new rows will use them.
- * @param keptPages free pages that stay besides
+ * Releases one batch of free pages. A small share of free pages is kept, because new rows will use them.
+ * @param keptPages the number of additional free pages to keep
  * @returns whether there may be more to release
  */
 export function releaseFreePages(database: Database, keptPages = 0): boolean {
   if (!hasManyFreePages(database, keptPages)) return false;
   database.exec(`PRAGMA incremental_vacuum(${PAGES_PER_CLEANUP})`);
-  // The file shrinks when the write-ahead log is moved into it. That must not wait for a long search.
+  // The file shrinks at a checkpoint, which must not wait for a long search.
   database.exec('PRAGMA busy_timeout = 0');
   try {
     database.exec('PRAGMA wal_checkpoint(TRUNCATE)');
@@ -37,9 +37,8 @@ export function releaseFreePages(database: Database, keptPages = 0): boolean {
 }
 
 /**
- * A file of version 7 or older lacks the page map that shrinking needs, and gets it by being copied once. Nobody else may
- * have the file open.
- * @throws {Error} when it cannot be copied, for instance on a full disk; it is unchanged then
+ * Copies a file of version 7 or older once, to give it the pointer map that shrinking needs. The file must not be open elsewhere.
+ * @throws {Error} when the file cannot be copied, for instance on a full disk; it is unchanged then
  */
 export async function makeShrinkable(file: string, requireSpace?: RequireSpace): Promise<void> {
   const copy = `${file}.compacting`;

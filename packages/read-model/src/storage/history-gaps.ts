@@ -12,7 +12,7 @@ import type { Database } from './sqlite.js';
 
 const PURGE_ID = 'coalesce((SELECT purgeId FROM partitions WHERE id = ?1), 0)';
 
-/** The oldest gap comes first. */
+/** Returns the gaps of a partition, the oldest first. */
 export function readGaps(database: Database, partitionId: number): readonly HistoryGap[] {
   return database
     .prepare<HistoryGapRow>(
@@ -28,7 +28,7 @@ export function readGaps(database: Database, partitionId: number): readonly Hist
     }));
 }
 
-/** Replaces a gap that begins at the same position. The caller keeps `completeSinceMs` up to date. */
+/** Adds a gap, replacing any gap that begins at the same position. The caller keeps `completeSinceMs` up to date. */
 export function addGap(database: Database, partitionId: number, gap: HistoryGap): void {
   const { fromPosition, fromMs, untilPosition, untilMs, isAccepted } = gap;
   database
@@ -39,7 +39,10 @@ export function addGap(database: Database, partitionId: number, gap: HistoryGap)
     .run(partitionId, fromPosition, fromMs, untilPosition, untilMs, isAccepted ? 1 : 0);
 }
 
-/** No projection of the partition may be open, because it would write its own `completeSinceMs` again. */
+/**
+ * Replaces all gaps of a partition. No projection of the partition may be open, because it would write its own `completeSinceMs`
+ * again.
+ */
 export function replaceGaps(database: Database, partitionId: number, gaps: readonly HistoryGap[]): void {
   database.prepare('DELETE FROM historyGaps WHERE partition = ?').run(partitionId);
   for (const gap of gaps) addGap(database, partitionId, gap);

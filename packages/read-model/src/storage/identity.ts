@@ -13,7 +13,7 @@ export function identityOf(database: Database, runtime: Runtime): number {
   return stored();
 }
 
-/** The next call of `identityOf` gives the file a new identity. */
+/** Removes the file's identity, so that the next call of `identityOf` gives it a new one. */
 export function forgetIdentity(database: Database): void {
   database.exec('PRAGMA application_id = 0');
 }

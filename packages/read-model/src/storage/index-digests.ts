@@ -13,7 +13,7 @@ export interface DigestQueries {
   readonly ofIndexes: ReadonlyMap<string, string>;
 }
 
-/** @returns the name of an index that does not match its table */
+/** Returns the name of an index that does not match its table, or undefined if all indexes match. */
 export function findDifferingIndex(database: Database): string | undefined {
   for (const { ofTable, ofIndexes } of digestQueries(database)) {
     const expected = database.prepare<Record<string, number>>(ofTable).get();

@@ -11,7 +11,7 @@ const FEW_ROWS = 4;
 export interface InsertionTarget<Row> {
   readonly table: string;
   readonly columns: readonly (keyof Row & string)[];
-  /** What becomes of a row that is there already. Without it, that row is left out. */
+  /** The conflict clause for a row that already exists. By default, such a row is skipped. */
   readonly onConflict?: string;
 }
 
@@ -23,10 +23,12 @@ interface Plan<Row> {
 }
 
 export class Insertion<Row> {
-  /** By their number of rows. Most tables never need the long ones. */
+  /** The plans by their number of rows. Most tables never need the large plans. */
   readonly #plans = new Map<number, Plan<Row>>();
   #differences: ((one: Row, other: Row) => ColumnMask) | undefined;
-  /** The columns in which rows have differed so far. It only grows, so a statement is prepared at most once for each column. */
+  /**
+   * The columns in which rows have differed so far. The set only grows, so a statement is prepared at most once for each column.
+   */
   #varying: ColumnMask = 1;
 
   constructor(
@@ -34,7 +36,10 @@ export class Insertion<Row> {
     private readonly target: InsertionTarget<Row>,
   ) {}
 
-  /** @param onLeftOut gets the rows of each statement that has not written all of them */
+  /**
+   * Inserts the rows.
+   * @param onLeftOut called with the rows of each statement that has skipped some of them
+   */
   run(rows: readonly Row[], onLeftOut?: (rows: readonly Row[]) => void): void {
     let start = 0;
     for (const count of [MANY_ROWS, FEW_ROWS, 1]) {
@@ -45,7 +50,7 @@ export class Insertion<Row> {
     }
   }
 
-  /** @returns how many were written */
+  /** Inserts the rows with one statement, and returns how many were written. */
   #insert(rows: readonly Row[]): number {
     const [first] = rows;
     if (first === undefined) return 0;

@@ -4,14 +4,20 @@ import type { PartitionRow } from './shared-rows.js';
 import { openForReading } from './open-database.js';
 import type { Database } from './sqlite.js';
 
-/** @throws when SQLite finds a damaged page, or an index that differs from its table */
+/**
+ * Checks the whole file.
+ * @throws when SQLite finds a damaged page, or an index that differs from its table
+ */
 export function verifyReadModel(file: string): void {
   reading(file, checkWholeFile);
-  // SQLite takes an empty file for a sound database.
+  // This read fails for an empty file, which SQLite's check would accept as a sound database.
   lastRecordIn(file, 1);
 }
 
-/** Undefined when the file has no record of the partition. @throws when it cannot be read */
+/**
+ * Returns the last record of a partition in the file, or undefined if there is none.
+ * @throws when the file cannot be read
+ */
 export function lastRecordIn(
   file: string,
   partitionId: number,

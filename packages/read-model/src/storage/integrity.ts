@@ -7,15 +7,24 @@ import { findDifferingIndex } from './index-digests.js';
 import { pragma } from './pragma.js';
 import type { Database } from './sqlite.js';
 
-/** SQLite reports each entry that another version has rounded differently as imprecise, and would stop after 100 of them. */
+/**
+ * A limit high enough for all findings. By default SQLite stops after 100, and it reports each entry that another version has
+ * rounded differently as imprecise.
+ */
 const ALL_FINDINGS = 2 ** 30;
 
-/** @throws {Error} for which `isDamage` holds */
+/**
+ * Checks the integrity of the file if it is small.
+ * @throws {Error} an error that `isDamage` recognizes, if the file is damaged
+ */
 export function checkIfSmall(database: Database): void {
   if (isSmall(database)) checkIntegrity(database);
 }
 
-/** For a file of any size that nobody writes. @throws {Error} for which `isDamage` holds */
+/**
+ * Checks a file of any size that is not being written.
+ * @throws {Error} an error that `isDamage` recognizes, if the file is damaged
+ */
 export function checkWholeFile(database: Database): void {
   if (isSmall(database)) return checkIntegrity(database);
   runCheck(database, 'quick_check');
@@ -23,7 +32,10 @@ export function checkWholeFile(database: Database): void {
   if (index !== undefined) throw damage(`the index ${index} does not match its table`);
 }
 
-/** Looks each row up in each index, so the file has to fit into memory. @throws {Error} for which `isDamage` holds */
+/**
+ * Runs SQLite's integrity check. It looks each row up in each index, so the file has to fit into memory.
+ * @throws {Error} an error that `isDamage` recognizes, if the file is damaged
+ */
 export function checkIntegrity(database: Database): void {
   runCheck(database, 'integrity_check');
 }
@@ -41,7 +53,7 @@ function runCheck(database: Database, check: 'integrity_check' | 'quick_check'):
   if (found !== undefined) throw damage(found);
 }
 
-/** The words are SQLite's, so that the damage is handled like any that SQLite finds. */
+/** Creates an error with SQLite's own message for corruption, so that it is handled like any damage that SQLite finds. */
 export function damage(finding: string): Error {
   return new Error(`database disk image is malformed: ${finding}`);
 }

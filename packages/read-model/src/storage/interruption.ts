@@ -16,11 +16,17 @@ export function abortingCall(name: string): string {
   return `abs(coalesce(${name}(), 1 << 63))`;
 }
 
-/** Conditions that are always true. The first is for expensive rows, and the second checks at about every 64th row. */
+/**
+ * SQL conditions that check for an interruption and are always true. The first checks every row and is meant for expensive rows;
+ * the second checks about every 64th row.
+ */
 export const CHECK_INTERRUPTION = abortingCall('checkInterruption');
 export const SAMPLE_INTERRUPTION = `(random() & 63 OR ${CHECK_INTERRUPTION})`;
 
-/** @throws the error of `check`, also if a driver or the query has replaced or dropped it */
+/**
+ * Runs a query that `check` can interrupt.
+ * @throws the error of `check`, even if a driver or the query has replaced or dropped it
+ */
 export function interruptibly<Result>(check: InterruptionCheck, query: () => Result): Result {
   const running: typeof current = { check };
   current = running;
@@ -35,7 +41,7 @@ export function interruptibly<Result>(check: InterruptionCheck, query: () => Res
   throw running.reason;
 }
 
-/** Does nothing outside of `interruptibly`. */
+/** Throws if the running query has to end. It does nothing outside of `interruptibly`. */
 export function checkInterruption(statementLength = 0): void {
   if (current === undefined) return;
   if (current.reason !== undefined) throw current.reason;

@@ -17,7 +17,7 @@ export function keepingStatements(database: Database): Database {
       kept.set(sql, statement);
       const [oldest] = kept.keys();
       if (oldest !== undefined && kept.size > MAX_KEPT_STATEMENTS) kept.delete(oldest);
-      // The same text selects the same columns.
+      // The cast is safe, because the same SQL text always selects the same columns.
       return statement as Statement<Row>;
     },
     close() {

@@ -5,7 +5,10 @@ import { checkInterruption } from './interruption.js';
 import type { Database, SqlValue, Statement } from './sqlite.js';
 import { statementTooLarge } from './storage-failure.js';
 
-/** @param countInput is given the length of each statement and long parameter, which SQLite keeps while the statement is cached */
+/**
+ * Returns the wrapped connection.
+ * @param countInput called with the length of each statement and long parameter, which SQLite keeps while the statement is cached
+ */
 export function limitingStatements(database: Database, countInput: (length: number) => void): Database {
   const prepare = <Row>(sql: string): Statement<Row> => {
     if (sql.length > MAX_STATEMENT_LENGTH) throw statementTooLarge('statement too long');

@@ -1,46 +1,50 @@
 /**
- * Breaks off searches that read very many rows, so that nobody has to wait behind them. SQLite itself goes on until it has
- * the result; but it calls this thread back from conditions that have `IS_READ`.
+ * Aborts searches that read very many rows, so that other queries do not wait behind them. SQLite itself runs until it has the
+ * result, but conditions with `IS_READ` call back into JavaScript, which counts the rows.
  */
 import { MAX_QUICKLY_READ_ROWS, MAX_ROWS_WITHOUT_SCAN, MAX_TRIED_ROWS } from '../limits.js';
 import { abortingCall, checkInterruption } from './interruption.js';
 import type { Database } from './sqlite.js';
 
-/** The search is to be made where others do not wait. */
+/** Signals that the search has to be repeated on a thread where it does not block short queries. */
 export class LongSearch extends Error {
   override readonly name = 'LongSearch';
 }
 
-/** The search reads the whole history, and is to be made where only others of its kind wait. */
+/** Signals that the search reads the whole history, and has to be repeated on the thread for scans. */
 export class Scan extends LongSearch {}
 
-/** A call takes as long as to read several rows, so one in so many has to do. */
+/** Only one in this many rows calls back, because a call takes as long as reading several rows. */
 const ROWS_PER_CALL = 64;
 
 const COUNT_ROWS = abortingCall('countRows');
 
-/** True for each row, which it counts; it stands first among conditions. Keys are no measure: they may have a pattern. */
+/**
+ * An always-true condition that counts the rows read. It must be the first condition. It samples randomly, because keys may
+ * follow a pattern.
+ */
 export const IS_READ = `(random() & ${ROWS_PER_CALL - 1} OR ${COUNT_ROWS})`;
 
 /**
- * The same for entries of an index that has all that is asked for: eight take as long as one row. A random number would take
- * longer than the entry, so every key counts that this prime divides: keys with the same distances have their share of it.
+ * `IS_PASSED` is like `IS_READ`, but for the entries of a covering index, eight of which take as long as one row. A random number
+ * would cost more than the entry, so it samples the keys that are divisible by this prime, which also works for evenly spaced
+ * keys.
  */
 const ENTRIES_PER_CALL = 509;
 export const IS_PASSED = `(key % ${ENTRIES_PER_CALL} OR ${COUNT_ROWS})`;
 
 /**
- * The same for the rows of an inner query, which can become a part of the outer one: without a column of its own, the
- * condition would be looked at for the outer rows only.
+ * Returns `IS_READ` for the rows of an inner query, which SQLite may merge into the outer query. Without a column of the inner
+ * table, the condition would be evaluated only for the outer rows.
  */
 export function isReadFrom(table: string): string {
   return `(random() & ${ROWS_PER_CALL - 1} OR ${COUNT_ROWS} OR ${table}.key)`;
 }
 
-/** A thread does one thing at a time. */
+/** The state of the current query. It can be global, because a thread runs one query at a time. */
 const current = { rows: 0, maxRows: Infinity, isBrokenOff: false, scanFromRows: Infinity };
 
-/** Makes `IS_READ` and `CHECK_INTERRUPTION` known. */
+/** Registers the SQL functions that `IS_READ` and `CHECK_INTERRUPTION` call. */
 export function countReadRows(database: Database): void {
   database.function('checkInterruption', () => {
     checkInterruption();
@@ -55,12 +59,15 @@ export function countReadRows(database: Database): void {
   });
 }
 
-/** @throws {LongSearch} when others would wait too long */
+/**
+ * Runs work that must not keep other queries waiting.
+ * @throws {LongSearch} if it reads more than `MAX_QUICKLY_READ_ROWS` rows
+ */
 export function quickly<Result>(work: () => Result): Result {
   return readingAtMost(MAX_QUICKLY_READ_ROWS, work);
 }
 
-/** Must be called before each query whose thread asks `isScanning`. */
+/** Resets the scan detection. It must be called before each query on a thread that uses `isScanning`. */
 export function beginQuery(): void {
   current.scanFromRows = current.rows + MAX_ROWS_WITHOUT_SCAN;
 }
@@ -70,17 +77,23 @@ export function expectScan(): void {
   current.scanFromRows = Math.min(current.scanFromRows, current.rows + MAX_TRIED_ROWS);
 }
 
-/** Goes by rows and not by time, because a short search is slow too if its pages come from the disk. */
+/**
+ * Whether the current query counts as a scan. This depends on rows and not on time, because a short search is slow too if its
+ * pages come from the disk.
+ */
 export function isScanning(): boolean {
   return current.rows > current.scanFromRows;
 }
 
-/** How many rows the work at hand may still read. */
+/** Returns how many rows the current work may still read. */
 export function rowsLeft(): number {
   return current.maxRows - current.rows;
 }
 
-/** Ends work before it begins to read rows that it could not finish. @throws {LongSearch} */
+/**
+ * Ends the current work early if it needs more rows than it may still read.
+ * @throws {LongSearch}
+ */
 export function requireRows(rows: number): void {
   if (rows > rowsLeft()) throw new LongSearch('Too many rows have to be read');
 }
@@ -90,14 +103,17 @@ export function announceLongSearch(): void {
   requireRows(Infinity);
 }
 
-/** @throws {LongSearch} when the work has read about so many rows and is not done */
+/**
+ * Runs work with a limit on the rows that it reads.
+ * @throws {LongSearch} when the work has read about this many rows and is not done
+ */
 export function readingAtMost<Result>(rows: number, work: () => Result): Result {
   const { maxRows } = current;
   current.maxRows = Math.min(maxRows, current.rows + rows);
   try {
     return work();
   } catch (error) {
-    // SQLite does not always hand on the error itself.
+    // The flag is checked instead of the error, because SQLite does not always pass the original error on.
     if (!current.isBrokenOff) throw error;
     current.isBrokenOff = false;
     throw new LongSearch('Too many rows have to be read', { cause: error });
@@ -106,7 +122,10 @@ export function readingAtMost<Result>(rows: number, work: () => Result): Result 
   }
 }
 
-/** Undefined for work that has to read more rows. Another plan may follow, so the scan that this work has expected is forgotten. */
+/**
+ * Runs the work, or returns undefined if it has to read more than this many rows. Its call of `expectScan` is then undone,
+ * because another plan may follow.
+ */
 export function withinRows<Result>(rows: number, work: () => Result): Result | undefined {
   const { scanFromRows } = current;
   try {
@@ -120,8 +139,8 @@ export function withinRows<Result>(rows: number, work: () => Result): Result | u
 }
 
 /**
- * Tries two ways to the same result in turn, each time with more rows, until one leads to the end: that takes little longer than
- * the better one. A way whose rows are scattered over the file has to weigh them with `requireRows`.
+ * Tries two plans for the same result in turn, with a growing limit of rows, until one finishes. That takes little longer than
+ * the better plan alone. A plan whose rows are scattered over the file has to account for that with `requireRows`.
  */
 export function soonerOf<Result>(first: () => Result, second: () => Result): Result {
   for (let rows = MAX_TRIED_ROWS; ; rows *= 4) {
@@ -130,7 +149,7 @@ export function soonerOf<Result>(first: () => Result, second: () => Result): Res
   }
 }
 
-/** Whether the work at hand has read all that it may. */
+/** Whether the current work has exceeded its limit of rows. */
 function isBeyondLimit(): boolean {
   return current.rows > current.maxRows;
 }

@@ -5,7 +5,10 @@ import type { Database, SqlRow, SqlValue } from './sqlite.js';
 /** The SQL expression of each property of a row. None of them may give a blob. */
 export type Columns<Row> = { readonly [Name in keyof Row]: string };
 
-/** @param rest the query from its FROM clause on */
+/**
+ * Reads the rows of a query through one JSON text.
+ * @param rest the query from its FROM clause on
+ */
 export function manyRows<Row>(
   database: Database,
   columns: Columns<Row>,
@@ -51,7 +54,10 @@ export function textOfManyRows(
   return jsonOfRows(database, Object.keys(columns), `(SELECT ${selected(columns)} ${rest})`, parameters);
 }
 
-/** A list with a list of values for each row. @throws {QueryError} for a text that is too large, before it reaches the heap */
+/**
+ * Returns a JSON list that has one list of values for each row.
+ * @throws {QueryError} for a text that is too large, before it reaches the heap
+ */
 export function jsonOfRows(
   database: Database,
   values: readonly string[],

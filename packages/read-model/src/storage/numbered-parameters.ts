@@ -11,7 +11,7 @@ export interface PlainStatement {
 
 const LITERAL_OR_PARAMETER = /'[^']*'|"[^"]*"|\?\d*/g;
 
-/** Undefined for a statement that has no numbered parameter. */
+/** Replaces the numbered parameters with plain ones. Returns undefined for a statement that has no numbered parameter. */
 export function withPlainParameters(numbered: string): PlainStatement | undefined {
   if (!/\?\d/.test(numbered)) return undefined;
   const argumentIndexes: number[] = [];

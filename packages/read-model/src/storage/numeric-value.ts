@@ -3,7 +3,7 @@ import { INDEXED_VALUE_LENGTH } from '../limits.js';
 
 const BEGINNING = `substr(value, 1, ${INDEXED_VALUE_LENGTH})`;
 
-/** The characters with which a number begins lie between these. */
+/** The range of characters with which a number can begin. */
 export const [FIRST_OF_NUMBERS, AFTER_NUMBERS] = ['-', ':'];
 
 export const IS_NUMERIC = `${BEGINNING} >= '${FIRST_OF_NUMBERS}' AND ${BEGINNING} < '${AFTER_NUMBERS}'`;

@@ -29,7 +29,7 @@ export class ReadModelUnavailableError extends ReadModelError {}
 
 /**
  * Opens the file for writing, and creates it if it is missing. Each commit is durable.
- * @throws {ReadModelError} when the file belongs to a newer version, or is no read model
+ * @throws {ReadModelError} when the file belongs to a newer version, or is not a read model
  */
 export function openDatabase(file: string, steps: readonly string[] = SCHEMA_STEPS): Database {
   const database = opened(file, false);
@@ -43,7 +43,7 @@ export function openDatabase(file: string, steps: readonly string[] = SCHEMA_STE
     database.exec(
       `PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA wal_autocheckpoint = ${MAX_LOG_PAGES}`,
     );
-    // The erasure skips pages that are freed while it runs.
+    // Freed pages must be zeroed immediately, because the erasure skips pages that are freed while it runs.
     database.exec('PRAGMA secure_delete = ON');
     if (versionOf(database) < steps.length) migrate(database, steps);
     const version = versionOf(database);
@@ -112,11 +112,13 @@ function opened(
   }
 }
 
-/** Another partition may do the same at the same time, so the version is read again under the lock. */
+/**
+ * Applies the missing schema steps. Another partition may migrate at the same time, so the version is read again under the lock.
+ */
 function migrate(database: Database, steps: readonly string[]): void {
   inTransaction(database, () => {
     for (const step of steps.slice(versionOf(database))) database.exec(step);
-    // On its own, each addition would wait for a sync.
+    // A new file gets the additions in this transaction, because each would otherwise wait for its own sync.
     if (versionOf(database) === 0 && steps === SCHEMA_STEPS) database.exec(SCHEMA_ADDITIONS);
     database.exec(`PRAGMA user_version = ${Math.max(steps.length, versionOf(database))}`);
   });

@@ -1,8 +1,8 @@
 /**
- * A table whose rows are changed in memory and written together. A row that is created, changed and ended between two writes costs
- * one insertion.
+ * A table whose rows are changed in memory and written together. A row that is created, changed and ended between two writes
+ * costs one insertion.
  *
- * Invariant: a row belongs to one partition by its key, so nobody else changes the rows that are in memory here.
+ * Invariant: a row belongs to one partition by its key, so no other writer changes the rows that are in memory here.
  */
 import { makeKey, MAX_KEY_COUNTER } from '@grevy/protocol';
 import { Insertion } from './insertion.js';
@@ -43,7 +43,7 @@ export class RowTable<Row extends StoredRow<Row> & { readonly key: number }> {
   readonly #replace: Insertion<Row>;
   readonly #update: Statement;
   readonly #delete: Statement;
-  /** The keys of a partition only grow, so `find` need not look for a higher key. */
+  /** The highest key so far. The keys of a partition only grow, so `find` need not query the file for a higher key. */
   #highestKey: number;
 
   constructor(
@@ -141,7 +141,10 @@ export class RowTable<Row extends StoredRow<Row> & { readonly key: number }> {
     this.#insert.run(wholeRows, (rows) => this.#replace.run(rows));
   }
 
-  /** @param cachedRows how many rows stay in memory */
+  /**
+   * Moves the written rows into the cache after a commit.
+   * @param cachedRows how many rows stay in memory
+   */
   written(cachedRows: number): void {
     if (this.#removed.size > 0) this.#removed.clear();
     if (this.#unwritten.size > 0) this.#cacheWrittenRows();

@@ -7,7 +7,10 @@ import { IS_NUMERIC, NUMERIC_VALUE } from './numeric-value.js';
 
 const INBOX_COLUMNS = 'key, state, endedMs, assignee, candidateGroups, candidateUsers, followUpMs, element';
 
-/** @param row of userTasks, in a trigger */
+/**
+ * Returns SQL for the candidates of an open task.
+ * @param row the name of a row of `userTasks` in a trigger
+ */
 const openCandidatesOf = (row: string): string =>
   [`${row}.candidateGroups`, `${row}.candidateUsers`]
     .map(
@@ -18,14 +21,14 @@ const openCandidatesOf = (row: string): string =>
 const ADD_CANDIDATES = `INSERT INTO openTaskCandidates ${openCandidatesOf('new')};`;
 const REMOVE_CANDIDATES = `DELETE FROM openTaskCandidates WHERE (isUser, name, task) IN (SELECT * FROM (${openCandidatesOf('old')}));`;
 
-/** Older versions did not escape the names in a list. */
+/** Returns SQL for a list in a task header as valid JSON. Older versions did not escape the names in such a list. */
 const taskList = (name: string): string =>
   `iif(json_valid(${taskHeader(name)}), ${taskHeader(name)}, '["' || replace(replace(replace(
     substr(${taskHeader(name)}, 3, length(${taskHeader(name)}) - 4), '\\', '\\\\'), '"', '\\"'), '\\",\\"', '","') || '"]')`;
 
 const taskHeader = (name: string): string => `json_extract(headers, '$."io.camunda.zeebe:${name}"')`;
 
-/** The name of a time zone may follow the offset. */
+/** Returns SQL that converts a date to epoch milliseconds. It removes the name of a time zone, which may follow the offset. */
 const epochMsOf = (date: string): string =>
   `CAST(round(1000 * unixepoch(substr(${date}, 1, instr(${date} || '[', '[') - 1), 'subsec')) AS INTEGER)`;
 

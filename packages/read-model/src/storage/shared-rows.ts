@@ -12,7 +12,7 @@ export interface SharedTables {
 
 export interface SweepMarkRow {
   readonly tableName: string;
-  /** The id or the key of a row of that table. */
+  /** The id or the key of the marked row in its table. */
   readonly marked: number;
 }
 
@@ -62,7 +62,10 @@ export interface PartitionRow {
   readonly startsBackMs: number;
   /** The change id of the last purge that the partition has reached. */
   readonly purgeId: number;
-  /** Equals `position`, unless a release that finds no deadlocks has written since this position. */
+  /**
+   * The position up to which deadlocks are known. It equals `position`, unless a release without deadlock detection has written
+   * since.
+   */
   readonly deadlocksPosition: number;
 }
 

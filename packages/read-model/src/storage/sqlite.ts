@@ -41,7 +41,10 @@ const requireModule = createRequire(import.meta.url);
 const builtIn = loadBuiltIn();
 const { DatabaseSync } = builtIn ?? (requireModule('@photostructure/sqlite') as SqliteModule);
 
-/** @throws {Error} of SQLite when the file cannot be opened or is no database */
+/**
+ * Opens a connection.
+ * @throws {Error} of SQLite when the file cannot be opened or is not a database
+ */
 export function connect(file: string, readOnly: boolean): Database {
   const database = new DatabaseSync(file, { readOnly });
   const connection: Database = {
@@ -53,7 +56,10 @@ export function connect(file: string, readOnly: boolean): Database {
   return builtIn === undefined && process.platform === 'win32' ? releasingFile(connection) : connection;
 }
 
-/** Callers get handles in place of the native statements, so that nothing which they keep can hold the file open after `close`. */
+/**
+ * Wraps a connection so that callers get handles in place of native statements. A statement that a caller keeps then cannot hold
+ * the file open after `close`.
+ */
 function releasingFile(database: Database): Database {
   let statements = new WeakMap<Statement, Statement>();
   return {
@@ -105,7 +111,7 @@ function compile<Row>(database: Database, sql: string): Statement<Row> {
 
 /** Node.js warns that its SQLite module is experimental. That warning is of no use to the operator of a server. */
 function loadBuiltIn(): SqliteModule | undefined {
-  // A numeric collation would load ICU's tables, which delays the start.
+  // Versions are compared as padded strings, because a numeric collation would load ICU's tables and delay the start.
   const sortable = (version: string): string => version.replace(/\d+/g, (part) => part.padStart(4, '0'));
   if (sortable(process.versions.sqlite ?? '0') < sortable(MIN_SQLITE_VERSION)) return undefined;
   const { emitWarning } = process;

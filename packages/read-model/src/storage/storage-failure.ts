@@ -1,4 +1,4 @@
-/** What an error of SQLite says about the read model. The texts are SQLite's own, and the same in both of its modules. */
+/** Classifies the errors of SQLite. The messages are SQLite's own, and the same in both drivers. */
 import { QueryError } from '../query.js';
 
 const STORAGE_FAILURE =
@@ -7,7 +7,7 @@ const STORAGE_FAILURE =
 const EXCEEDED_LIMIT =
   /too many SQL variables|Expression tree is too large|parser stack overflow|too many terms in|pattern too complex|string or blob too big|too many references to/;
 
-/** Whether the file cannot be used, whatever is asked. No request can cause this, so it counts against health. */
+/** Whether an error means that the file is unusable for any query. No request can cause this, so it affects the health check. */
 export function isStorageFailure(error: unknown): boolean {
   return STORAGE_FAILURE.test(String(error));
 }

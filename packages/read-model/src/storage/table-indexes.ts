@@ -13,7 +13,10 @@ export interface IndexDefinition {
 /** Versions of SQLite round differently when they convert text to a number, so entries of this index may differ from their rows. */
 const INEXACT_INDEX = 'numericVariables';
 
-/** Only its SQL has the expressions and the condition of an index. The index of a constraint has no SQL. */
+/**
+ * Returns the indexes of a table. Their expressions and conditions are parsed from their SQL, which the index of a constraint
+ * lacks.
+ */
 export function indexesOf(database: Database, table: string): readonly IndexDefinition[] {
   return database
     .prepare<{ name: string; origin: string; sql: string | null; columns: string }>(

@@ -1,9 +1,10 @@
-/** All of it or nothing. */
+/** Runs work in SQLite transactions. */
 import type { Database } from './sqlite.js';
 
 /**
- * For many statements that each change few pages. SQLite copies the pages that a statement changes, in case it has to undo
- * that statement alone. By default the copies go into a temporary file, with many times the writes of the transaction itself.
+ * Runs a transaction of many statements that each change few pages. SQLite copies the pages that a statement changes, in case it
+ * has to undo that statement alone. By default the copies go into a temporary file, which causes many times the writes of the
+ * transaction itself.
  */
 export function inTransactionOfSmallStatements(database: Database, work: () => void): void {
   database.exec('PRAGMA temp_store = MEMORY');
@@ -14,7 +15,10 @@ export function inTransactionOfSmallStatements(database: Database, work: () => v
   }
 }
 
-/** Takes the lock for writing at once, so that nothing has to be done again because another writer was faster. */
+/**
+ * Runs the work in a transaction. It takes the write lock immediately, so that the work never has to be repeated because another
+ * writer was faster.
+ */
 export function inTransaction<Result>(database: Database, work: () => Result): Result {
   database.exec('BEGIN IMMEDIATE');
   try {
@@ -25,13 +29,13 @@ export function inTransaction<Result>(database: Database, work: () => Result): R
     try {
       database.exec('ROLLBACK');
     } catch {
-      // A full disk may have ended the transaction already; what happened first counts.
+      // A full disk may have ended the transaction already. The original error is thrown below.
     }
     throw error;
   }
 }
 
-/** Everything that the work reads is from one point in time. */
+/** Runs the work in a read transaction, so that everything it reads is from one point in time. */
 export function inSnapshot<Result>(database: Database, work: () => Result): Result {
   database.exec('BEGIN');
   try {

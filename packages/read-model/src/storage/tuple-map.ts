@@ -1,7 +1,7 @@
-/** Values by the columns of a key, found without putting a text together: that would take most of the time. */
+/** A map whose keys are tuples of column values. It avoids building a string for each key, which would take most of the time. */
 import type { SqlValue } from './sqlite.js';
 
-/** What is below the columns that were given so far. */
+/** A node of the map, which contains all keys that begin with the same columns. */
 interface Branch<Value> {
   value: Value | undefined;
   branches: Map<SqlValue, Branch<Value>> | undefined;
@@ -14,7 +14,7 @@ export class TupleMap<Key extends readonly SqlValue[], Value extends object | nu
   #root = newBranch<Value>();
   #values: Value[] = [];
 
-  /** In the order in which they were added. */
+  /** The values in the order in which they were added. */
   get values(): readonly Value[] {
     return this.#values;
   }
@@ -27,7 +27,10 @@ export class TupleMap<Key extends readonly SqlValue[], Value extends object | nu
     return branch?.value;
   }
 
-  /** @param key one that has no value */
+  /**
+   * Adds a value.
+   * @param key a key that is not in the map yet
+   */
   add(key: Key, value: Value): void {
     let branch = this.#root;
     for (const column of key) {

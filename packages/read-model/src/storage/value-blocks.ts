@@ -1,6 +1,6 @@
 /**
- * The two indexes of variables' values are ordered by name, block and value (ADR 49). A random value changes another page of an
- * index, so a bulk writes into one small block after the other, and a search visits each block. Most files have only block 0.
+ * The two indexes of variable values are ordered by name, block and value (ADR 49). Each random value changes a different index
+ * page, so a bulk load fills one small block after another, and a search visits each block. Most files have only block 0.
  */
 import { INDEXED_VALUE_LENGTH, MAX_REINDEXED_VARIABLES } from '../limits.js';
 import type { Condition } from '../search/field.js';
@@ -22,7 +22,10 @@ const INDEXES = `
   DROP INDEX numericVariables;
   CREATE INDEX numericVariables ON variables (name, valueBlock, ${NUMERIC_VALUE}, instance) WHERE ${IS_NUMERIC}`;
 
-/** The condition of the index is no range. SQLite would seek by that range instead of a query's, and read all earlier blocks. */
+/**
+ * The variables outside block 0. The index's condition is not a range, because SQLite would seek by that range instead of the
+ * query's, and read all earlier blocks.
+ */
 export const IN_LATER_BLOCKS = 'variables INDEXED BY variablesByBlock WHERE valueBlock <> 0';
 
 const BLOCKS = `WITH RECURSIVE blocks (id) AS (
@@ -30,7 +33,7 @@ const BLOCKS = `WITH RECURSIVE blocks (id) AS (
     SELECT (SELECT min(valueBlock) FROM ${IN_LATER_BLOCKS} AND valueBlock > id) FROM blocks WHERE id IS NOT NULL)
   SELECT id FROM blocks WHERE id IS NOT NULL`;
 
-/** A file that an older release has filled keeps its indexes without blocks. */
+/** Whether the file's indexes have blocks. A file that an older release has filled keeps its indexes without blocks. */
 export function hasBlocks(database: Pick<Database, 'prepare'>): boolean {
   return database.prepare("SELECT 1 FROM pragma_index_info('variablesByBlock', 'main')").get() !== undefined;
 }
@@ -42,11 +45,12 @@ export function addBlocks(database: Database): void {
     const beyondLimit = database.prepare('SELECT 1 FROM variables LIMIT 1 OFFSET ?');
     if (beyondLimit.get(MAX_REINDEXED_VARIABLES) !== undefined) return;
     inTransaction(database, () => {
-      // Another partition may have been faster.
+      // Another partition may have added the blocks in the meantime.
       if (!hasBlocks(database)) database.exec(INDEXES);
     });
   } catch (error) {
-    // The old indexes work too. On a full disk, retention needs the file open to make room, and the scrub reports any damage.
+    // A storage failure is ignored, because the old indexes work too. On a full disk, retention needs the open file to free
+    // space, and the scrub reports any damage.
     if (!isStorageFailure(error)) throw error;
   }
 }
@@ -61,7 +65,7 @@ export function inAnyBlock(database: Database): Condition {
   return { sql: hasSeveral ? `valueBlock IN (${BLOCKS})` : 'valueBlock = 0', parameters: [] };
 }
 
-/** The columns by which these indexes are ordered before the value. */
+/** Returns the columns by which the value indexes are ordered before the value. */
 export function columnsBeforeValue(database: Database): readonly string[] {
   return hasBlocks(database) ? ['name', 'valueBlock'] : ['name'];
 }

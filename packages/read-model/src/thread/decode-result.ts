@@ -1,4 +1,4 @@
-/** What a thread has answered, as the one who has asked wants it: rows come as text, and are read here. */
+/** Decodes the result of a query thread for its caller. Rows arrive as text, and are parsed here. */
 import { ENTITIES } from '../entities/entities.js';
 import { decodeQueryResult } from '../queries/run-query.js';
 import type { Request } from '../requests/request.js';

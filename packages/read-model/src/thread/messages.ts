@@ -1,10 +1,10 @@
-/** What the process and the thread that answers queries tell each other. */
+/** The messages between the process and a query thread. */
 import type { Access } from '@grevy/protocol';
 import type { EntityKind, Filter } from '../query.js';
 import type { Request } from '../requests/request.js';
 import type { ErasureCursor } from '../storage/erasure.js';
 
-/** See `PinnedFile`. */
+/** The requests for images; see `PinnedFile`. */
 type ImageRequest =
   | { readonly kind: 'open-image'; readonly id: number; readonly descriptor: number }
   | { readonly kind: 'read-image'; readonly id: number; readonly offset: number; readonly maxLength: number }
@@ -12,27 +12,27 @@ type ImageRequest =
   | { readonly kind: 'checkpoint-log' }
   | { readonly kind: 'close-image'; readonly id: number };
 
-/** Asked within this process only. */
+/** The requests to a query thread. They are sent only within this process. */
 export type ThreadRequest =
   | Request
   /** A request without a time slice, because no other request waits for it. */
   | { readonly kind: 'long'; readonly request: Request }
   | ImageRequest
-  /** See `restoring/divide-file.ts`. */
+  /** The requests that divide a file by partition; see `restoring/divide-file.ts`. */
   | { readonly kind: 'compact'; readonly target: string }
   | { readonly kind: 'keep-partition'; readonly partitionId: number }
-  /** See `ScrubPass`. */
+  /** The requests of a scrub; see `ScrubPass`. */
   | { readonly kind: 'begin-scrub'; readonly position: string | undefined }
   | { readonly kind: 'scrub' }
   | { readonly kind: 'scrub-position' }
   | { readonly kind: 'erase'; readonly descriptor: number; readonly cursor: ErasureCursor }
-  /** How many rows there are, counted to the end. */
+  /** Counts all matching rows, without a limit. */
   | { readonly kind: 'count'; readonly entity: EntityKind; readonly filter: Filter; readonly access: Access };
 
 export interface ThreadData {
   /** How long a query may run while others wait. */
   readonly timeSliceMs: number;
-  /** The same for a query that scans the history. */
+  /** How long a query that scans the history may run while others wait. */
   readonly scanSliceMs: number;
   /** Shared memory with the id of the running query, or 0. */
   readonly runningId: Int32Array;
@@ -40,11 +40,11 @@ export interface ThreadData {
 
 export interface ThreadQuery {
   readonly id: number;
-  /** Equal for the parts of one query that read different files. They do not cut each other's time slice short. */
+  /** An id that is shared by the parts of one query that read different files. They do not cut each other's time slice short. */
   readonly groupId: number;
   readonly file: string;
   readonly request: ThreadRequest;
-  /** A time of `sharedClockMs`. */
+  /** The deadline, as a time of `sharedClockMs`. */
   readonly deadlineMs: number;
 }
 
@@ -60,7 +60,7 @@ export type FromThread =
   | {
       readonly id: number;
       readonly ok: false;
-      /** Undefined for what should not happen. */
+      /** The kind of the error, or undefined for an unexpected error. */
       readonly error:
         'QueryError' | 'Deadline' | 'LongSearch' | 'Scan' | 'Canceled' | 'StorageFailure' | undefined;
       readonly message: string;

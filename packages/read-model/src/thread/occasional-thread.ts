@@ -9,7 +9,7 @@ export class OccasionalThread {
   /** Resolves when all earlier threads have ended. */
   #ended: Promise<unknown> = Promise.resolve();
 
-  /** @param keepAliveMs how long the thread waits for another request after a result; `QueryThread` explains the slices */
+  /** @param keepAliveMs how long the thread waits for another request after a result. `QueryThread` explains the time slices. */
   constructor(
     private readonly timeSliceMs = Infinity,
     private readonly keepAliveMs = 0,
@@ -32,7 +32,7 @@ export class OccasionalThread {
       keepAliveMs = this.keepAliveMs;
       return result;
     } finally {
-      // Whoever has replaced a search is about to send the next one.
+      // The thread is kept after an abort, because a caller that has replaced its search is about to send the next one.
       void release(signal?.aborted === true ? this.keepAliveMs : keepAliveMs);
     }
   }

@@ -7,7 +7,10 @@ import type { Request } from '../requests/request.js';
 export class PeriodicResults {
   readonly #results = new Map<string, Promise<unknown>>();
 
-  /** The promise is cached before the read begins, so a change during the read invalidates the result too. */
+  /**
+   * Returns the cached result, or reads it. The promise is cached before the read begins, so a change during the read invalidates
+   * the result too.
+   */
   resultOf(request: Request, read: () => Promise<unknown>): Promise<unknown> {
     const id = JSON.stringify(request);
     const result = this.#results.get(id) ?? read();

@@ -29,7 +29,7 @@ const waiting = new FairQueue<ThreadQuery>();
 const wanted = new Map<number, ThreadQuery>();
 /** The number of waiting queries by `groupId`, without the canceled ones. */
 const waitingParts = new Map<number, number>();
-/** By file. */
+/** The request handler of each file. */
 const handlers = new Map<string, RequestHandler>();
 let inputLength = 0;
 let isClosing = false;
@@ -87,7 +87,10 @@ function acceptArrived(): void {
   for (let next; (next = receiveMessageOnPort(port)) !== undefined;) accept(next.message as ToThread);
 }
 
-/** The kinds of one caller's queries take turns too, because all programs are one caller if there is no authentication. */
+/**
+ * Returns the keys by which a request is queued fairly. The kinds of one caller's queries take turns too, because all programs
+ * count as one caller without authentication.
+ */
 function turnOf(request: ThreadRequest): readonly string[] {
   if (request.kind === 'long') return turnOf(request.request);
   if (!('access' in request)) return [...ownerOf(FULL_ACCESS), request.kind];
@@ -117,7 +120,7 @@ function interruptionCheckOf({ id, groupId, request, deadlineMs }: ThreadQuery):
     if (nowMs > deadlineMs) throw new QueryLimitError('DEADLINE_EXCEEDED');
     if (isQuick && statementLength > MAX_QUICK_STATEMENT_LENGTH)
       throw new LongSearch('The statement is long');
-    // Polling the port takes longer than reading a row.
+    // The port is polled at most once per millisecond, because polling takes longer than reading a row.
     if (nowMs - checkedMs < 1) return;
     checkedMs = nowMs;
     acceptArrived();

@@ -1,4 +1,4 @@
-/** A thread that executes queries on any files, as the rest of the process sees it. */
+/** The handle through which the process uses a thread that executes queries on any file. */
 import { isDeepStrictEqual } from 'node:util';
 import { Worker } from 'node:worker_threads';
 import { QueryError, QueryLimitError } from '../query.js';
@@ -34,7 +34,7 @@ export class QueryThread {
 
   /**
    * @param timeSliceMs after this time, a query that keeps others waiting is rejected with `LongSearch`
-   * @param scanSliceMs the same for a query that scans the history, which is rejected with `Scan`
+   * @param scanSliceMs after this time, a scan of the history that keeps others waiting is rejected with `Scan`
    */
   constructor(
     private readonly timeSliceMs = Infinity,
@@ -63,7 +63,13 @@ export class QueryThread {
     return this.#endedBecause !== undefined;
   }
 
-  /** @throws {QueryError} for a request that makes no sense, {LongSearch} for a search that others would wait for, {ReadModelUnavailableError} when the file or the thread fails, {ReadModelError} when there is no result */
+  /**
+   * Sends a request to the thread.
+   * @throws {QueryError} for an invalid request
+   * @throws {LongSearch} for a search that would keep other queries waiting
+   * @throws {ReadModelUnavailableError} when the file or the thread fails
+   * @throws {ReadModelError} when there is no result
+   */
   ask<Result>(
     file: string,
     request: ThreadRequest,
@@ -87,7 +93,7 @@ export class QueryThread {
     signal?.addEventListener('abort', cancel);
     return new Promise<Result>((resolve, reject) => {
       this.#waiting.set(message.id, { ...message, resolve: (result) => resolve(result as Result), reject });
-      // Whoever waits for a result may keep the process alive.
+      // The worker keeps the process alive while a result is pending.
       this.#worker.ref();
       this.#worker.postMessage(message);
     }).finally(() => signal?.removeEventListener('abort', cancel));
@@ -107,7 +113,10 @@ export class QueryThread {
     return delayMs > this.timeSliceMs && id === Atomics.load(this.#runningId, 0);
   }
 
-  /** Applies deadlines and time slices from outside, so that they also hold while the thread is in such a step. */
+  /**
+   * Enforces deadlines and time slices from outside the thread, so that they also apply while it is in a step that cannot be
+   * interrupted.
+   */
   #watch(): void {
     const runningId = Atomics.load(this.#runningId, 0);
     const running = this.#waiting.get(runningId);

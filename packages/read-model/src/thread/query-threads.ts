@@ -21,9 +21,12 @@ import { OccasionalThread } from './occasional-thread.js';
 import { QueryThread } from './query-thread.js';
 
 export interface FileQueries {
-  /** False before the first query, and after the first thread has failed. */
+  /** Whether the first query thread is running. It is false before the first query, and after that thread has failed. */
   isRunning(): boolean;
-  /** @throws as `QueryThread.ask` does, except for `LongSearch` */
+  /**
+   * Runs a request.
+   * @throws the errors of `QueryThread.ask`, except for `LongSearch`
+   */
   ask(request: Request, signal?: AbortSignal): Promise<unknown>;
   count(request: Extract<ThreadRequest, { kind: 'count' }>): Promise<number>;
   /** Resolves when no thread has the file open. */
@@ -38,7 +41,7 @@ export class QueryThreads {
   readonly #longest = new OccasionalThread(Infinity, 0, QUICK_TIME_SLICE_MS);
   readonly #scanning = new OccasionalThread(Infinity, LONG_THREAD_KEEP_ALIVE_MS);
   readonly #counting = new OccasionalThread();
-  /** Resolves when the threads from before the last closed file have ended. */
+  /** Resolves when the threads that were running when a file was last closed have ended. */
   #ended: Promise<unknown> = Promise.resolve();
 
   get openFiles(): number {
@@ -96,7 +99,10 @@ export class QueryThreads {
     throw new ReadModelUnavailableError('The read model is closed.');
   }
 
-  /** The end of a thread releases its files with every SQLite driver. Replicas close too rarely for a cheaper way to pay. */
+  /**
+   * Closes a file by ending the threads, which releases their files with every SQLite driver. Replicas close too rarely for a
+   * cheaper way to be worthwhile.
+   */
   async #close(queries: FileQueries): Promise<void> {
     this.#files.delete(queries);
     const threads = [this.#quick ?? [], this.#long, this.#longest, this.#scanning, this.#counting].flat();

@@ -1,4 +1,4 @@
-/** Whether the read model can be read. After a failure it finds out by itself when that is over, even if nobody searches. */
+/** Tracks whether the read model can be read. After a failure, it probes for recovery by itself, even if no searches arrive. */
 import type { Runtime, Timer } from '@grevy/protocol';
 import { RETRY_PAUSE_MS } from '../limits.js';
 import { ReadModelUnavailableError } from '../storage/open-database.js';
@@ -14,7 +14,10 @@ export class ReadingHealth {
     return this.#failure;
   }
 
-  /** @param probe repeats what has failed; other requests may succeed because they read other parts of the file */
+  /**
+   * Records a failure.
+   * @param probe repeats the failed request, because other requests may succeed by reading other parts of the file
+   */
   failed(error: ReadModelUnavailableError, probe: () => Promise<unknown>): void {
     if (this.#failure !== undefined) return;
     this.#failure = error.message;

@@ -38,7 +38,7 @@ export class RemoteReadModel extends RequestingReadModel implements ReadModel {
   readonly #progress = new Map<number, Progress>();
   /** By partition, the position up to which changes are announced, but not written yet. */
   readonly #announced = new Map<number, number>();
-  /** The partitions whose announced changes a query has missed, so that listeners must hear of them again. */
+  /** The partitions whose announced changes a query has missed. Listeners have to be notified of these changes again. */
   readonly #missed = new Set<number>();
   /** The callers that wait for a position. */
   readonly #awaited = new Set<() => void>();
@@ -57,7 +57,7 @@ export class RemoteReadModel extends RequestingReadModel implements ReadModel {
     this.#totals = new Totals(queries, runtime);
     this.#channel = writtenChannel(file);
     this.#awaitedChannel = awaitedChannel(file);
-    // An empty activation moves the position, but touches nothing.
+    // An empty job activation advances the position but changes no rows, so it does not clear the cache.
     this.onChange((change) => {
       if (!touchesNothing(change)) this.#periodicResults.clear();
     });
@@ -103,7 +103,7 @@ export class RemoteReadModel extends RequestingReadModel implements ReadModel {
       : withoutExpiredGaps(progress, this.retention, this.runtime.now());
   }
 
-  /** Takes note of progress, unless it is out of date. */
+  /** Records the progress of a partition, unless a later position is already known. */
   reach(progress: Progress): void {
     const { partitionId, position } = progress;
     if (position >= this.progressOf(partitionId).position) this.#progress.set(partitionId, progress);
@@ -187,7 +187,7 @@ export class RemoteReadModel extends RequestingReadModel implements ReadModel {
       return await this.#execute(request, signal);
     } catch (error) {
       if (!(error instanceof ReadModelUnavailableError)) throw error;
-      // A query that has ended its thread is not repeated.
+      // If the query has ended its thread, it is not repeated as the probe.
       const probe: Request = isQuery && this.queries.isRunning() ? request : { kind: 'progress' };
       this.#reading.failed(error, () => this.#execute(probe));
       // A replica then fetches another file, and a single broker replaces it at its next start.

@@ -34,6 +34,7 @@ export class RequestHandler {
   ) {}
 
   /**
+   * Executes a request.
    * @throws {QueryError} for an invalid request
    * @throws {LongSearch} for a request that would keep other requests waiting
    */
@@ -48,7 +49,10 @@ export class RequestHandler {
     }
   }
 
-  /** The next request opens the file anew, without the pages, the statements and the transaction of this connection. */
+  /**
+   * Closes the connection. The next request opens the file again, without this connection's cached pages, statements and
+   * transaction.
+   */
   disconnect(): void {
     const connection = this.#connection;
     this.#connection = undefined;
@@ -98,7 +102,10 @@ export class RequestHandler {
     return this.#pinned;
   }
 
-  /** The thread outlives the images of this file, and another file may take its path. */
+  /**
+   * Closes an image, and releases the file after its last image. The thread outlives the images, and another file may take the
+   * same path.
+   */
   #closeImage(id: number): void {
     const pinned = this.#pinned;
     pinned?.closeImage(id);

@@ -1,6 +1,6 @@
 /**
- * The totals of searches that find more than is counted at once. A count may read the whole history, so it begins only when a
- * search is repeated, as by a program that polls for the total or reads the next page. Nobody waits for a count.
+ * Counts the totals of searches that exceed the immediate counting limit, in the background. A count may read the whole history,
+ * so it begins only when a search is repeated, as by a program that polls or reads the next page. No search waits for a count.
  */
 import { type Access, ownerOf, type Runtime } from '@grevy/protocol';
 import { BoundedMap } from '@grevy/runtime';
@@ -17,7 +17,7 @@ import type { FileQueries } from './query-threads.js';
 
 interface Total {
   readonly totalItems: number;
-  /** Monotonic time from which on it is counted again when somebody asks. */
+  /** The monotonic time after which the next search triggers a new count. */
   readonly staleMs: number;
 }
 
@@ -27,7 +27,7 @@ interface Counted {
 }
 
 export class Totals {
-  /** By the search that is counted. A search that was made only once has a stale total of 0. */
+  /** The totals by their search. A search that was made only once has a stale total of 0. */
   readonly #known = new BoundedMap<string, Total>(MAX_KNOWN_TOTALS);
   readonly #waiting = new Set<string>();
   readonly #memory = new FairBudget(MAX_WAITING_COUNT_BYTES);
@@ -62,7 +62,7 @@ export class Totals {
       const restMs = Math.max(TOTAL_LIFETIME_MS, RESTS_PER_COUNT * (endedMs - begunMs));
       this.#known.set(name, { totalItems, staleMs: endedMs + restMs });
     } catch {
-      // The next search asks again.
+      // The error is ignored, because the next search starts another count.
     } finally {
       release();
       this.#waiting.delete(name);

@@ -11,7 +11,7 @@ import { QueryThread } from './query-thread.js';
 
 /** Lets a scrub continue where an earlier one has stopped. */
 export interface ScrubProgress {
-  /** Undefined at the beginning of a pass. */
+  /** The position at which to continue, or undefined at the beginning of a pass. */
   readonly position: string | undefined;
   /** A scrub calls this after each step that has found no damage. The position is requested only when it is to be stored. */
   advance(position: () => string | Promise<string>): Promise<void>;
@@ -22,12 +22,15 @@ export class WholeFileReads {
   readonly #images = new Set<ReadModelImage>();
   #damage: string | undefined;
   #isClosed = false;
-  /** Stays open, because closing any descriptor of a file releases the locks that SQLite holds on it in this process. */
+  /**
+   * The descriptor stays open, because closing any descriptor of a file releases the locks that SQLite holds on it in this
+   * process.
+   */
   #descriptor: number | undefined;
 
   constructor(private readonly file: string) {}
 
-  /** The damage that one of them has found, with advice. */
+  /** A description of the damage that an image, a scrub or an erasure has found, with advice for the operator. */
   get damage(): string | undefined {
     return this.#damage;
   }
@@ -46,7 +49,10 @@ export class WholeFileReads {
     return image;
   }
 
-  /** @returns false if the file was closed before the end, because its replica has moved or has replaced it */
+  /**
+   * Runs a scrub.
+   * @returns false if the file was closed before the end, because its replica has moved or has replaced it
+   */
   async scrub(pace: Pace, progress?: ScrubProgress): Promise<boolean> {
     try {
       await this.#onThread(async (thread) => {
@@ -69,7 +75,7 @@ export class WholeFileReads {
       const descriptor = this.#openDescriptor();
       for (let cursor: ErasureCursor = 'start'; cursor !== 0;) {
         cursor = await thread.ask<ErasureCursor>(this.file, { kind: 'erase', descriptor, cursor });
-        // The next step is charged in advance, because the cursor tells its size.
+        // The next step is charged in advance, because its size follows from the cursor.
         await pace({ pages: Math.min(cursor === 'start' ? Infinity : cursor, ERASED_PAGES_PER_STEP) });
       }
     });
@@ -91,7 +97,7 @@ export class WholeFileReads {
     if (this.#damage !== undefined) throw new ReadModelUnavailableError(this.#damage);
   }
 
-  /** @returns the error for the caller */
+  /** Records the error if it reports damage, and returns the error to throw to the caller. */
   #noteDamage(error: unknown): unknown {
     if (!isDamage(error)) return error;
     this.#damage = `${this.file} is damaged. A replica fetches another file; a single broker replaces it at its next start. ${messageOf(error)}`;

@@ -1,4 +1,4 @@
-/** Which commands of clients become entries of the audit log (spec 20 §7.22, ADR 127). Every value type has to say so. */
+/** Defines which client commands become entries of the audit log (spec 20 §7.22, ADR 127). Every value type must have a rule. */
 import {
   type AuditedEntity,
   type AuditedKind,
@@ -15,15 +15,18 @@ export interface AuditRule<V extends ValueType> {
   /** The operation of each command that is audited. */
   readonly operations: { readonly [Intent in CommandIntentOf<V>]?: AuditedOperation };
   readonly entityType: AuditedEntity;
-  /** The kind of the entity, if the published entity types have none for it. */
+  /** The kind of the entity, for entities that have no type in the published API. */
   readonly kind?: AuditedKind;
   /** Whether the command is audited, which is the default. The copies of a command that other partitions get are not audited. */
   readonly isAudited?: (command: RecordOf<V>) => boolean;
-  /** Whether workers send the command all the time. It is then audited only if it names an entity of a foreign tenant. */
+  /**
+   * Whether the command is one that workers send routinely. Such a command is audited only if it names an entity of a foreign
+   * tenant.
+   */
   readonly isRoutine?: (command: RecordOf<V>) => boolean;
   /**
-   * The entry is complete only with the event of the command's value type, which says what was made. Other entries are
-   * complete with the first record that follows from their command.
+   * If set, the entry is completed by the event of the command's own value type, which names the created entity. Other entries
+   * are completed by the first record that follows from their command.
    */
   readonly awaitsOwnEvent?: true;
 }
@@ -32,7 +35,10 @@ export interface AuditRule<V extends ValueType> {
 const INTERNAL = 'internal';
 /** The command of this value type is a complete entry. */
 const REPORTED = 'reported';
-/** The gateway reports the refused commands of this value type, and the messages and signals that people send from the pages. */
+/**
+ * The commands of this value type are not audited from the log. The gateway reports the denied ones, and the messages and signals
+ * that people send from the web pages.
+ */
 const NOT_AUDITED = 'not audited';
 
 const CHANGES = { CREATE: 'CREATE', UPDATE: 'UPDATE', DELETE: 'DELETE' } as const;
@@ -72,7 +78,7 @@ export const AUDIT_RULES: {
   },
   PROCESS_INSTANCE_MODIFICATION: { entityType: 'PROCESS_INSTANCE', operations: { MODIFY: 'MODIFY' } },
   PROCESS_INSTANCE_MIGRATION: { entityType: 'PROCESS_INSTANCE', operations: { MIGRATE: 'MIGRATE' } },
-  // The published entity types have none for a timer, so it counts as a change of its instance.
+  // The published API has no entity type for timers, so a change of a timer counts as a change of its process instance.
   TIMER: { entityType: 'PROCESS_INSTANCE', operations: { FIRE: 'MODIFY', RESCHEDULE: 'MODIFY' } },
   HISTORY_DELETION: { entityType: 'PROCESS_INSTANCE', operations: { DELETE: 'DELETE' } },
   VARIABLE_DOCUMENT: {

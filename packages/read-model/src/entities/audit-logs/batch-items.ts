@@ -1,4 +1,4 @@
-/** The entries of the audit log for the items of batch operations, in the name of whoever created the operation. */
+/** Creates the audit entries for the items of batch operations. Their actor is the creator of the operation. */
 import {
   AUDITED_ENTITIES,
   AUDITED_OPERATIONS,
@@ -37,7 +37,7 @@ const ITEMS: Readonly<Record<BatchOperationType, readonly [AuditedEntity, Audite
 };
 
 export class AuditedBatchItems {
-  /** The latest operations, because the row of a new operation is not in the file before the next write. */
+  /** Caches the latest operations, because the row of a new operation is not in the file before the next write. */
   readonly #operations = new Map<Key, Operation>();
 
   constructor(private readonly tables: Tables) {}
@@ -49,7 +49,10 @@ export class AuditedBatchItems {
     this.#operations.set(key, operation);
   }
 
-  /** Undefined for an item that was skipped, and for an operation that began before the history that is kept. */
+  /**
+   * Returns the subject of an item's entry. It is undefined if the item was skipped, or if the operation began before the kept
+   * history.
+   */
   subjectOf({ key, intent, value }: RecordOf<'BATCH_OPERATION_EXECUTION'>): Subject | undefined {
     const { tables } = this;
     const operation = this.#operations.get(key) ?? this.#stored(key);
@@ -85,7 +88,7 @@ export class AuditedBatchItems {
       )
       .get(keyToText(key));
     if (row === undefined) return undefined;
-    // The columns were written from these fields.
+    // The cast is safe, because the columns were written from the fields of an `Operation`.
     const operation = {
       batchOperationType: row.type,
       senderKind: (row.actorType ?? 'none').toLowerCase(),

@@ -1,4 +1,4 @@
-/** Puts the parts of the entries of the audit log together. */
+/** Assembles the entity definition of the audit log. */
 import type { SearchableEntity } from '../entity.js';
 import { AUDIT_LOG_EXPORT } from './export.js';
 import { AUDIT_LOG_FIELDS } from './fields.js';

@@ -22,7 +22,10 @@ const LATEST_MODIFICATION = `SELECT actor FROM auditLog WHERE instance = ? AND o
   AND result = ${MODIFICATION.result} AND description IS NULL ORDER BY key DESC LIMIT 1`;
 
 export class ForeignTerminations {
-  /** The entries of the requests that are applied in parts, by instance. The parts do not name the sender (ADR 271). */
+  /**
+   * The entries of the requests that are applied in parts, by process instance. They are kept because the records of the parts do
+   * not name the sender (ADR 271).
+   */
   readonly #repairs = new Map<number, AuditRow>();
 
   constructor(private readonly tables: Tables) {}
@@ -33,7 +36,10 @@ export class ForeignTerminations {
     else if (entry !== undefined) this.#repairs.set(event.value.processInstanceKey, entry);
   }
 
-  /** The key of each entry is made of the position at which an element of its instance has ended. */
+  /**
+   * Returns a subject for each other process instance in which the modification has terminated an element. The entry's key is
+   * derived from the position at which that element ended.
+   */
   subjectsOf(event: RecordOf<'PROCESS_INSTANCE_MODIFICATION'>): Iterable<Subject> {
     const { tables } = this;
     const subjects = new Map<number, Subject>();
@@ -60,7 +66,7 @@ export class ForeignTerminations {
     const entry =
       this.#entryOfCommand(event) ??
       this.#repairs.get(event.key) ??
-      // The projection has restarted between two parts.
+      // If the projection has restarted between two parts of the request, the entry is only in the file.
       this.tables.statements.prepared<Pick<AuditRow, 'actor'>>(LATEST_MODIFICATION).get(event.key);
     return entry?.actor ?? null;
   }

@@ -50,7 +50,10 @@ export function subjectOfReadyRole(value: Omit<ReadyRoleValue, 'isExternal'>): P
   };
 }
 
-/** A command may name nothing, such as the lifting of whichever hold there is. Its entry then has no entity key. */
+/**
+ * Converts an id to an entity key. Returns null for a command that names nothing, such as one that lifts whichever hold is in
+ * place.
+ */
 export function entityKeyOfId(id: string): number | string | null {
   return id === '' ? null : storedEntityKey(id);
 }

@@ -1,4 +1,4 @@
-/** The entry of the audit log for something that the settings have added to existing identity data (ADR 145). */
+/** Builds the audit entry for an item that the settings have added to existing identity data (ADR 145). */
 import { assignmentOfEntity } from '@grevy/identity';
 import {
   AUDITED_ENTITIES,

@@ -10,7 +10,7 @@ import type { AuditRow } from './row.js';
 
 interface Tally {
   count: number;
-  /** The first entry beyond the limit, which counts itself and the later ones. */
+  /** The first entry beyond the limit. Its description is replaced with the number of omitted entries, including itself. */
   summary: AuditRow | undefined;
 }
 
@@ -20,7 +20,7 @@ export class NotFoundLimit {
 
   constructor(private readonly tables: Tables) {}
 
-  /** Keeps the entry, or replaces it with a count. */
+  /** Keeps the entry while its actor is within the limit, and otherwise only counts it in the summary entry. */
   apply(row: AuditRow): void {
     const tally = this.#tallyOf(row);
     tally.count += 1;

@@ -36,9 +36,9 @@ interface OpenEntry {
   readonly row: AuditRow;
   /** The position of the command that the entry's next records follow from. */
   position: number;
-  /** The entries that replace this entry, one for each thing that the command has changed. */
+  /** The entries that replace this entry, one for each resource or variable that the command has changed. */
   readonly parts: AuditRow[];
-  /** Undefined after a restart between the command and its result. */
+  /** The command itself. It is undefined if the projection has restarted between the command and its result. */
   readonly command?: AnyRecord;
 }
 
@@ -91,7 +91,7 @@ export class AuditLog {
     }
   }
 
-  /** Takes every record before the record is applied to the other tables. */
+  /** Must be called for every record, before the record is applied to the other tables. */
   apply(record: AnyRecord): void {
     const { recordType, sourceRecordPosition } = record;
     // A follow-up command has the position of another command as its source.
@@ -149,7 +149,10 @@ export class AuditLog {
     this.#open.set(command.position, { row, position: command.position, parts: [], command });
   }
 
-  /** The change of a task goes on in the batch of another command, such as the completion of a listener's job. */
+  /**
+   * Resumes the entry of a task change that continues in the batch of another command, such as the completion of a listener's
+   * job.
+   */
   #resume({ key, sourceRecordPosition }: AnyRecord): void {
     const entry = this.#waiting.get(key);
     if (entry === undefined) return;
@@ -214,10 +217,10 @@ export class AuditLog {
   #keepsRejection({ row, command }: OpenEntry, rejection: AnyRecord): boolean {
     if (isRepeatedStart(rejection)) return false;
     const { rejectionType } = rejection;
-    // The gateway reports every refusal, also that of a partition, within one rate limit (ADR 127).
+    // The gateway reports every denied permission, including those that a partition denies, under one rate limit (ADR 127).
     if (rejectionType === 'FORBIDDEN') return false;
     if (row.entityType !== USER_TASK) return true;
-    // A command that meets its task in another state is kept (spec 31 §10), and so is an attempt on another tenant's task.
+    // The entry is kept if the task was in the wrong state (spec 31 §10), or if the command named another tenant's task.
     return (
       rejectionType === 'INVALID_STATE' || (command !== undefined && namesForeignTenant(this.tables, command))
     );
@@ -273,7 +276,7 @@ function subjectOfRejection({ row, command }: OpenEntry, { valueType, rejectionR
   };
 }
 
-/** An `AuditRule` of whichever value type. */
+/** An `AuditRule` of any value type. */
 interface AnyRule extends Pick<AuditRule<ValueType>, 'entityType' | 'kind' | 'awaitsOwnEvent'> {
   readonly operations: Readonly<Record<string, AuditedOperation | undefined>>;
   readonly isAudited?: (command: AnyRecord) => boolean;

@@ -8,8 +8,9 @@ import type { ProcessInstanceRow } from '../process-instances/row.js';
 import type { AuditRow } from './row.js';
 
 /**
- * A deleted instance gets its row even without entries, because the entry of a batch operation's item is still to come. Its time is
- * that of the deletion: replicas write at different moments, so they differ in the later entries that they already have.
+ * Inserts rows of `auditedInstances`. A deleted instance gets a row even without entries, because the entry of a batch
+ * operation's item is still to come. Its `lastMs` is the time of the deletion, because replicas write at different times and so
+ * differ in which later entries they already have.
  */
 const INSERTION = `
   INSERT OR REPLACE INTO auditedInstances (instance, process, definition, root, lastMs)
@@ -25,7 +26,10 @@ const PLACE = `
     UNION ALL SELECT instance, definition, process FROM auditedInstances WHERE instance = ?1
   ) JOIN processes p ON p.id = process`;
 
-/** @param deletedMs null unless a record deletes the instances now */
+/**
+ * Keeps the audit entries of removed instances by adding the instances to `auditedInstances`.
+ * @param deletedMs the time of the record that deletes the instances, or null if no record deletes them
+ */
 export function keepAuditEntries(
   { statements }: Tables,
   instances: readonly ProcessInstanceRow[],
@@ -41,12 +45,15 @@ export function keepAuditEntries(
   statements.add(INSERTION, JSON.stringify(rows), deletedMs);
 }
 
-/** The file has the row of the instance until the deletion is written, and the row of `auditedInstances` from then on. */
+/**
+ * Returns the definition and the tenant of a deleted instance. They come from the instance's own row until the deletion is
+ * written, and from `auditedInstances` afterwards.
+ */
 export function placeOfDeletedInstance({ statements }: Tables, key: number): Partial<AuditRow> | undefined {
   return statements.prepared<Pick<AuditRow, 'instance' | 'definition' | 'tenantId'>>(PLACE).get(key);
 }
 
-/** Plans the removal, which happens when the tables are written. */
+/** Queues the removal of the instances' audit entries, which runs when the tables are written. */
 export function removeAuditEntries({ statements }: Tables, instances: readonly number[]): void {
   if (instances.length === 0) return;
   const keys = JSON.stringify(instances);

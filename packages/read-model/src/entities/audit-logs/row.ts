@@ -18,7 +18,7 @@ export interface AuditedInstanceRow {
   readonly lastMs: number;
 }
 
-/** Only the entry of an MCP tool's call has this row. */
+/** The details of an MCP tool call. Only the audit entries of such calls have this row. */
 export interface AuditedToolCallRow {
   readonly entry: number;
   readonly toolName: string;
@@ -32,16 +32,16 @@ export interface AuditRow {
   readonly timestampMs: number;
   readonly entityType: number;
   readonly operationType: number;
-  /** Null until the command has a result. */
+  /** The result of the command, or null while it has none. */
   readonly result: number | null;
   /** The value type of the record that will give the result. Null if the next record gives it. */
   readonly awaitedType: string | null;
   readonly actor: number | null;
   readonly tenantId: string | null;
-  /** A string for identity data, which has ids instead of keys. */
+  /** The key of the entity. It is a string for identity data, which has ids instead of keys. */
   readonly entityKey: number | string | null;
   readonly instance: number | null;
-  /** Null for an instance that is not known. */
+  /** The key of the process definition, or null if the instance is unknown. */
   readonly definition: number | null;
   readonly elementInstance: number | null;
   readonly decision: number | null;
@@ -56,7 +56,7 @@ export interface AuditRow {
   readonly userTask: number | null;
   /** The assignee of a user task, the member of a group, role or tenant, or the owner of an authorization. */
   readonly assignee: string | null;
-  /** Null for a user task. */
+  /** The type of `assignee`, or null if the entry is about a user task. */
   readonly assigneeType: string | null;
 }
 

@@ -155,7 +155,10 @@ function named(kind: AuditedKind, name: string, tenantId: string): Subject {
   };
 }
 
-/** @param entityKey the instance itself, or one of its element instances, jobs, user tasks or incidents */
+/**
+ * Returns the subject of an entry about a process instance or one of its parts.
+ * @param entityKey the instance itself, or one of its element instances, jobs, user tasks or incidents
+ */
 export function withinInstance(tables: Tables, instance: number | null, entityKey: number | null): Subject {
   const definition = instance === null ? undefined : tables.processInstances.find(instance)?.definition;
   if (definition === undefined || entityKey === null || entityKey === instance) {
@@ -214,8 +217,8 @@ export function subjectOfOutcome({ valueType, intent, key, value }: AnyRecord): 
 }
 
 /**
- * A deployment has an entry for each new resource, and an update of variables has one for each changed variable. Undefined for
- * other events.
+ * Returns the subject of an entry for one new resource of a deployment, or for one variable that an update has changed. Returns
+ * undefined for other events.
  */
 export function subjectOfPart({ valueType, intent, key, value }: AnyRecord): Subject | undefined {
   const resource = (description: string): Subject => ({ entityKey: key, resource: key, description });

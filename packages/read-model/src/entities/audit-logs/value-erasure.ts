@@ -6,7 +6,7 @@ import { AUDITED_KINDS } from '@grevy/protocol';
 
 export const DENIED_BY_LISTENER = 'Denied by a task listener';
 
-/** LIKE patterns for the reasons that consist of permissions, ids and counts. */
+/** LIKE patterns for the failure reasons that are kept, because they contain only permissions, ids and counts. */
 const KEPT_REASONS = [
   'Insufficient permissions to perform operation %',
   "Command ''%'' rejected with code ''FORBIDDEN'': Insufficient permissions %",
@@ -14,7 +14,10 @@ const KEPT_REASONS = [
 ];
 const NAMES_BUSINESS_ID = "description LIKE 'Business ID ''%'' assigned'";
 
-/** A statement that both SQLite and PostgreSQL run. The last two parameters are SQL conditions. */
+/**
+ * Returns the statement that erases values from the entries' descriptions. It runs in both SQLite and PostgreSQL. The last two
+ * parameters are SQL conditions.
+ */
 export function valueErasure(table: string, isOfInstance: string, isFailure: string): string {
   const isKept = KEPT_REASONS.map((pattern) => `description LIKE '${pattern}'`).join(' OR ');
   const labels = [...AUDITED_KINDS, DENIED_BY_LISTENER].map(
@@ -24,7 +27,10 @@ export function valueErasure(table: string, isOfInstance: string, isFailure: str
     WHERE ${isOfInstance} AND (${NAMES_BUSINESS_ID} OR ${isFailure} AND NOT (${isKept}))`;
 }
 
-/** The entry of a rejected creation belongs to no instance, so no deletion would reach it. The reason names the id's holder instead. */
+/**
+ * Removes the business id from the reason of a rejected creation. The entry belongs to no instance, so no deletion would erase
+ * the id later. The reason still names the instance that has the id.
+ */
 export function withoutBusinessId(reason: string): string {
   return reason.replace(
     / with business id '.*', but an (?=active |instance )/s,

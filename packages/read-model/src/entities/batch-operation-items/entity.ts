@@ -1,4 +1,4 @@
-/** Puts the parts of the items of batch operations together. */
+/** Assembles the entity definition of batch operation items. */
 import type { SearchableEntity } from '../entity.js';
 import { BATCH_ITEM_FIELDS } from './fields.js';
 import { BATCH_ITEM_MASKING } from './masking.js';

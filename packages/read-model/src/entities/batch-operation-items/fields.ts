@@ -8,8 +8,8 @@ function ofOperation(source: Source): Source {
 }
 
 /**
- * Item keys are stored as text, and have more than 16 digits from partition 5 on. A tilde for each further digit sorts these last,
- * while the cursors of shorter keys stay those that older brokers send.
+ * The sort order of item keys, which are stored as text and have more than 16 digits from partition 5 on. One tilde per extra
+ * digit sorts the longer keys last, and leaves the cursors of shorter keys compatible with older brokers.
  */
 const ITEM_KEY_ORDER = "(substr('~~~', 1, length(CAST(itemKey AS INTEGER)) - 16) || itemKey)";
 

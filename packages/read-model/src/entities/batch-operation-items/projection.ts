@@ -55,7 +55,10 @@ export function applyBatchOperationExecution(
   if (intent === 'FAILED') endItem(tables, key, value, 'FAILED', timestamp, value.errorMessage);
 }
 
-/** The first outcome of an item stays. */
+/**
+ * Records the outcome of an item and updates the counts of its operation. If the item has already ended, its first outcome is
+ * kept.
+ */
 export function endItem(
   { statements }: Tables,
   batchOperationKey: Key,

@@ -5,7 +5,7 @@ export interface BatchItemTables {
 }
 
 export interface BatchItemRow {
-  /** Each file assigns this number by itself. */
+  /** A local row id, which each read model file assigns independently. */
   readonly key: number;
   /** The `key` of a row of `batchOperations`. */
   readonly operation: number;

@@ -1,4 +1,4 @@
-/** Puts the parts of batch operations together. */
+/** Assembles the entity definition of batch operations. */
 import type { SearchableEntity } from '../entity.js';
 import { BATCH_OPERATION_FIELDS } from './fields.js';
 import { BATCH_OPERATION_MASKING } from './masking.js';

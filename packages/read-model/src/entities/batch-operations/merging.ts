@@ -30,7 +30,10 @@ export async function findBatchOperation(
   return rows.length === 0 ? undefined : rows.reduce(join);
 }
 
-/** A filter by state may match an operation in only one shard. The operation is found if that shard decides its merged state. */
+/**
+ * Searches batch operations across shards. A filter by state may match an operation in only one shard. The operation is returned
+ * if its state in that shard is also its merged state.
+ */
 export async function searchBatchOperations(shards: Shards, query: Query, access: Access): Promise<Page> {
   const matching = await Promise.all(shards.all.map((shard) => everyRow(shard, query.filter, access)));
   const keys = new Set(matching.flat().map(keyOf));
@@ -81,7 +84,7 @@ async function rowsWithKeys(
   return rows;
 }
 
-/** People start batch operations one by one, so there are few enough to read all of them. */
+/** Reads all matching operations of a shard. People start batch operations one by one, so there are few of them. */
 async function everyRow({ readModel }: Shard, filter: Filter, access: Access): Promise<readonly Operation[]> {
   const rows: Operation[] = [];
   for (let from = 0; from === rows.length; from += PAGE_SIZE) {

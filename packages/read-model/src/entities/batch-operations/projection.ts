@@ -93,8 +93,8 @@ export function setPartitionState(
 }
 
 /**
- * Corrects the operations of a file from which the items of all other partitions were removed. Operations of older releases keep
- * their state.
+ * Recomputes the counts and states of operations after the items of all other partitions were removed from the file. Operations
+ * that older releases have written keep their state.
  */
 export function keepOnlyOwnShare(database: Database, partitionId: number): void {
   const countOf = (condition: string) =>

@@ -5,7 +5,7 @@ export interface BatchOperationTables {
 }
 
 export interface BatchOperationRow {
-  /** Each file assigns this number by itself. */
+  /** A local row id, which each read model file assigns independently. */
   readonly key: number;
   readonly batchOperationKey: string;
   readonly type: string;
@@ -18,7 +18,7 @@ export interface BatchOperationRow {
   readonly total: number;
   readonly failed: number;
   readonly completed: number;
-  /** A JSON list; null for all tenants. */
+  /** The ids of the operation's tenants as a JSON list, or null for all tenants. */
   readonly tenantIds: string | null;
   /** A JSON object with the state of each partition by its id. */
   readonly partitionStates: string;

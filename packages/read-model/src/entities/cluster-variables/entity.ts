@@ -1,4 +1,4 @@
-/** Puts the parts of cluster variables together. */
+/** Assembles the entity definition of cluster variables. */
 import type { SearchableEntity } from '../entity.js';
 import { CLUSTER_VARIABLE_FIELDS } from './fields.js';
 import { CLUSTER_VARIABLE_MASKING } from './masking.js';

@@ -1,4 +1,7 @@
-/** Projects CLUSTER_VARIABLE events. Every partition repeats them at its own pace, so only the events of their origin count. */
+/**
+ * Projects CLUSTER_VARIABLE events. Every partition repeats them at its own pace, so only those of the originating partition
+ * count.
+ */
 import { EMPTY_DOCUMENT, partitionOfKey } from '@grevy/protocol';
 import type { ProjectedEvent } from '../../projection/projected-event.js';
 import type { Projector } from '../../projection/projector.js';

@@ -7,11 +7,11 @@ export interface ClusterVariableTables {
 
 export interface ClusterVariableRow {
   readonly key: number;
-  /** Empty for a global variable. */
+  /** The id of the tenant, which is empty for a global variable. */
   readonly tenantId: string;
   readonly name: string;
   readonly value: string;
-  /** 1 for the kind SECRET_REFERENCE. */
+  /** 1 if the variable is of the kind SECRET_REFERENCE. */
   readonly refersToSecrets: number;
 }
 

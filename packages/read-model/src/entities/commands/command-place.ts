@@ -46,12 +46,12 @@ export function namesForeignTenant(tables: Tables, command: AnyRecord): boolean 
   return owner !== null && !command.authorizedTenants.includes(owner);
 }
 
-/** Null for a sender with several tenants. */
+/** Returns the tenant of the command's sender, or null unless the sender has exactly one tenant. */
 export function tenantOfSender({ authorizedTenants }: AnyRecord): string | null {
   return authorizedTenants.length === 1 ? (authorizedTenants[0] ?? null) : null;
 }
 
-/** Null if the instance is not known. */
+/** Returns the tenant of a process instance, or null if the instance is unknown. */
 export function tenantOfInstance(tables: Tables, instance: number | null): string | null {
   const process = instance === null ? undefined : tables.processInstances.find(instance)?.process;
   if (process === undefined) return null;
@@ -62,7 +62,7 @@ export function tenantOfInstance(tables: Tables, instance: number | null): strin
 /** The process instance that a record names, directly or by one of its parts. */
 export function instanceOf(tables: Tables, { key, value, valueType }: AnyRecord): number | null {
   if ('processInstanceKey' in value && value.processInstanceKey > 0) return value.processInstanceKey;
-  // Each table that lacks the key costs a query, and workers send many commands.
+  // Jobs are looked up first, because workers send many commands and each lookup in a table without the key costs a query.
   const job = valueType === 'JOB' ? tables.jobs.find(key) : undefined;
   return (
     job?.instance ?? instanceOfKey(tables, 'scopeKey' in value && value.scopeKey > 0 ? value.scopeKey : key)

@@ -1,4 +1,4 @@
-/** Puts the parts of the commands of the command log together. */
+/** Assembles the entity definition of the command log. */
 import type { Entity } from '../entity.js';
 import { projectCommands } from './projection.js';
 import { COMMAND_RESTORING } from './restoring.js';

@@ -72,7 +72,10 @@ export function projectCommands(tables: Tables, { partitionId }: ProjectionStart
 export class CommandLog {
   /** The positions of the commands that were sent since the start and have no result yet. */
   readonly #pending = new Set<number>();
-  /** No index has the stored commands without a result, so each is looked up when a record names it as its source. */
+  /**
+   * The last position that was in the file at startup. No index lists the stored commands without a result, so a command up to
+   * this position is looked up when a record names it as its source.
+   */
   readonly #lastStoredPosition: number;
   readonly #lookedUp = new Set<number>();
 
@@ -95,7 +98,10 @@ export class CommandLog {
       this.#answered(record, record.position - 1);
   }
 
-  /** Whether the command at this position was waiting for its result. Only the first record of a command gets true. */
+  /**
+   * Returns whether the command at this position was waiting for its result. This is true only for the first record that follows
+   * from the command.
+   */
   #takePending(position: number): boolean {
     const isNew = this.#pending.size > 0 && this.#pending.delete(position);
     if (position > this.#lastStoredPosition || this.#lookedUp.has(position)) return isNew;

@@ -1,4 +1,4 @@
-/** Only an older file can bring back the commands of a gap. */
+/** The commands of a gap can be restored only from an older file. */
 import { HISTORY, ONLY_HISTORY, type Restoring } from '../../restoring/restoring.js';
 import type { CommandTables } from './row.js';
 

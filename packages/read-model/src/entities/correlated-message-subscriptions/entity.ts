@@ -1,4 +1,4 @@
-/** Puts the parts of correlations together. */
+/** Assembles the entity definition of message correlations. */
 import type { SearchableEntity } from '../entity.js';
 import { CORRELATION_FIELDS } from './fields.js';
 import { CORRELATION_MASKING } from './masking.js';

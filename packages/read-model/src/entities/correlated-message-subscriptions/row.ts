@@ -5,12 +5,12 @@ export interface CorrelationTables {
 }
 
 export interface CorrelationRow {
-  /** Made of the partition and the position of the record. */
+  /** The key is derived from the partition and the position of the record. */
   readonly key: number;
   readonly subscription: number;
   readonly message: number;
   readonly instance: number | null;
-  /** Null for a start event. */
+  /** The element instance that received the message, or null for a start event. */
   readonly elementInstance: number | null;
   readonly definition: number;
   readonly elementId: string;

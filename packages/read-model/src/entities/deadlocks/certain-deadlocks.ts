@@ -3,12 +3,15 @@ import { ERROR_TYPES, JOB_LISTENER_EVENT_TYPES } from '@grevy/protocol';
 import { ACTIVE } from '../../storage/states.js';
 import { IS_OPEN_JOB } from '../jobs/row.js';
 
-/** The incident of a stopped loop has this type, and holds the tokens of its whole hierarchy between two elements (ADR 266). */
+/**
+ * Selects the roots of hierarchies with a stopped loop. Its incident has the type UNKNOWN, and pauses the tokens of the whole
+ * hierarchy between two elements (ADR 266).
+ */
 const STOPPED_ROOTS = `SELECT coalesce(o.root, o.key) FROM incidents n INDEXED BY activeIncidents
   CROSS JOIN processInstances o ON o.key = n.instance WHERE n.state = ${ACTIVE} AND errorType = ${ERROR_TYPES.indexOf('UNKNOWN')}`;
 
 const DOUBTS = [
-  // A suspension and a ban hold tokens between two elements.
+  // In a suspended or banned instance, tokens may be paused between two elements, where they have no row.
   'suspendedInstances WHERE instance = x.instance',
   'bannedInstances WHERE key = x.instance',
   // An interrupted scope keeps its tokens while listeners or an incident delay its end.
@@ -19,7 +22,10 @@ const DOUBTS = [
      AND (elementInstance = x.scope OR listenerEventType = ${JOB_LISTENER_EVENT_TYPES.indexOf('CANCELING')})`,
 ];
 
-/** Follows `FROM`. It names the deadlock `x` and its process instance `i`, and ends with a condition. */
+/**
+ * SQL to put after `FROM`. It has the aliases `x` for the deadlock and `i` for its process instance, and ends with a WHERE
+ * condition.
+ */
 export const CERTAIN_DEADLOCKS = `deadlocks x CROSS JOIN processInstances i ON i.key = x.instance
   WHERE i.state = ${ACTIVE} AND ${DOUBTS.map((rows) => `NOT EXISTS (SELECT 1 FROM ${rows})`).join(' AND ')}
   AND ((SELECT incidents FROM processInstances WHERE key = coalesce(i.root, i.key)) = 0 OR coalesce(i.root, i.key) NOT IN (${STOPPED_ROOTS}))`;

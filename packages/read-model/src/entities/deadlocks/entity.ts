@@ -1,4 +1,4 @@
-/** Puts the parts of deadlocks together. */
+/** Assembles the entity definition of deadlocks. */
 import { PRESENT } from '../../restoring/restoring.js';
 import { partitionOf } from '../../retention/table-rule.js';
 import type { Entity } from '../entity.js';

@@ -64,7 +64,7 @@ function awaitsOutsideEvent(element: XmlElement): boolean {
   return hasDefinition(element, ['message', 'signal', 'conditional']);
 }
 
-/** An interrupting event around the join may catch these. */
+/** Whether the element throws an error, an escalation or a signal, which an interrupting event around the join may catch. */
 function throwsOutwards(element: XmlElement): boolean {
   if (SUB_PROCESSES.has(element.localName)) return element.children.some(throwsOutwards);
   return THROW_EVENTS.has(element.localName) && hasDefinition(element, ['error', 'escalation', 'signal']);

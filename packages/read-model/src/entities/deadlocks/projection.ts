@@ -1,6 +1,6 @@
 /**
- * Checks the scopes that a transaction changes for deadlocks, so that no query has to visit healthy instances. It goes by the changed
- * rows rather than by events, which covers modifications, migrations, imports and the filling of gaps alike.
+ * Checks the scopes that a transaction changes for deadlocks, so that no query has to visit healthy instances. The check is
+ * driven by changed rows rather than by events, which covers modifications, migrations, imports and the filling of gaps alike.
  */
 import { type AnyRecord, BPMN_ELEMENT_TYPES } from '@grevy/protocol';
 import type { Changes } from '../../projection/changes.js';
@@ -58,7 +58,7 @@ export class DeadlockProjection {
     else if (instance > 0) this.#pending.set(record.position, { scopes, instance });
   }
 
-  /** Must run after the instances were written, in the same transaction. */
+  /** Checks the changed scopes. It must run after the instances were written, in the same transaction. */
   write(): void {
     const scopes = this.#changedScopes();
     for (const command of this.#pending.values()) for (const key of command.scopes) scopes.delete(key);
@@ -73,7 +73,7 @@ export class DeadlockProjection {
     this.#settled = [];
   }
 
-  /** Each with the elements of its changed children that are active. */
+  /** Returns the keys of the changed scopes, each with the elements of those changed children that are active. */
   #changedScopes(): Map<number, number[]> {
     const { processInstances, elementInstances } = this.tables;
     const keys = [...this.#settled, ...processInstances.unwrittenKeys()];

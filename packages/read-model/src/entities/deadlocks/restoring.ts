@@ -18,7 +18,10 @@ const WAITING_SCOPES = [
 
 const nextTurn = () => new Promise<void>((resolve) => SYSTEM_RUNTIME.defer(resolve));
 
-/** To be called before anybody reads or writes the partition's rows. */
+/**
+ * Scans a partition for deadlocks unless its rows are up to date. It must be called before the partition's rows are read or
+ * written.
+ */
 export async function completeDeadlocks(database: Database, partitionId: number): Promise<void> {
   const unscanned = 'SELECT 1 FROM partitions WHERE id = ? AND deadlocksPosition <> position';
   if (database.prepare(unscanned).get(partitionId) === undefined) return;

@@ -17,7 +17,7 @@ export interface WaitingScope {
   readonly tokens: string;
 }
 
-/** By their ids in the table `elements`. */
+/** The nodes of a flow graph, by their ids in the table `elements`. */
 type Nodes = ReadonlyMap<number, GraphNode | undefined>;
 
 export class ScopeCheck {
@@ -34,12 +34,15 @@ export class ScopeCheck {
       SELECT ?, ?, ?, ?, id FROM elements WHERE definition = ? AND elementId = ?`);
   }
 
-  /** @param someActive elements that are known to be active. If they rule out a deadlock, the others are not read. */
+  /**
+   * Checks a scope and stores its deadlocks.
+   * @param someActive elements that are known to be active. If they rule out a deadlock, the other active elements are not read.
+   */
   run({ key, instance, definition, tokens }: WaitingScope, someActive: readonly number[] = []): void {
     const nodes = this.#nodesOf(definition);
     const flows = [...waitingTokens(tokens).keys()];
     const nodesAt = (ids: readonly number[]) => ids.flatMap((id) => nodes.get(id) ?? []);
-    // Between the parts of a large migration, elements belong to two definitions.
+    // While a large migration is applied in parts, some elements belong to another definition. No deadlock is reported then.
     const joinsWith = (active: readonly number[]) =>
       [...flows, ...active].every((id) => nodes.get(id) !== undefined)
         ? deadlockedJoins(nodesAt(flows), nodesAt(active))

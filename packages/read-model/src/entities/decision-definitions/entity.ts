@@ -1,4 +1,4 @@
-/** Puts the parts of decision definitions together. */
+/** Assembles the entity definition of decision definitions. */
 import type { SearchableEntity } from '../entity.js';
 import { DECISION_DEFINITION_EXPORT } from './export.js';
 import { DECISION_DEFINITION_FIELDS } from './fields.js';

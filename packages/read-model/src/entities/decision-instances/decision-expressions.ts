@@ -18,7 +18,7 @@ export interface DecisionExpressions {
   readonly results: readonly string[];
 }
 
-/** Empty for a file that is no XML. */
+/** Returns the expressions of each decision and business knowledge model, or an empty list if the file is not valid XML. */
 export function decisionExpressions(xml: string): readonly DecisionExpressions[] {
   // The text is decoded already, so an encoding that the declaration names does not apply.
   const parsed = parseXml(Buffer.from(xml.replace(/^\uFEFF?<\?xml[^>]*>/, '')));

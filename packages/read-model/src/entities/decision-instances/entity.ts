@@ -1,4 +1,4 @@
-/** Puts the parts of evaluated decisions together. */
+/** Assembles the entity definition of evaluated decisions. */
 import type { SearchableEntity } from '../entity.js';
 import { DECISION_INSTANCE_EXPORT } from './export.js';
 import { DECISION_INSTANCE_FIELDS } from './fields.js';

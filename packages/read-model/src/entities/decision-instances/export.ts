@@ -17,7 +17,7 @@ import { DECISION_STATES } from './row.js';
 type Inputs = NonNullable<DecisionParts['evaluatedInputs']>;
 type Rules = NonNullable<DecisionParts['matchedRules']>;
 
-/** By the key of the decision. A context lasts for one page. */
+/** Caches the exposure of each decision by its key. The cache lives as long as the export context, which lasts for one page. */
 const exposures = new WeakMap<ExportContext, Map<string, Exposure>>();
 
 export const DECISION_INSTANCE_EXPORT = {

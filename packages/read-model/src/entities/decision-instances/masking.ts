@@ -10,7 +10,7 @@ import { namesIn } from '../../masking/model-sources.js';
 import type { Masking } from '../../masking/masking.js';
 import { decisionExpressions, type DecisionExpressions } from './decision-expressions.js';
 
-/** The rows of a search lack the two lists. */
+/** An evaluated decision. Search results lack `evaluatedInputs` and `matchedRules`, so these are optional. */
 type Decision = RowOf<'decision-instances'> &
   Partial<Pick<WholeRowOf<'decision-instances'>, 'evaluatedInputs' | 'matchedRules'>>;
 

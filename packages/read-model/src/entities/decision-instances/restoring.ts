@@ -1,4 +1,4 @@
-/** Only an older file can bring back the evaluated decisions of a gap. */
+/** The evaluated decisions of a gap can be restored only from an older file. */
 import { ONLY_HISTORY, type Restoring } from '../../restoring/restoring.js';
 import type { DecisionInstanceTables } from './row.js';
 

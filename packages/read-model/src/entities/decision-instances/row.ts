@@ -7,10 +7,10 @@ export interface DecisionInstanceTables {
 export const DECISION_STATES = ['EVALUATED', 'FAILED'] as const;
 
 export interface DecisionInstanceRow {
-  /** Each file assigns this number by itself. */
+  /** A local row id, which each read model file assigns independently. */
   readonly key: number;
   readonly evaluation: number;
-  /** The place of the decision in its evaluation, from 1. */
+  /** The 1-based index of the decision within its evaluation. */
   readonly number: number;
   readonly decision: number;
   readonly rootDecision: number;

@@ -1,4 +1,4 @@
-/** Puts the parts of decision requirements graphs together. */
+/** Assembles the entity definition of decision requirements graphs. */
 import type { SearchableEntity } from '../entity.js';
 import { DECISION_REQUIREMENTS_FIELDS } from './fields.js';
 import { DECISION_REQUIREMENTS_MASKING } from './masking.js';

@@ -1,4 +1,4 @@
-/** Puts the parts of document references together. */
+/** Assembles the entity definition of document references. */
 import type { Entity } from '../entity.js';
 import { projectDocumentReferences } from './projection.js';
 import { DOCUMENT_REFERENCE_RESTORING } from './restoring.js';

@@ -1,4 +1,7 @@
-/** Notes the documents in variables and messages. A reference stays when its variable is overwritten, as the former value does. */
+/**
+ * Records the document references in variables and messages. A reference is kept when its variable is overwritten, because the
+ * former value is kept too.
+ */
 import type { MessageValue } from '@grevy/protocol';
 import type { ProjectedEvent } from '../../projection/projected-event.js';
 import type { Projector } from '../../projection/projector.js';
@@ -8,7 +11,7 @@ import { referencesIn } from './references.js';
 export const INTO_REFERENCES =
   'INTO documentReferences (holder, document, proof, tenantId, isMessage, writtenMs)';
 
-/** A running instance may get a reference back that a trim has released. */
+/** The conflict clause that renews a reference. A running instance may write a reference again after a trim has released it. */
 export const RENEW_REFERENCE =
   'ON CONFLICT DO UPDATE SET writtenMs = max(writtenMs, excluded.writtenMs), releasedMs = NULL WHERE isErased = 0';
 

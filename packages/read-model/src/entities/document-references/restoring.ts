@@ -1,4 +1,7 @@
-/** Finds the references in variables that an older release has written. With one missing, a document in use could be deleted. */
+/**
+ * Finds the references in variables that an older release has written. If a reference were missing, a document in use could be
+ * deleted.
+ */
 import { makeKey, MAX_KEY_COUNTER } from '@grevy/protocol';
 import type { Tables } from '../../projection/tables.js';
 import { PRESENT, type Restoring } from '../../restoring/restoring.js';
@@ -32,7 +35,7 @@ const VALUE_COLUMNS = [
 
 const SET_POSITION = 'INSERT OR REPLACE INTO documentScans (partition, position) SELECT ?1, ?2';
 
-/** To be called before a partition is projected into the file. */
+/** Adds the missing references of a partition. It must be called before the partition is projected into the file. */
 export function completeDocumentReferences(database: Database, partitionId: number): void {
   const unscanned = database
     .prepare<{ position: number }>(`${UNSCANNED_PARTITIONS} AND id = ?`)
@@ -52,7 +55,10 @@ export function completeDocumentReferences(database: Database, partitionId: numb
   });
 }
 
-/** Must run in the transaction that moves the position of the partition. References that were incomplete stay so. */
+/**
+ * Advances the position up to which the references are complete, unless they were already incomplete. It must run in the
+ * transaction that advances the position of the partition.
+ */
 export function advanceDocumentScan(
   { statements }: Tables,
   partitionId: number,

@@ -19,10 +19,13 @@ export const DOCUMENT_REFERENCE_RETENTION: TableRules<DocumentReferenceTables> =
   documentScans: { partition: 'partition', kept: 'The table has one row for each partition.' },
 };
 
-/** The time is compared with those of uploads, which follow the machine's clock even if the engine's clock is set back. */
+/**
+ * Sets the release time to at least the machine's time. It is compared with upload times, which follow the machine's clock even
+ * if the engine's clock is set back.
+ */
 const RELEASE = "SET releasedMs = max(?1, CAST(1000 * unixepoch('subsec') AS INTEGER))";
 
-/** Notes the time in the references whose holders have been removed since the last call. */
+/** Sets the release time of the references whose holders have been removed since the last call. */
 export function dateReleasedReferences(database: Database, nowMs: number): void {
   database.prepare(`UPDATE documentReferences ${RELEASE} WHERE releasedMs = 0`).run(nowMs);
   database

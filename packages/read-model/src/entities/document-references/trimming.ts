@@ -1,4 +1,4 @@
-/** What becomes of the references in the history that a running instance loses (ADR 125). */
+/** Updates the document references when the old history of a running instance is trimmed (ADR 125). */
 import type { Tables } from '../../projection/tables.js';
 import { WHOLE_VALUE } from '../../search/variable-value.js';
 import { INTO_REFERENCES, RENEW_REFERENCE } from './projection.js';
@@ -7,7 +7,10 @@ import { referencesIn } from './references.js';
 const INHERIT = `INSERT ${INTO_REFERENCES} SELECT ?1, document, proof, tenantId, 0, writtenMs FROM documentReferences
   WHERE holder = ?2 AND releasedMs IS NULL ${RENEW_REFERENCE}`;
 
-/** A former value may be cut off, so it counts as having every reference that was written since it was set. */
+/**
+ * The condition for a reference that is old enough to be trimmed. A former value may be truncated, so it is assumed to contain
+ * every reference that was written since that value was set.
+ */
 const IS_OLD = `holder = ?1 AND releasedMs IS NULL AND writtenMs < ?2 AND writtenMs < (
   SELECT coalesce(min(former.changedMs), ?2) FROM variables v CROSS JOIN formerValues former ON former.variable = v.key
   WHERE instance = ?1)`;
@@ -17,7 +20,10 @@ export function inheritReferences({ statements }: Tables, caller: number, called
   statements.add(INHERIT, caller, called);
 }
 
-/** The old values of the instance must have left the file. */
+/**
+ * Releases the old references that no current variable contains. The old values of the instance must already be removed from the
+ * file.
+ */
 export function releaseTrimmedReferences({ statements }: Tables, instance: number, beforeMs: number): void {
   if (!statements.prepared(`SELECT 1 FROM documentReferences WHERE ${IS_OLD}`).get(instance, beforeMs))
     return;

@@ -1,4 +1,4 @@
-/** Changes element instances together with the counters that follow them. */
+/** Changes element instances and keeps their counters in step. */
 import { BPMN_ELEMENT_TYPES } from '@grevy/protocol';
 import type { End } from '../../projection/projected-event.js';
 import type { Tables } from '../../projection/tables.js';

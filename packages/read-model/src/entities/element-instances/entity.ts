@@ -1,4 +1,4 @@
-/** Puts the parts of element instances together. */
+/** Assembles the entity definition of element instances. */
 import type { SearchableEntity } from '../entity.js';
 import { ELEMENT_INSTANCE_EXPORT } from './export.js';
 import { ELEMENT_INSTANCE_FIELDS } from './fields.js';

@@ -47,7 +47,7 @@ export const ELEMENT_INSTANCE_FIELDS = searchableOf('element-instances', {
   lookUps: elementLookUps((filter) => asksOnlyFor(filter, 'hasIncident', (value) => value === 'true')),
   groupedBy: ['element'],
   special: {
-    /** Direct children of an instance or of an element instance. */
+    /** Matches the direct children of a process instance or of an element instance. */
     elementInstanceScopeKey(value) {
       const scope = keyLiteral(value);
       const instance = `(SELECT instance FROM elementInstances scoping WHERE scoping.key = ${scope})`;

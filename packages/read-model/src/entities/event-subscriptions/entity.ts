@@ -1,4 +1,4 @@
-/** Puts the parts of timers, signal subscriptions and conditional subscriptions together. */
+/** Assembles the entity definition of timers, signal subscriptions and conditional subscriptions. */
 import type { Entity } from '../entity.js';
 import { type EventSubscriptionEvents, projectEventSubscriptions } from './projection.js';
 import { EVENT_SUBSCRIPTION_RESTORING } from './restoring.js';

@@ -11,7 +11,7 @@ export type EventSubscriptionEvents =
 export function projectEventSubscriptions(tables: Tables): Projector<EventSubscriptionEvents> {
   return {
     TIMER: (event) => applyTimer(tables, event),
-    // The partition lists the pauses itself, but open pages have to ask again.
+    // Paused schedules are listed by the partition and have no rows here, but open web pages have to query them again.
     SCHEDULE: () => tables.changes.touchAll(),
     SIGNAL_SUBSCRIPTION: (event) => applySignalSubscription(tables, event),
     CONDITIONAL_SUBSCRIPTION: (event) => applyConditionalSubscription(tables, event),

@@ -25,7 +25,7 @@ export const TIMERS_TABLE: TableDescription<TimerRow> = {
 
 export interface SignalSubscriptionRow {
   readonly key: number;
-  /** Null for start events. */
+  /** The element instance that waits, or null for a start event. */
   readonly elementInstance: number | null;
   readonly definition: number;
   readonly targetElementId: string;

@@ -1,4 +1,4 @@
-/** Puts the parts of global task listeners together. */
+/** Assembles the entity definition of global task listeners. */
 import type { SearchableEntity } from '../entity.js';
 import { GLOBAL_LISTENER_FIELDS } from './fields.js';
 import { GLOBAL_LISTENER_MASKING } from './masking.js';

@@ -51,7 +51,7 @@ export function projectImportedHistory(tables: Tables): Projector<'HISTORY'> {
 class PastRows {
   readonly #tables: Tables;
   readonly #record: RecordOf<'HISTORY'>;
-  /** The flows of this record, which are not in the file yet. */
+  /** The sequence flows of the current record, which are not in the file yet. */
   readonly #flows = new Set<string>();
 
   constructor(tables: Tables, record: RecordOf<'HISTORY'>) {
@@ -133,7 +133,7 @@ class PastRows {
       )
       .get(value.processDefinitionKey);
     if (definition?.process !== tables.processes.idOf(value.bpmnProcessId, value.tenantId)) return;
-    // The position of the end tells a restore from a backup that the instance belongs into a gap.
+    // The end gets the record's position, from which a restore from a backup can tell that the instance belongs to a gap.
     const event = { ...this.#endOf(entry), position: this.#record.position };
     const row = instanceOf(tables, event);
     changeInstance(tables, row, { ...endOf(event), startedMs });
@@ -144,7 +144,7 @@ class PastRows {
   #addElement(entry: HistoryEntryOf<'ELEMENT_INSTANCE'>, instance: ProcessInstanceRow | undefined): void {
     const tables = this.#tables;
     if (instance === undefined || tables.elementInstances.find(entry.key) !== undefined) return;
-    // Filters go by the local variables of the elements that have ended with their instance (ADR 189).
+    // Elements that ended with their instance get its end position, because filters use their local variables (ADR 189).
     const position = instance.endedMs === entry.endedMs ? (instance.until ?? 0) : 0;
     const row = addEndedElement(tables, { ...this.#endOf(entry), position });
     changeElement(tables, row, { startedMs: entry.startedMs, cardinality: entry.value.loopCardinality });
@@ -173,7 +173,7 @@ class PastRows {
     this.#tables.takenFlows.addPast(key, flow, count, order);
   }
 
-  /** The engine has all variables of a scope that is active. */
+  /** Adds an imported variable. Variables of an active scope are skipped, because the engine has all of them. */
   #addVariable(entry: HistoryEntryOf<'VARIABLE'>, instance: ProcessInstanceRow | undefined): void {
     const tables = this.#tables;
     const scope =
@@ -183,11 +183,14 @@ class PastRows {
     applyVariable(tables, this.#eventOf<'VARIABLE'>(entry, 'CREATED', entry.changedMs));
   }
 
-  /** Undefined if retention has removed the instance meanwhile, or if it is not the one that the entry means. */
+  /**
+   * Returns the row of an imported instance. It is undefined if retention has removed the instance, or if the key belongs to an
+   * instance that was not imported or is of another tenant.
+   */
   #importedInstance(key: Key, tenantId: string): ProcessInstanceRow | undefined {
     const row = this.#tables.processInstances.find(key);
     if (row?.since !== 0) return undefined;
-    // The target of an export may have expired the instance, and would then keep the new rows for ever.
+    // The instance is exported again, because the target may have expired it and would then keep the new rows forever.
     this.#tables.noted.change('processInstances', key);
     const process = this.#tables.statements
       .prepared<{ tenantId: string }>('SELECT tenantId FROM processes WHERE id = ?')
@@ -203,7 +206,7 @@ class PastRows {
     );
   }
 
-  /** Makes up the event that the source has written. */
+  /** Reconstructs the event that the source installation wrote. */
   #eventOf<V extends ValueType>(
     { key = NO_KEY, value }: { readonly key?: Key; readonly value: ValueOf<V> },
     intent: IntentOf<V>,

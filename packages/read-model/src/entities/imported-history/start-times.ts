@@ -4,17 +4,20 @@ import { changeElement } from '../element-instances/counters.js';
 import { changeInstance } from '../process-instances/counters.js';
 import type { ProcessInstanceRow } from '../process-instances/row.js';
 
-/** @param key of the instance, or of one of its element instances, jobs, user tasks or incidents */
+/**
+ * Sets the start time of an imported row.
+ * @param key the key of the instance, or of one of its element instances, jobs, user tasks or incidents
+ */
 export function fillInStart(
   tables: Tables,
   instance: ProcessInstanceRow,
   key: number,
   startedMs: number,
 ): void {
-  // Release 1.0.0 stored the time of the import in place of an unknown one, so an earlier time wins.
+  // An earlier time replaces the stored one, because release 1.0.0 stored the time of the import if the start was unknown.
   const replaces = (storedMs: number): boolean => startedMs > 0 && (storedMs === 0 || startedMs < storedMs);
   tables.changes.touch(instance.key, instance.definition);
-  // These times are fixed columns, which a change of a row does not write.
+  // Start times are fixed columns, which an update does not write, so the whole row is put again.
   if (key === instance.key && replaces(instance.startedMs)) {
     changeInstance(tables, instance, { startedMs });
     tables.processInstances.put(instance);

@@ -1,4 +1,4 @@
-/** Puts the parts of imports together. */
+/** Assembles the entity definition of imports. */
 import type { Entity } from '../entity.js';
 import { projectImports } from './projection.js';
 import { IMPORT_RESTORING } from './restoring.js';

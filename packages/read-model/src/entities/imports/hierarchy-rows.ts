@@ -44,8 +44,9 @@ class ImportedRows {
   ) {}
 
   /**
-   * Makes up the event that the source has written. Its time is 0 if the source does not know it, so that no duration is counted.
-   * @param ownerKey an entry without a time of its own is as old as this element instance
+   * Reconstructs the event that the source installation wrote. Its time is 0 if the source does not know it, so that no duration
+   * is counted.
+   * @param ownerKey the element instance whose time is used for an entry without a time of its own
    */
   eventOf<V extends ValueType>(
     { key, value, createdMs }: { readonly key: Key; readonly value: ValueOf<V>; readonly createdMs: number },
@@ -65,12 +66,15 @@ export function projectHierarchy(
 ): void {
   const rows = new ImportedRows(tables, record);
   for (const element of elementsFromRoot(record.value.rootKey, entries)) projectElement(rows, element);
-  // An incident changes the row of its job.
+  // Incidents are projected last, because an incident changes the row of its job.
   for (const { type, value } of entries) if (type !== 'INCIDENT') projectEntry(rows, type, value);
   for (const { type, value } of entries) if (type === 'INCIDENT') projectEntry(rows, type, value);
 }
 
-/** The rows are those of an instance that began before the kept history, as after a gap. */
+/**
+ * Projects an imported element instance. Its rows look like those of an instance that began before the kept history, as after a
+ * gap.
+ */
 function projectElement(rows: ImportedRows, entry: ImportedElementInstance): void {
   const { tables } = rows;
   const { key, value } = entry;
@@ -110,7 +114,7 @@ const JOB_INTENTS = {
 const PROJECTIONS: {
   readonly [T in InstanceEntry['type']]: (rows: ImportedRows, entry: EntryOf<T>) => void;
 } = {
-  // They are projected before all other entries.
+  // Element instances are projected separately, before all other entries.
   ELEMENT_INSTANCE: WITHOUT_ROW,
   COMPENSATION_SUBSCRIPTION: WITHOUT_ROW,
   EVENT_TRIGGER: WITHOUT_ROW,

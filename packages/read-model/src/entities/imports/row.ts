@@ -4,7 +4,7 @@ export interface ImportTables {
   readonly importParts: ImportPartRow;
 }
 
-/** A part of a hierarchy that is not complete yet. No search sees it. */
+/** A stored part of an imported hierarchy whose other parts have not all arrived. Searches do not see it. */
 export interface ImportPartRow {
   readonly root: number;
   readonly part: number;

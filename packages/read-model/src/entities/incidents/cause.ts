@@ -2,7 +2,7 @@
 
 const HASH_FACTOR = 31;
 
-/** A number of 32 bits that stands for the message in filters. The hash is stored, so this function must never change. */
+/** Returns the 32-bit hash that identifies the message in filters. The hash is stored, so this function must never change. */
 export function messageHash(message: string): number {
   let hash = 0;
   for (let i = 0; i < message.length; i += 1)

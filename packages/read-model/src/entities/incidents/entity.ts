@@ -1,4 +1,4 @@
-/** Puts the parts of incidents together. */
+/** Assembles the entity definition of incidents. */
 import type { SearchableEntity } from '../entity.js';
 import { INCIDENT_EXPORT } from './export.js';
 import { INCIDENT_FIELDS } from './fields.js';

@@ -33,7 +33,8 @@ export const INCIDENT_EXPORT = {
       resolved_at: `(SELECT ${time('resolvedMs')} FROM incidentResolutions WHERE incident = r.key)`,
     },
     mask: (row, context) => hideIn(row, ['error_message'], context),
-    // The stored cause may have a part of a masked value, which masking would no longer recognize.
+    // The cause is derived again from the masked message, because the stored cause may contain a fragment of a masked value that
+    // masking would not recognize.
     finish(row) {
       row.cause = causeOf(String(row.error_message));
     },

@@ -15,7 +15,7 @@ export interface NewIncident {
 }
 
 export interface NewIncidents {
-  /** The first of the new incidents. */
+  /** The first few of the new incidents. The others are only counted. */
   readonly named: readonly NewIncident[];
   readonly count: number;
 }

@@ -54,7 +54,9 @@ export function addIncident(tables: Tables, event: ProjectedEvent<'INCIDENT'>): 
   }
 }
 
-/** Adds an incident of the past. Its element and its job may have a newer one, so they stay as they are. */
+/**
+ * Adds an incident that is already resolved. Its element and its job are left unchanged, because they may have a newer incident.
+ */
 export function addResolvedIncident(tables: Tables, event: ProjectedEvent<'INCIDENT'>): void {
   const { elementInstanceKey, processInstanceKey } = event.value;
   putWithCause(tables, { ...activeRowOf(tables, event), state: RESOLVED, until: event.position }, event);
@@ -84,7 +86,7 @@ function resolved(tables: Tables, event: ProjectedEvent<'INCIDENT'>): void {
   const { key, value, position, timestamp } = event;
   const incident = tables.incidents.find(key);
   if (incident?.state === RESOLVED) return;
-  // An incident that was created in a gap has no row, until a backup brings that back.
+  // An incident that was created in a gap has no row until the row is restored from a backup.
   if (incident !== undefined) {
     tables.incidents.change(incident, { state: RESOLVED, until: position });
     countAround(tables, value.elementInstanceKey, value.processInstanceKey, -1);

@@ -34,7 +34,7 @@ export const INCIDENT_RESTORING: Restoring<IncidentTables> = {
   },
 };
 
-/** The element is a part of the cause by which incidents are grouped. */
+/** Recomputes the cause of an incident, because the cause by which incidents are grouped includes the element. */
 function renewCause(database: Database, key: number): void {
   const insert = `INSERT OR IGNORE INTO main.causes (definition, element, errorType, cause, causeId)
     SELECT e.definition, element, errorType, causeOf(message),

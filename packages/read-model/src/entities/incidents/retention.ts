@@ -14,7 +14,7 @@ export const INCIDENT_RETENTION: TableRules<IncidentTables> = {
   incidentResolutions: {
     partition: partitionOf('incident'),
     ofInstance: `incident IN (SELECT key FROM incidents WHERE instance ${IN_INSTANCES})`,
-    // A trim and an older release remove incidents without these rows.
+    // Trimming and older releases remove incidents but leave their resolutions behind.
     expired: 'NOT EXISTS (SELECT 1 FROM incidents WHERE key = incident)',
     isCheckedInParts: true,
   },

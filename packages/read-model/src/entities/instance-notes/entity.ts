@@ -1,4 +1,4 @@
-/** Puts the parts of the instances' notes together. */
+/** Assembles the entity definition of instance notes. */
 import type { Entity } from '../entity.js';
 import { projectInstanceNotes } from './projection.js';
 import { INSTANCE_NOTE_RESTORING } from './restoring.js';

@@ -20,12 +20,16 @@ export function projectInstanceNotes(tables: Tables): Projector<never> {
 }
 
 /**
- * A PROCESS_EVENT record does not name its cause. A signal writes its triggers one after the other, with nothing but boundary
- * events between them, so every trigger up to the next other element or message is one of the signal.
+ * Attributes event triggers to signals, because a PROCESS_EVENT record does not name its cause. A signal writes its triggers
+ * consecutively, with only boundary events between them. Every trigger up to the next other element or message therefore belongs
+ * to the signal.
  */
 class Signals {
   readonly #senders = new CommandSenders();
-  /** The signals of other partitions and of further batches trigger elements before any event names them. By position. */
+  /**
+   * The signal commands by position. They are kept because a signal from another partition, or one that continues in a later
+   * batch, triggers elements before any event names the signal.
+   */
   readonly #commands = new Map<number, RecordOf<'SIGNAL'>>();
   #current: RecordOf<'SIGNAL'> | undefined;
   #source = 0;

@@ -1,4 +1,4 @@
-/** Only an older file can bring back the notes of a gap. */
+/** The notes of a gap can be restored only from an older file. */
 import { HISTORY, ONLY_HISTORY, type Restoring } from '../../restoring/restoring.js';
 import type { InstanceNoteTables } from './row.js';
 

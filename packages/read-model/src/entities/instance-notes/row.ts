@@ -5,7 +5,7 @@ export interface InstanceNoteTables {
   readonly signalSenders: SignalSenderRow;
 }
 
-/** The numbers are stored. */
+/** The kinds of notes. These numbers are stored in the file, so they must not change. */
 export const NoteKind = { JOB_TIMEOUT: 0, SIGNAL: 1, MODIFICATION: 2 } as const;
 
 export interface InstanceNoteRow {
@@ -24,10 +24,10 @@ export interface InstanceNoteRow {
   readonly elementIds: string;
 }
 
-/** Only the partition that was asked first knows the sender of a signal. */
+/** The sender of a signal, which is known only to the partition that received the client's command. */
 export interface SignalSenderRow {
   readonly signal: number;
   readonly sentMs: number;
-  /** As `messages/senders.ts` writes it. */
+  /** The sender, in the format of `messages/senders.ts`. */
   readonly sender: string;
 }

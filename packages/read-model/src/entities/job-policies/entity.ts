@@ -1,4 +1,4 @@
-/** Puts the parts of job policies together. */
+/** Assembles the entity definition of job policies. */
 import type { Entity } from '../entity.js';
 import { type JobPolicyEvents, projectJobPolicies } from './projection.js';
 import { JOB_POLICY_RESTORING } from './restoring.js';

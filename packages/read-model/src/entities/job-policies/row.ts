@@ -9,9 +9,9 @@ export interface JobPolicyRow {
   readonly jobType: string;
   readonly partition: number;
   readonly tenantId: string;
-  /** Empty for all processes. */
+  /** The process that the policy applies to, or an empty string for all processes. */
   readonly bpmnProcessId: string;
-  /** Empty for all elements. */
+  /** The element that the policy applies to, or an empty string for all elements. */
   readonly elementId: string;
   readonly limitKey: number;
   /** 1 if the policy has a pause, `maxActive` or a rate. */

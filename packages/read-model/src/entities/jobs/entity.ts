@@ -1,4 +1,4 @@
-/** Puts the parts of jobs together. */
+/** Assembles the entity definition of jobs. */
 import type { SearchableEntity } from '../entity.js';
 import { JOB_EXPORT } from './export.js';
 import { JOB_FIELDS } from './fields.js';

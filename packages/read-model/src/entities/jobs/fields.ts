@@ -26,7 +26,7 @@ const OPEN_STATES: ReadonlySet<string | undefined> = new Set([
   'TIMEOUT_UPDATED',
 ]);
 
-/** Null unless the job is a completed one of a task listener. */
+/** Returns SQL for a column of a job's listener result, which is null unless the job is a completed task listener job. */
 const ofListenerResult = (column: string): string =>
   `(SELECT ${column} FROM listenerResults WHERE job = jobs.key)`;
 
@@ -56,7 +56,7 @@ export const JOB_FIELDS = searchableOf('jobs', {
     listenerEventType: enumeration('listenerEventType', JOB_LISTENER_EVENT_TYPES),
     state: {
       ...stateAmong(JOB_STATES),
-      // SQLite does not take `state IN (2)` for the `state = 2` of a partial index.
+      // SQLite does not recognize that `state IN (2)` implies the condition `state = 2` of a partial index.
       implied: (state) =>
         OPEN_STATES.has(JOB_STATES[Number(state)]) ? IS_OPEN_JOB : `state = ${Number(state)}`,
     },

@@ -22,7 +22,10 @@ export class JobActivations {
     );
   }
 
-  /** @param type the id of the job type in the table `names` */
+  /**
+   * Records an activation.
+   * @param type the id of the job type in the table `names`
+   */
   add(type: number, activatedMs: number): void {
     this.#latestMs.set(type, Math.max(activatedMs, this.#latestMs.get(type) ?? 0));
   }

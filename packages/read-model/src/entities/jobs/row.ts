@@ -40,8 +40,8 @@ const stateIn = (...states: readonly JobState[]) =>
   `state IN (${states.map((state) => JOB_STATES.indexOf(state)).join(', ')})`;
 
 /**
- * The condition of the index `retriedJobs`, so a change needs a new index: the job has failed or timed out, and will be retried.
- * A job keeps its error message after its backoff. A job whose incident has been resolved starts afresh.
+ * The condition of the index `retriedJobs`: the job has failed or timed out, and will be retried. A job keeps its error message
+ * after its backoff, but starts afresh when its incident is resolved. A change of this condition needs a new index.
  */
 export const IS_RETRIED_JOB = `(phase = ${JobPhase.BACKING_OFF} OR phase < ${JobPhase.BACKING_OFF} AND (
   ${stateIn('FAILED', 'TIMED_OUT')} OR errorMessage IS NOT NULL AND NOT ${stateIn('RETRIES_UPDATED', 'ERROR_THROWN')}))`;
@@ -52,7 +52,7 @@ export interface JobRow {
   readonly elementInstance: number;
   element: number;
   readonly type: number;
-  /** JSON text; null for none. */
+  /** The custom headers as JSON text, or null if there are none. */
   readonly headers: string | null;
   /** Index in `JOB_KINDS`. */
   readonly kind: number;
@@ -148,7 +148,10 @@ export const IS_COMPLETED_JOB = `state = ${JOB_STATES.indexOf('COMPLETED')} AND 
 /** The condition of the index `abortedJobs`: the job has left its queue by a BPMN error, a cancellation or an incident. */
 export const IS_ABORTED_JOB = `phase > ${JobPhase.BACKING_OFF} AND state <> ${JOB_STATES.indexOf('COMPLETED')}`;
 
-/** @param job SQL for the key of the job */
+/**
+ * Returns SQL for the priority of a job.
+ * @param job SQL for the key of the job
+ */
 export function priorityOfJob(job: string): string {
   return `coalesce((SELECT priority FROM jobPriorities WHERE job = ${job}), 0)`;
 }

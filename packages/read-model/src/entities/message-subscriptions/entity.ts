@@ -1,4 +1,4 @@
-/** Puts the parts of message subscriptions together. */
+/** Assembles the entity definition of message subscriptions. */
 import type { SearchableEntity } from '../entity.js';
 import { MESSAGE_SUBSCRIPTION_FIELDS } from './fields.js';
 import { MESSAGE_SUBSCRIPTION_MASKING } from './masking.js';

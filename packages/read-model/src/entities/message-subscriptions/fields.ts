@@ -44,7 +44,7 @@ export const MESSAGE_SUBSCRIPTION_FIELDS = searchableOf('message-subscriptions',
     messageName: text('messageName'),
     correlationKey: {
       ...text('correlationKey'),
-      // Only the index for near misses has the correlation key.
+      // The condition includes the loose key, because only the index for near misses covers the correlation key.
       equals: (value) => ({
         sql: `(${looseKey('correlationKey')} = ${looseKey('?')} AND correlationKey = ?)`,
         parameters: [value, value],

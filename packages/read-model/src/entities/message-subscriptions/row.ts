@@ -20,7 +20,7 @@ export interface MessageSubscriptionRow {
   state: number;
   /** Whether a message would still correlate. */
   isOpen: number;
-  /** Null if an older version has written the row. */
+  /** The time at which the subscription was opened, or null if an older version has written the row. */
   readonly openedMs: number | null;
   updatedMs: number;
 }

@@ -1,4 +1,4 @@
-/** Puts the parts of published messages together. */
+/** Assembles the entity definition of published messages. */
 import type { Entity } from '../entity.js';
 import { type MessageEvents, projectMessages } from './projection.js';
 import { MESSAGE_RESTORING } from './restoring.js';

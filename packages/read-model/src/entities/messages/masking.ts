@@ -10,7 +10,10 @@ import type { Masking } from '../../masking/masking.js';
 
 type Miss = NearMiss<ListedMessage>;
 
-/** @param searchedKey if given, entries with a masked key are left out: finding them would confirm a guess */
+/**
+ * Masks the correlation keys and the ids in an overview of messages.
+ * @param searchedKey if given, entries with a masked key are left out, because finding them would confirm a guess
+ */
 export async function maskMessageOverview(
   overview: MessageOverview,
   searchedKey: string | undefined,
@@ -26,7 +29,7 @@ export async function maskMessageOverview(
 
   const { secret, known } = await classifyKeys(overview.messages, misses, masking);
   for (const { message, subscription } of misses) {
-    // Another spelling of a masked value is not recognized as that value.
+    // The key of a near miss is hidden too, because masking would not recognize another spelling of the masked value.
     if (hasMaskedKey(subscription)) secret.add(message.correlationKey);
   }
   const maskMessage = (message: ListedMessage): ListedMessage => {
@@ -53,8 +56,8 @@ export async function maskMessageOverview(
 }
 
 /**
- * `known` has the correlation keys of the messages that have met an instance. `secret` has the keys that repeat a masked value
- * there.
+ * Classifies correlation keys. `known` has the keys of the messages that reached or nearly reached an instance, and `secret` has
+ * the keys that repeat a masked value of that instance.
  */
 async function classifyKeys(messages: readonly ListedMessage[], misses: readonly Miss[], masking: Masking) {
   const meetings = [

@@ -14,7 +14,7 @@ export function projectMessages(tables: Tables): Projector<MessageEvents> {
     everyRecord: (record) => {
       if (record.valueType !== 'MESSAGE' && record.valueType !== 'MESSAGE_CORRELATION') return;
       if (record.recordType !== 'COMMAND') applyMessageAttempt(tables, record, senders.take(record));
-      // An inbound connector only passes on the event of somebody unknown.
+      // An inbound connector is not recorded as the sender, because it only forwards an event whose real sender is unknown.
       else if (record.value.inbound.fingerprints.length === 0) senders.remember(record);
     },
     MESSAGE_SUBSCRIPTION: (event) => applyMessageReceiver(tables, event),
@@ -22,7 +22,7 @@ export function projectMessages(tables: Tables): Projector<MessageEvents> {
   };
 }
 
-/** Also takes rejections, because rejected messages are listed too. An expiry needs no write, because the row has the expiry date. */
+/** Adds the row of a published or rejected message. An expiry needs no write, because the row has the expiry date. */
 export function applyMessageAttempt(
   tables: Tables,
   record: AnyRecord,

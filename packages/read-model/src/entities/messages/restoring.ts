@@ -1,4 +1,4 @@
-/** Only an older file can bring back the messages of a gap. */
+/** The messages of a gap can be restored only from an older file. */
 import { HISTORY, type Restoring } from '../../restoring/restoring.js';
 import type { MessageTables } from './row.js';
 

@@ -36,8 +36,9 @@ export const MESSAGE_RETENTION: TableRules<MessageTables> = {
 };
 
 /**
- * An erasure may keep a buffered message for another case. Such a message must not go with its last receiver, because its row
- * keeps its documents. The messages that the erasure takes are items of their own.
+ * Detaches the messages that are still buffered from an erased instance, because an erasure may keep them for another case. Such
+ * a message must not be removed with its last receiver, because its row keeps its documents. The messages that the erasure does
+ * remove are separate items of the erasure.
  */
 export function detachBufferedMessages({ statements }: Tables, instance: number, erasedMs = 0): void {
   const isDetached = `expiryMs > ?2 AND NOT EXISTS (SELECT 1 FROM ${OTHER_RECEIVERS})`;

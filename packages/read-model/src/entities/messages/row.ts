@@ -21,9 +21,9 @@ export interface MessageRow {
   readonly publishedMs: number;
   readonly expiryMs: number;
   readonly rejection: string | null;
-  /** As `senders.ts` writes it. Null unless a user or a client that has signed in has sent the message. */
+  /** The sender in the format of `senders.ts`, or null unless an authenticated user or client has sent the message. */
   readonly publisher: string | null;
-  /** A JSON list of `MessageReceiver`; null for none. */
+  /** A JSON list of `MessageReceiver`, or null if there are no receivers. */
   receivers: string | null;
 }
 

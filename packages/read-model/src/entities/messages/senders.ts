@@ -1,13 +1,13 @@
 /**
- * The sender of a message or a signal is stored as text, such as `USER:ada`. An id in `actors` would not do, because an older
- * release would take that actor for unused, and give its id to somebody else.
+ * The sender of a message or a signal is stored as text, such as `USER:ada`. An id in `actors` would not work, because an older
+ * release would consider that actor unused and reassign its id.
  */
 import type { Actor } from '@grevy/api';
 import type { AnyRecord } from '@grevy/protocol';
 
-/** Keeps the senders of commands until their results, which do not name them. */
+/** Remembers the sender of each command until its result arrives, because the result records do not name the sender. */
 export class CommandSenders {
-  /** By the position of the command. */
+  /** The senders by the position of their command. */
   readonly #senders = new Map<number, string>();
 
   remember({ position, sender, sourceRecordPosition }: AnyRecord): void {
@@ -15,7 +15,10 @@ export class CommandSenders {
       this.#senders.set(position, `${sender.kind === 'user' ? 'USER' : 'CLIENT'}:${sender.name}`);
   }
 
-  /** Only the first result of a command gets its sender. The further messages and signals of that batch are those of processes. */
+  /**
+   * Returns the sender for the first result of a command, and null after that. Further messages and signals in the same batch
+   * were sent by processes.
+   */
   take({ sourceRecordPosition }: AnyRecord): string | null {
     const sender = this.#senders.get(sourceRecordPosition) ?? null;
     for (const position of this.#senders.keys()) {

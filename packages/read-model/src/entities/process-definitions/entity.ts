@@ -1,4 +1,4 @@
-/** Puts the parts of process definitions together. */
+/** Assembles the entity definition of process definitions. */
 import type { SearchableEntity } from '../entity.js';
 import { PROCESS_DEFINITION_EXPORT } from './export.js';
 import { PROCESS_DEFINITION_FIELDS } from './fields.js';

@@ -4,7 +4,7 @@ import { READ_DEFINITIONS } from '../../search/permissions.js';
 import { searchableOf } from '../../search/searchable-of.js';
 import { PROCESS_ID, TENANT_ID } from '../shared-fields.js';
 
-/** A condition for a row of `definitions`. */
+/** The SQL condition that a row of `definitions` is draining. */
 export const IS_DRAINING = '(definitions.key IN (SELECT definition FROM drainingDefinitions))';
 
 export const PROCESS_DEFINITION_FIELDS = searchableOf('process-definitions', {

@@ -15,7 +15,10 @@ import { parseXml, type XmlElement } from '@grevy/xml';
 
 const TOOL_PREFIX = 'io.camunda.tool:';
 
-/** What the `zeebe:properties` of an element say about it. The other properties may have credentials, so they are not kept. */
+/**
+ * The connector and tool settings in the `zeebe:properties` of an element. Other properties may contain credentials, so they are
+ * not kept.
+ */
 export interface InboundProperties {
   readonly connectorType: string | null;
   readonly toolName: string | null;
@@ -30,7 +33,7 @@ export interface ModelElement {
   /** Only sequence flows have a source and a target. */
   readonly source: string | null;
   readonly target: string | null;
-  /** Undefined unless the element stands for a tool or an inbound connector. */
+  /** The inbound properties, or undefined unless the element is a tool or an inbound connector. */
   readonly inbound: InboundProperties | undefined;
 }
 

@@ -14,7 +14,10 @@ export function projectProcessDefinitions(tables: Tables): Projector<'PROCESS' |
   };
 }
 
-/** Every partition repeats these events in the same order, so the row ends up as the last event leaves it. */
+/**
+ * Records whether a definition is draining on a partition. Every partition repeats these events in the same order, so the row
+ * ends up in the state of the last event.
+ */
 export function applyDraining(tables: Tables, value: ProcessDrainingValue, isDraining: boolean): void {
   const { processDefinitionKey: key, partitionId } = value;
   const { database } = tables;

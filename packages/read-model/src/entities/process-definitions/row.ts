@@ -39,7 +39,7 @@ export interface ElementRow {
   readonly target: string | null;
 }
 
-/** An element that stands for a tool or an inbound connector. */
+/** An element that represents a tool or an inbound connector. */
 export interface InboundElementRow {
   readonly definition: number;
   readonly elementId: string;
@@ -52,6 +52,8 @@ export interface InboundElementRow {
 /** A definition that has such a row is marked as deleted too. */
 export interface DrainingDefinitionRow {
   readonly definition: number;
-  /** The partition that has running instances, whichever partition has projected that. */
+  /**
+   * The partition on which the definition still has running instances. It may differ from the partition that projected the event.
+   */
   readonly partition: number;
 }

@@ -1,4 +1,4 @@
-/** Changes process instances together with the counters that follow them. */
+/** Changes process instances and keeps their counters in step. */
 import type { Tables } from '../../projection/tables.js';
 import { countedState } from '../../storage/states.js';
 import { countByHour } from './hourly-counts.js';

@@ -1,4 +1,4 @@
-/** Puts the parts of process instances together. */
+/** Assembles the entity definition of process instances. */
 import type { SearchableEntity } from '../entity.js';
 import { PROCESS_INSTANCE_EXPORT } from './export.js';
 import { PROCESS_INSTANCE_FIELDS } from './fields.js';

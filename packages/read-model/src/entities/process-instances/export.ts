@@ -2,7 +2,10 @@
 import { keyText, knownTime, list, nameAmong, tableExport, time } from '../../change-feed/table-export.js';
 import { ACTIVE, LIFE_STATES } from '../../storage/states.js';
 
-/** A migration takes a waiting token off its flow, and may put it onto a flow with the same id. */
+/**
+ * SQL for the ids of the taken flows. They are filtered and grouped because a migration takes a waiting token off its flow, and
+ * may put it onto a flow with the same id.
+ */
 const TAKEN_FLOWS = `json((SELECT json_group_array(elementId) FROM (
   SELECT e.elementId FROM takenFlows f CROSS JOIN elements e ON e.id = f.element
   WHERE f.instance = r.key AND f.taken > 0 GROUP BY 1 ORDER BY min(f.since))))`;

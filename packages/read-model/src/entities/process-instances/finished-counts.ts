@@ -19,7 +19,10 @@ export class FinishedCounts {
     );
   }
 
-  /** @param hour number of the hour since 1970 */
+  /**
+   * Adds to the count of a process in one hour.
+   * @param hour the number of hours since 1970
+   */
   add(process: number, hour: number, count = 1): void {
     const hours = this.#added.get(process) ?? new Map<number, number>();
     this.#added.set(process, hours);
@@ -45,7 +48,7 @@ export class FinishedCounts {
   }
 }
 
-/** Shifts the counts of the hours until `last` to the hours until `hour`. An unknown hour gets 0. */
+/** Shifts a window of hourly counts that ends at `last` so that it ends at `hour`. Hours without a count get 0. */
 export function countsUntil(hour: number, last: number, counts: readonly number[]): readonly number[] {
   if (hour === last && counts.length === FINISHED_HOURS) return counts;
   return Array.from({ length: FINISHED_HOURS }, (_, index) => counts[index + hour - last] ?? 0);

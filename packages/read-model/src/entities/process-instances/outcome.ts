@@ -12,8 +12,9 @@ const lastChildren = (instance: string, scope: string) => `
   WHERE instance = ${instance} AND scope IS ${scope} ORDER BY key DESC LIMIT ${MAX_ELEMENTS_AFTER_OUTCOME}`;
 
 /**
- * SQL for the key of the last end event of the process itself. That of an event sub-process counts from the start of the
- * sub-process, so it wins if the sub-process has interrupted the main flow, and loses if the main flow has gone on to its own end.
+ * Returns SQL for the key of the last end event of the process itself. The end event of an event sub-process is ordered by the
+ * start of that sub-process. It therefore wins if the sub-process interrupted the main flow, and loses if the main flow went on
+ * to its own end.
  */
 export const outcomeElement = (instance: string): string => `(
   SELECT outcome FROM (
@@ -22,7 +23,7 @@ export const outcomeElement = (instance: string): string => `(
     FROM (${lastChildren(instance, 'NULL')}) outermost)
   WHERE outcome IS NOT NULL LIMIT 1)`;
 
-/** SQL for the name of that end event, which is null if the event has none. */
+/** Returns SQL for the name of the end event that `outcomeElement` selects, which is null if the event has no name. */
 export const outcomeName = (instance: string): string => `(
   SELECT nullif(trim(m.name), '') FROM elementInstances reached CROSS JOIN elements m ON m.id = reached.element
   WHERE reached.key = ${outcomeElement(instance)})`;

@@ -49,7 +49,10 @@ export function instanceOf(tables: Tables, event: Event): ProcessInstanceRow {
   return tables.processInstances.find(event.key) ?? startInstance(tables, event, 0);
 }
 
-/** @param since the position of the record that started the instance, or 0 if that is before the kept history */
+/**
+ * Adds the row of a process instance.
+ * @param since the position of the record that started the instance, or 0 if that is before the kept history
+ */
 function startInstance(tables: Tables, event: Event, since: number): ProcessInstanceRow {
   const { key, value, timestamp } = event;
   const known = tables.processInstances.find(key);
@@ -80,12 +83,16 @@ function startInstance(tables: Tables, event: Event, since: number): ProcessInst
   if (known === undefined && since > 0) countStart(tables, value.tenantId, timestamp);
   const caller = row.parentElement === null ? undefined : tables.elementInstances.find(row.parentElement);
   if (caller !== undefined) tables.elementInstances.change(caller, { called: key });
-  // A wait for the parent's next step does not know this instance yet, which may start in a later batch than its call activity.
+  // The parent is reported as changed, because a client that waits for the parent's next step does not know this instance yet.
+  // The instance may start in a later batch than its call activity.
   if (parent !== null) tables.changes.touch(parent, tables.processInstances.find(parent)?.definition);
   return row;
 }
 
-/** @param username empty unless a person has started the instance */
+/**
+ * Records who has started the instance.
+ * @param username empty unless a person has started the instance
+ */
 export function keepStarter(
   { statements }: Tables,
   { key, startedMs }: ProcessInstanceRow,
@@ -109,7 +116,7 @@ function applyAssignment(tables: Tables, event: ProjectedEvent<'PROCESS_INSTANCE
   assignBusinessId(tables, row, { businessId, businessIdAssignmentKey: event.key }, event);
 }
 
-/** Does nothing for an id that the instance was created with. An assignment that is repeated keeps its first time. */
+/** Records a business id that was assigned after the instance was created. A repeated assignment keeps the time of the first. */
 export function assignBusinessId(
   tables: Tables,
   row: ProcessInstanceRow,
@@ -128,7 +135,10 @@ export function assignBusinessId(
   );
 }
 
-/** The command counts and not the event, because a modification terminates the last elements before their instance. */
+/**
+ * Records the position of the command that began the termination. The event's position would be too late, because a modification
+ * terminates the last elements before their instance.
+ */
 function beginTermination({ statements }: Tables, { key, sourceRecordPosition = -1 }: Event): void {
   if (sourceRecordPosition >= 0)
     statements.add(
@@ -149,7 +159,7 @@ function endInstance(tables: Tables, event: Event): void {
 function migrateInstance(tables: Tables, event: Event): void {
   const row = instanceOf(tables, event);
   const { value } = event;
-  // The former definition has one instance less.
+  // The former definition is reported as changed, because it loses an instance.
   tables.changes.touch(row.key, row.definition);
   countInstance(tables, row, -1);
   row.definition = value.processDefinitionKey;

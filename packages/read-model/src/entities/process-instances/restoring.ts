@@ -22,13 +22,13 @@ import { assignBusinessId, instanceOf, keepStarter } from './projection.js';
 import type { ProcessInstanceTables } from './row.js';
 import { applySuspension } from './suspension.js';
 
-/** Establishes the invariant of `start-order.ts` again. */
+/** Restores the invariant of `start-order.ts`. */
 const START_ORDER = `UPDATE main.partitions SET startsBackMs = coalesce((
   SELECT max(latestMs - startedMs) FROM (
     SELECT startedMs, max(startedMs) OVER (ORDER BY key) AS latestMs FROM main.processInstances
     WHERE key / ${KEYS_PER_PARTITION} = partitions.id AND startedMs > 0)), 0)`;
 
-/** An instance may have got its start time from the older file. */
+/** Updates the start times in `instanceStarters`, because an instance may have received its start time from the older file. */
 const STARTS_OF_STARTERS = `UPDATE main.instanceStarters AS s SET startedMs = i.startedMs
   FROM main.processInstances i WHERE i.key = s.instance AND i.startedMs <> s.startedMs`;
 

@@ -33,7 +33,7 @@ export interface ProcessInstanceRow {
   hadIncident: number;
   /** The tokens that wait at joins, as `sequence-flows/waiting-tokens.ts` describes them. */
   tokens: string | null;
-  /** A JSON list; null for none. */
+  /** The tags as a JSON list, or null if there are none. */
   readonly tags: string | null;
   businessId: string | null;
 }
@@ -61,7 +61,7 @@ export interface BannedInstanceRow {
   readonly message: string;
 }
 
-/** Only an instance that has got its business id while it ran has this row. */
+/** Only an instance that received its business id while it was running has this row. */
 export interface BusinessIdAssignmentRow {
   readonly instance: number;
   /** The key of the event. */
@@ -75,11 +75,14 @@ export interface BusinessIdAssignmentRow {
 export interface InstanceStarterRow {
   readonly instance: number;
   readonly username: string;
-  /** The same as in the row of the instance. */
+  /** A copy of the start time in the row of the instance. */
   readonly startedMs: number;
 }
 
-/** Listeners can delay the end of a terminated instance, so its own row does not tell when the termination began. */
+/**
+ * Records when the termination of an instance began. The instance's own row does not show that, because listeners can delay its
+ * end.
+ */
 export interface InstanceTerminationRow {
   readonly instance: number;
   readonly commandPosition: number;

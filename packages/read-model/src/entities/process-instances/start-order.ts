@@ -1,6 +1,6 @@
 /**
- * Measures how far the order in which instances started differs from the order of their keys. Both grow with time, unless somebody
- * sets the clock back. Searches find the newest instances by their keys, so they need a bound for that difference.
+ * Measures how far the order in which instances started differs from the order of their keys. Both grow with time, unless the
+ * clock is set back. Searches find the newest instances by their keys, so they need a bound for that difference.
  *
  * Invariant: of two instances, the one with the lower key started at most `backMs` after the other one. Instances whose start is
  * unknown (0) do not count.
@@ -44,7 +44,7 @@ export class StartOrder {
     return this.#backMs;
   }
 
-  /** Takes instances that have just been written, new or not. */
+  /** Updates the bound for instances that have just been written, whether they are new or changed. */
   add(rows: Iterable<Pick<ProcessInstanceRow, 'key' | 'startedMs'>>): void {
     for (const { key, startedMs } of rows) {
       if (startedMs === 0) continue;
@@ -52,7 +52,8 @@ export class StartOrder {
         this.#backMs = Math.max(this.#backMs, this.#latestMs - startedMs);
         this.#highestKey = key;
       } else {
-        // A step back in time between two neighbours may add to the distance between the instances around them.
+        // This instance lies between others in key order. If it is out of order with a neighbour, the bound may grow by that
+        // difference.
         const before = this.#before.get(key, this.#range[0])?.startedMs ?? startedMs;
         const behind = this.#behind.get(key, this.#range[1])?.startedMs ?? startedMs;
         this.#backMs += Math.max(0, before - startedMs) + Math.max(0, startedMs - behind);

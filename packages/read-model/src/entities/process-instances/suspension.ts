@@ -22,7 +22,9 @@ const CANCEL_LISTENERS = (['CANCELING', 'CANCEL'] as const).map((type) =>
   JOB_LISTENER_EVENT_TYPES.indexOf(type),
 );
 
-/** The condition for a job that no suspension holds. A cancellation runs its listeners in a suspended instance too (spec 36 §2). */
+/**
+ * The condition for a job that no suspension blocks. A cancellation runs its listeners in a suspended instance too (spec 36 §2).
+ */
 export const IS_UNSUSPENDED_JOB = `(instance NOT IN ${SUSPENDED_KEYS} OR listenerEventType IN (${CANCEL_LISTENERS.join()})
   AND instance IN (SELECT instance FROM instanceTerminations))`;
 
@@ -52,7 +54,7 @@ export const INSTANCE_STATE = {
   compared: stateCondition,
 } satisfies Field;
 
-/** Each part of the condition is that of a partial index. */
+/** Builds the condition for a comparison of states. Each of its alternatives matches a partial index. */
 function stateCondition(comparison: Comparison): Condition {
   const states = PROCESS_INSTANCE_STATES.filter((state) => matchesConstant(state, comparison));
   const ended = states.filter((state) => state === 'COMPLETED' || state === 'TERMINATED');
@@ -68,7 +70,10 @@ function stateCondition(comparison: Comparison): Condition {
   return { ...condition, subset: running.length > 0 && ended.length === 0 ? 'active' : undefined };
 }
 
-/** The index of end dates would find the running instances too, but in no useful order, so that each page would sort them all. */
+/**
+ * Turns a filter for a missing end date into a condition on the state. The index of end dates would find the running instances
+ * too, but in no useful order, so each page would have to sort them all.
+ */
 export const endDateCondition: LookUp = (_database, { operator, value }) =>
   operator === '$exists' && !value
     ? stateCondition({ operator: '$in', value: ['ACTIVE', 'SUSPENDED'] })
@@ -78,7 +83,7 @@ export const SUSPENDED_DATE = date(
   '(SELECT suspendedMs FROM suspendedInstances WHERE instance = processInstances.key)',
 );
 
-/** Reads the few suspended instances, if no other can meet the comparison. */
+/** Restricts the search to the few suspended instances, unless an instance without a suspension date can meet the comparison. */
 export const suspendedDateCondition: LookUp = (database, comparison) => {
   if (matchesConstant(null, comparison)) return undefined;
   const { sql, parameters } = compare(database, date('suspendedMs'), 'suspendedDate', comparison);
@@ -120,7 +125,10 @@ export function applySuspension(
   forgetSuspension(tables, key);
 }
 
-/** @param actor empty if nobody has signed in */
+/**
+ * Records that an instance is suspended.
+ * @param actor the user or client that suspended it, or an empty string without authentication
+ */
 export function keepSuspension(
   { statements }: Tables,
   processInstanceKey: number,

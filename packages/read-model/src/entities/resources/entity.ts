@@ -1,4 +1,4 @@
-/** Puts the parts of forms, RPA scripts and deployed files together. */
+/** Assembles the entity definition of forms, RPA scripts and deployed files. */
 import type { SearchableEntity } from '../entity.js';
 import { RESOURCE_FIELDS } from './fields.js';
 import { RESOURCE_MASKING } from './masking.js';

@@ -1,4 +1,4 @@
-/** The searchable fields of RPA scripts. The search for resources has neither processes, decisions nor forms. */
+/** The searchable fields of RPA scripts. The search for resources does not include processes, decisions or forms. */
 import { integer, key, text } from '../../search/field.js';
 import { searchableOf } from '../../search/searchable-of.js';
 

@@ -43,6 +43,6 @@ export interface DeployedFileRow {
 /** The file of a process definition, a decision requirements graph, a form or an RPA script, under the same key. */
 export interface ResourceRow {
   readonly key: number;
-  /** Compressed with deflate. */
+  /** The content of the file, compressed with deflate. */
   readonly content: Uint8Array;
 }

@@ -1,4 +1,4 @@
-/** Puts the parts of taken sequence flows together. */
+/** Assembles the entity definition of taken sequence flows. */
 import type { Entity } from '../entity.js';
 import { projectSequenceFlows } from './projection.js';
 import { SEQUENCE_FLOW_RESTORING } from './restoring.js';

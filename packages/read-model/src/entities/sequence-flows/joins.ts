@@ -13,14 +13,15 @@ export function tokensImported(tables: Tables, scopeKey: number, flow: number, c
   changeTokens(tables, scopeKey, (tokens) => tokens.set(flow, count));
 }
 
-/** A migration has taken the token away. */
+/** Removes a waiting token that a migration has taken off its flow. */
 export function tokenDeleted(tables: Tables, scopeKey: number, flow: number): void {
   changeTokens(tables, scopeKey, (tokens) => takeToken(tokens, flow));
 }
 
 /**
- * The gateway takes one token from each flow that has any. A parallel gateway at which a client has started a token takes none.
- * That case is recognized by a flow without a token, because a gateway with tokens on all flows would not have waited.
+ * Removes the tokens that an activated gateway consumes: one from each flow that has any. A parallel gateway that a client has
+ * activated directly consumes none. That case is recognized by a flow without a token, because a gateway with tokens on all flows
+ * would not have waited.
  */
 export function gatewayActivated(
   tables: Tables,

@@ -22,7 +22,7 @@ function flowTaken(tables: Tables, event: Event): void {
   tokenArrived(tables, value.flowScopeKey, value.processDefinitionKey, flow);
 }
 
-/** A migration has moved the token to a flow of the new definition, where it is counted again. */
+/** Handles a flow whose token a migration has moved to a flow of the new definition, where the token is counted again. */
 function flowDeleted(tables: Tables, { value, position }: Event): void {
   const flow = tables.elements.idOf(value.processDefinitionKey, value.elementId);
   tables.takenFlows.add(value.processInstanceKey, flow, position, -1);

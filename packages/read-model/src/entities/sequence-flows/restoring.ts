@@ -12,7 +12,10 @@ const OLDER_POSITION = `(SELECT position FROM older.partitions WHERE id = o.inst
 const TAKEN_LATER = `(SELECT coalesce(sum(taken), 0) FROM main.flowsAfterGaps later
   WHERE later.instance = n.instance AND later.element = n.element AND later.since > ${OLDER_POSITION})`;
 
-/** An older file that ends before the first gap has counted no token that the current file lacks. */
+/**
+ * The condition that the older file extends into a gap. A file that ends before the first gap has counted no token that the
+ * current file lacks.
+ */
 const REACHES_GAP = `EXISTS (SELECT 1 FROM main.historyGaps
   WHERE partition = o.instance / ${KEYS_PER_PARTITION} AND fromPosition < ${OLDER_POSITION})`;
 
@@ -35,7 +38,7 @@ export const SEQUENCE_FLOW_RESTORING: Restoring<SequenceFlowTables> = {
         AND (o.since < n.since OR ${REACHES_GAP})`),
 };
 
-/** The column `tokens` of a running scope. */
+/** Returns the value of the column `tokens` for a running scope. */
 export function tokensOf({ elements }: Tables, { value, waitingTokens }: RunningElement): string | null {
   const flows = waitingTokens.map(
     ({ sequenceFlowId, count }) =>

@@ -2,7 +2,7 @@
 
 export interface SequenceFlowTables {
   readonly takenFlows: TakenFlowRow;
-  /** One row for each record, so that a merge can tell which of them an older file has counted too. */
+  /** This table has one row for each record, so that a merge can tell which of the records an older file has counted too. */
   readonly flowsAfterGaps: TakenFlowRow;
   readonly flowCounts: FlowCountRow;
 }

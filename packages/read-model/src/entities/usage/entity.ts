@@ -1,4 +1,4 @@
-/** Puts the parts of the usage metrics together. */
+/** Assembles the entity definition of the usage metrics. */
 import type { Entity } from '../entity.js';
 import { projectUsage, type UsageEvents } from './projection.js';
 import { USAGE_RESTORING } from './restoring.js';

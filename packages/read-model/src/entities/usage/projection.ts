@@ -6,7 +6,7 @@ import { HOUR_MS } from '../../storage/column-values.js';
 import { LATEST_PURGE_ID } from '../../storage/shared-rows.js';
 import { Usage } from './row.js';
 
-/** 96 bits in base 64: a collision among millions of people is still negligible. */
+/** The hash has 96 bits in base 64, so a collision is negligible even among millions of people. */
 const HASH_LENGTH = 16;
 
 export type UsageEvents = 'DECISION_EVALUATION' | 'USER_TASK';
@@ -42,7 +42,10 @@ export function noteAssignment(
   );
 }
 
-/** The projection of process instances calls this, because only it knows whether an instance is new. */
+/**
+ * Counts a started instance. The projection of process instances calls this, because only that projection knows whether an
+ * instance is new.
+ */
 export function countStart({ usageCounts }: Tables, tenantId: string, startedMs: number): void {
   usageCounts.add(1, tenantId, Math.floor(startedMs / HOUR_MS), Usage.PROCESS_INSTANCES);
 }

@@ -1,4 +1,4 @@
-/** Only an older file can bring back the usage of a gap. */
+/** The usage metrics of a gap can be restored only from an older file. */
 import { HISTORY, ONLY_HISTORY, type Restoring } from '../../restoring/restoring.js';
 import { HOUR_MS } from '../../storage/column-values.js';
 import { Usage, type UsageTables } from './row.js';

@@ -5,9 +5,9 @@ import { WORKABLE_STATES } from './row.js';
 
 export interface DueSpan {
   readonly partitionId: number;
-  /** Tasks with exactly this due date count only if they have a higher key than the one that is given. */
+  /** The start of the span. Tasks that are due exactly at `dueMs` are included only if their key is higher than `taskKey`. */
   readonly after: { readonly dueMs: number; readonly taskKey?: string | undefined };
-  /** Inclusive. */
+  /** The end of the span, inclusive. */
   readonly untilMs: number;
   readonly limit: number;
 }
@@ -24,7 +24,7 @@ export function dueTasksQuery({ partitionId, after, untilMs, limit }: DueSpan): 
   const filters: readonly Filter[] = [
     where('completionDate', { operator: '$exists', value: false }),
     where('state', { operator: '$in', value: WORKABLE_STATES }),
-    // A single broker has one read model for all its partitions.
+    // The keys are limited to the partition, because a single broker has one read model for all its partitions.
     key('$gte', keyToText(makeKey(partitionId, 0))),
     key('$lte', keyToText(makeKey(partitionId, MAX_KEY_COUNTER))),
     due('$gte', after.dueMs),

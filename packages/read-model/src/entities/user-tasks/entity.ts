@@ -1,4 +1,4 @@
-/** Puts the parts of user tasks together. */
+/** Assembles the entity definition of user tasks. */
 import type { SearchableEntity } from '../entity.js';
 import { USER_TASK_EXPORT } from './export.js';
 import { USER_TASK_FIELDS } from './fields.js';

@@ -19,7 +19,7 @@ const actorOfCompletion = (isOfTask: string): string => `(
   WHERE ${isOfTask} AND a.operationType = ${AUDITED_OPERATIONS.indexOf('COMPLETE')} AND a.result = ${AuditResult.SUCCESS}
   ORDER BY a.key DESC LIMIT 1)`;
 
-/** A job-based task may be completed through its job. */
+/** SQL for the actor who completed the task. A job-based task may have been completed through its job. */
 const COMPLETED_BY = `CASE WHEN r.state <> ${USER_TASK_STATES.indexOf('COMPLETED')} THEN NULL
   WHEN r.key IN (SELECT key FROM jobs) THEN ${actorOfCompletion('a.instance = r.instance AND a.entityKey = r.key')}
   ELSE ${actorOfCompletion('a.userTask = r.key')} END`;

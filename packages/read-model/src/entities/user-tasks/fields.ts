@@ -82,7 +82,8 @@ export const USER_TASK_FIELDS = searchableOf('user-tasks', {
     tags: json(ofInstance('tags'), []),
   },
   hidden: {
-    // With `dueDate` and `userTaskKey`, SQLite would read all open tasks, or all tasks within a range of keys.
+    // These fields steer the query plan. With `dueDate` and `userTaskKey`, SQLite would read all open tasks or a whole range of
+    // keys.
     indexedDueMs: integer(`coalesce(dueMs, ${NO_DATE_MS})`),
     unindexedKey: key('+key'),
   },
@@ -112,7 +113,7 @@ export function namesCaller(permissions: GrantedPermissions): Condition {
   return join(conditions, 'OR');
 }
 
-/** The rows that an older release has written have all headers of their jobs, including the reserved ones. */
+/** Removes the reserved headers, which the rows of older releases contain because they stored all headers of the job. */
 function withoutReserved(headers: string): Json {
   const all = Object.entries(JSON.parse(headers) as Record<string, string>);
   return Object.fromEntries(all.filter(([name]) => !name.startsWith(RESERVED_HEADER_PREFIX)));

@@ -16,7 +16,7 @@ import { JOB_STATES } from '../jobs/row.js';
 import { noteAssignment } from '../usage/projection.js';
 import { hasEnded, USER_TASK_STATES, type UserTaskRow, type UserTaskState } from './row.js';
 
-/** The state after each event. Only a final event changes the other columns. */
+/** The state of a task after each event. Only an event that concludes a transition changes the other columns. */
 const STATES: Readonly<Record<Exclude<EventIntentOf<'USER_TASK'>, 'CORRECTED'>, UserTaskState>> = {
   CREATING: 'CREATING',
   CREATED: 'CREATED',

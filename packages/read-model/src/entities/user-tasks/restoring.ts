@@ -42,7 +42,7 @@ async function restoreUserTasks(restoration: Restoration): Promise<void> {
   }
 }
 
-/** Does nothing for the job of any other element. */
+/** Restores a job-based user task from its job. It does nothing if the job belongs to another kind of element. */
 export function restoreJobBasedTask(tables: Tables, { key, value, taskAttributes }: RunningJob): void {
   followJob(tables, key, value);
   if (taskAttributes === undefined) return;

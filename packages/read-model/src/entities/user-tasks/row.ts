@@ -19,7 +19,7 @@ export const USER_TASK_STATES = [
 
 export type UserTaskState = (typeof USER_TASK_STATES)[number];
 
-/** The tasks of inboxes. A task stays there while listeners check a change of it. */
+/** The states in which a task appears in inboxes. A task stays in an inbox while listeners check a change to it. */
 export const WORKABLE_STATES: readonly UserTaskState[] = ['CREATED', 'ASSIGNING', 'UPDATING', 'COMPLETING'];
 
 export function hasEnded(state: UserTaskState | undefined): boolean {

@@ -18,7 +18,7 @@ import type { Tables } from '../../projection/tables.js';
 export interface Author {
   /** An id in the table `actors`. Null if the author is unknown. */
   readonly actor: number | null;
-  /** The job or the user task with which the value came. */
+  /** The job or the user task that delivered the value. */
   readonly job: number | null;
   /** The element instance that has written the value. */
   readonly writer?: number | null;
@@ -39,18 +39,18 @@ export class Authors {
   #firstPosition = Infinity;
   #bringer: Bringer | undefined;
 
-  /** @param position the position of the last record that the tables have; the commands up to there are unknown */
+  /** @param position the position of the last record in the tables. The commands up to that position are unknown. */
   constructor(
     private readonly tables: Tables,
     private readonly position: number,
   ) {}
 
-  /** Takes every record, before `of` is called with that record. */
+  /** Must be called for every record, before `of` is called with that record. */
   apply(record: AnyRecord): void {
     const { position, sourceRecordPosition } = record;
     if (sourceRecordPosition > this.#firstPosition) this.#forgetBefore(sourceRecordPosition);
     if (record.valueType === 'USER_TASK' && record.intent === 'COMPLETED') this.#noteCompletion(record);
-    // Conditional events have written the variables that follow the event of a correction.
+    // The command is forgotten after the event of a correction, because later variables are written by conditional events.
     if (
       record.valueType === 'VARIABLE_DOCUMENT' &&
       record.intent !== 'UPDATING' &&
@@ -103,7 +103,7 @@ export class Authors {
   }
 }
 
-/** Whether the command makes the engine write other values than it carries. */
+/** Whether the command makes the engine write values that differ from those in the command. */
 function isCorrection(command: AnyRecord | undefined): boolean {
   return (
     command?.valueType === 'VARIABLE_DOCUMENT' &&
@@ -127,7 +127,7 @@ function authorOf(tables: Tables, command: AnyRecord): Author {
   switch (valueType) {
     case 'JOB': {
       const worker = tables.jobs.find(key)?.worker ?? '';
-      // Somebody who has signed in may do the work of a worker.
+      // A signed-in user who does the work of a worker does not count as a worker.
       const isWorker = worker !== '' && command.sender?.kind !== 'user';
       return { actor: isWorker ? actorOf(tables, 'WORKER', worker) : senderOf(tables, command), job: key };
     }

@@ -1,6 +1,7 @@
 /**
- * Chooses the block of new variables, for all partitions that write a file through one connection (`storage/value-blocks.ts`).
- * Each block slows searches down, so a new one begins only if the current one is large and the history stays behind the log.
+ * Chooses the index block of new variables, for all partitions that write a file through one connection
+ * (`storage/value-blocks.ts`). Each block slows searches down, so a new block begins only if the current block is large and the
+ * read model keeps lagging behind the log.
  */
 import { BLOCK_LAG_RECORDS, LATE_VARIABLES_PER_BLOCK, VARIABLES_PER_BLOCK } from '../../limits.js';
 import type { Database, Statement } from '../../storage/sqlite.js';
@@ -8,12 +9,15 @@ import { hasBlocks, IN_LATER_BLOCKS } from '../../storage/value-blocks.js';
 import type { VariableRow } from './row.js';
 
 export class CurrentBlock {
-  /** Undefined for a file without blocks. */
+  /** The statement that selects the newest block, or undefined for a file without blocks. */
   readonly #newest: Statement<{ id: number | null }> | undefined;
   #id = 0;
   /** The variables that this connection has added to the block. */
   #variables = 0;
-  /** Grows with each variable that is written behind the log, and shrinks with each other one, so short lags do not add up. */
+  /**
+   * Grows with each variable that is written while the read model lags, and shrinks with every other variable, so short lags do
+   * not add up.
+   */
   #lateVariables = 0;
   #isBehind = false;
 
@@ -23,12 +27,15 @@ export class CurrentBlock {
       : undefined;
   }
 
-  /** @param lagRecords the committed records that a partition has yet to project */
+  /**
+   * Records whether a partition lags behind its log.
+   * @param lagRecords the number of committed records that the partition has yet to project
+   */
   noteLag(lagRecords: number): void {
     this.#isBehind ||= lagRecords >= BLOCK_LAG_RECORDS;
   }
 
-  /** Must run inside the transaction that inserts the rows. */
+  /** Assigns the rows to a block. It must run inside the transaction that inserts the rows. */
   assign(rows: readonly VariableRow[]): void {
     const isBehind = this.#isBehind;
     this.#isBehind = false;

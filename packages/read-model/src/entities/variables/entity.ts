@@ -1,4 +1,4 @@
-/** Puts the parts of variables together. */
+/** Assembles the entity definition of variables. */
 import type { SearchableEntity } from '../entity.js';
 import { VARIABLE_EXPORT } from './export.js';
 import { VARIABLE_FIELDS } from './fields.js';

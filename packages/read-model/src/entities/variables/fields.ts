@@ -23,7 +23,10 @@ function ofAnyName(comparison: Comparison, database: Database): Condition {
   return { sql: `(${names}${inAnyBlock(database).sql} AND ${sql})`, parameters };
 }
 
-/** With the field `name`, SQLite prefers to read all variables that have that name, in the order of their values. */
+/**
+ * A name field that uses no index. With the field `name`, SQLite prefers to read all variables of that name, in the order of
+ * their values.
+ */
 const UNINDEXED_NAME = text({ column: '+name', table: 'names', key: 'id', of: 'name' });
 
 function comparisonsOf(filters: readonly Filter[], field: string): readonly Comparison[] {
@@ -61,8 +64,9 @@ const valueInFileOrder: LookUp = (database, comparison, filters) => {
 };
 
 /**
- * A modification creates the variables of an element before the element, which never comes to be if the instance ends meanwhile.
- * The first of these variables has the key after that of its scope, and names the instance then.
+ * The key of a variable's scope. A modification creates an element's variables before the element, which is never created if the
+ * instance ends meanwhile. The instance is then found through the first of these variables, whose key directly follows that of
+ * its scope.
  */
 const SCOPE_KEY: Field = {
   ...key('coalesce(scope, instance)'),
@@ -98,7 +102,7 @@ export function effectiveIn(elementInstanceKey: Json, nearerExists = 'true'): Co
   return { sql: `(${visibleFrom(elementInstanceKey).sql} AND NOT EXISTS (${hiding}))`, parameters: [] };
 }
 
-/** For the filter of the API, which need not name the process instance. */
+/** Like `effectiveIn`, but also looks up the process instance, because a filter of the API need not name it. */
 function effectiveInItsInstance(scopeKey: Json): Condition {
   const scope = keyLiteral(scopeKey);
   const instance = `coalesce((SELECT e.instance FROM elementInstances e WHERE e.key = ${scope}), ${scope})`;

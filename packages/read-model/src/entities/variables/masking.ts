@@ -1,4 +1,4 @@
-/** A variable is hidden if its name is masked. Of another one, the parts that repeat a masked value are hidden. */
+/** A variable is hidden if its name is masked. In any other variable, the parts that repeat a masked value are hidden. */
 import { maskByInstance, type MaskingOf } from '../../masking/entity-masking.js';
 
 export const VARIABLE_MASKING: MaskingOf<'variables'> = {

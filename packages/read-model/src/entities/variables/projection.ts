@@ -24,7 +24,10 @@ const KEEP_SUBMITTED_VALUE = `
     WHERE t.instance = ?2 AND coalesce(e.until, ?4) > ?3 AND (e.until < ?4 OR t.endedMs < ?5)) OR EXISTS (
     SELECT 1 FROM instanceStarters s CROSS JOIN processInstances i ON i.key = s.instance WHERE s.instance = ?2 AND i.since > ?3)`;
 
-/** Marks the variables of the scope `?2` with the names `?3`. A later variable of such a name may be in the same write. */
+/**
+ * Marks the variables of the scope `?2` with the names `?3` as dropped. Only variables from before the position `?4` are marked,
+ * because the same write may contain a later variable of such a name.
+ */
 const DROP_INPUTS = `
   INSERT OR IGNORE INTO droppedInputs (variable, instance, since)
   SELECT v.key, v.instance, ?4 FROM variables v INDEXED BY variablesByInstance CROSS JOIN names n ON n.id = v.name
@@ -123,7 +126,7 @@ function writeItem(
 function writeValue(tables: Tables, event: VariableEvent, author: Author, text: JsonText): void {
   const { key } = event;
   const isTruncated = text.length > MAX_INLINE_VALUE_LENGTH;
-  // The row stays in memory, and a slice would keep the whole text there with it.
+  // The slice is cloned, because the row stays in memory and a plain slice would keep the whole text alive.
   const start = isTruncated ? structuredClone(text.slice(0, MAX_INLINE_VALUE_LENGTH)) : text;
   const known = tables.variables.find(key);
   if (known?.isTruncated === 1)

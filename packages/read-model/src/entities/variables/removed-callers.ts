@@ -1,6 +1,7 @@
 /**
- * A copy in a called instance is recognized by the variables of its callers. When a caller's history is removed, the values that its
- * called instances repeat therefore stay. The masks can change later, so this does not depend on them (ADR 149).
+ * A copy of a masked value in a called instance is recognized by the variables of its callers. When a caller's history is
+ * removed, the values that its called instances repeat are therefore kept. This happens regardless of the masks, because they can
+ * change later (ADR 149).
  */
 import { keepScalars, scalarsIn } from '../../masking/json-tokens.js';
 import { prefixOf, TextFinder } from '../../masking/text-finder.js';
@@ -33,8 +34,9 @@ const DELETE_UNUSED = `DELETE FROM removedCallers WHERE root IN (
   WHERE NOT EXISTS (SELECT 1 FROM processInstances WHERE root = listed.value AND key NOT ${IN_INSTANCES}))`;
 
 /**
- * The statements that go with the removal of process instances. The file must still have the rows of these instances.
- * @param keys a JSON list
+ * Returns the statements that have to run when process instances are removed. The file must still have the rows of these
+ * instances.
+ * @param keys the keys of the instances as a JSON list
  */
 export function callerStatements(
   database: Pick<Database, 'prepare'>,

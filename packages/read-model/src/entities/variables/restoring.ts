@@ -14,7 +14,7 @@ export const VARIABLE_RESTORING: Restoring<VariableTables> = {
     largeFormerValues: HISTORY,
     removedCallers: HISTORY,
     trimmedInstances: HISTORY,
-    // The parts of a value belong to the row of `variables` that stays, so these two tables are merged before that one.
+    // The parts of a value must belong to the row of `variables` that is kept, so these two tables are merged before `variables`.
     largeValues: { kind: 'history', only: 'o.key NOT IN (SELECT key FROM main.variables)' },
     listItems: { kind: 'history', only: 'o.variable NOT IN (SELECT key FROM main.variables)' },
     variables: { kind: 'history', references: { name: 'names' } },
@@ -32,7 +32,7 @@ async function restoreVariables(restoration: Restoration): Promise<void> {
   });
 }
 
-/** The older file may have later values of an instance that has ended in a gap. */
+/** Removes the variables for which the older file has a later value. This happens if their instance has ended in a gap. */
 function removeOutdatedVariables(database: Database): void {
   database.exec(`
     CREATE TEMP TABLE outdatedVariables AS
@@ -43,7 +43,7 @@ function removeOutdatedVariables(database: Database): void {
     DELETE FROM main.variables WHERE key IN outdatedVariables`);
 }
 
-/** A value that the current file has from the engine's state gets its real origin. Another older value becomes a former one. */
+/** Restores the origins of the values that came from the engine's state. An older value that differs becomes a former value. */
 function completeVariables(database: Database): void {
   const actor = currentId('actors', 'actor');
   const nothingInBetween = `NOT EXISTS (

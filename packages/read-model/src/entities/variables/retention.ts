@@ -9,10 +9,13 @@ import {
 } from '../../retention/table-rule.js';
 import type { VariableTables } from './row.js';
 
-/** For `trimmed`: whether the scope of a variable is old. */
+/** A condition for the `trimmed` rules: whether the scope of a variable is old enough to be trimmed. */
 export const IS_TRIMMED_VARIABLE = `(coalesce(scope, 0) IN (${TRIMMED_ELEMENTS}))`;
 
-/** For `trimmed`: whether the row `former` of the variable `v` is old. A value ends with the next one, however early it was set. */
+/**
+ * A condition for the `trimmed` rules: whether the former value `former` of the variable `v` is old. Its age counts from the time
+ * at which it was overwritten, however early it was set.
+ */
 export const IS_OVERWRITTEN = `coalesce((
   SELECT changedMs FROM formerValues next WHERE next.variable = v.key AND next.since > former.since ORDER BY since LIMIT 1
 ), v.changedMs) < ?2`;

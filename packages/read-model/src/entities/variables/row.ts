@@ -17,7 +17,7 @@ export interface VariableRow {
   readonly instance: number;
   readonly scope: number | null;
   readonly name: number;
-  /** Is chosen when the row is inserted; see `storage/value-blocks.ts`. */
+  /** The index block, which is chosen when the row is inserted; see `storage/value-blocks.ts`. */
   valueBlock: number;
   value: string;
   isTruncated: number;
@@ -25,7 +25,7 @@ export interface VariableRow {
   since: number;
   /** The id of the actor that has set the value. Null if the actor is unknown. */
   actor: number | null;
-  /** The job or the user task with which the value came. */
+  /** The job or the user task that delivered the value. */
   job: number | null;
   /** The element instance that has written the value; see `writers.ts`. */
   writer: number | null;
@@ -35,7 +35,7 @@ export const VARIABLES_TABLE: TableDescription<VariableRow> = {
   name: 'variables',
   fixed: ['instance', 'scope', 'name', 'valueBlock'],
   changing: ['value', 'isTruncated', 'changedMs', 'since', 'actor', 'job', 'writer'],
-  // A truncated row leaves the memory, because thousands of them would take tens of megabytes.
+  // A truncated row is evicted from memory, because thousands of them would take tens of megabytes.
   isFinished: ({ isTruncated }) => isTruncated === 1,
 };
 
@@ -46,7 +46,9 @@ export interface DroppedInputRow {
   readonly since: number;
 }
 
-/** A condition on the row of `variables` with this alias. Every query for the variables that exist needs it. */
+/**
+ * Returns the condition that the row of `variables` with this alias was not dropped. Every query for existing variables needs it.
+ */
 export const isNotDropped = (row: string): string => `${row}.key NOT IN (SELECT variable FROM droppedInputs)`;
 
 /** A value that was overwritten. Only the beginning of a large one is kept. */

@@ -44,7 +44,7 @@ export class StoredLists {
     this.#cached.delete(key);
   }
 
-  /** The transaction has been committed. */
+  /** Evicts the least recently updated lists that exceed the limit. It is called after a transaction has been committed. */
   written(): void {
     let length = 0;
     for (const [key, { list }] of [...this.#cached].reverse()) {

@@ -9,7 +9,7 @@ export class Writers {
   #elementInstance = 0;
   #completed: Completion | undefined;
 
-  /** Takes every record, before `of` is called with that record. */
+  /** Must be called for every record, before `of` is called with that record. */
   apply(record: AnyRecord): void {
     if (record.recordType !== 'EVENT') return;
     switch (record.valueType) {
@@ -33,8 +33,9 @@ export class Writers {
   }
 
   /**
-   * Null outside an element, and for the ordinary result of a job, whose row already names the element instance.
-   * @param job the job or the user task with which the value came
+   * Returns the element instance that wrote the variable. Returns null outside an element, and for the ordinary result of a job,
+   * whose row already names the element instance.
+   * @param job the job or the user task that delivered the value
    */
   of({ sourceRecordPosition, value }: RecordOf<'VARIABLE'>, job: number | null): number | null {
     const last = this.#last;

@@ -9,7 +9,7 @@ export interface WrittenValue {
   readonly name: string;
   /** JSON text. An overwritten large value may be cut off. */
   readonly value: string;
-  /** `form` is the completion of a user task, or a user's start of a process that has a start form. */
+  /** Where the value came from. `form` is the completion of a user task, or a user's start of a process that has a start form. */
   readonly origin: 'form' | 'client' | 'worker' | 'process' | 'restart' | 'unknown';
   /** 1 if the instance was created with the value. */
   readonly isInitial: number;
@@ -55,7 +55,7 @@ function valuesOfSource(database: Pick<Database, 'prepare'>, instance: number): 
   return JSON.parse(row?.writtenValues ?? '[]') as WrittenValue[];
 }
 
-/** What remains of the values that a running instance has lost; see `retention/trimmed-values.ts`. */
+/** Returns the values that were kept when a running instance was trimmed; see `retention/trimmed-values.ts`. */
 export function keptValuesOf(database: Pick<Database, 'prepare'>, instance: number): readonly WrittenValue[] {
   const row = database
     .prepare<TrimmedInstanceRow>('SELECT * FROM trimmedInstances WHERE instance = ?')

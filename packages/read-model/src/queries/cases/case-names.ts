@@ -5,11 +5,17 @@ import type { CaseKind, CaseRow } from './case-rows.js';
 
 export interface CaseNames {
   readonly caseName: string | null;
-  /** Besides the name that is shown, a called instance is found by the name of its root and by its own. */
+  /**
+   * The texts that a search matches. Besides the shown name, a called instance is found by the name of its root and by its own
+   * name.
+   */
   readonly searchedTexts: readonly string[];
 }
 
-/** @param root of a called instance, if the reader may see it */
+/**
+ * Returns the names of a row's case.
+ * @param root the root of a called instance, if the reader may see it
+ */
 export function caseNamesOf(
   kind: CaseKind,
   row: CaseRow,
@@ -26,7 +32,10 @@ export function caseNamesOf(
   };
 }
 
-/** Contains all `searchedTexts` that the row can give. A JSON text without escapes contains its value, and need not be parsed. */
+/**
+ * Returns one text that contains all possible `searchedTexts` of the row. A JSON text without escapes contains its value, and
+ * need not be parsed.
+ */
 export function everyTextOf(row: CaseRow): string {
   let text = `${row.taskName ?? ''} ${row.processName ?? ''} ${row.businessId ?? ''}`;
   for (const { value } of row.variables.concat(row.localVariables))
@@ -34,7 +43,7 @@ export function everyTextOf(row: CaseRow): string {
   return text;
 }
 
-/** The row has stored values, and none that is masked. This leaves out those that repeat a masked value. */
+/** Removes the variables that repeat a masked value from the row. The masked variables themselves are already missing from it. */
 function shownSourcesOf(row: CaseRow, masks: InstanceMasks | undefined): CaseRow {
   if (masks === undefined || row.variables.length + row.localVariables.length === 0)
     return { ...row, isMasked: false };

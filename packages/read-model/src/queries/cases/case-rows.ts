@@ -1,4 +1,4 @@
-/** Reads what the name of a case can come from, for many process instances or user tasks at a time. */
+/** Reads the values from which a case can get its name, for many process instances or user tasks at a time. */
 import { type CaseSources, type CaseVariable, DISPLAY_NAME, IDENTIFIER_ENDINGS } from '@grevy/api/search';
 import { isNotDropped } from '../../entities/variables/row.js';
 import type { MaskedNames } from '../../masking/masked-names.js';
@@ -13,7 +13,7 @@ export type CaseKind = 'process-instances' | 'user-tasks';
 interface SubjectRow {
   readonly key: number;
   readonly instance: number;
-  /** Null unless the instance was called. */
+  /** The key of the root instance, or null unless the instance was called. */
   readonly root: number | null;
   /** The element instance of a user task. Like the two names, it is null for a process instance. */
   readonly scope: number | null;
@@ -42,9 +42,9 @@ interface VariableRow {
 /** The variables of one process instance that may name a case. */
 interface NamingVariables {
   readonly own: CaseVariable[];
-  /** Includes the variables that are too long for a name now. */
+  /** The keys of the instance's own variables, including those whose current value is too long for a name. */
   readonly ownKeys: number[];
-  /** By their scope, the oldest first. */
+  /** The local variables by their scope, the oldest first. */
   readonly local: Map<number, CaseVariable>;
 }
 
@@ -91,7 +91,10 @@ const AT_END_OF_TASK = `SELECT n.name, ${columnAtEnd('?1', 'v', 'value')} AS val
 
 export class CaseRows {
   readonly #names: ReadonlyMap<number, string>;
-  /** By instance. Those of the last read are kept, because the tasks of a multi-instance activity all need the same ones. */
+  /**
+   * The variables by process instance. Those of the last read are kept, because all tasks of a multi-instance activity need the
+   * same variables.
+   */
   readonly #variables = new Map<number, NamingVariables>();
 
   constructor(
@@ -103,7 +106,7 @@ export class CaseRows {
     this.#names = new Map(names.flatMap(({ id, name }) => (masked?.has(name) === true ? [] : [[id, name]])));
   }
 
-  /** In the order of the keys. */
+  /** Returns the rows in the order of the keys. */
   of(keys: readonly number[]): readonly CaseRow[] {
     const { columns, from } = SUBJECTS[this.kind];
     const subjects = manyRows<SubjectRow>(
@@ -116,7 +119,7 @@ export class CaseRows {
     return subjects.map((subject) => {
       const { own = [], ownKeys = [], local } = this.#variables.get(subject.instance) ?? {};
       const displayName = subject.scope === null ? local?.values().next().value : local?.get(subject.scope);
-      // Copying the row would take a tenth of the whole search.
+      // The row is changed in place, because copying it would take a tenth of the whole search.
       return Object.assign(subject, {
         variables: subject.isEndedTask === 1 ? this.#atEndOf(subject.key, ownKeys) : own,
         localVariables: displayName === undefined ? [] : [displayName],

@@ -19,7 +19,7 @@ export interface ValueSearch {
   readonly filter: Filter;
   readonly text: string;
   readonly limit: number;
-  /** Instances that are read at the most. */
+  /** The maximum number of instances that are read. */
   readonly maxSearched: number;
   readonly masks: InstanceMasks | undefined;
 }
@@ -80,7 +80,7 @@ function* batchesOfKeys(
     if (isLong) announceLongSearch();
     for (let from = 0; from < keys.length; from += CASES_PER_READ) {
       yield keys.slice(from, from + CASES_PER_READ);
-      // A frequent word fills the result before the other keys are needed.
+      // The remaining keys are read only after the first ones, because a frequent word fills the result before they are needed.
       if (!isLong || from + CASES_PER_READ !== MAX_QUICKLY_SEARCHED_CASES) continue;
       keys = newest(room);
       if (keys.length > MAX_FEW_CANDIDATES) expectScan();

@@ -30,14 +30,14 @@ export interface CasesQuery {
   /** Searches the words in all values of process instances, in the order of `casesByValue`, and does not name the cases. */
   readonly isInValues?: boolean;
   readonly limit: number;
-  /** Rows that are read at the most, if that is below `MAX_SEARCHED_CASES`. */
+  /** The maximum number of rows that are read. It cannot exceed `MAX_SEARCHED_CASES`. */
   readonly maxSearched?: number | undefined;
-  /** Neither these variables nor copies of their values name a case. */
+  /** The masked variables. Neither they nor copies of their values are used to name a case. */
   readonly maskedVariables?: readonly string[];
 }
 
 export interface NamedCase {
-  /** Of the process instance or the user task. */
+  /** The key of the process instance or the user task. */
   readonly key: string;
   readonly caseName?: string | null;
   readonly matches?: readonly ValueMatch[];
@@ -47,7 +47,7 @@ export interface Cases {
   readonly items: readonly NamedCase[];
   /** False if rows that come later in the order were not searched. */
   readonly isComplete: boolean;
-  /** Only if values were searched. */
+  /** The number of instances that were searched. It is set only for a search in values. */
   readonly searchedInstances?: number;
 }
 
@@ -56,7 +56,7 @@ export const CASES: QueryDefinition<CasesQuery, Cases> = {
   run: cases,
   merge: async (query, shards) => {
     const results = await shards.askAll(query);
-    // The shards take turns, so that the limit leaves the first matches of each.
+    // The results of the shards are interleaved, so that the limit keeps the first matches of each shard.
     const items = results
       .flatMap((result) => result.items.map((item, rank) => ({ item, rank })))
       .sort((one, other) => one.rank - other.rank)
@@ -109,8 +109,8 @@ export function cases(database: Database, query: CasesQuery, access: Access): Ca
 }
 
 /**
- * Reads the roots of called instances. Whoever may read a task learns the name of its case, because clerks have no permission on
- * instances. The reader of a called instance needs the permission for the root too.
+ * Returns a function that reads the roots of called instances. A reader of a task may see the name of its case, because clerks
+ * have no permission on instances. A reader of a called instance also needs the permission for the root.
  */
 function rootReader(
   database: Database,

@@ -11,12 +11,12 @@ import { manyRows } from '../../storage/many-rows.js';
 import type { NameRow } from '../../storage/shared-rows.js';
 import type { Database } from '../../storage/sqlite.js';
 
-/** Where an instance has a word, before the copies of masked values are ruled out. */
+/** The label or variable in which an instance has a word, before the copies of masked values are ruled out. */
 type Source = { readonly label: ValueMatch } | { readonly variable: number };
 
 export interface Candidate {
   readonly instance: number;
-  /** For each word. */
+  /** The sources of each searched word. */
   readonly sources: readonly (readonly Source[])[];
 }
 
@@ -26,14 +26,17 @@ interface LabelRow {
   readonly tags: string | null;
 }
 
-/** The rule of `namingText`: an integer, or a string that is not blank. */
+/** The rule of `namingText` in SQL: a value can name a case if it is an integer or a non-blank string. */
 const namesCase = (row: string) => `NOT ${row}.isTruncated
   AND (${row}.value NOT GLOB '*[^0-9-]*' OR ${row}.value GLOB '"*' AND trim(${row}.value, '" ') <> '')`;
 
 const OF_SAME_NAME = `FROM variables other INDEXED BY variablesByInstance
   WHERE other.instance = variables.instance AND other.name = variables.name AND ${isNotDropped('other')}`;
 
-/** Without a display name of its own, an instance is listed under its first local one, also after that element has ended. */
+/**
+ * The condition for the searched variables. An instance without a display name is listed under its first local display name, even
+ * after that element has ended, so that variable is searched too.
+ */
 const IS_SEARCHED = `(${IS_CURRENT_VARIABLE} OR variables.name IN (SELECT id FROM names WHERE name = '${DISPLAY_NAME}')
   AND ${namesCase('variables')} AND ${isNotDropped('variables')} AND NOT EXISTS (
     SELECT 1 ${OF_SAME_NAME} AND iif(other.scope IS NULL, ${namesCase('other')}, other.key < variables.key)))`;
@@ -43,7 +46,10 @@ const VARIABLE = `SELECT n.name, ${WHOLE_VALUE} AS json FROM variables CROSS JOI
 export class ValueMatches {
   readonly #words: readonly SearchWord[];
   readonly #maskedIds: readonly number[];
-  /** The share of the instances that had a word when it was last searched. The rarest word goes first, and leaves few for the others. */
+  /**
+   * For each word, the share of instances that contained it in the last read. The rarest word is searched first, which leaves few
+   * candidates for the others.
+   */
   readonly #shares = new Map<SearchWord, number>();
 
   constructor(
@@ -78,7 +84,10 @@ export class ValueMatches {
       }));
   }
 
-  /** One match for each word, or one for several words in the same value. Undefined if a word is only in a masked copy. */
+  /**
+   * Returns one match for each word, or one for several words in the same value. Returns undefined if a word occurs only in a
+   * masked copy.
+   */
   of({ instance, sources }: Candidate): readonly ValueMatch[] | undefined {
     const matches: ValueMatch[] = [];
     for (const [index, word] of this.#words.entries()) {
@@ -102,7 +111,7 @@ export class ValueMatches {
     return undefined;
   }
 
-  /** By instance: its labels, then its own variables, then the local ones. */
+  /** Returns where each instance has the word: first its labels, then its own variables, then its local variables. */
   #sourcesOf(word: SearchWord, keys: string): ReadonlyMap<number, readonly Source[]> {
     const found = new Map<number, Source[]>();
     const add = (instance: number, source: Source) => {

@@ -1,4 +1,4 @@
-/** The process instances and the messages that make up a case (ADR 125). Keys have their stored form. */
+/** Finds the process instances and the messages that make up a case (ADR 125). All keys are in their stored form. */
 import type { Key } from '@grevy/protocol';
 import type { MessageRow } from '../../entities/messages/row.js';
 import { IS_READ, isReadFrom } from '../../storage/long-search.js';
@@ -63,8 +63,8 @@ export const CASE_ADDRESSES = internalQuery((database, { keys }: KeysQuery) =>
 );
 
 /**
- * The received messages, and the messages to the same addresses that no instance has received. An empty correlation key says
- * nothing about the case, so such a message must have the id of a received one.
+ * Finds the received messages, and the unreceived messages to the same addresses. An empty correlation key does not identify the
+ * case, so a message with such a key counts only if it has the id of a received message.
  */
 export const CASE_MESSAGES = internalQuery((database, { addresses }: AddressesQuery) => {
   const distinct = new Set(

@@ -20,7 +20,9 @@ export interface ReleasedReferencesQuery {
   /** The last reference of the previous page, or the time at which the first page begins. */
   readonly after: Partial<DocumentReference> & Pick<DocumentReference, 'releasedMs'>;
   readonly isOnlyErased: boolean;
-  /** The result is empty if the `checksumOf` all these references adds up to this number. */
+  /**
+   * The checksum that the caller already knows. If the `checksumOf` values of all references add up to it, the result is empty.
+   */
   readonly knownChecksum?: number;
 }
 
@@ -78,7 +80,10 @@ export const RELEASED_REFERENCES: QueryDefinition<ReleasedReferencesQuery, reado
   merge: (query, shards) => shards.askPartition(query.partitionId, query),
 };
 
-/** A message that has expired without a receiver has given its variables to nobody. */
+/**
+ * Selects the documents that are still referenced. A message that has expired without a receiver does not count, because it
+ * passed its variables to no instance.
+ */
 const HELD = `SELECT d.key AS place FROM json_each(?2) d WHERE EXISTS (
   SELECT 1 FROM documentReferences INDEXED BY heldDocuments
   WHERE document = d.value ->> 0 AND releasedMs IS NULL AND proof IN ('', d.value ->> 1) AND +holder NOT IN ${LISTED}
@@ -108,7 +113,10 @@ export const HELD_DOCUMENTS = internalQuery(
   },
 );
 
-/** A model has its references in FEEL and XML, whose escapes leave only the hash unchanged. */
+/**
+ * Returns the content hashes in deployed files. A model has its document references inside FEEL and XML, whose escapes leave only
+ * the hash unchanged.
+ */
 function hashesInResources(database: Database): ReadonlySet<string> {
   const hashes = new Set<string>();
   const select = database.prepare<{ content: Uint8Array }>('SELECT content FROM resources WHERE key = ?');

@@ -1,4 +1,4 @@
-/** Finds the element instance that has taken each message and each signal of an instance. */
+/** Finds the element instance that has received each message and each signal of an instance. */
 import { NoteKind } from '../../entities/instance-notes/row.js';
 import { KEYS_PER_PARTITION } from '../../storage/column-values.js';
 import type { Database } from '../../storage/sqlite.js';
@@ -67,7 +67,10 @@ interface Receiver {
   readonly elementId: string;
 }
 
-/** Boundary events, start events and the events behind a gateway begin after their arrivals, and take them in order. */
+/**
+ * Pairs arrivals with their receivers. Boundary events, start events and the events after a gateway are activated after the
+ * arrival, and consume arrivals in order.
+ */
 function paired(arrivals: readonly Arrival[], receivers: readonly Receiver[]): ReadonlyMap<number, Arrival> {
   const elementIds = new Map(receivers.map(({ key, elementId }) => [key, elementId]));
   const pairs = new Map<number, Arrival>();
@@ -79,7 +82,7 @@ function paired(arrivals: readonly Arrival[], receivers: readonly Receiver[]): R
       const queue = waiting.get(elementId);
       if (scope !== null && elementIds.get(scope) === elementId) pairs.set(scope, each);
       else if (queue?.[0]?.ms === ms) queue.push(each);
-      // An interruption has discarded the earlier arrivals that nothing has taken.
+      // The queue is replaced, because an interruption has discarded the earlier arrivals that no element has consumed.
       else waiting.set(elementId, [each]);
     }
   };

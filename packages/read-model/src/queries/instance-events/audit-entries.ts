@@ -10,14 +10,20 @@ import { type EventRow, isAbout, isOperation, SUCCEEDED } from './event-rows.js'
 
 type Entry = AuditRow & ActorColumns;
 
-/** The entries that are the given events or name their actors, and all migrations, because each shows where another one has led. */
+/**
+ * Selects the entries that are the given events or name their actors. All migrations are selected too, because the entry of a
+ * migration shows the target of the previous one.
+ */
 const ENTRIES = `, wanted AS (SELECT value FROM json_each(?))
   SELECT audit.*, ${ACTOR_COLUMNS} FROM audit ${JOIN_ACTOR} WHERE key IN wanted OR ${SUCCEEDED} AND (
     ${isOperation('MIGRATE')}
     OR entityKey IN wanted AND NOT ${isAbout('VARIABLE')} AND ${isOperation('CREATE', 'COMPLETE', 'RESOLVE', 'CANCEL')})
   ORDER BY key`;
 
-/** The first note after the command at the position `?2` is its own, unless a later modification lies between the two. */
+/**
+ * Selects the elements that the modification at the position `?2` has activated. The first note after the command belongs to it,
+ * unless another modification lies between the two.
+ */
 const TARGETS = `
   SELECT m.elementId AS id, coalesce(nullif(trim(m.name), ''), m.elementId) AS name, m.id AS element FROM (
     SELECT * FROM instanceNotes WHERE instance = ?1 AND since > ?2 AND kind = ${NoteKind.MODIFICATION} ORDER BY since LIMIT 1) n
@@ -31,7 +37,7 @@ const PROCESS = `SELECT coalesce(nullif(trim(name), ''), processId) AS name, ver
 export class AuditEntries {
   readonly #entries: readonly Entry[];
 
-  /** @param keys of entries, and of the entities whose actors are needed */
+  /** @param keys the keys of the audit entries to read, and of the entities whose actors are needed */
   constructor(
     private readonly database: Database,
     private readonly tree: CallTree,
@@ -43,7 +49,7 @@ export class AuditEntries {
       .all(...tables.parameters, JSON.stringify(keys));
   }
 
-  /** Who has done this to an entity. Empty without such an entry. */
+  /** Returns who has performed the operation on the entity. The result is empty if there is no such audit entry. */
   about(entityKey: number, operation: AuditedOperation): Partial<EventFacts> {
     const entry = this.#entries.find(
       (each) =>
@@ -58,7 +64,7 @@ export class AuditEntries {
     };
   }
 
-  /** The event that an entry is. */
+  /** Returns the facts of an event whose source is an audit entry. */
   eventOf({ key, position }: EventRow, instance: TreeInstance): EventFacts {
     const entry = this.#entries.find((each) => each.key === key);
     if (entry === undefined) return { kind: 'CHANGED' };
@@ -73,7 +79,7 @@ export class AuditEntries {
     const { description: text } = entry;
     const entity = AUDITED_ENTITIES[entry.entityType];
     if (entity === 'USER_TASK') return taskChangeOf(entry);
-    // The variables may be those of several scopes.
+    // The event gets no element instance, because the variables may belong to several scopes.
     if (entity === 'VARIABLE') return { kind: 'VARIABLES_SET', elementInstance: null };
     if (text === 'Job retry') return { kind: 'JOB_RETRIED' };
     if (entity === 'JOB') return { kind: 'JOB_UPDATED' };
@@ -102,7 +108,10 @@ export class AuditEntries {
       .map(({ id, name }) => ({ id, name }));
   }
 
-  /** The entry of a batch operation has the definition after its migration, and the entry of a request has the one before. */
+  /**
+   * Returns the target definition of a migration. The entry of a batch operation has the definition after the migration, but the
+   * entry of a request has the definition before it.
+   */
   #targetOf(migration: Entry, instance: TreeInstance): number | null {
     if (migration.batch !== null) return migration.definition;
     const next = this.#entries.find(

@@ -1,4 +1,7 @@
-/** The instances whose events are listed together, what the caller may read of them, and what their history lacks. */
+/**
+ * Finds the instances whose events are listed together, the parts of them that the caller may read, and the gaps in their
+ * history.
+ */
 import type { EventOmission } from '@grevy/api';
 import { type Access, type Key, partitionOfKey } from '@grevy/protocol';
 import { AUDIT_LOG_FIELDS } from '../../entities/audit-logs/fields.js';
@@ -102,7 +105,10 @@ export function callTreeOf(database: Database, top: number, access: Access): Cal
   };
 }
 
-/** A migration keeps the tenant, so only the permission decides. Searches withhold the rows of the same definitions. */
+/**
+ * Returns the definitions that the instances have run on and that the caller may not read; searches withhold the same rows. A
+ * migration keeps the tenant, so only the permission is checked.
+ */
 function hiddenDefinitionsOf(
   database: Database,
   instances: readonly number[],

@@ -16,7 +16,10 @@ export interface FoundEvent extends InstanceEvent {
   readonly sentKey?: string | undefined;
 }
 
-/** @param rows the newest first, as in the result */
+/**
+ * Describes the events of a page.
+ * @param rows the rows of the events, the newest first as in the result
+ */
 export function describeEvents(
   database: Database,
   context: EventContext,
@@ -38,7 +41,7 @@ export function describeEvents(
     events.map(({ row, source, instance, facts }) => {
       owners.read(instance, after);
       const writes = owners.writesOf(source, source === 'failure' ? row.position : row.key);
-      // The variables of a called instance are copies.
+      // The start variables of a called instance are copies of its caller's, so they are listed only with `allSteps`.
       const areCopies = source === 'start' && instance.parent !== null;
       const shown = allSteps ? writes : writes.filter(({ isInput }) => !isInput && !areCopies);
       const removed = removals.get(instance.key) ?? removalsIn(database, instance.key);
@@ -75,14 +78,14 @@ export function describeEvents(
   }));
 }
 
-/** Before 1.6, only the values that a signal has brought have its name. */
+/** Returns the name of a signal in history from before 1.6, where only the variables that the signal has set record its name. */
 function olderSignalName(writes: readonly Write[]): string | null {
   return (
     writes.find((write) => write.writer === null && actorOf(write)?.kind === 'SIGNAL')?.actorName ?? null
   );
 }
 
-/** No value of these events is at this position or before it. */
+/** Returns a position that precedes all variable writes of these events. */
 function positionBefore(database: Database, rows: readonly EventRow[]): number {
   const startOf = ({ source, key, position }: EventRow) => {
     if (EVENT_SOURCES[source] === 'start') return 0;

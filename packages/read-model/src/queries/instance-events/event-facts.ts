@@ -1,10 +1,10 @@
-/** What the source of an event knows of it. Its place and its variables are then read for the whole page at once. */
+/** The facts that an event's source provides. The event's place and variables are read afterwards, for the whole page at once. */
 import type { Actor, InstanceEvent } from '@grevy/api';
 
 export interface EventFacts {
   readonly kind: InstanceEvent['kind'];
   readonly elementInstance?: number | null | undefined;
-  /** Replaces the element of the element instance, as a boundary event does that has received a message. */
+  /** The element to show instead of the element instance's own, such as the boundary event that has received a message. */
   readonly element?: number | null | undefined;
   readonly process?: { readonly name: string; readonly version: number } | undefined;
   readonly actor?: Actor | null | undefined;

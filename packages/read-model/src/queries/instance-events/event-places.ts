@@ -22,7 +22,10 @@ const ELEMENT = `SELECT e.key, e.instance, e.scope, e.element, e.type, m.element
   FROM elementInstances e CROSS JOIN elements m ON m.id = e.element LEFT JOIN elementInstances around ON around.key = e.scope
   WHERE e.key = ?`;
 
-/** Counting the items would go wrong after an import or a gap. A model may overwrite the counter, so its first value is read. */
+/**
+ * Selects the loop counters, because counting the items would be wrong after an import or a gap. A model may overwrite a counter,
+ * so its first value is read.
+ */
 const LOOP_COUNTERS = `SELECT scope, coalesce((SELECT value FROM formerValues WHERE variable = v.key ORDER BY since LIMIT 1), value) AS value
   FROM variables v INDEXED BY variablesByInstance
   WHERE instance IN (SELECT value FROM json_each(?)) AND +name = (SELECT id FROM names WHERE name = 'loopCounter')

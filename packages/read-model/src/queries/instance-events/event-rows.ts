@@ -34,12 +34,12 @@ export const EVENT_SOURCES = [
 export type EventSource = (typeof EVENT_SOURCES)[number];
 
 export interface EventRow {
-  /** Comes before the position in the order. It is 0 unless the events are ordered by time. */
+  /** The first sort criterion, before the position. It is 0 unless the events are ordered by time. */
   readonly orderMs: number;
   readonly position: number;
   /** An index in `EVENT_SOURCES`. */
   readonly source: number;
-  /** Of the row in the source's table. For a failure and a timeout, the key of the job. */
+  /** The key of the row in the source's table. For a failure or a timeout, it is the key of the job. */
   readonly key: number;
   readonly instance: number;
   readonly ms: number | null;
@@ -56,7 +56,10 @@ export const isAbout = (...names: AuditedEntity[]) => `entityType IN ${among(AUD
 export const SUCCEEDED = `result = ${AuditResult.SUCCESS}`;
 export const IS_VARIABLE_ENTRY = `${isAbout('VARIABLE')} AND description IS NOT NULL`;
 
-/** Other events tell of these elements: those inside them, those of their called instance, or their message. */
+/**
+ * The condition for folded elements, which other events already describe: the events inside them, in their called instance, or of
+ * their message.
+ */
 const IS_FOLDED_ELEMENT = `
   ${isType('MULTI_INSTANCE_BODY', 'SUB_PROCESS', 'EVENT_SUB_PROCESS', 'AD_HOC_SUB_PROCESS', 'AD_HOC_SUB_PROCESS_INNER_INSTANCE')}
   OR e.key IN (SELECT parentElement FROM processInstances WHERE key IN tree AND parentElement IS NOT NULL)
@@ -71,14 +74,17 @@ const IS_FOLDED_ELEMENT = `
     OR (instance, (SELECT elementId FROM elements WHERE id = e.element)) IN (
       SELECT instance, elementId FROM correlations WHERE instance IN tree))`;
 
-/** The entry of a batch operation's item follows the item's effects, whereas its command precedes them. */
+/**
+ * SQL for the position of an audit entry. For an item of a batch operation it is that of the command, which precedes the item's
+ * effects, whereas the entry follows them.
+ */
 const AUDIT_POSITION = `coalesce(iif(batch IS NULL, NULL, (
   SELECT max(position) FROM commands INDEXED BY commandsByInstance
   WHERE instance = l.instance AND sentMs = l.timestampMs AND position < l.key % ${KEYS_PER_PARTITION})), key % ${KEYS_PER_PARTITION})`;
 
 /**
- * Creations, completions, resolutions and finished cancellations only give other events their actor. A command has one entry for
- * each variable that it has changed, and the first of them stands for all.
+ * The condition for audit entries that are events. Creations, completions, resolutions and finished cancellations only supply the
+ * actor of other events. A command has one entry for each changed variable, and the first entry represents all of them.
  */
 const IS_AUDIT_EVENT = `description LIKE '${DENIED_BY_LISTENER}%' AND ${isAbout('USER_TASK')} OR ${SUCCEEDED} AND CASE
   WHEN ${IS_VARIABLE_ENTRY} THEN NOT EXISTS (
@@ -92,7 +98,7 @@ const ENDED_WITH_ELEMENT = `n.key NOT IN (SELECT entityKey FROM audit WHERE ${is
 
 const IS_READABLE = 'instance IN tree AND element NOT IN hiddenElements';
 
-/** Each selects the position, the key, the instance, the time, and whether the event is folded. */
+/** The SQL of each source. It selects the position, the key, the instance, the time, and whether the event is folded. */
 const SELECTIONS: Readonly<Record<Exclude<EventSource, 'miss'>, string>> = {
   start: `since, key, key, startedMs, coalesce(parent IN tree, 0) FROM processInstances WHERE key IN tree`,
   audit: `${AUDIT_POSITION}, key, instance, timestampMs, description IS NULL AND ${isAbout('JOB', 'VARIABLE')}
@@ -101,7 +107,8 @@ const SELECTIONS: Readonly<Record<Exclude<EventSource, 'miss'>, string>> = {
   message: `max(c.key % ${KEYS_PER_PARTITION}, i.since), c.key, instance, correlatedMs, 0
     FROM correlations c CROSS JOIN processInstances i ON i.key = c.instance
     WHERE instance IN tree AND c.definition NOT IN hiddenDefinitions`,
-  // A failure without retries has an incident. Of several failures with the same message, the last one stands for all.
+  // A failure without retries is folded, because it has an incident. Of several failures with the same message, only the last is
+  // shown.
   failure: `f.since, job, instance, failedMs, f.retries <= 0 OR f.message IS (
       SELECT message FROM jobFailures WHERE job = f.job AND since > f.since ORDER BY since LIMIT 1)
     FROM jobs INDEXED BY jobsByInstance CROSS JOIN jobFailures f ON f.job = jobs.key WHERE ${IS_READABLE}`,
@@ -142,7 +149,7 @@ const latest = (
   WHERE (orderMs, position, source, key) < (?, ?, ?, ?)
   ORDER BY orderMs DESC, position DESC, source DESC, key DESC LIMIT ?`;
 
-/** The events that are no rows of the file. */
+/** The events that are not rows of the file, and are passed to the query as parameters. */
 interface GivenEvents {
   readonly variables: readonly {
     readonly instance: number;
@@ -158,7 +165,7 @@ interface GivenEvents {
 
 const AFTER_EVERYTHING = [Number.MAX_SAFE_INTEGER, 0, 0, 0];
 
-/** The newest event comes first. */
+/** Returns the rows of the latest events, the newest first. */
 export function latestEventRows(
   database: Database,
   { top, instances, tables }: CallTree,

@@ -1,4 +1,7 @@
-/** Finds who has sent messages and signals. Each is known on the partition of its key, which is often not that of the receiver. */
+/**
+ * Finds the senders of messages and signals. A sender is stored on the partition of the message's or signal's key, which often
+ * differs from the receiver's partition.
+ */
 import type { Actor } from '@grevy/api';
 import { senderIn } from '../../entities/messages/senders.js';
 import { READ_INSTANCES } from '../../search/permissions.js';
@@ -7,7 +10,7 @@ import { hasNoValues, type QueryDefinition } from '../query-definition.js';
 import { keyOf, keyTextOf } from '../result-rows.js';
 
 export interface EventSendersQuery {
-  /** Of messages and signals that have reached instances which the caller may read. */
+  /** The keys of messages and signals that have reached instances which the caller may read. */
   readonly keys: readonly string[];
 }
 

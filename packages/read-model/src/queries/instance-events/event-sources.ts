@@ -18,7 +18,7 @@ import { factsOfRestart, restartOf } from './restarted-start.js';
 import { type Thrown, ThrownEvents } from './thrown-events.js';
 import type { VariableOwners } from './variable-owners.js';
 
-/** What was read before the rows of the page were chosen. */
+/** The data that was read before the rows of the page were selected. */
 export interface EventContext {
   readonly tree: CallTree;
   readonly arrivals: Arrivals;
@@ -42,15 +42,15 @@ interface Work extends Pick<
   'key' | 'element' | 'elementInstance' | 'worker' | 'errorCode' | 'errorMessage'
 > {
   readonly assignee: string | null;
-  /** Null for a native user task. */
+  /** The state of the job, or null for a native user task. */
   readonly state: number | null;
 }
 
 const FAILURES = 'SELECT count(*) FROM jobFailures WHERE job = ?1 AND since <= ?2';
 
 /**
- * A terminated event has thrown, unless a listener or an incident has held it up to its end. The termination resolves such an
- * incident directly before or after its last record.
+ * Selects a terminated event that has thrown. It has not thrown if a listener or an incident blocked it until its end. The
+ * termination resolves such an incident directly before or after the event's last record.
  */
 const THROW_EVENT = `SELECT definition, elementId FROM elementInstances e CROSS JOIN (SELECT id, definition, elementId FROM elements) ON id = e.element
   WHERE e.key = ? AND ${isType('END_EVENT', 'INTERMEDIATE_THROW_EVENT')} AND state <> ${COMPLETED}
@@ -71,7 +71,7 @@ export class EventSources implements Record<
 > {
   readonly #audit: AuditEntries;
   readonly #thrown: ThrownEvents;
-  /** By element instance. */
+  /** The task and the job of each element instance, by its key. */
   readonly #work: ReadonlyMap<number, Work>;
 
   constructor(

@@ -1,4 +1,4 @@
-/** Reads the values of each event of a page. A value that a command has left unchanged is not in the history. */
+/** Reads the variable values of each event of a page. A value that a command has left unchanged is not in the history. */
 import type { EventVariable } from '@grevy/api';
 import { JSON_NULL, type JsonText, MAX_PATH_STEPS } from '@grevy/protocol';
 import { JsonTree } from '@grevy/protocol/json-tree';
@@ -34,7 +34,10 @@ interface WritesOfEvent {
   readonly isByHand: boolean;
 }
 
-/** @param events the first ones get their values first, if those of the page are too long */
+/**
+ * Reads the variables of each event.
+ * @param events the events in the order of their priority, in case the values of the page exceed the length limit
+ */
 export function variablesOf(database: Database, events: readonly WritesOfEvent[]): readonly EventVariables[] {
   let length = 0;
   return events.map(({ writes, isByHand }) => {
@@ -55,10 +58,10 @@ export function variablesOf(database: Database, events: readonly WritesOfEvent[]
       }));
       if (last === undefined) continue;
       const current = isRemoved ? { name: last.name, value: JSON_NULL, isTruncated: false } : last;
-      // A removal may have written no value of its own.
+      // The former value of a removal is the last row, unless the removal has written a value of its own.
       const earlier = rows[0]?.since === since ? beforeLast : last;
       omitted -= 1;
-      // An event keeps a local copy of each value that it passes on.
+      // An event keeps a local copy of each value that it passes on. The copy is not listed.
       const isSame = ({ name, value }: FoundVariable) => name === current.name && value === current.value;
       if (!isByHand && !isRemoved && scope !== null && listed.some(isSame)) continue;
       const former = isByHand ? (earlier ?? null) : null;
@@ -81,7 +84,10 @@ export function variablesOf(database: Database, events: readonly WritesOfEvent[]
   });
 }
 
-/** In a list of another length, the positions no longer say which items belong together. */
+/**
+ * Returns the paths at which two values differ. Lists of different lengths differ as a whole, because their items cannot be
+ * paired by position.
+ */
 function changedPathsOf(
   current: JsonTree | undefined,
   former: JsonTree | undefined,

@@ -29,15 +29,15 @@ export interface InstanceEventsQuery {
   readonly limit: number;
   /** Whether script tasks, gateways and other routine steps are listed too. */
   readonly allSteps: boolean;
-  /** Decides which messages have expired. */
+  /** The current time, which determines which messages have expired. */
   readonly nowMs: number;
-  /** Those of all shards. By default, a shard finds its own. */
+  /** The missed messages of all shards. By default, a shard finds only its own. */
   readonly misses?: readonly MissedMessage[];
 }
 
 export interface FoundEvents extends InstanceEvents {
   readonly items: readonly FoundEvent[];
-  /** Lets the other shards find their missed messages. It has correlation keys, so masking removes it. */
+  /** The query with which the other shards find their missed messages. It contains correlation keys, so masking removes it. */
   readonly awaited?: MissedMessagesQuery | undefined;
 }
 
@@ -55,7 +55,7 @@ function instanceEvents(
   access: Access,
 ): FoundEvents | undefined {
   if (!isVisible(connection, processInstanceKey, access)) return undefined;
-  // Each event runs the same few statements.
+  // Prepared statements are cached, because each event runs the same few statements.
   const database = keepingStatements(connection);
   const tree = callTreeOf(database, keyOf(processInstanceKey), access);
   const count = Math.min(limit, MAX_EVENTS_PER_PAGE);
@@ -81,7 +81,10 @@ function instanceEvents(
   };
 }
 
-/** Messages and signals are often on other partitions than their receivers. */
+/**
+ * Reads the events, and completes them from the other shards, because messages and signals are often on other partitions than
+ * their receivers.
+ */
 async function mergeEvents(
   query: InstanceEventsQuery,
   shards: QueryShards<InstanceEventsQuery, FoundEvents | undefined>,

@@ -1,6 +1,6 @@
 /**
- * Finds the messages that had the very name, key and tenant for which a case has waited, but came at the wrong moment. The case's
- * readers need no permission on messages for this, because they learn only the moment and the sender.
+ * Finds the messages that had exactly the name, key and tenant for which a case waited, but arrived at the wrong time. The case's
+ * readers need no permission on messages for this, because they learn only the time and the sender.
  */
 import type { Actor } from '@grevy/api';
 import { describeNearMiss, nearMisses, type SentMessage, type Subscription } from '@grevy/api/near-misses';
@@ -20,7 +20,7 @@ import { keyOf } from '../result-rows.js';
 import type { CallTree } from './call-tree.js';
 
 export interface MissedMessagesQuery {
-  /** Those that the caller may read, the oldest first. */
+  /** The subscriptions that the caller may read, the oldest first. */
   readonly subscriptions: readonly Subscription[];
   readonly startedMs: number;
   readonly endedMs: number | null;
@@ -28,7 +28,7 @@ export interface MissedMessagesQuery {
 }
 
 export interface MissedMessage {
-  /** Positive, also for a rejected message. */
+  /** The id of the message, which is positive even for a rejected message. */
   readonly id: number;
   readonly instance: number;
   readonly elementInstance: number;
@@ -43,7 +43,9 @@ export const MESSAGES_OF_ADDRESS = `SELECT *, (SELECT businessId FROM messageBus
   FROM messages INDEXED BY messagesByLooseKey WHERE ${looseKey('correlationKey')} = ${looseKey('?1')}
     AND correlationKey = ?1 AND messageName = ?2 AND tenantId = ?3 AND rejection IS NOT 'DUPLICATE_ID'`;
 
-/** Another case may use the key afterwards, so only the first message after the end counts. */
+/**
+ * Selects the messages to an address. Only the first message after the case's end counts, because another case may reuse the key.
+ */
 const MESSAGES = `
   SELECT * FROM (${MESSAGES_OF_ADDRESS} AND publishedMs BETWEEN ?4 AND ?5 ORDER BY publishedMs DESC LIMIT ${MAX_MESSAGES_OF_ADDRESS})
   UNION ALL SELECT * FROM (${MESSAGES_OF_ADDRESS} AND publishedMs > ?5 ORDER BY publishedMs LIMIT 1)`;
@@ -119,7 +121,8 @@ function missOf(
   const misses = nearMisses([message], subscriptions).filter(({ reasons }) =>
     reasons.every((reason) => WRONG_MOMENTS.has(reason)),
   );
-  // The next wait is the one that has missed the message. Without one, a message that has arrived elsewhere was meant for that place.
+  // The message is attributed to the next subscription after it. If there is none and another instance has received the message,
+  // it was meant for that instance.
   const isLate = misses[0]?.reasons[0] === 'SENT_AFTER';
   const miss = isLate ? misses.at(-1) : misses[0];
   if (miss === undefined || (isLate && message.receivers.length > 0)) return undefined;

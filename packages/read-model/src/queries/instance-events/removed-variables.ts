@@ -1,6 +1,6 @@
 /**
- * Finds the event that has removed a variable. The engine first overwrites such a variable with what its scope sees from then on,
- * unless it has that value already (spec 13 §9.7). That write is told as the removal.
+ * Finds the event that has removed a variable. The engine first overwrites such a variable with the value that its scope sees
+ * from then on, unless it has that value already (spec 13 §9.7). That write is reported as the removal.
  */
 import type { Database } from '../../storage/sqlite.js';
 import { IS_VARIABLE_ENTRY, isOperation } from './event-rows.js';
@@ -15,7 +15,10 @@ export interface Removal extends VariableChange {
   readonly entry: number | null;
 }
 
-/** The entries of one command have the same time, and no other request lies between them. */
+/**
+ * Whether the last write of a variable was part of its removal. The entries of one command have the same time, and no other
+ * request lies between them.
+ */
 const IS_OVERWRITTEN = `a.timestampMs = (SELECT timestampMs FROM auditLog WHERE key = a.key - d.since + v.since)
   AND NOT EXISTS (SELECT 1 FROM commands INDEXED BY commandsByInstance
   WHERE instance = ?1 AND valueType = 'VARIABLE_DOCUMENT' AND position > v.since AND position < d.since)`;
@@ -24,7 +27,7 @@ const IS_OVERWRITTEN = `a.timestampMs = (SELECT timestampMs FROM auditLog WHERE 
 const FIRST_ENTRY = `SELECT key FROM auditLog l WHERE instance = ?1 AND key <= a.key AND NOT EXISTS (
   SELECT 1 FROM auditLog WHERE key = l.key - 1 AND instance = ?1 AND ${IS_VARIABLE_ENTRY}) ORDER BY key DESC LIMIT 1`;
 
-/** An input that a migration has dropped has no entry. */
+/** Selects the removals from the audit log. Inputs that a migration has dropped have no audit entry, and are not selected. */
 const REMOVALS = `SELECT v.key, v.scope, iif(${IS_OVERWRITTEN}, v.since, d.since) AS since,
     iif(${IS_OVERWRITTEN}, NULL, (${FIRST_ENTRY})) AS entry
   FROM auditLog a CROSS JOIN droppedInputs d ON d.variable = a.entityKey CROSS JOIN variables v ON v.key = d.variable
@@ -35,7 +38,10 @@ export function removalsIn(database: Database, instance: number): ReadonlyMap<nu
   return new Map(rows.map((row) => [row.key, { ...row, isRemoved: true }]));
 }
 
-/** @param entry the audit entry that is the event, if it is one */
+/**
+ * Marks the writes that are removals, and adds the removals that wrote no value.
+ * @param entry the key of the audit entry, if the event is one
+ */
 export function withRemovals(
   writes: readonly VariableChange[],
   removals: ReadonlyMap<number, Removal>,

@@ -1,6 +1,6 @@
 /**
- * Gives each value that an instance's variables have had to exactly one event. The values that no other event accounts for, such
- * as the inputs of a task that is still active, become events of their own.
+ * Assigns each value that an instance's variables have had to exactly one event. The values that no other event accounts for,
+ * such as the inputs of a task that is still active, become events of their own.
  */
 import { BPMN_ELEMENT_TYPES } from '@grevy/protocol';
 import type { ElementInstanceRow } from '../../entities/element-instances/row.js';
@@ -28,7 +28,7 @@ export interface Write extends WriteRow {
   readonly isInput: boolean;
 }
 
-/** The values of one moment and one element that have no other event. */
+/** The values that one element has written at one time, and that belong to no other event. */
 export interface SeparateWrites {
   readonly instance: number;
   readonly position: number;
@@ -60,11 +60,17 @@ const WRITES = `WITH own AS MATERIALIZED (SELECT key, scope, since, changedMs, a
 const WORK = `SELECT elementInstance, state = ${JOB_STATES.indexOf('ERROR_THROWN')} AS hasThrown FROM jobs WHERE key = ?1
   UNION ALL SELECT elementInstance, 0 FROM userTasks WHERE key = ?1`;
 
-/** The entry of a variable has the position of its value, and the entry of a modification precedes its values. */
+/**
+ * Selects the audit entries that own values. A variable's entry has the position of its value, and a modification's entry
+ * precedes its values.
+ */
 const ENTRIES = `SELECT key, instance, ${IS_VARIABLE_ENTRY} AS isVariable FROM audit
   WHERE ${SUCCEEDED} AND (${IS_VARIABLE_ENTRY} OR ${isOperation('MODIFY')} AND description IS NULL) ORDER BY key`;
 
-/** Before 1.6 no value names its writer. That of a signal belongs to the event that has ended next. */
+/**
+ * Selects the catch event that ended next after a write. Before 1.6, values did not name their writer, so a signal's values are
+ * assigned to that event.
+ */
 const CATCH_EVENT = `SELECT key FROM elementInstances WHERE instance = ?1 AND since < ?2 AND until > ?2
   AND ${isType('START_EVENT', 'BOUNDARY_EVENT', 'INTERMEDIATE_CATCH_EVENT')} ORDER BY until LIMIT 1`;
 
@@ -92,7 +98,10 @@ export class VariableOwners {
     private readonly arrivals: Arrivals,
   ) {}
 
-  /** Reads an instance only once. @param after the position up to which its values are not needed */
+  /**
+   * Reads the values of an instance, unless they have been read already.
+   * @param after the position up to which the values are not needed
+   */
   read(instance: TreeInstance, after = 0): void {
     if (this.#readInstances.has(instance.key)) return;
     this.#readInstances.add(instance.key);
@@ -117,12 +126,15 @@ export class VariableOwners {
     }
   }
 
-  /** In the order of the log. */
+  /** Returns the writes of an event in the order of the log. */
   writesOf(source: EventSource, key: number): readonly Write[] {
     return this.#writes.get(`${source} ${key}`) ?? [];
   }
 
-  /** The start of a restarted instance has the values that it continues with. The function takes the values in their order. */
+  /**
+   * Returns a function that assigns a restart's copied values to their event, and must be called in the order of the values. The
+   * start event gets the values that the instance continues with.
+   */
   #copiesOf({ key: instance }: TreeInstance): (write: WriteRow) => Owner | undefined {
     const restart = restartOf(this.database, instance);
     if (restart === undefined) return () => undefined;
@@ -180,7 +192,10 @@ export class VariableOwners {
     return { source: 'variables', key: since };
   }
 
-  /** An older release overwrites a value and leaves its writer, which has then mostly ended. */
+  /**
+   * Returns the element that has written a value, unless it ended before the write. That can happen because an older release
+   * overwrites a value without updating its writer.
+   */
   #writerOf(write: WriteRow, instance: number): Element | undefined {
     const { writer, since } = write;
     const isOfOlderSignal = writer === null && actorOf(write)?.kind === 'SIGNAL';

@@ -21,7 +21,7 @@ import {
 
 export interface MessageOverviewQuery {
   readonly messageName?: string | undefined;
-  /** Also finds the other spellings of the key. */
+  /** The correlation key to search for. Other spellings of the key match too. */
   readonly correlationKey?: string | undefined;
   /** Filters only the messages, and not the subscriptions. */
   readonly state?: MessageState | undefined;
@@ -48,7 +48,7 @@ export const MESSAGE_OVERVIEW: QueryDefinition<MessageOverviewQuery, MessageOver
   mask: (result, { correlationKey }, masking) => maskMessageOverview(result, correlationKey, masking),
 };
 
-/** Each list has one entry more than the limit, if there is one. */
+/** Reads the lists. Each gets up to one entry more than the limit, to show whether there are more. */
 function listsOf(database: Database, query: MessageOverviewQuery, access: Access): Lists {
   const { messageName, correlationKey, state, processInstanceKey } = query;
   const rows = new MessageRows(database, access, query.nowMs);
@@ -130,7 +130,7 @@ function explained(pages: Pages, found: Candidates): MessageOverview {
   const unreceived = pages.messages.filter(isUnreceived);
   const missesOf = (messages: readonly ListedMessage[], subscriptions: readonly Subscription[]) =>
     nearMisses(messages, subscriptions)
-      // A message whose receivers the caller may not see has still arrived.
+      // A message whose receivers the caller may not see was still received, so it is not a near miss.
       .filter(({ message }) => isUnreceived(message) || message.receivers.length > 0)
       .slice(0, MAX_NEAR_MISSES);
   return {

@@ -21,7 +21,7 @@ import type { Database } from '../../storage/sqlite.js';
 import { dateOf, keyTextOf } from '../result-rows.js';
 
 interface Selection {
-  /** Without statistics, SQLite would often choose an index that has to read every row. */
+  /** The index to use. Without statistics, SQLite would often choose an index that has to read every row. */
   readonly index: string;
   readonly where: readonly Condition[];
   readonly limit: number;
@@ -46,7 +46,7 @@ const ofProcess = (source: Source) => valueOf(ofDefinition('definition', source)
 export class MessageRows {
   readonly #visibleSubscriptions: Condition;
 
-  /** @param nowMs decides which messages have expired */
+  /** @param nowMs the current time, which determines which messages have expired */
   constructor(
     private readonly database: Database,
     private readonly access: Access,
@@ -70,7 +70,10 @@ export class MessageRows {
       .map((row) => this.#messageOf(row));
   }
 
-  /** @param newestBy the column by which the index sorts the subscriptions */
+  /**
+   * Returns the selected subscriptions.
+   * @param newestBy the column by which the index sorts the subscriptions
+   */
   subscriptions({ index, where, limit }: Selection, newestBy = 'key'): readonly Subscription[] {
     const { sql, parameters } = join([this.#visibleSubscriptions, ...where], 'AND');
     if (sql === NEVER.sql) return [];
@@ -152,8 +155,8 @@ export function hasName(messageName: string): Condition {
 }
 
 /**
- * Also matches the other spellings of the key. SQLite knows the case of ASCII letters only, so other letters are given in both
- * cases.
+ * Returns a condition that matches the key and its other spellings. SQLite folds the case of ASCII letters only, so other letters
+ * are given in both cases.
  */
 export function hasLooseKey(key: string): Condition {
   const spellings = /^[ -~]*$/.test(key) ? [key] : [key, key.toLowerCase(), key.toUpperCase()];

@@ -18,7 +18,7 @@ export function countIn(histogram: Histogram): number {
   return histogram.reduce((sum, count) => sum + count, 0);
 }
 
-/** @returns milliseconds, to within a tenth; null for an empty histogram */
+/** Returns a percentile in milliseconds, accurate to 10 %, or null for an empty histogram. */
 export function percentileOf(histogram: Histogram, percent: number): number | null {
   const rank = (countIn(histogram) * percent) / 100;
   let below = 0;
@@ -26,7 +26,7 @@ export function percentileOf(histogram: Histogram, percent: number): number | nu
   return bucket === -1 ? null : durationOf(bucket);
 }
 
-/** @returns milliseconds, to within a tenth; null for an empty histogram */
+/** Returns the mean in milliseconds, accurate to 10 %, or null for an empty histogram. */
 export function meanOf(histogram: Histogram): number | null {
   const totalMs = histogram.reduce((sum, count, bucket) => sum + count * durationOf(bucket), 0);
   return histogram.length === 0 ? null : Math.round(totalMs / countIn(histogram));

@@ -80,7 +80,7 @@ function processPaths(database: Database, query: ProcessPathsQuery, access: Acce
   for (const { key, definition } of instances) {
     const row = selectFlows.get(key);
     if (row === undefined) continue;
-    // A migrated instance may have taken a flow in several versions.
+    // Duplicates are removed, because a migrated instance may have taken the same flow in several versions.
     const sequenceFlowIds = [...new Set(JSON.parse(row.flows) as readonly string[])];
     const identity = identityOf(sequenceFlowIds);
     const path = paths.get(identity) ?? {

@@ -20,20 +20,20 @@ export interface ProcessTrendQuery extends VersionSelection, Period {
 
 export interface InstanceTotals {
   readonly started: number;
-  /** Those of the started ones that have had an incident at any time. */
+  /** The number of started instances that have had an incident at any time. */
   readonly hadIncident: number;
   readonly completed: number;
   readonly canceled: number;
-  /** Of the completed ones whose start is known. */
+  /** The durations of the completed instances whose start is known. */
   readonly durations: Histogram;
 }
 
 /** Intervals and versions in which nothing happened are left out. */
 export interface ProcessTrend {
   readonly total: InstanceTotals;
-  /** The oldest first. */
+  /** The totals of each interval, the oldest first. */
   readonly intervals: readonly (InstanceTotals & Period)[];
-  /** The newest first. */
+  /** The totals of each version, the newest first. */
   readonly versions: readonly (InstanceTotals & { readonly version: number })[];
 }
 

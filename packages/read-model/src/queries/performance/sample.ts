@@ -9,7 +9,7 @@ export interface Sample {
 }
 
 /**
- * Each count contributes in proportion to its size. The same rows always give the same sample.
+ * Draws a sample to which each hourly count contributes in proportion to its size. The same rows always give the same sample.
  * @param select returns the keys of `size` of the counted instances, in the format of `group_concat`
  */
 export function sampleOf(

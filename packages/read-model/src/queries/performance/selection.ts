@@ -12,7 +12,7 @@ export interface VersionSelection {
   readonly process?: { readonly processDefinitionId: string; readonly tenantId: string };
 }
 
-/** In hours since 1970; `toHour` is not included. */
+/** A period in hours since 1970. `toHour` is not included. */
 export interface Period {
   readonly fromHour: number;
   readonly toHour: number;
@@ -23,7 +23,10 @@ export interface Version {
   readonly version: number;
 }
 
-/** A caller who may see one version may see all, because tenants and permissions belong to the process. */
+/**
+ * Returns the selected versions. A caller who may see one version may see all, because tenants and permissions belong to the
+ * process.
+ */
 export function selectedVersions(
   database: Database,
   selection: VersionSelection,
@@ -64,14 +67,17 @@ export interface HourlyCount {
   readonly n: number;
 }
 
-/** @param measures an SQL condition on the column `measure` */
+/**
+ * Reads the hourly counts of the versions in a period.
+ * @param measures an SQL condition on the column `measure`
+ */
 export function hourlyCountsOf(
   database: Database,
   versions: readonly Version[],
   { fromHour, toHour }: Period,
   measures = 'true',
 ): readonly HourlyCount[] {
-  // Three texts are read many times faster than a hundred thousand rows.
+  // The columns are concatenated, because reading three strings is many times faster than reading a hundred thousand rows.
   const select = database.prepare<Record<'hours' | 'measures' | 'counts', string | null>>(
     `SELECT group_concat(hour) AS hours, group_concat(measure) AS measures, group_concat(n) AS counts
      FROM hourlyCounts WHERE definition = ? AND hour >= ? AND hour < ? AND n > 0 AND ${measures}`,

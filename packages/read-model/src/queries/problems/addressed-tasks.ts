@@ -1,11 +1,13 @@
-/** Counts the open user tasks that name somebody, by element, assignee and candidates. */
+/** Counts the open user tasks that have an assignee or candidates, by element, assignee and candidates. */
 import type { UserTask } from '@grevy/api';
 import { USER_TASK_STATES, type UserTaskRow } from '../../entities/user-tasks/row.js';
 import { keyTextOf } from '../result-rows.js';
 import { STOPPED_INSTANCES } from './job-group.js';
 import { type ProblemGroup, problemGroupsQuery, PROCESS_COLUMNS } from './problem-group.js';
 
-/** The names are not masked, and must not leave the server. The key is that of the oldest task. */
+/**
+ * A group of tasks. The names of people are not masked, and must not leave the server. `userTaskKey` is that of the oldest task.
+ */
 export interface AddressedTasks
   extends ProblemGroup, Pick<UserTask, 'userTaskKey' | 'elementId' | 'assignee' | Candidates> {
   readonly elementName: string | null;

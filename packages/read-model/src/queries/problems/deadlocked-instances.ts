@@ -9,7 +9,7 @@ import {
 } from './problem-group.js';
 
 export interface DeadlocksQuery extends ProblemGroupsQuery {
-  /** Of each group. */
+  /** The maximum number of keys that are listed for each group. */
   readonly maxKeys: number;
 }
 

@@ -1,6 +1,6 @@
 /**
  * Finds the instances that repeat an activity quickly, without waiting for a timer, a message or a person. The engine stops only
- * the loops without a wait state (ADR 266), and a job is one.
+ * loops without a wait state (ADR 266), and a job counts as a wait state.
  */
 import { BPMN_ELEMENT_TYPES } from '@grevy/protocol';
 import { SUSPENDED_KEYS } from '../../entities/process-instances/suspension.js';
@@ -18,7 +18,7 @@ export interface FastLoopsQuery extends ProblemGroupsQuery {
   readonly nowMs: number;
 }
 
-/** One instance. */
+/** One process instance that is in a fast loop. */
 export interface FastLoop extends ProblemGroup {
   readonly elementId: string;
   readonly elementName: string | null;
@@ -41,7 +41,10 @@ const FIRST_ROUND = `SELECT key FROM (
     ORDER BY key DESC LIMIT ${FAST_LOOP.rounds * FAST_LOOP.maxElementsPerRound})
   WHERE element = c.element ORDER BY key DESC LIMIT 1 OFFSET ${FAST_LOOP.rounds - 1}`;
 
-/** A link event has the type of a timer, but takes no time. */
+/**
+ * Counts the waits in the scopes. Elements that took no time are left out, because a link event has the same element type as a
+ * timer.
+ */
 const waitsIn = (scopes: string) => `(SELECT count(*) FROM elementInstances INDEXED BY elementInstancesByScope
   WHERE instance = f.instance AND ${scopes} AND type IN (${typesOf('INTERMEDIATE_CATCH_EVENT', 'EVENT_BASED_GATEWAY', 'USER_TASK')})
   AND endedMs > startedMs)`;

@@ -1,10 +1,13 @@
-/** Counts the jobs that wait under a pause or a limit, and how many have lately joined and left each queue. Only embedding programs ask. */
+/**
+ * Counts the jobs that wait under a pause or a limit, and how many have recently joined and left each queue. Only programs that
+ * embed the server use this query.
+ */
 import { IS_COMPLETED_JOB, IS_RUNNABLE_JOB, JobPhase } from '../../entities/jobs/row.js';
 import { canRun, IS_PAUSED, IS_RESTRICTED, JOB_COLUMNS, JOB_JOINS, type JobGroup } from './job-group.js';
 import { problemGroupsQuery, type ProblemGroupsQuery } from './problem-group.js';
 
 export interface HeldJobsQuery extends Pick<ProblemGroupsQuery, 'limit'> {
-  /** By the engine's clock. */
+  /** The start of the measured period, by the engine's clock. */
   readonly sinceMs: number;
 }
 
@@ -12,9 +15,9 @@ export interface HeldJobsQuery extends Pick<ProblemGroupsQuery, 'limit'> {
 export interface HeldJobs extends JobGroup {
   readonly isPaused: number;
   readonly newestMs: number;
-  /** The waiting jobs that were created since then. */
+  /** The number of waiting jobs that were created since `sinceMs`. */
   readonly joined: number;
-  /** The older jobs that have been completed since then. */
+  /** The number of older jobs that have been completed since `sinceMs`. */
   readonly left: number;
 }
 

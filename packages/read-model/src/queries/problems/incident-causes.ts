@@ -9,14 +9,17 @@ export interface IncidentCause extends ProblemGroup {
   readonly elementName: string | null;
   readonly errorType: (typeof ERROR_TYPES)[number];
   readonly causeId: string | null;
-  /** Enough of the cause to recognize a message of the engine. It is not masked, and must not leave the server. */
+  /**
+   * The beginning of the cause, long enough to recognize a message of the engine. It is not masked, and must not leave the
+   * server.
+   */
   readonly causeBeginning: string;
-  /** Of the newest incident. */
+  /** The key of the newest incident. */
   readonly incidentKey: string;
   readonly processDefinitionKey: string;
   readonly instances: number;
   readonly newestMs: number;
-  /** Null if the messages differ. */
+  /** The hash of the incidents' message, or null if their messages differ. */
   readonly messageHash: number | null;
 }
 

@@ -15,7 +15,7 @@ export const JOB_COLUMNS = `${PROCESS_COLUMNS}, n.name AS jobType, e.elementId, 
 export const JOB_JOINS = `CROSS JOIN names n ON n.id = j.type CROSS JOIN elements e ON e.id = j.element
   CROSS JOIN definitions d ON d.key = e.definition CROSS JOIN processes p ON p.id = d.process`;
 
-/** The two indexes of the jobs that have left their queues, each with the column that says when. */
+/** The two indexes of the jobs that have left their queues, each with the column that has the time of leaving. */
 export const DEPARTURES = [
   { jobs: `jobs INDEXED BY completedJobs WHERE ${IS_COMPLETED_JOB}`, leftMs: 'endedMs' },
   { jobs: `jobs INDEXED BY abortedJobs WHERE ${IS_ABORTED_JOB}`, leftMs: 'updatedMs' },
@@ -30,12 +30,15 @@ export const IS_PAUSED = hasPolicy("policy ->> 'paused'");
 
 export const RATE_PERIOD_MS = `(SELECT coalesce(max(policy ->> '$.rate.periodMs'), 0) FROM ${POLICIES})`;
 
-/** By a pause, a limit or a rate. */
+/** The condition for jobs that a pause, a limit or a rate restricts. */
 export const IS_RESTRICTED = hasPolicy('isRestricting');
 
 export const STOPPED_INSTANCES = `(SELECT instance FROM ${SUSPENDED_KEYS} UNION ALL SELECT key FROM bannedInstances)`;
 
-/** The condition for jobs that neither a suspension nor a ban holds. It costs a look-up for each job, which is rarely needed. */
+/**
+ * Returns the condition for jobs whose instance is neither suspended nor banned. It costs a lookup per job, so it is `true` if no
+ * instance is stopped.
+ */
 export function canRun(database: Database): string {
   const hasStopped = database.prepare(`SELECT 1 FROM ${STOPPED_INSTANCES} LIMIT 1`).get() !== undefined;
   return hasStopped ? `${IS_UNSUSPENDED_JOB} AND instance NOT IN (SELECT key FROM bannedInstances)` : 'true';

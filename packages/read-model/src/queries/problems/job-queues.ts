@@ -17,7 +17,7 @@ export interface JobQueue extends JobGroup {
   readonly isPaused: number;
   /** When the holder last activated or extended one of the jobs. */
   readonly heldSinceMs: number | null;
-  /** The earliest such time of any of the jobs. */
+  /** The earliest time at which the holder last activated or extended one of the jobs. */
   readonly longestHeldSinceMs: number | null;
 }
 

@@ -8,7 +8,9 @@ export interface LastFinishedJobsQuery extends Pick<ProblemGroupsQuery, 'limit'>
   readonly workers: readonly (readonly [jobType: string, tenantId: string, name: string])[];
 }
 
-/** A shard returns up to two for a worker: a completed job, and one that ended otherwise. */
+/**
+ * A job that a worker has finished. A shard returns up to two for each worker: a completed job, and a job that ended otherwise.
+ */
 export interface FinishedJob {
   /** The index in the query's `workers`. */
   readonly worker: number;

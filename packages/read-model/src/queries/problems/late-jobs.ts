@@ -5,7 +5,7 @@ import { JOB_COLUMNS, JOB_JOINS, type JobGroup } from './job-group.js';
 import { problemGroupsQuery, type ProblemGroupsQuery } from './problem-group.js';
 
 export interface LateJobsQuery extends Pick<ProblemGroupsQuery, 'limit'> {
-  /** By the engine's clock. */
+  /** The start of the measured period, by the engine's clock. */
   readonly sinceMs: number;
 }
 

@@ -20,7 +20,7 @@ export interface DeadlinesQuery extends Pick<ProblemGroupsQuery, 'limit'> {
 
 /** The count is 0 if there are only instances whose start time is unknown, as after a gap in the history. */
 export interface MissedDeadline extends ProblemGroup {
-  /** As the model has it. */
+  /** The deadline as it is written in the model. */
   readonly deadline: string;
   readonly deadlineMs: number;
 }
@@ -50,10 +50,13 @@ export const MISSED_DEADLINES = problemGroupsQuery<MissedDeadline, DeadlinesQuer
       .slice(0, query.limit),
 );
 
-/** By the key of the version. The read models of one thread may use the same key for different files. */
+/**
+ * Caches the deadlines by the key of the version. Each database has its own cache, because the read models of one thread may use
+ * the same key for different files.
+ */
 const cachedDeadlines = new WeakMap<Database, BoundedMap<number, string>>();
 
-/** Empty for a process without a valid deadline. */
+/** Returns the deadline of a version, or an empty string if it has no valid deadline. */
 function deadlineOf(database: Database, key: number, processId: string): string {
   const cache = cachedDeadlines.get(database) ?? new BoundedMap<number, string>(MAX_CACHED_DEADLINES);
   cachedDeadlines.set(database, cache);
@@ -69,7 +72,10 @@ function deadlineOf(database: Database, key: number, processId: string): string 
   return deadline;
 }
 
-/** The home page waits for this, so a file without the property's name is not parsed. A file with a zero byte may be UTF-16. */
+/**
+ * Reads the deadline from a file. The home page waits for this, so a file without the property's name is not parsed, unless it
+ * has a zero byte and so may be UTF-16.
+ */
 function deadlineIn(xml: Buffer, processId: string): string {
   if (!xml.includes(DEADLINE_PROPERTY) && !xml.includes(0)) return '';
   return propertyOfProcess(xml, processId, DEADLINE_PROPERTY) ?? '';

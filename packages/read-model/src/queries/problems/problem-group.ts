@@ -7,7 +7,7 @@ import type { Database } from '../../storage/sqlite.js';
 import { hasNoValues, type PeriodicQuery, type QueryDefinition } from '../query-definition.js';
 
 export interface ProblemGroupsQuery extends PeriodicQuery {
-  /** Of each shard. */
+  /** The maximum number of groups from each shard. */
   readonly limit: number;
 }
 
@@ -20,7 +20,7 @@ export interface ProblemGroup {
   readonly oldestMs: number;
 }
 
-/** For a statement that joins `definitions d` and `processes p`. */
+/** The columns that describe a process, for a statement that joins `definitions d` and `processes p`. */
 export const PROCESS_COLUMNS = 'p.tenantId, p.processId AS processDefinitionId, d.name AS processName';
 
 export function problemGroupsQuery<Group, Query = ProblemGroupsQuery>(

@@ -7,7 +7,10 @@ import { problemGroupsQuery, type ProblemGroupsQuery } from './problem-group.js'
 /** All times are by the engine's clock. */
 export interface QueueFlowsQuery extends Pick<ProblemGroupsQuery, 'limit'> {
   readonly queues: readonly (readonly [jobType: string, sinceMs: number])[];
-  /** A type with many departures is measured from a later time than its `sinceMs`, but at least from this one. */
+  /**
+   * The latest start of a measurement. A type with many departures is measured from a time after its `sinceMs`, but not after
+   * this one.
+   */
   readonly latestSinceMs: number;
   /** A job that was younger than this at `sinceMs` has overtaken the queue rather than left it. */
   readonly minAgeMs: number;
@@ -23,17 +26,17 @@ export interface QueueFlow {
   /** The longest period of the rates that apply; 0 without a rate. */
   readonly ratePeriodMs: number;
   readonly sinceMs: number;
-  /** The waiting jobs that were created since then, except for the later steps of a bulk. */
+  /** The number of waiting jobs that were created since `sinceMs`, except for the later steps of a bulk of instances. */
   readonly joined: number;
-  /** The older jobs that have left the queue since then, in whichever way. */
+  /** The number of older jobs that have left the queue since `sinceMs`, for any reason. */
   readonly left: number;
   /** 1 if a job has waited throughout since `latestSinceMs`. An old job that has just come back from a backoff has not. */
   readonly hasWaited: number;
 }
 
 /**
- * Instances that start within `spanMs` are one bulk. Their jobs are a fixed amount of work, even while an earlier step passes them on
- * faster than they are done. Older instances may create jobs for ever.
+ * Instances that start within `spanMs` form one bulk. Their jobs are a fixed amount of work, even if an earlier step produces
+ * them faster than workers complete them. Instances older than `maxAgeMs` may create jobs indefinitely.
  */
 const BULK = { spanMs: 5 * 60_000, maxAgeMs: 24 * 3_600_000 };
 

@@ -10,12 +10,12 @@ import { problemGroupsQuery } from './problem-group.js';
 
 export interface RetriedJob {
   readonly key: string;
-  /** Failures and timeouts. */
+  /** The number of failures and timeouts. */
   readonly failures: number;
   readonly isBackingOff: boolean;
   /** Whether the next job of this type and element is failing too, or there is no next job. */
   readonly isInStreak: boolean;
-  /** Null after a timeout. It is not masked, and must not leave the server. */
+  /** The hash of the failure's cause, or null after a timeout. It is not masked, and must not leave the server. */
   readonly causeHash: string | null;
 }
 
@@ -48,7 +48,8 @@ export const RETRIED_JOBS = problemGroupsQuery<RetriedJobs>((database, { limit }
        iif(state = ${JOB_STATES.indexOf('TIMED_OUT')}, NULL, substr(coalesce(errorMessage, ''), 1, ${MAX_FAILURE_MESSAGE_LENGTH})) AS message
      FROM jobs j LEFT JOIN jobTimeouts t ON t.job = j.key WHERE key IN (${keysAtEnd('ASC')} UNION ${keysAtEnd('DESC')})`,
   );
-  // The jobs of an outage share their message, and finding its cause costs more than reading them.
+  // The hashes are cached by message, because the jobs of an outage share their message, and deriving its cause costs more than
+  // reading them.
   const hashes = new Map<string, string>();
   const causeHashOf = (message: string) => {
     const hash = hashes.get(message) ?? causeIdOf(causeOf(message));

@@ -13,7 +13,7 @@ import { dateOf, keyTextOf } from '../result-rows.js';
 
 export interface WaitKind {
   readonly waitStateType: string;
-  /** Has the columns `key` and `elementInstance`. */
+  /** The table of this kind. It must have the columns `key` and `elementInstance`. */
   readonly table: string;
   readonly hasInstanceColumn: boolean;
   /** The condition for the rows `s` that an element waits for. */
@@ -37,7 +37,7 @@ function waitKind<Columns>({ columns, details, ...kind }: WaitKindDescription<Co
   };
 }
 
-/** A job with an incident is no wait state. The job of a user task is one only while it backs off. */
+/** A job is a wait state unless it has an incident. The job of a user task is a wait state only during its backoff. */
 const JOB = waitKind<Pick<JobRow, 'kind' | 'listenerEventType' | 'retries'> & { jobType: string }>({
   waitStateType: 'JOB',
   table: 'jobs',

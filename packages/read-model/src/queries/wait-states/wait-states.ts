@@ -1,4 +1,4 @@
-/** Searches what the elements of all running instances wait for. Wait states have no table: they are a view of six. */
+/** Searches the wait states of all running instances. Wait states have no table of their own, but are a view of six tables. */
 import { type Access, BPMN_ELEMENT_TYPES } from '@grevy/protocol';
 import { PROCESS_ID, TENANT_ID } from '../../entities/shared-fields.js';
 import { MAX_COUNTED_ROWS } from '../../limits.js';
@@ -19,7 +19,7 @@ import { maskEachEntry, type QueryDefinition } from '../query-definition.js';
 import { WAIT_KINDS, type WaitKind } from './wait-kinds.js';
 
 export interface WaitStatesQuery extends Pick<Query, 'filter' | 'sort' | 'page'> {
-  /** Asks for the rows that one of several read models can contribute to the page. */
+  /** If set, the result has the rows that one of several read models can contribute to the page. */
   readonly isPart?: true;
 }
 
@@ -134,7 +134,7 @@ function firstWaitStates(database: Database, query: WaitStatesQuery, access: Acc
   };
 }
 
-/** SQL for a JSON list that stays a text inside other JSON. */
+/** Returns SQL for a JSON list that stays a string when it is embedded in other JSON. */
 function jsonText(expressions: readonly string[]): string {
   return `json_array(${expressions.join(', ')}) || ''`;
 }
@@ -167,7 +167,7 @@ function skippedBy({ page }: WaitStatesQuery): number {
   return page.kind === 'offset' ? page.from : 0;
 }
 
-/** The last three criteria tell all wait states apart, also across partitions. */
+/** Returns the sort order. Its last three criteria identify a wait state, even across partitions. */
 function orderOf({ sort, page }: WaitStatesQuery): readonly Criterion[] {
   const criterion = (value: string, isDescending: boolean): Criterion => ({
     value,

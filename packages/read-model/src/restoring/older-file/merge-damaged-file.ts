@@ -1,4 +1,4 @@
-/** Saves what is readable of a damaged file into the file that has replaced it. */
+/** Salvages the readable rows of a damaged file into the file that has replaced it. */
 import type { HistoryDeletionValue } from '@grevy/protocol';
 import { latestPurgeId } from '../../projection/purge.js';
 import { endSalvage, removeClosedDatabase } from '../../storage/damage.js';
@@ -10,14 +10,18 @@ import type { MergeResult } from './merge-rows.js';
 import { salvage, type Salvaged } from './salvage.js';
 
 export interface SalvageOptions extends Omit<MergeOptions, 'deletions'> {
-  /** Brings the new file at least as far as the damaged one was. @returns what was deleted on purpose */
+  /**
+   * Advances the new file at least to the positions of the damaged file.
+   * @returns the intentional deletions of history
+   */
   readonly catchUp: (positions: Salvaged['positions']) => Promise<readonly HistoryDeletionValue[]>;
 }
 
 export interface SalvageResult extends MergeResult, Pick<Salvaged, 'damagedTables'> {}
 
 /**
- * It is tried once, unless the process ends meanwhile. The gaps of the new file must have been filled from the engine's state.
+ * Merges a damaged file into its replacement, whose gaps must have been filled from the engine's state. The merge is tried only
+ * once, unless the process ends meanwhile.
  * @returns undefined if the new file has no gap
  * @throws when nothing could be saved
  */

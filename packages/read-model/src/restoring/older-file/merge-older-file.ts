@@ -27,9 +27,9 @@ export interface MergeOptions {
 }
 
 /**
- * Nobody may write either file meanwhile.
- * @param olderFile a copy, which is of no use afterwards
- * @throws {ReadModelError} when the files do not belong together; the current one is then unchanged
+ * Merges the older file into the current one. Neither file may be written meanwhile.
+ * @param olderFile a copy, which is unusable afterwards
+ * @throws {ReadModelError} when the files do not belong together; the current file is then unchanged
  */
 export function mergeOlderFile(file: string, olderFile: string, options: MergeOptions): MergeResult {
   const { partitionIds, deletions, nowMs } = options;
@@ -66,7 +66,10 @@ function partitionIdsOf(database: Database): readonly number[] {
     .map(({ id }) => id);
 }
 
-/** Keys and positions are unique only within one installation, and only until its engine is restored from a backup. */
+/**
+ * Checks that both files have the same origin. Keys and positions are unique only within one installation, and only until its
+ * engine is restored from a backup.
+ */
 function checkSameOrigin(older: Database): void {
   const finds = (query: string) => older.prepare(query).get() !== undefined;
   const partitions = 'SELECT 1 FROM main.partitions o LEFT JOIN newer.partitions n USING (id)';
@@ -78,7 +81,7 @@ function checkSameOrigin(older: Database): void {
       'The history goes further than the data of this broker. It is from another installation, or the broker is behind: let it run until it has caught up.',
     );
   }
-  // The import of history may have corrected the start of an imported instance, which has no position.
+  // Imported instances, which have no position, are not compared, because the import of history may have corrected their start.
   const isForeign =
     finds(`SELECT 1 FROM main.processInstances o JOIN newer.processInstances n USING (key)
       WHERE o.since > 0 AND n.startedMs > 0 AND o.startedMs <> n.startedMs`) ||

@@ -17,7 +17,10 @@ export interface MergeResult {
   readonly unknownOutcomes: number;
 }
 
-/** Must run inside a transaction. The keys of the added instances are in `temp.addedInstances` for the entities' `completeRows`. */
+/**
+ * Merges the rows, and must run inside a transaction. It leaves the keys of the added instances in `temp.addedInstances` for the
+ * entities' `completeRows`.
+ */
 export function mergeRows(database: Database, nowMs: number): MergeResult {
   database.exec(`CREATE TEMP TABLE addedInstances AS
     SELECT key FROM older.processInstances WHERE key NOT IN (SELECT key FROM main.processInstances)`);
@@ -56,13 +59,16 @@ function insertMissingRows(database: Database, table: string): void {
 
 /** SQL for the value that a column of the older row `o` gets in the current file. */
 function valueOf(table: string, column: string): string {
-  // The current file has every resource that is still deployed.
+  // A resource that only the older file has must be deleted, because the current file has every resource that is still deployed.
   if (column === 'isDeleted') return '1';
   const referenced = referencedTable(table, column);
   return referenced === undefined ? `o.${column}` : currentId(referenced, column);
 }
 
-/** Both files may have counted the same record, so the sums are not added. The highest of the lower bounds is never too high. */
+/**
+ * Raises each sum to its highest lower bound, which is never too high. The sums are not added, because both files may have
+ * counted the same record.
+ */
 function raiseSums(database: Database): void {
   for (const [table, rule] of Object.entries(MERGE_RULES)) {
     if (rule.kind !== 'sums' || rule.lowerBounds === undefined) continue;

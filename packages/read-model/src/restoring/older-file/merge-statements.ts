@@ -30,7 +30,7 @@ export function guessedKeys(table: 'processInstances' | 'elementInstances'): str
     WHERE n.isOutcomeUnknown AND NOT o.isOutcomeUnknown AND o.state <> ${ACTIVE}`;
 }
 
-/** Removes the jobs or user tasks of such element instances, if the older file has their end. */
+/** Removes the jobs or user tasks of element instances with a guessed outcome, if the older file has their end. */
 export function removeGuessedWork(database: Database, table: 'jobs' | 'userTasks'): void {
   database.exec(`DELETE FROM main.${table} WHERE elementInstance IN (${guessedKeys('elementInstances')})
     AND key IN (SELECT key FROM older.${table} WHERE endedMs IS NOT NULL)`);

@@ -1,4 +1,4 @@
-/** Reads a table of a damaged file in the order of its primary key, and continues behind each page that cannot be read. */
+/** Reads a table of a damaged file in the order of its primary key, and skips each page that cannot be read. */
 import { SALVAGED_ROWS_PER_READ } from '../../limits.js';
 import { primaryKeyOf } from '../../storage/primary-key.js';
 import type { Database, SqlRow, SqlValue } from '../../storage/sqlite.js';
@@ -8,11 +8,11 @@ type Cursor = readonly SqlValue[];
 /** The rows from a cursor on; undefined if a page on the way is damaged. */
 type Read = (cursor: Cursor, limit: number) => readonly SqlRow[] | undefined;
 
-/** Lower than every key and position, also than the negated positions of rejected messages. */
+/** A number below every key and position, including the negated positions of rejected messages. */
 const LOWEST = -(2 ** 52);
 
 /**
- * A damaged page is skipped by raising the integer columns of the primary key.
+ * Reads all readable rows of a table. A damaged page is skipped by increasing the integer columns of the primary key.
  * @returns whether every row could be read
  */
 export function forReadableRows(
@@ -45,7 +45,7 @@ export function forReadableRows(
       limit = Math.min(2 * limit, SALVAGED_ROWS_PER_READ);
       continue;
     }
-    // A smaller read may succeed only because its search in a garbled page skips rows.
+    // The table counts as incomplete even if a smaller read succeeds, because its search in a garbled page may skip rows.
     isWhole = false;
     if (limit > 1) limit = Math.ceil(limit / 2);
     else cursor = behindDamage(cursor, read);
@@ -53,7 +53,10 @@ export function forReadableRows(
   return isWhole;
 }
 
-/** Pages have no checksums. SQLite reads garbled bytes as a row, but its values rarely have the types of their columns. */
+/**
+ * Returns a check for garbled rows. Pages have no checksums, so SQLite reads garbled bytes as a row, but its values rarely have
+ * the types of their columns.
+ */
 function rowCheck(database: Database, table: string): (row: SqlRow) => boolean {
   const columns = database
     .prepare<{ name: string; type: string; notnull: number }>(

@@ -11,7 +11,7 @@ const MIN_PAGE_BYTES = 512;
 
 const FIRST_POINTER_MAP = 2;
 const POINTER_BYTES = 5;
-/** The highest type of an entry in the pointer map, and that of a page of a b-tree other than its root. */
+/** The pointer map type of a b-tree page that is not a root. It is also the highest valid type. */
 const CHILD_PAGE = 5;
 
 const INTERIOR_PAGE = 5;
@@ -35,8 +35,9 @@ interface Pages {
 }
 
 /**
- * @param file a copy that nobody has open
- * @param newFiles empty read models, which have the header and the definitions if those of the file cannot be read
+ * Repairs the pages in place.
+ * @param file a copy that is not open elsewhere
+ * @param newFiles empty read models, which supply the header and the table definitions if those of the file cannot be read
  */
 export function repairPages(file: string, newFiles: readonly Buffer[]): void {
   const descriptor = openSync(file, 'r+');
@@ -47,7 +48,7 @@ export function repairPages(file: string, newFiles: readonly Buffer[]): void {
       return bytes;
     };
     const header = Buffer.from(newFiles[0]?.subarray(0, HEADER_BYTES) ?? read(0, HEADER_BYTES));
-    // Without a page count SQLite goes by the size of the file, and so reads one that was cut short.
+    // Without a page count, SQLite uses the size of the file, so it can read a truncated file.
     header.writeUInt32BE(0, PAGE_COUNT_OFFSET);
     writeSync(descriptor, header, 0, HEADER_BYTES, 0);
     const bytesEach = header.readUInt16BE(PAGE_SIZE_OFFSET);
@@ -65,7 +66,10 @@ export function repairPages(file: string, newFiles: readonly Buffer[]): void {
   }
 }
 
-/** The definitions name the root page of each table, so a page of them is taken only from a file whose other ones are the same. */
+/**
+ * Replaces a damaged page of table definitions. The definitions name each table's root page, so the page is taken from the new
+ * file only if all other definition pages are equal.
+ */
 function replaceDefinitions(pages: Pages, newFile: Buffer): void {
   const { bytesEach } = pages;
   const sound = listedChildren(newFile, HEADER_BYTES).map((page) =>
@@ -81,8 +85,8 @@ function replaceDefinitions(pages: Pages, newFile: Buffer): void {
 }
 
 /**
- * Incremental vacuum keeps a pointer map with the parent of every page, from which the children of a page follow. A page stays as
- * it is unless all its children are sound pages of a table with rowids.
+ * Rebuilds interior pages from the pointer map, which incremental vacuum keeps with the parent of every page. A page is left
+ * unchanged unless all its children are sound pages of a table with rowids.
  */
 function rebuildInteriorPages(pages: Pages): void {
   for (const [parent, children] of childrenByParent(pages)) {
@@ -95,7 +99,10 @@ function rebuildInteriorPages(pages: Pages): void {
   }
 }
 
-/** Empty if a page of the pointer map is damaged, because a parent would then lose children unnoticed. */
+/**
+ * Returns the children of each page. The result is empty if a page of the pointer map is damaged, because a parent would then
+ * lose children unnoticed.
+ */
 function childrenByParent({ read, count, bytesEach }: Pages): Map<number, number[]> {
   const children = new Map<number, number[]>();
   const entries = Math.floor(bytesEach / POINTER_BYTES);
@@ -123,7 +130,7 @@ function listedChildren(bytes: Buffer, start: number): readonly number[] {
   return [...left, bytes.readUInt32BE(start + RIGHT_CHILD)];
 }
 
-/** Each cell has a child and the highest key below it. The last child needs no cell. */
+/** Builds an interior page. Each cell has a child and the highest key below that child. The last child needs no cell. */
 function withChildren(page: Buffer, start: number, children: readonly number[], readPage: ReadPage): Buffer {
   const ordered = children
     .map((child) => ({ child, key: highestKey(child, readPage, MAX_DEPTH) }))
@@ -144,7 +151,7 @@ function withChildren(page: Buffer, start: number, children: readonly number[], 
   return bytes;
 }
 
-/** As a varint. A cell of a leaf begins with the length of its row, and then has the key. */
+/** Returns the highest key below a page, as a varint. A leaf cell begins with the length of its row, followed by the key. */
 function highestKey(page: number, readPage: ReadPage, depthLeft: number): Buffer {
   const bytes = readPage(page);
   if (bytes[0] === INTERIOR_PAGE && depthLeft > 0) {
@@ -161,7 +168,7 @@ function varintAt(bytes: Buffer, offset: number): Buffer {
   return Buffer.from(bytes.subarray(offset, offset + length));
 }
 
-/** Each byte has seven bits of the value, and a ninth has eight. */
+/** Decodes a varint. Each byte has seven bits of the value, and a ninth byte has eight. */
 function valueOf(varint: Buffer): bigint {
   let value = 0n;
   for (const [index, byte] of varint.entries()) {
@@ -170,7 +177,7 @@ function valueOf(varint: Buffer): bigint {
   return BigInt.asIntN(64, value);
 }
 
-/** Offsets in a damaged page may point anywhere. */
+/** Returns undefined if the work throws a `RangeError`, because offsets in a damaged page may point anywhere. */
 function orUndefined<Result>(work: () => Result): Result | undefined {
   try {
     return work();

@@ -15,7 +15,7 @@ import { forReadableRows } from './readable-rows.js';
 import { repairPages } from './repair-pages.js';
 
 export interface Salvaged {
-  /** The tables of which rows are lost. */
+  /** The tables that have lost rows. */
   readonly damagedTables: readonly string[];
   /** The position of the last record that the file had, by partition id. */
   readonly positions: ReadonlyMap<number, number>;
@@ -24,8 +24,9 @@ export interface Salvaged {
 const SAVED_TABLES = ['partitions', 'historyGaps', ...Object.keys(NUMBERED_TABLES), ...HISTORY_TABLES];
 
 /**
- * @param target must not exist
- * @param purgeId the change id of the last purge, in case the file no longer says it
+ * Copies the readable rows of a damaged file into a new file.
+ * @param target the new file, which must not exist
+ * @param purgeId the change id of the last purge, in case the file has lost it
  * @throws {Error} of SQLite when not even the list of tables can be read
  */
 export async function salvage(damagedFile: string, target: string, purgeId: number): Promise<Salvaged> {
@@ -40,7 +41,7 @@ export async function salvage(damagedFile: string, target: string, purgeId: numb
         .all()) {
         positions.set(id, position);
         if (damagedTables.length === 0) continue;
-        // Nobody knows which period the lost rows were from.
+        // The gap covers the whole history, because the period of the lost rows is unknown.
         const until = { untilPosition: position, untilMs: recordTimeMs };
         replaceGaps(database, id, [{ fromPosition: 0, fromMs: 0, ...until, isAccepted: false }]);
       }
@@ -88,7 +89,10 @@ async function newFilesAt(file: string): Promise<readonly Buffer[]> {
   return contents;
 }
 
-/** Closes the damaged file. @returns the tables of which rows are lost */
+/**
+ * Copies the readable rows of all tables, and closes the damaged file.
+ * @returns the tables that have lost rows
+ */
 function copyReadableTables(damaged: Database, target: string): readonly string[] {
   try {
     // The file may be of an older version, whose rows are migrated when the target is opened again.
@@ -109,7 +113,10 @@ function copyReadableTables(damaged: Database, target: string): readonly string[
   }
 }
 
-/** @returns whether no row is lost */
+/**
+ * Copies the readable rows of a table.
+ * @returns whether all rows were copied
+ */
 function copyTable(damaged: Database, database: Database, table: string): boolean {
   const known = columnsOf(database, table);
   const insert = (rows: readonly SqlRow[]): void => {
@@ -137,7 +144,9 @@ function copyTable(damaged: Database, database: Database, table: string): boolea
   }
 }
 
-/** The rows of instances say how far each partition had come at least. */
+/**
+ * Rebuilds missing rows of `partitions`. The positions in the rows of instances are a lower bound for each partition's progress.
+ */
 function estimatePartitions(database: Database, purgeId: number): void {
   const positions = ['processInstances', 'elementInstances', 'incidents']
     .map((table) => `SELECT key, coalesce(until, since) AS position FROM ${table}`)

@@ -11,7 +11,10 @@ import { KEYS_PER_PARTITION } from '../../storage/column-values.js';
 import { keepingStatements } from '../../storage/kept-statements.js';
 import type { Database } from '../../storage/sqlite.js';
 
-/** The current file has seen the end of these instances, so retention or a deletion has removed them. */
+/**
+ * Selects the instances that ended outside the gaps and that the current file lacks. It has seen their end, so retention or a
+ * deletion has removed them.
+ */
 const ENDED_OUTSIDE_GAPS = `
   SELECT key FROM processInstances i JOIN partitions p ON p.id = i.key / ${KEYS_PER_PARTITION}
   WHERE key NOT IN (SELECT key FROM newer.processInstances) AND NOT EXISTS (
@@ -26,7 +29,7 @@ const WITHOUT_INSTANCE = `
     .join(' UNION ')}
   EXCEPT SELECT key FROM processInstances EXCEPT SELECT key FROM newer.processInstances`;
 
-/** Must run inside a transaction. */
+/** Trims the older file. It must run inside a transaction. */
 export function trimOlderFile(
   older: Database,
   deletions: readonly HistoryDeletionValue[],
