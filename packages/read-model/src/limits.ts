@@ -33,7 +33,7 @@ export const MAX_COMPARED_SENTENCE_VALUES = 100_000;
 /** A search pattern with more `?` wildcards than this matches no text that has a hidden part. */
 export const MAX_WILDCARDS_IN_MASKED_TEXT = 32;
 
-/** Process instances whose variables one query keeps in memory for masking. */
+/** The number of process instances whose variables one query keeps in memory for masking. */
 export const MAX_KEPT_INSTANCE_MASKS = 100;
 
 /**
@@ -106,7 +106,7 @@ export const MIN_CACHED_ROWS = 300;
 /** A variable with a longer value is evicted from memory after it is written, and is read again if it changes. */
 export const MAX_CACHED_VALUE_LENGTH = 1_000;
 
-/** Definitions whose elements stay in memory. */
+/** The number of definitions whose elements stay in memory. */
 export const MAX_CACHED_DEFINITIONS = 200;
 
 /**
@@ -173,7 +173,7 @@ export const RESTORING_STEP = { bytes: 2 * 1024 * 1024, rows: 2_000 } as const;
  */
 export const RESTORING_STEP_SPACE_BYTES = 32 * 1024 * 1024;
 
-/** Rows, or entries of an index, that a scrub reads in one transaction. */
+/** The number of rows, and of index entries, that a scrub reads in one transaction. */
 export const SCRUBBED_ROWS_PER_STEP = 500;
 export const SCRUBBED_ENTRIES_PER_STEP = 4_000;
 
@@ -186,7 +186,7 @@ export const KEYS_PER_SCRUB_BUCKET = 8_192;
 /** The number of statements that a thread keeps prepared. Each takes a few tens of kilobytes. */
 export const MAX_KEPT_STATEMENTS = 200;
 
-/** Conditions on business values that a connection keeps compiled. */
+/** The number of conditions on business values that a connection keeps compiled. */
 export const MAX_KEPT_VALUE_MATCHES = 100;
 
 /** An instance with more user tasks keeps each overwritten large value, without checking whether a task has ended with it. */
@@ -195,7 +195,7 @@ export const MAX_CHECKED_TASKS = 1_000;
 /** The number of characters of a value that are stored in the variable's row. A longer value is stored in a separate table. */
 export const MAX_INLINE_VALUE_LENGTH = 8_191;
 
-/** Characters of a variable's value that its index holds. */
+/** The number of leading characters of a variable's value that are indexed. */
 export const INDEXED_VALUE_LENGTH = 64;
 
 /** The minimum number of variables in a block of the value indexes. The pages of such a block still fit into the cache. */
@@ -266,7 +266,10 @@ export const MAX_QUERY_THREAD_SETS = 4;
 /** How often a busy query thread is checked for a query that overruns its time slice or its deadline. */
 export const THREAD_CHECK_INTERVAL_MS = 250;
 
-/** Shares of the heap: for the queries that wait at one read model, for one result, and for all results that are being assembled. */
+/**
+ * The shares of the heap for the queries that wait at one read model, for one result, and for all results that are being
+ * assembled.
+ */
 export const WAITING_QUERIES_HEAP_SHARE = 1 / 8;
 export const RESULT_HEAP_SHARE = 1 / 8;
 export const HELD_RESULTS_HEAP_SHARE = 1 / 4;
@@ -280,7 +283,7 @@ export const MASKS_RESULT_SHARE = 1 / 2;
 /** The maximum size of a result in bytes, however large the heap is. V8 limits a string to 512 MB. */
 export const MAX_RESULT_BYTES = 400 * 1024 * 1024;
 
-/** Rows of a page that are read between two checks of its size. */
+/** The number of rows of a page that are read between two checks of its size. */
 export const ROWS_PER_SIZE_CHECK = 500;
 
 /**
@@ -303,7 +306,7 @@ export const MIN_COUNTED_PARAMETER_LENGTH = 10_000;
  */
 export const MAX_GLOB_STEPS = 200_000;
 
-/** Characters of a value that SQLite looks for in a JSON text, to rule the text out without parsing it. */
+/** The number of characters of a value that SQLite looks for in a JSON text, to rule the text out without parsing it. */
 export const MAX_PREFILTER_LENGTH = 64;
 
 /** The maximum number of steps of a filter that is applied outside of the query threads. Comparing one character is one step. */
@@ -370,10 +373,10 @@ export const SAMPLES_PER_OWNER = 20;
 /** The number of newest messages or subscriptions with a similar correlation key that are checked for near misses. */
 export const MAX_NEAR_MISS_CANDIDATES = 20;
 
-/** Message start events that a message is compared with. */
+/** The maximum number of message start events that a message is compared with. */
 export const MAX_COMPARED_START_EVENTS = 1_000;
 
-/** Near misses that are listed for one message or subscription. */
+/** The maximum number of near misses that are listed for one message or subscription. */
 export const MAX_NEAR_MISSES = 3;
 
 /** The maximum number of keys that a change notification lists. With more keys, it is marked as incomplete. */
@@ -382,7 +385,7 @@ export const MAX_NAMED_CHANGES = 100;
 /** The number of incidents that one change notification lists individually. The others are only counted. */
 export const MAX_NAMED_INCIDENTS = 10;
 
-/** Characters of an error message in the log of the server. */
+/** The maximum length of an error message in the log of the server. */
 export const MAX_LOGGED_MESSAGE_LENGTH = 300;
 
 /** Milliseconds until a write that has failed is tried again. */
@@ -405,10 +408,10 @@ export const BYTES_PER_REMOVED_ROW = 1_000;
 /** While records arrive, the cleanup pauses this long after a step, so that they are written between the steps. */
 export const BUSY_CLEANUP_PAUSE_MS = 200;
 
-/** Rows that one step of the cleanup removes from a table, among those that belong to no instance. */
+/** The number of rows that belong to no instance and that one cleanup step removes from a table. */
 export const ROWS_PER_CLEANUP = 5_000;
 
-/** Rows that one step of the cleanup checks in a table whose expired rows no index finds. Each may cost a request to the disk. */
+/** The number of rows that one cleanup step checks in a table whose expired rows no index finds. Each may cost a disk read. */
 export const CHECKED_ROWS_PER_CLEANUP = 100;
 
 /** The cleanup runs twice within the shortest retention, as far as these bounds allow. */
@@ -440,13 +443,13 @@ export const MAX_SWEEP_PERIOD_MS = 3_600_000;
 /** A sweep works for this long at a time. */
 export const SWEEP_STEP_MS = 10;
 
-/** Names or deleted resources that a sweep removes in one transaction. */
+/** The number of names or deleted resources that a sweep removes in one transaction. */
 export const ROWS_PER_SWEEP = 200;
 
 /** How many times per retention period the old history of a running instance is trimmed. */
 export const TRIMS_PER_RETENTION = 8;
 
-/** Characters of the old values of a running instance that are in memory while their copies are searched. */
+/** The number of characters of a running instance's old values that a trim keeps in memory while it searches for their copies. */
 export const CHARACTERS_PER_TRIM = 4 * 1024 * 1024;
 
 /** The number of free pages that one cleanup step returns to the file system. */
@@ -460,7 +463,7 @@ export const ERASURE_LOCK_TIMEOUT_MS = 50;
 export const INCIDENT_COUNTS_RETENTION_MS = 90 * 86_400_000;
 export const USAGE_RETENTION_MS = 730 * 86_400_000;
 
-/** Elements, variables and positions of one instance that a point-in-time state holds. */
+/** The maximum number of elements, variables or positions in the point-in-time state of one instance. */
 export const MAX_POINT_IN_TIME_ENTRIES = 5_000;
 
 /** The maximum number of callers that are followed up a call hierarchy. */
@@ -495,7 +498,7 @@ export const BUSIEST_INSTANCES = 10;
 export const BUSY_ELEMENTS_PER_PARTITION = 5_000;
 export const BUSY_PERIOD_MS = 5 * 60_000;
 
-/** Rows that the selection of a batch operation reads at a time. */
+/** The number of rows that the selection of a batch operation reads at a time. */
 export const SELECTED_ITEMS_PER_PAGE = 1_000;
 
 /** The number of process instances that one erasure may select, including called instances. A single case may exceed it. */
@@ -507,10 +510,13 @@ export const RELEASED_REFERENCE_RETENTION_MS = 7 * 86_400_000;
 /** The deletion of released documents is also tried for at least this long while the server runs, which allows several sweeps. */
 export const RELEASED_REFERENCE_GRACE_MS = { wallClock: 30 * 60_000, controlledClock: 10_000 } as const;
 
-/** Milliseconds to wait for the read model before a resource's history is selected, and until a batch operation is shown. */
+/** How long to wait for the read model before a resource's history is selected, or until it shows a batch operation. */
 export const SELECTION_WAIT_MS = 10_000;
 
-/** Versions of processes whose deadline a query thread remembers, so that it need not parse their files for each check of problems. */
+/**
+ * The number of process versions whose deadline a query thread caches, so that it need not parse their files for each check of
+ * problems.
+ */
 export const MAX_CACHED_DEADLINES = 100_000;
 
 /**
@@ -537,7 +543,10 @@ export const BATCH_OPERATION_POLL_MS = 20;
  */
 export const MAX_LOOKED_UP_TASKS = 15_000;
 
-/** Characters of the output collections that stay in memory between transactions. Others are read back when they change. */
+/**
+ * The total length of the output collections that stay in memory between transactions. Other collections are read again when they
+ * change.
+ */
 export const MAX_CACHED_LISTS_LENGTH = 8 * 1024 * 1024;
 
 /** The maximum number of current steps that a request lists. The result indicates if there are more. */
@@ -575,17 +584,23 @@ export const MAX_SUBSCRIPTIONS_WITH_EVENTS = 200;
  */
 export const MAX_ELEMENTS_AFTER_OUTCOME = 1_000;
 
-/** The call activities of an instance that say what their called instances wait for, and the depth to which they follow calls. */
+/**
+ * The maximum number of an instance's call activities for which the wait state of the called instance is shown. It also limits
+ * the depth of calls that are followed.
+ */
 export const MAX_EXPLAINED_CALLS = 20;
 
-/** The variables that one event lists, and the characters of the values of one page. The others are only counted. */
+/**
+ * The maximum number of variables that one event lists. `MAX_EVENT_VALUES_LENGTH` limits the characters of all values of one
+ * page. Further variables are only counted.
+ */
 export const MAX_VARIABLES_OF_EVENT = 50;
 
 /** An event shows an overwritten list as a whole if more of its parts than these have changed. */
 export const MAX_CHANGED_PARTS_OF_LIST = 10;
 export const MAX_EVENT_VALUES_LENGTH = 500_000;
 
-/** Submitted variables that a request shows. */
+/** The maximum number of submitted variables that a request shows. */
 export const MAX_SUBMITTED_VARIABLES = 1_000;
 
 /**
@@ -594,20 +609,23 @@ export const MAX_SUBMITTED_VARIABLES = 1_000;
  */
 export const MAX_SUBMITTED_LENGTH = 250_000;
 
-/** Rows of a damaged file that are read at once. After an error the number is halved, down to the single row that fails. */
+/** The number of rows of a damaged file that are read at once. After an error it is halved, down to the single row that fails. */
 export const SALVAGED_ROWS_PER_READ = 256;
 
-/** Changes that one shard reads to count the groups of the audit log. A group that goes on beyond them is reported as incomplete. */
+/**
+ * The number of changes that one shard reads to count the groups of the audit log. A group that continues beyond them is reported
+ * as incomplete.
+ */
 export const MAX_GROUPED_CHANGES = 50_000;
 
 /** The number of rows that are read at once to count the groups of the audit log. */
 export const GROUPED_CHANGES_PER_READ = 1_000;
 
-/** Process instances or user tasks in which one read model searches for words, and how many of them it reads at a time. */
+/** The number of process instances or user tasks in which one read model searches for words, and how many it reads at a time. */
 export const MAX_SEARCHED_CASES = 100_000;
 export const CASES_PER_READ = 2_000;
 
-/** Process instances whose values take about as long to search as `MAX_QUICKLY_READ_ROWS` allows. */
+/** The number of process instances whose values take about as long to search as `MAX_QUICKLY_READ_ROWS` allows. */
 export const MAX_QUICKLY_SEARCHED_CASES = 4 * CASES_PER_READ;
 
 /**
@@ -625,7 +643,9 @@ export const FEED_DELETIONS_PER_STEP = 1_000;
 /** How long a change feed remembers a deletion of history: a year. */
 export const FEED_DELETION_RETENTION_MS = 365 * 86_400_000;
 
-/** Keys whose rows an export reads with one statement. Evaluations and the elements of a model can be large. */
+/**
+ * The number of keys whose rows an export reads with one statement. It is lower for evaluations and models, which can be large.
+ */
 export const EXPORTED_KEYS_PER_PAGE = 1_000;
 export const EXPORTED_EVALUATIONS_PER_PAGE = 50;
 export const EXPORTED_MODELS_PER_PAGE = 20;
@@ -642,7 +662,7 @@ export const MAX_EXPORTED_MESSAGE_LENGTH = 32_768;
 /** The distinct states of one version's instances that a read model lists. */
 export const MAX_INSTANCE_STATES = 10_000;
 
-/** Items in each list of an instance's next step. The result says if there are more. */
+/** The maximum number of items in each list of an instance's next step. The result indicates if there are more. */
 export const MAX_ITEMS_OF_STEP = 1_000;
 
 /** A loop is fast if its last `rounds` took at most `withinMs`, and its current element has begun within `idleMs`. */
@@ -650,7 +670,7 @@ export const FAST_LOOP = {
   rounds: 200,
   withinMs: 100_000,
   idleMs: 10_000,
-  /** These two bound the rows that one check reads. */
+  /** `maxCandidates` and `maxElementsPerRound` bound the rows that one check reads. */
   maxCandidates: 1_000,
   maxElementsPerRound: 50,
 } as const;

@@ -28,7 +28,9 @@ export class ImagePages {
     this.#slots[page] = ++this.#preservedCount;
   }
 
-  /** A page beyond the end of the database file is either preserved, or was never written and is zero. */
+  /**
+   * Reads consecutive pages. A page beyond the end of the database file is either preserved, or was never written and is zero.
+   */
   read(first: number, count: number): Buffer {
     const { pageBytes } = this;
     const bytes = Buffer.alloc(count * pageBytes);

@@ -123,7 +123,7 @@ export class PinnedFile {
     for (const database of [this.#pin, this.#lock, this.#checkpointer]) database.close();
   }
 
-  /** @returns the state that is pinned now; undefined if that is not known */
+  /** Moves the pin to the end of the log. Returns the pinned state, or undefined if that state is not known. */
   #movePin(): LogEnd | undefined {
     return this.#withWriteLock((end) => {
       if (this.hasImages) {

@@ -197,7 +197,10 @@ export class InstanceMasks {
     return chain;
   }
 
-  /** `caught error()` carries a message from a called instance to its callers. Such an error has terminated the called instance. */
+  /**
+   * Reads the masked values of terminated called instances, because `caught error()` can carry their error messages to their
+   * callers.
+   */
   #readThrownValues(root: number): readonly WrittenValue[] {
     const terminated = this.database
       .prepare<{ key: number; callingModel: number | null }>(TERMINATED_CALLS)

@@ -133,7 +133,10 @@ function isChecked(kind: EntityKind, field: string, { operator }: Comparison): b
   return operator !== '$exists';
 }
 
-/** @throws QueryError for a sort by texts that may repeat a masked value, or for a search by such values */
+/**
+ * Checks that a query cannot reveal masked values.
+ * @throws QueryError for a sort by texts that may repeat a masked value, or for a search by such values
+ */
 export function checkQuery(kind: EntityKind, { filter, sort }: Query, masked: MaskedNames): void {
   const unsortable = sort.find(({ field }) => ENTITIES[kind].masking.unsortable.includes(field));
   if (unsortable !== undefined) {

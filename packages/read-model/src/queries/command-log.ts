@@ -84,7 +84,10 @@ export function commandLog(
     .map(entryOf);
 }
 
-/** A command without an instance is shown only with the permission for `*`, and not to a reader of each existing process. */
+/**
+ * Returns the condition for the commands that the caller may read. A command without an instance needs the permission for `*`;
+ * permissions for all existing processes are not enough.
+ */
 export function readableCommands(database: Database, access: Access): Condition {
   // The process is looked up for each row, because a rejected command may name an instance that does not exist.
   const resourceId = valueOf(ofInstance(PROCESS_ID), 'commands');

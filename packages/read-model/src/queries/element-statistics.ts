@@ -19,7 +19,7 @@ interface OfDefinition {
   readonly processDefinitionKey: string;
   /** A filter of `process-instances`. */
   readonly filter: Filter;
-  /** By default the element instances are counted. */
+  /** Whether process instances are counted. By default, element instances are counted. */
   readonly countsProcessInstances?: boolean;
 }
 

@@ -16,7 +16,7 @@ const POSITIONS = `
     json_group_array(until) FILTER (WHERE until IS NOT NULL) AS until
   FROM (${CHANGES})`;
 
-/** @returns at most `limit` distinct positions in ascending order */
+/** Returns at most `limit` distinct positions at which the instance has changed, in ascending order. */
 export function positionsOf(database: Database, instance: number, limit: number): readonly number[] {
   const found = database
     .prepare<{ first: number | null; since: string; until: string }>(POSITIONS)

@@ -70,7 +70,7 @@ const FORMS = `
   WHERE f.tenantId = ? AND NOT EXISTS (
     SELECT 1 FROM forms newer WHERE newer.formId = f.formId AND newer.tenantId = f.tenantId AND newer.version > f.version)`;
 
-/** The key of a deployment is higher than the keys of its files. */
+/** Selects the files that were deployed together with a file. The key of a deployment is higher than the keys of its files. */
 const DEPLOYED_TOGETHER = `
   SELECT f.key, processId, d.version, requirementsId, coalesce(d.resourceName, g.resourceName) AS resourceName, content
   FROM deployedFiles f JOIN resources r ON r.key = f.key LEFT JOIN decisionRequirements g ON g.key = f.key

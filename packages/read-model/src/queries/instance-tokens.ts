@@ -42,7 +42,7 @@ interface TokenRow {
   readonly isRepeated: number;
 }
 
-/** A scope has a lower key than its content, so it comes first. */
+/** Selects the tokens of an instance. A scope has a lower key than the elements inside it, so it comes first. */
 const TOKENS = `
   SELECT i.key AS key, i.scope, e.elementId, i.type,
     EXISTS (SELECT 1 FROM incidents n WHERE n.key = i.incident AND n.job IS NULL) AS isRepeated

@@ -60,8 +60,8 @@ export const JOB_STATISTICS: QueryDefinition<JobStatisticsQuery, readonly JobEve
 const hasState = (state: (typeof JOB_STATES)[number]): string => `state = ${JOB_STATES.indexOf(state)}`;
 
 /**
- * Only the row of the job has a long message in full. Older releases did not record each failure, so the state of a job may be the
- * only trace of a failure.
+ * Selects the events of the jobs. Only the job's own row has a long error message in full. Older releases did not record each
+ * failure, so a job's state may be the only trace of one.
  */
 const EVENTS = `
   SELECT 'created' AS status, type, createdMs, instance, createdMs AS atMs, worker, '' AS code, '' AS message FROM found

@@ -49,7 +49,10 @@ interface JobTypeRow {
   readonly activated: number;
   readonly failed: number;
   readonly backingOff: number;
-  /** Null if no policy restricts the type, and 0 if the same policies govern all of its jobs. */
+  /**
+   * Whether different policies govern the jobs of the type. It is 0 if the same policies govern all, and null if no policy
+   * restricts the type.
+   */
   readonly policiesDiffer: number | null;
   readonly oldestMs: number | null;
   readonly elementId: string;

@@ -66,7 +66,7 @@ const TREE = `WITH RECURSIVE tree (key) AS (
   VALUES (?) UNION ALL SELECT i.key FROM tree CROSS JOIN processInstances i ON i.parent = tree.key)`;
 const RUNNING = `${TREE} SELECT key FROM tree CROSS JOIN processInstances USING (key) WHERE state = ${ACTIVE}`;
 const TASKS = `${TREE} SELECT t.key FROM tree CROSS JOIN userTasks t INDEXED BY userTasksByInstance ON t.instance = tree.key`;
-/** A task cannot be completed while its listeners run, or while its instance is suspended. */
+/** Selects the tasks that can be completed, which excludes tasks whose listeners are running or whose instance is suspended. */
 const OPEN_TASKS = `${TASKS} WHERE t.state = ${USER_TASK_STATES.indexOf('CREATED')} AND t.key != ?
   AND t.instance NOT IN ${SUSPENDED_KEYS}`;
 const INCIDENTS = `${TREE} SELECT n.key FROM tree
@@ -75,7 +75,10 @@ const ELEMENTS = `${TREE} SELECT e.key FROM tree
   CROSS JOIN elementInstances e INDEXED BY elementInstancesByScope ON e.instance = tree.key WHERE e.key > ?`;
 const IS_NAMED =
   '(SELECT m.elementId FROM elements m WHERE m.id = element) IN (SELECT value FROM json_each(?))';
-/** A loop's body has the id of its activity, and is reached before the first user task of the loop opens. */
+/**
+ * The condition for elements that are not user tasks. A multi-instance body is excluded too, because it has the id of its
+ * activity and is reached before its first user task opens.
+ */
 const IS_NO_TASK = `e.type NOT IN (${BPMN_ELEMENT_TYPES.indexOf('USER_TASK')}, ${BPMN_ELEMENT_TYPES.indexOf('MULTI_INSTANCE_BODY')})`;
 /**
  * The engine creates many parallel tasks over several batches. Between these batches, a scope still lacks some of its children.

@@ -9,7 +9,7 @@ import { hasNoValues, type QueryDefinition } from './query-definition.js';
 import { epochMsOf } from './result-rows.js';
 
 export interface UsageQuery {
-  /** ISO 8601. The period includes `from` and excludes `to`. */
+  /** The period in ISO 8601. It includes `from` and excludes `to`. */
   readonly from: string;
   readonly to: string;
 }

@@ -194,11 +194,13 @@ const OF_JOB = `j.key AS job, n.name AS jobType, j.kind, j.listenerEventType, ph
   errorMessage, ${failuresOf('j.key')} AS failures, ${priorityOfJob('j.key')} AS priority,
   EXISTS (SELECT 1 FROM leasedJobs WHERE job = j.key) AS isLeased,
   EXISTS (SELECT 1 FROM jobPolicies p WHERE p.jobType = n.name) AS hasTypePolicies`;
-/** The job of a user task is a reason of its own only while it backs off. */
+/**
+ * The condition for the jobs that an instance waits for. The job of a user task is reported separately only during its backoff.
+ */
 const OPEN_JOB = `j.instance = ?1 AND phase < ${JobPhase.BLOCKED}
   AND (phase = ${JobPhase.BACKING_OFF} OR NOT EXISTS (SELECT 1 FROM userTasks t WHERE t.key = j.key))`;
 
-/** The process instance itself has the jobs of its execution listeners. */
+/** Finds the open jobs. The jobs of a process's execution listeners belong to the process instance itself. */
 const JOB = finder<JobColumns>({
   query: `
     SELECT ${PLACE}, ${OF_JOB}
@@ -210,7 +212,10 @@ const JOB = finder<JobColumns>({
   reasonOf: jobReason,
 });
 
-/** While a change of the task waits for a listener, the job of that listener is the reason. */
+/**
+ * Finds the user tasks that wait for a person. While a change of the task waits for a listener, the listener's job is reported
+ * instead.
+ */
 const USER_TASK = finder<TaskColumns>({
   query: `
     SELECT ${PLACE}, t.key AS task, assignee, candidateGroups, candidateUsers, dueMs
@@ -274,7 +279,10 @@ const CONDITION = finder<
   }),
 });
 
-/** A call activity outlives its process while its end listeners run. */
+/**
+ * Finds the call activities that wait for their called instance. An ended instance is excluded, because the call activity stays
+ * active while its end listeners run.
+ */
 const CALLED_PROCESS = finder<{ called: number; incidents: number }>({
   query: `
     SELECT ${PLACE}, called, i.incidents FROM elementInstances i ${WAITING} AND called IS NOT NULL
@@ -321,7 +329,10 @@ const THROW_EVENTS = [
   BPMN_ELEMENT_TYPES.indexOf('END_EVENT'),
 ];
 
-/** Only a compensation throw event waits without a job or an incident. Its handlers run in the same scope, and started after it. */
+/**
+ * Finds the compensation throw events, which are the only throw events that wait without a job or an incident. Their handlers run
+ * in the same scope, and started after them.
+ */
 const COMPENSATION = finder({
   query: `
     SELECT ${PLACE} FROM elementInstances i JOIN elements e ON e.id = i.element

@@ -136,7 +136,10 @@ export class InstanceRecordBuilder {
     this.list.add({ ...draft, valueType: 'PROCESS_INSTANCE_BUSINESS_ID', intent: 'ASSIGNED', value });
   }
 
-  /** @returns the command that has started the instance, if that command may have reached other instances too */
+  /**
+   * Adds the start of the instance. Returns the command that has started it, if that command may have reached other instances
+   * too.
+   */
   #addStart(): object | undefined {
     const { since: at, startedMs: timestamp } = this.#times;
     const [first] = this.#elements;

@@ -2,7 +2,7 @@
 import { BYTES_PER_REMOVED_ROW, INSTANCES_PER_CLEANUP, ROWS_PER_REMOVAL } from '../limits.js';
 import type { Tables } from '../projection/tables.js';
 
-/** A long text counts as several rows, because each of its pages is overwritten. */
+/** Returns SQL that counts rows by their size. A long text counts as several rows, because each of its pages is overwritten. */
 const rowsWith = (bytes: string): string => `total(1 + (${bytes}) / ${BYTES_PER_REMOVED_ROW})`;
 
 /**

@@ -60,7 +60,7 @@ export function auditRetentionOf(
   return auditMs === null || historyMs === null ? null : Math.max(auditMs, historyMs);
 }
 
-/** @returns the number of instances whose history or whose audit entries were removed */
+/** Removes expired instances, and returns the number of instances whose history or audit entries were removed. */
 function removeExpiredInstances(
   { tables, partitionId }: Projection,
   retention: Retention,

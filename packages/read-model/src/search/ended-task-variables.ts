@@ -5,7 +5,7 @@
 import { JOB_KINDS } from '@grevy/protocol';
 import { WHOLE_FORMER_VALUE, WHOLE_VALUE } from './variable-value.js';
 
-/** An incident or an execution listener can keep the element active long after its task has ended. */
+/** Whether a task's element may have stayed active long after the task ended, because of an incident or an execution listener. */
 const IS_DELAYED = `(place.until IS NULL OR place.isOutcomeUnknown
   OR EXISTS (SELECT 1 FROM incidents WHERE instance = ended.instance AND elementInstance = place.key)
   OR EXISTS (SELECT 1 FROM jobs WHERE instance = ended.instance AND elementInstance = place.key

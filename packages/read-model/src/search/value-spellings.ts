@@ -66,7 +66,7 @@ export function exactNumber(text: string): string {
   return String(Number.isInteger(number) ? BigInt(number) : number);
 }
 
-/** Emoji and other characters beyond U+FFFF are stored as pairs of escapes. */
+/** Decodes the pairs of escapes in which emoji and other characters beyond U+FFFF are stored. */
 function withoutSurrogateEscapes(json: string): string {
   return json.replace(ESCAPE, (escape, hex: string | undefined) =>
     hex === undefined ? escape : String.fromCharCode(Number.parseInt(hex, 16)),

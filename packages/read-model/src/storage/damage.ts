@@ -56,7 +56,7 @@ export function removeDatabase(file: string): void {
   for (const part of ['', '-wal', '-shm']) rmSync(file + part, { force: true });
 }
 
-/** As `removeDatabase`, for a file that this thread has just closed. */
+/** Like `removeDatabase`, but for a file that this thread has just closed. */
 export async function removeClosedDatabase(file: string): Promise<void> {
   await closedFilesReleased();
   removeDatabase(file);

@@ -60,8 +60,8 @@ export function acceptGaps(database: Database, partitionId: number): void {
 }
 
 /**
- * An older release notes only when a gap has ended. Such a gap is taken to reach from the beginning to the first instance that
- * has started since.
+ * Adds the gaps that an older release has recorded only by their end. Such a gap is assumed to reach from the beginning to the
+ * first instance that started after its end.
  */
 export function adoptGapsOfOlderReleases(database: Database): void {
   const unknown = database.prepare<{ id: number; completeSinceMs: number; untilPosition: number }>(

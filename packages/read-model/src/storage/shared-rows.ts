@@ -58,7 +58,7 @@ export interface PartitionRow {
   readonly recordTimeMs: number;
   readonly completeSinceMs: number | null;
   readonly isRestoring: number;
-  /** See `entities/process-instances/start-order.ts`. */
+  /** The bound on how far start times deviate from the order of keys; see `entities/process-instances/start-order.ts`. */
   readonly startsBackMs: number;
   /** The change id of the last purge that the partition has reached. */
   readonly purgeId: number;

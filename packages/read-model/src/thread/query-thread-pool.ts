@@ -6,7 +6,7 @@ import { type FileQueries, QueryThreads } from './query-threads.js';
 export class QueryThreadPool {
   readonly #sets: readonly QueryThreads[];
 
-  /** By default, one core is left to the engine. */
+  /** @param size the number of sets of threads. The default leaves one core to the engine. */
   constructor(size = Math.min(availableParallelism() - 1, MAX_QUERY_THREAD_SETS)) {
     this.#sets = Array.from({ length: Math.max(size, 1) }, () => new QueryThreads());
   }

@@ -55,7 +55,10 @@ const IS_EVALUATION = `${isAbout('DECISION')} AND operationType <> ${AUDITED_OPE
 const BATCH_TYPE = `coalesce(batchType, CASE WHEN batch IS NOT NULL THEN (
   SELECT created.batchType FROM auditLog created WHERE created.batch = auditLog.batch AND created.batchType IS NOT NULL) END)`;
 
-/** An agent is the worker of an ad-hoc sub-process. It acts by completing the job of that sub-process. */
+/**
+ * SQL for the element id of the agent that has acted. An agent is the worker of an ad-hoc sub-process, and acts by completing its
+ * job.
+ */
 const AGENT_ELEMENT_ID = `(CASE WHEN ${isAbout('JOB')} AND operationType = ${AUDITED_OPERATIONS.indexOf('COMPLETE')} THEN (
   SELECT e.elementId FROM jobs j JOIN elements e ON e.id = j.element
   WHERE j.key = auditLog.entityKey AND j.instance = auditLog.instance AND j.kind = ${JOB_KINDS.indexOf('AD_HOC_SUB_PROCESS')}) END)`;

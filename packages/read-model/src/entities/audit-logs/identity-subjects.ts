@@ -12,7 +12,10 @@ import {
 import { keyOrNull } from '../../projection/tables.js';
 import type { AuditRow } from './row.js';
 
-/** Identity data concerns all tenants, so its entries are shown to the callers who have access to the default tenant. */
+/**
+ * Returns the subject of a change of identity data. Such data concerns all tenants, so its entries are shown to callers with
+ * access to the default tenant.
+ */
 export function subjectOfIdentity(identity: IdentityValue): Partial<AuditRow> {
   const { type, value } = entityOfValue(identity);
   const about = (id: string) => ({ tenantId: DEFAULT_TENANT_ID, entityKey: entityKeyOfId(id) });

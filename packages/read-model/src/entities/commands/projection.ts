@@ -41,7 +41,10 @@ const INTENTS_OF_BATCH_ITEMS: ReadonlySet<string> = new Set([
 const tenantOfInstance = (key: string) =>
   `(SELECT p.tenantId FROM processInstances i JOIN processes p ON p.id = i.process WHERE i.key = ${key})`;
 
-/** A job update is listed by the attribute that it changes, whether it came over REST or over gRPC. A correction is an update of variables. */
+/**
+ * Returns the intent under which a command is listed. A job update is listed by the attribute that it changes, whether it came
+ * over REST or gRPC. A correction is listed as an update of variables.
+ */
 function intentOf(command: AnyRecord): string {
   if (command.valueType === 'VARIABLE_DOCUMENT' && command.intent === 'CORRECT') return 'UPDATE';
   if (command.valueType !== 'JOB' || command.intent !== 'UPDATE') return command.intent;

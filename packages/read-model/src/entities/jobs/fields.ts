@@ -30,7 +30,10 @@ const OPEN_STATES: ReadonlySet<string | undefined> = new Set([
 const ofListenerResult = (column: string): string =>
   `(SELECT ${column} FROM listenerResults WHERE job = jobs.key)`;
 
-/** Without a condition on the state, SQLite would read all jobs in the order of their keys instead of the index of open ones. */
+/**
+ * The condition for jobs that have not ended. Without its redundant part on the state, SQLite would read all jobs in key order
+ * instead of using the index of open jobs.
+ */
 const HAS_NO_END = `(${IS_OPEN_JOB} AND state IN (${[...JOB_STATES.keys()].join(', ')}))`;
 
 const isAbsent = ({ operator, value }: Comparison): boolean => operator === '$exists' && !value;

@@ -137,7 +137,7 @@ function phaseAfterFailure({ retries, retryBackoff }: ValueOf<'JOB'>): number {
   return retryBackoff > 0 ? JobPhase.BACKING_OFF : JobPhase.WAITING;
 }
 
-/** An activation writes no JOB events, so the jobs are updated from their batch. */
+/** Updates the jobs of an activated batch, because an activation writes no JOB events. */
 export function applyJobBatch(tables: Tables, event: ProjectedEvent<'JOB_BATCH'>): void {
   if (event.intent !== 'ACTIVATED' || event.value.jobs.length === 0) return;
   const { value, timestamp } = event;

@@ -2,7 +2,10 @@
 import { deletableResource, DEPLOYED, isInNoneOf, type TableRules } from '../../retention/table-rule.js';
 import type { ProcessDefinitionTables } from './row.js';
 
-/** A migrated instance still refers to the elements of its former definitions. */
+/**
+ * The condition that no history refers to a definition or its elements. A migrated instance still refers to the elements of its
+ * former definitions.
+ */
 const HAS_NO_HISTORY = `
   ${isInNoneOf('definitions.key', 'processInstances.definition', 'drainingDefinitions.definition', 'auditLog.definition')}
   AND ${isInNoneOf('definitions.key', 'incidentCounts.definition', 'causes.definition')}

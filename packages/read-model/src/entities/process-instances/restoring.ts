@@ -67,7 +67,7 @@ export const PROCESS_INSTANCE_RESTORING: Restoring<ProcessInstanceTables> = {
   },
 };
 
-/** Element instances are restored in the same pass, because a called instance needs the row of its call activity. */
+/** Restores process instances and element instances in one pass, because a called instance needs the row of its call activity. */
 async function restoreInstances(restoration: Restoration): Promise<void> {
   const { tables, running, nowMs } = restoration;
   await restoration.each(running.elements, (element) => {

@@ -1,4 +1,4 @@
-/** Puts the parts of restarts together. */
+/** Assembles the entity definition of restarts. */
 import { HISTORY } from '../../restoring/restoring.js';
 import { IN_INSTANCES, PART_OF_INSTANCE } from '../../retention/table-rule.js';
 import type { Entity } from '../entity.js';

@@ -6,7 +6,10 @@ export interface RestartTables {
   readonly terminatingElements: TerminatingElementRow;
 }
 
-/** The row belongs to the new instance, whose partition may differ from that of its source. */
+/**
+ * The link from a restarted instance to its source. The row belongs to the new instance, whose partition may differ from the
+ * source's.
+ */
 export interface RestartLinkRow {
   readonly instance: number;
   readonly source: number;
@@ -15,12 +18,15 @@ export interface RestartLinkRow {
 }
 
 export interface InstanceRestartRow {
-  /** All values that were written before this position are copies. */
+  /** The position of the restart. All values that were written before it are copies from the source. */
   readonly since: number;
   readonly hasFirstVariables: number;
   /** A JSON list of `WrittenValue`; see `queries/restarts/repeated-values.ts`. */
   readonly writtenValues: string;
-  /** These are the fields of RESTARTED, with the lists as JSON. They are null or empty for a restart before feature level 12. */
+  /**
+   * This field and the next two come from the RESTARTED event, with the lists as JSON. They are null or empty for a restart
+   * before feature level 12.
+   */
   readonly restoredProgress: string | null;
   readonly restoredActivities: string | null;
   readonly notice: string | null;
@@ -31,6 +37,6 @@ export interface TerminatingElementRow {
   readonly key: number;
   readonly instance: number;
   readonly since: number;
-  /** The column of the scope, which the end of the scope clears. */
+  /** A copy of the scope's column `tokens`, which is cleared when the scope ends. */
   readonly tokens: string | null;
 }

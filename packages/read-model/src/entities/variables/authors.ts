@@ -75,7 +75,10 @@ export class Authors {
     return { actor: actorOf(this.tables, 'PROCESS'), job: null };
   }
 
-  /** With task listeners, the submitted variables are written by the command of the last listener, which does not carry them. */
+  /**
+   * Takes the submitted variables from a task's COMPLETED event. With task listeners, they are written by the command of the last
+   * listener, which does not carry them.
+   */
   #noteCompletion({ key, value, sourceRecordPosition: position }: RecordOf<'USER_TASK'>): void {
     if (this.#commands.has(position)) return;
     const author = { actor: actorOf(this.tables, 'PROCESS'), job: key };

@@ -151,7 +151,7 @@ function deleteLargeValue({ statements }: Tables, key: Key): void {
   statements.add('DELETE FROM listItems WHERE variable = ?', key);
 }
 
-/** @returns whether the former value was truncated */
+/** Writes the row of a variable, and returns whether its former value was truncated. */
 function writeRow(
   tables: Tables,
   { key, value, timestamp, position }: VariableEvent,

@@ -22,7 +22,10 @@ export const CALLED_INSTANCES = `
     UNION SELECT r.instance FROM tree JOIN removedCallers r ON r.parent = tree.key)
   SELECT key FROM tree WHERE key <> ?1`;
 
-/** A worker may quote a value of the caller that the called instance has never had. */
+/**
+ * Selects the error messages of a called instance. A worker may quote a value of the caller there that the called instance has
+ * never had.
+ */
 const MESSAGES = `SELECT message FROM incidents WHERE instance = ?1
   UNION SELECT errorMessage FROM jobs WHERE instance = ?1 AND errorMessage IS NOT NULL`;
 

@@ -45,7 +45,7 @@ export interface NamedCase {
 
 export interface Cases {
   readonly items: readonly NamedCase[];
-  /** False if rows that come later in the order were not searched. */
+  /** Whether all rows were searched. It is false if the search stopped before the end of the order. */
   readonly isComplete: boolean;
   /** The number of instances that were searched. It is set only for a search in values. */
   readonly searchedInstances?: number;

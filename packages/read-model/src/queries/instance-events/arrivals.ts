@@ -23,7 +23,10 @@ const ARRIVALS = `
   UNION ALL SELECT NULL, since, notedMs, elementInstance, elementIds ->> 0, name, subject
   FROM instanceNotes WHERE instance = ?1 AND kind = ${NoteKind.SIGNAL} ORDER BY position`;
 
-/** The start event of an event subprocess counts from the beginning of that subprocess, whose listeners may delay the event. */
+/**
+ * Selects the elements that can receive an arrival. The start event of an event subprocess counts from the beginning of that
+ * subprocess, whose listeners may delay the event.
+ */
 const RECEIVERS = `SELECT key, (SELECT elementId FROM elements WHERE id = element) AS elementId,
     coalesce(iif(${isType('START_EVENT')},
       (SELECT since FROM elementInstances WHERE key = e.scope AND ${isType('EVENT_SUB_PROCESS')}), NULL), since) AS since

@@ -38,7 +38,7 @@ const INSTANCES = `SELECT i.*, coalesce(nullif(trim(d.name), ''), p.processId) A
   FROM json_each(?) wanted CROSS JOIN processInstances i ON i.key = wanted.value
   CROSS JOIN processes p ON p.id = i.process LEFT JOIN definitions d ON d.key = i.definition`;
 
-/** Calls with an incident come first, because they explain why their caller waits. */
+/** Selects the called instances. Those that have had an incident come first, because they explain why their caller waits. */
 const CALLS = `SELECT key FROM processInstances INDEXED BY instancesByParent
   WHERE parent IS NOT NULL AND parent IN (SELECT value FROM json_each(?)) ORDER BY hadIncident DESC, key DESC LIMIT ?`;
 

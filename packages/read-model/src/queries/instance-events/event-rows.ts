@@ -92,7 +92,7 @@ const IS_AUDIT_EVENT = `description LIKE '${DENIED_BY_LISTENER}%' AND ${isAbout(
   WHEN ${isOperation('CANCEL')} THEN (SELECT state FROM processInstances WHERE key = l.instance) = ${ACTIVE}
   ELSE NOT ${isOperation('CREATE', 'COMPLETE', 'RESOLVE', 'EVALUATE')} END`;
 
-/** The termination of an element resolves its incident too. */
+/** The condition for an incident that was resolved only because its element was terminated. */
 const ENDED_WITH_ELEMENT = `n.key NOT IN (SELECT entityKey FROM audit WHERE ${isOperation('RESOLVE')} AND ${SUCCEEDED} AND entityKey IS NOT NULL)
   AND EXISTS (SELECT 1 FROM elementInstances WHERE key = n.elementInstance AND state = ${TERMINATED} AND endedMs = resolvedMs)`;
 
@@ -131,7 +131,10 @@ const OWN_EVENTS = Object.entries(SELECTIONS)
   .map(([name, selection]) => `SELECT ${EVENT_SOURCES.findIndex((each) => each === name)}, ${selection}`)
   .join(' UNION ALL ');
 
-/** A missed message is on the log of another partition, so it follows the last event before its time. */
+/**
+ * Selects the missed messages as events. Their positions belong to another partition's log, so each is placed after the last
+ * event before its time.
+ */
 const MISSES = `SELECT ${EVENT_SOURCES.indexOf('miss')}, (SELECT max(position) FROM own WHERE ms <= value ->> 'publishedMs'),
   value ->> 'id', value ->> 'instance', value ->> 'publishedMs', 0 FROM json_each(?)`;
 

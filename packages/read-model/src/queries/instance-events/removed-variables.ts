@@ -23,7 +23,10 @@ const IS_OVERWRITTEN = `a.timestampMs = (SELECT timestampMs FROM auditLog WHERE 
   AND NOT EXISTS (SELECT 1 FROM commands INDEXED BY commandsByInstance
   WHERE instance = ?1 AND valueType = 'VARIABLE_DOCUMENT' AND position > v.since AND position < d.since)`;
 
-/** The entries of one command's variables have consecutive keys, and the first of them is the event. */
+/**
+ * Selects the first audit entry of a command, which represents the event. The entries of one command's variables have consecutive
+ * keys.
+ */
 const FIRST_ENTRY = `SELECT key FROM auditLog l WHERE instance = ?1 AND key <= a.key AND NOT EXISTS (
   SELECT 1 FROM auditLog WHERE key = l.key - 1 AND instance = ?1 AND ${IS_VARIABLE_ENTRY}) ORDER BY key DESC LIMIT 1`;
 

@@ -1,4 +1,7 @@
-/** What the start event of a restarted instance tells (ADR 320). The restart has written everything before its position `since`. */
+/**
+ * Reads the facts for the start event of a restarted instance (ADR 320). Everything before the restart's position `since` was
+ * written by the restart.
+ */
 import { RESTART_POINTS } from '@grevy/protocol';
 import type { InstanceRestartRow, RestartLinkRow } from '../../entities/restarts/row.js';
 import type { Database } from '../../storage/sqlite.js';
@@ -8,7 +11,7 @@ import type { EventFacts } from './event-facts.js';
 
 type Restart = RestartLinkRow & Pick<InstanceRestartRow, 'since' | 'notice'>;
 
-/** The restored elements that have no restored content. */
+/** Selects the restored elements that contain no other restored element. */
 const TARGETS = `WITH restored AS MATERIALIZED (SELECT key, scope, element FROM elementInstances WHERE instance = ?1 AND since < ?2)
   SELECT m.elementId AS id, coalesce(nullif(trim(m.name), ''), m.elementId) AS name, element
   FROM restored r CROSS JOIN elements m ON m.id = element
@@ -44,7 +47,7 @@ export function factsOfRestart(
   };
 }
 
-/** The positions of the source's first values that the restart has at once overwritten or removed. */
+/** Returns the positions of the source's first values that the restart has immediately overwritten or removed. */
 export function replacedValuesOf(database: Database, { instance, since }: Restart): ReadonlySet<number> {
   const rows = database.prepare<{ since: number }>(REPLACED_VALUES).all(instance, since);
   return new Set(rows.map((row) => row.since));

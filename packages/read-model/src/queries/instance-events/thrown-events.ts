@@ -12,12 +12,12 @@ export type Thrown =
   | { readonly kind: 'unknown' };
 
 export class ThrownEvents {
-  /** By definition. */
+  /** The thrown errors and escalations of each model, by the key of its definition. */
   readonly #models = new Map<number, ReadonlyMap<string, Thrown>>();
 
   constructor(private readonly database: Database) {}
 
-  /** Undefined if the event throws neither an error nor an escalation. */
+  /** Returns what an event throws, or undefined if it throws neither an error nor an escalation. */
   of(definition: number, elementId: string): Thrown | undefined {
     let model = this.#models.get(definition);
     if (model === undefined) {

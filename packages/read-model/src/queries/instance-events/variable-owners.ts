@@ -50,7 +50,10 @@ type Element = Pick<
   'key' | 'instance' | 'scope' | 'type' | 'since' | 'until' | 'endedMs'
 >;
 
-/** A value from before the kept history has no position, and so belongs to no event. */
+/**
+ * Selects the writes of an instance's variables. A value from before the kept history has no position, and so belongs to no
+ * event.
+ */
 const WRITES = `WITH own AS MATERIALIZED (SELECT key, scope, since, changedMs, actor, job, writer FROM variables WHERE instance = ?1)
   SELECT key, scope, since, changedMs, job, writer, ${ACTOR_COLUMNS},
     EXISTS (SELECT 1 FROM jobFailures f WHERE f.job = w.job AND f.since = w.since - 1) AS followsFailure FROM (
@@ -231,7 +234,10 @@ export class VariableOwners {
       .get(key);
   }
 
-  /** The entries of one command's variables have consecutive keys, and the first of them is the event. */
+  /**
+   * Returns the first audit entry of the command that wrote a value, which represents the event. The entries of one command's
+   * variables have consecutive keys.
+   */
   #entryOf(position: number, instance: number): number | undefined {
     const { sql, parameters } = this.tree.tables;
     const entries = (this.#entries ??= this.database.prepare<Entry>(`${sql} ${ENTRIES}`).all(...parameters));

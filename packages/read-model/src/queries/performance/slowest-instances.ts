@@ -118,7 +118,10 @@ const SCOPES = BPMN_ELEMENT_TYPES.flatMap((type, index) =>
   /SUB_PROCESS|MULTI_INSTANCE_BODY/.test(type) ? [index] : [],
 );
 
-/** If instances of an element ran in parallel, their time is limited to the span from the first start to the last end. */
+/**
+ * Selects the time spent in each element. If its instances ran in parallel, the time is limited to the span from the first start
+ * to the last end.
+ */
 const TIME_BY_ELEMENT = `
   SELECT elementId, max(name) AS name, count(*) AS n,
     min(sum(endedMs - startedMs), max(endedMs) - min(startedMs)) AS durationMs

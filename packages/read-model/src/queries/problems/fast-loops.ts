@@ -28,7 +28,10 @@ export interface FastLoop extends ProblemGroup {
 const typesOf = (...types: readonly (typeof BPMN_ELEMENT_TYPES)[number][]) =>
   types.map((type) => BPMN_ELEMENT_TYPES.indexOf(type)).join();
 
-/** The current element of a fast loop is always among the newest, so no other instance is visited. An incident stops the loop. */
+/**
+ * Selects the candidates among the newest active elements, which always include the current element of a fast loop. An element
+ * with an incident is skipped, because the incident stops the loop.
+ */
 const CANDIDATES = `SELECT DISTINCT instance, scope, element FROM (
     SELECT instance, scope, element, type, incidents FROM elementInstances INDEXED BY runningElementInstancesByStart
     WHERE state = ${ACTIVE} AND startedMs > ?1 - ${FAST_LOOP.idleMs} ORDER BY startedMs DESC LIMIT ${FAST_LOOP.maxCandidates}) n

@@ -30,7 +30,10 @@ type JobRow = Record<'key' | 'phase' | 'failures' | 'firstMs' | 'isInStreak', nu
   message: string | null;
 };
 
-/** An element may have jobs of several types, from its listeners or from an expression. */
+/**
+ * Whether the next job of the same element and type is failing too. The type is compared because an element may have jobs of
+ * several types, from its listeners or from an expression.
+ */
 const IS_NEXT_FAILING = `(
   SELECT ${IS_RETRIED_JOB} OR phase = ${JobPhase.BLOCKED} FROM (
     SELECT key, type, phase, state, errorMessage FROM jobs INDEXED BY jobsByElement

@@ -24,13 +24,16 @@ export interface Cancellation {
   readonly isNoted: boolean;
 }
 
-/** A restart runs these again as a whole, or not at all. */
+/** The element types whose inner elements are not listed, because a restart repeats such an element as a whole or not at all. */
 export const UNLISTED_CONTENT: readonly BpmnElementType[] = ['MULTI_INSTANCE_BODY', 'AD_HOC_SUB_PROCESS'];
 
 /** The statements below have the instance in `?1`, the keys of element instances in `?2`, and a position in `?3`. */
 const LISTED = '(SELECT value FROM json_each(?2))';
 
-/** Other commands may be processed after the position of the cancellation's command. A modification ends its elements first. */
+/**
+ * Selects the position at which the cancellation took effect. That is the start of the termination, because other commands may be
+ * processed after the cancellation's command. A modification ends its elements first, so its command's position is used.
+ */
 const CANCELLATION = `
   SELECT iif(EXISTS (SELECT 1 FROM elementInstances WHERE instance = ?1 AND until > n.since), n.since, commandPosition) AS position,
     n.since IS NOT NULL AS isNoted
@@ -52,7 +55,10 @@ const ELEMENTS = `
       (SELECT since < ?3 FROM terminatingElements WHERE instance = ?1 AND key = c.key), 0) AS wasTerminating
   FROM canceled c LEFT JOIN elements e ON e.id = c.element ORDER BY c.key`;
 
-/** A loop's content is not listed, but its tasks hold up an interruption of the loop too. */
+/**
+ * Checks whether an element was already terminating at the position `?2`. A loop's inner elements are not listed, but its tasks
+ * delay an interruption of the loop too.
+ */
 const HAS_TERMINATING_TASK = `
   SELECT 1 FROM terminatingElements n CROSS JOIN elementInstances i ON i.key = n.key WHERE n.instance = ?1 AND n.since < ?2 AND i.until > ?2`;
 
@@ -74,12 +80,15 @@ const VARIABLES = `
 
 const IS_DONE = `state = ${JOB_STATES.indexOf('COMPLETED')}`;
 
-/** A worker has had the job. */
+/** The condition that a worker has activated the job at least once. */
 export const WAS_ACTIVATED = `(worker <> '' OR deadlineMs IS NOT NULL OR jobs.key IN (SELECT job FROM jobTimeouts))`;
 
 const WAS_ENDING = `value ->> 'phase' IN ('BEFORE_OUTPUTS', 'END_LISTENERS')`;
 
-/** The listeners that had run before an earlier restart count too, and an element that was ending then has done its work. */
+/**
+ * Counts the jobs of each element by kind. Listeners that ran before an earlier restart count too, and an element that was ending
+ * at that restart has done its work.
+ */
 const JOBS = `
   SELECT owner, kind, listenerEventType, sum(completed) AS completed, sum(open) AS open, sum(activated) AS activated FROM (
     SELECT elementInstance AS owner, kind, listenerEventType, ${IS_DONE} AS completed, NOT ${IS_DONE} AS open,
@@ -106,7 +115,10 @@ const SUBSCRIPTIONS = `
     key IN (SELECT subscription FROM correlations WHERE instance = ?1) AS hasReceived
   FROM messageSubscriptions INDEXED BY messageSubscriptionsByInstance WHERE instance = ?1 AND elementInstance IN ${LISTED} ORDER BY key`;
 
-/** As in the engine, a program has no username, and the assignee stands in where nobody signs in. */
+/**
+ * Selects who has completed the user tasks in each scope. As in the engine, a program has no username, and the assignee is used
+ * if there is no authentication.
+ */
 const COMPLETIONS = `
   WITH RECURSIVE around (task, owner) AS (
     SELECT key, elementInstance FROM userTasks WHERE instance = ?1 AND +${IS_COMPLETED_TASK}
@@ -193,7 +205,7 @@ export function canceledElementsOf(
   });
 }
 
-/** The variables of each scope right after the record at the position. */
+/** Returns the variables of each scope as they were right after the record at the position. */
 export function variablesAt(
   database: Database,
   instance: number,

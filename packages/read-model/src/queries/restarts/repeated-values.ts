@@ -1,7 +1,7 @@
 /**
- * Masking recognizes a copy by the value that it repeats (ADR 149), and a restarted instance lacks the former values and ended scopes
- * of its source. So it is given the strings and numbers that its copies repeat, each with the names of its variable and its fields.
- * The masks differ between callers and can change later, so this does not depend on them.
+ * Masking recognizes a copy by the value that it repeats (ADR 149), but a restarted instance lacks the former values and ended
+ * scopes of its source. The instance is therefore given the strings and numbers that its copies repeat, each with its variable
+ * and field names. This happens regardless of the masks, because they differ between callers and can change later.
  */
 import { append, groupBy } from '@grevy/protocol/group-by';
 import { type WrittenValue, writtenValuesOf } from '../../entities/variables/written-values.js';
@@ -13,8 +13,8 @@ import { TERMINATED } from '../../storage/states.js';
 type Copy = Pick<WrittenValue, 'name' | 'value'>;
 
 /**
- * @param texts what the new instance gets besides its variables
- * @returns a JSON list of `WrittenValue`
+ * Returns the source's values that the new instance repeats, as a JSON list of `WrittenValue`.
+ * @param texts the texts that the new instance gets besides its variables
  */
 export function repeatedValuesOf(
   database: Database,
@@ -23,7 +23,7 @@ export function repeatedValuesOf(
   texts: readonly string[],
 ): string {
   const copied = groupBy(copies, ({ value }) => value);
-  // The error of a terminated call may have carried its values to the source.
+  // Terminated called instances are included, because their errors may have carried their values to the source.
   const written = database
     .prepare<{ key: number }>(
       `SELECT key FROM processInstances WHERE key = ?1 OR root = ?1 AND +state = ${TERMINATED}`,
@@ -59,7 +59,10 @@ export function repeatedValuesOf(
   );
 }
 
-/** Each wanted string or number inside the objects and lists that lead to it. The many versions of a variable share most of these. */
+/**
+ * Yields each wanted string or number, wrapped in the objects and lists that lead to it. The many versions of a variable share
+ * most of these leaves.
+ */
 function* leavesOf(json: string, isWanted: (scalar: string) => boolean): Generator<string> {
   const fields: (string | undefined)[] = [];
   for (const { 0: token, 1: escaped, 2: colon } of json.matchAll(STRUCTURE_TOKEN)) {

@@ -10,7 +10,7 @@ export interface RestartLinksQuery {
   readonly processInstanceKey: string;
   /** Further instances whose links are wanted. A broker of 1.6 ignores them. */
   readonly otherKeys?: readonly string[];
-  /** Only an ended instance can have a successor, which may be on any partition. */
+  /** Whether the instance has ended. Only then can it have a successor, which may be on any partition. */
   readonly hasEnded: boolean;
 }
 

@@ -69,7 +69,10 @@ const FIRST_ELEMENT = `
   SELECT i.key, elementId, i.type, startedMs FROM elementInstances i CROSS JOIN elements e ON e.id = i.element
   WHERE i.key = (SELECT min(key) FROM elementInstances INDEXED BY elementInstancesByScope WHERE instance = ? AND scope IS NULL)`;
 
-/** An event writes its variables in the batch that activates the start event. */
+/**
+ * Selects the position of the last variable that the start event has created. An event writes its variables in the batch that
+ * activates the start event.
+ */
 const END_OF_EVENT_VARIABLES = `
   SELECT coalesce(max(since), 0) AS position FROM (
     SELECT coalesce(min(f.since), v.since) AS since, coalesce(f.changedMs, v.changedMs) AS changedMs
@@ -77,7 +80,10 @@ const END_OF_EVENT_VARIABLES = `
     WHERE instance = ? AND scope = ? GROUP BY v.key)
   WHERE changedMs = ?`;
 
-/** An instance with the same correlation key can have started only after the source had ended. */
+/**
+ * Selects a running instance that a message with the source's correlation key has started. Such an instance can have started only
+ * after the source ended.
+ */
 const MESSAGE_LOCK = `
   SELECT (
     SELECT i.key FROM processInstances i INDEXED BY runningInstancesByProcess
@@ -90,7 +96,7 @@ const FLOWS = `
   SELECT elementId, taken, since FROM takenFlows f CROSS JOIN elements e ON e.id = f.element
   WHERE instance = ? AND e.definition = ?`;
 
-/** The result is empty if the history lacks the instance. */
+/** Reads the source of a restart. The result is empty if the history lacks the instance. */
 export const RESTART_SOURCE: QueryDefinition<RestartSourceQuery, readonly RestartSource[]> = {
   ...internalQuery((database, { processInstanceKey, from }: RestartSourceQuery) => {
     const row = database.prepare<SourceRow>(SOURCE).get(keyOf(processInstanceKey));
@@ -115,7 +121,7 @@ function readSource(database: Database, row: SourceRow, from: RestartPoint): Res
   const firstElement = firstElementOf(database, key);
   const [businessId, tags] = [row.businessId ?? '', JSON.parse(row.tags ?? '[]') as readonly string[]];
   const eventVariables = from === 'BEGINNING' ? (firstElement?.variables ?? []) : [];
-  // A loop that runs again gets none of its variables.
+  // The variables of loops are left out, because a loop that runs again gets none of them.
   const certain = [
     firstVariables,
     eventVariables,

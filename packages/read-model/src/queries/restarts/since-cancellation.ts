@@ -20,7 +20,10 @@ export interface SinceCancellationQuery {
 
 const PROCESS = '(SELECT id FROM processes WHERE processId = ?1 AND tenantId = ?2)';
 
-/** On the source's own partition, the positions also order what has happened within one millisecond. */
+/**
+ * Selects the first root instance with the source's business id that started after the source stopped. On the source's own
+ * partition, positions also order the events within one millisecond.
+ */
 const SAME_BUSINESS_ID = `
   SELECT key FROM processInstances i INDEXED BY instancesByBusinessId
   WHERE businessId = ?3 AND +process = ${PROCESS} AND +parent IS NULL AND +startedMs >= ?4 AND key <> ?5
@@ -32,7 +35,7 @@ const NEWEST_VERSION = `SELECT max(version) AS version FROM definitions WHERE pr
 
 const MESSAGES = `${MESSAGES_OF_ADDRESS} AND publishedMs >= ?4 ORDER BY publishedMs LIMIT ${MAX_MESSAGES_OF_ADDRESS}`;
 
-/** Each shard gives one result. */
+/** Finds the changes since the source stopped. Each shard returns one result. */
 export const SINCE_CANCELLATION = internalQuery<SinceCancellationQuery, SinceCancellation>(
   (database, query) => {
     const { processInstanceKey, processDefinitionId: id, tenantId, businessId, stoppedMs, nowMs } = query;

@@ -16,7 +16,10 @@ import type { Database } from '../../storage/sqlite.js';
 import { COMPLETED, TERMINATED } from '../../storage/states.js';
 import { UNLISTED_CONTENT, WAS_ACTIVATED } from './canceled-elements.js';
 
-/** The positions at which these began; null if they did not happen, or if the history lacks them. */
+/**
+ * The positions at which the cancellation and the suspension began. Each is null if it did not happen, or if the history lacks
+ * it.
+ */
 export interface SourcePositions {
   readonly canceledAt: number | null;
   readonly suspendedAt: number | null;
@@ -49,7 +52,10 @@ const AWAITED_MESSAGES = `${CANCELED}
 
 const FIRST_END = `${CANCELED} SELECT min(endedMs) AS ms FROM elementInstances WHERE key IN canceled`;
 
-/** A step has done its work when its job is completed, even if the step itself has not ended. */
+/**
+ * Selects the steps that have done their work inside the elements `?2`. A step counts once its job is completed, even if it has
+ * not ended.
+ */
 const FINISHED_STEPS = `
   WITH RECURSIVE inside (owner, key, instance, called) AS (
     SELECT key, key, instance, called FROM elementInstances WHERE key IN (SELECT value FROM json_each(?2))
@@ -74,7 +80,10 @@ const CHANGED_VARIABLES = `
 
 const RUN_AS_A_WHOLE: readonly BpmnElementType[] = [...UNLISTED_CONTENT, 'CALL_ACTIVITY'];
 
-/** @param elements are empty for a restart from the beginning */
+/**
+ * Reads the details of a restart's source.
+ * @param elements the canceled elements, or an empty list for a restart from the beginning
+ */
 export function detailsOf(
   database: Database,
   { key, endedMs, restoredActivities }: ProcessInstanceRow & Pick<InstanceRestartRow, 'restoredActivities'>,

@@ -103,5 +103,5 @@ const CONDITION = waitKind<Pick<ConditionalSubscriptionRow, 'condition' | 'varia
   }),
 });
 
-/** In the order in which the wait states of one element instance are listed. */
+/** The kinds of wait states, in the order in which those of one element instance are listed. */
 export const WAIT_KINDS: readonly WaitKind[] = [JOB, USER_TASK, TIMER, MESSAGE, SIGNAL, CONDITION];

@@ -59,7 +59,8 @@ function insertMissingRows(database: Database, table: string): void {
 
 /** SQL for the value that a column of the older row `o` gets in the current file. */
 function valueOf(table: string, column: string): string {
-  // A resource that only the older file has must be deleted, because the current file has every resource that is still deployed.
+  // A resource that only the older file has is marked as deleted, because the current file has every resource that is still
+  // deployed.
   if (column === 'isDeleted') return '1';
   const referenced = referencedTable(table, column);
   return referenced === undefined ? `o.${column}` : currentId(referenced, column);

@@ -22,7 +22,7 @@ const ENDED_OUTSIDE_GAPS = `
       WHEN i.until IS NULL THEN g.untilPosition > p.position
       ELSE g.untilPosition >= i.until AND g.fromPosition < i.until OR i.isOutcomeUnknown END)`;
 
-/** A damaged file may have the parts of an instance without the row of the instance. Nothing would ever remove those parts. */
+/** Selects the instances whose own row a damaged file has lost, but not their parts. Nothing would ever remove those parts. */
 const WITHOUT_INSTANCE = `
   ${['elementInstances', 'variables', 'jobs', 'userTasks', 'incidents', 'takenFlows']
     .map((table) => `SELECT instance AS key FROM ${table}`)
