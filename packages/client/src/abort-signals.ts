@@ -1,12 +1,12 @@
 /** Abort signals that several calls share. */
 import { setMaxListeners } from 'node:events';
 
-/** Any number of calls and workers may have one signal: that all of them listen to it is no leak to warn of. */
+/** Turns off the listener leak warning of Node.js for the signal, because any number of calls and workers may share it. */
 export function sharedSignal(signal: AbortSignal | undefined): void {
   if (signal !== undefined) setMaxListeners(0, signal);
 }
 
-/** What the promise settles to, unless the signal is aborted before: then its reason is thrown. */
+/** Returns the promise's result, or throws the signal's reason if the signal is aborted first. */
 export async function unlessAborted<T>(promise: Promise<T>, signal: AbortSignal | undefined): Promise<T> {
   if (signal === undefined) return promise;
   signal.throwIfAborted();

@@ -1,13 +1,13 @@
-/** Answers: from what a gateway sends to what the caller sees. */
+/** Converts a gateway's responses into the form that the caller sees. */
 import protobuf from 'protobufjs';
 import { int64Text } from './int64.js';
 
-/** A message of the gateway as clients see it: every field is there, in the order of the contract. */
+/** Returns a gateway message with every field present, in the order of the protobuf contract. */
 export function answerForm(type: protobuf.Type, message: object): object {
   const decoded = message as Readonly<Record<string, unknown>>;
   const answer: Record<string, unknown> = {};
   for (const field of type.fieldsArray) {
-    // Of alternatives, only the one that was sent is there.
+    // A `oneof` field is included only if the gateway has sent it.
     if (field.partOf && !Object.hasOwn(decoded, field.name)) continue;
     const value = decoded[field.name];
     answer[field.name] = Array.isArray(value)

@@ -1,6 +1,6 @@
-/** Pauses that grow while something keeps failing. The jitter keeps many clients from coming back all at once. */
+/** Exponential backoff for retries. The jitter keeps many clients from retrying at the same time. */
 
-/** The pause after the one before, in ms. */
+/** Computes the next retry delay from the previous delay. Both are in ms. */
 export type Backoff = (previousMs: number) => number;
 
 const MIN_DELAY_MS = 50;
@@ -9,8 +9,8 @@ const FACTOR = 1.6;
 const JITTER = 0.1;
 
 /**
- * Grows by 1.6 from 50 ms to 5 s, with 10 % of jitter either way (spec 02 §3.3).
- * @param random at least 0 and below 1
+ * Returns a backoff that grows by a factor of 1.6 from 50 ms to 5 s, with 10 % of jitter either way (spec 02 §3.3).
+ * @param random returns a number that is at least 0 and below 1
  */
 export function exponentialBackoffBy(random: () => number): Backoff {
   return (previousMs) => {
@@ -19,5 +19,5 @@ export function exponentialBackoffBy(random: () => number): Backoff {
   };
 }
 
-/** The same with the platform's randomness. */
+/** An exponential backoff that takes its jitter from `Math.random`. */
 export const exponentialBackoff: Backoff = exponentialBackoffBy(Math.random);

@@ -1,4 +1,4 @@
-/** A username and a password in every call (RFC 7617). */
+/** HTTP Basic authentication, which sends a username and a password with every call (RFC 7617). */
 import type { CredentialsProvider } from './credentials-provider.js';
 
 export interface BasicAuthOptions {
@@ -6,7 +6,7 @@ export interface BasicAuthOptions {
   readonly password: string;
 }
 
-/** What the variables of Camunda's clients begin with: those of Java and JavaScript, the Spring starter's, and Zeebe's. */
+/** The environment variable prefixes of Camunda's Java and JavaScript clients, of its Spring starter, and of Zeebe. */
 const VARIABLE_PREFIXES = ['CAMUNDA_BASIC_AUTH', 'CAMUNDA_CLIENT_AUTH', 'ZEEBE_BASIC_AUTH'];
 
 /** @throws TypeError for a username that cannot be sent */
@@ -25,7 +25,7 @@ export function basicCredentials({ username, password }: BasicAuthOptions): Cred
 }
 
 /**
- * Undefined if no variable names a user.
+ * Reads Basic credentials from the environment, or returns undefined if no username is set.
  * @throws TypeError if the password is missing
  */
 export function basicCredentialsOfEnvironment(
@@ -34,7 +34,7 @@ export function basicCredentialsOfEnvironment(
   for (const prefix of VARIABLE_PREFIXES) {
     const username = environment[`${prefix}_USERNAME`]?.trim() ?? '';
     if (username === '') continue;
-    // Spaces belong to a password; the line break of a secret that was read from a file does not.
+    // Spaces are part of a password, but a secret that was read from a file may end in a line break, which is removed.
     const password = environment[`${prefix}_PASSWORD`]?.replace(/[\r\n]+$/, '') ?? '';
     if (password === '') throw new TypeError(`Expected ${prefix}_PASSWORD beside ${prefix}_USERNAME`);
     return basicCredentials({ username, password });

@@ -42,69 +42,75 @@ export type Http2Implementation = 'own' | 'platform';
 
 export interface ClientOptions {
   /**
-   * `host:port`, or `host` for port 26500; `grpc://` or `grpcs://` in front say whether the connection is encrypted.
-   * Ignored when a host or a port is given here or by the environment.
+   * The gateway's address: `host:port`, or `host` for port 26500. The prefix `grpc://` or `grpcs://` turns TLS off or on. The
+   * address is ignored if the options or the environment set a host or a port.
    */
   readonly address?: string | undefined;
   readonly host?: string | undefined;
   readonly port?: string | number | undefined;
-  /** Of the REST API, which `userTasks` calls, as in `http://localhost:8080`. By default port 8080 of the gateway's host; an in-process transport needs none. */
+  /**
+   * The address of the REST API, such as `http://localhost:8080`, which `userTasks` uses. The default is port 8080 of the
+   * gateway's host. An in-process transport needs no address.
+   */
   readonly restAddress?: string | undefined;
-  /** Whether the connection is encrypted. By default it is, but for addresses of this machine. */
+  /** Whether the connection is encrypted. The default is true, except for addresses of the local machine. */
   readonly tls?: boolean | undefined;
-  /** PEM file with the certificates that sign the gateway's; the system's by default. */
+  /** A PEM file with the CA certificates that verify the gateway. By default the system's CAs are used. */
   readonly caCertificateFile?: string | undefined;
-  /** Name that the gateway's certificate must have, if it is not the host's. */
+  /** The name that the gateway's certificate must have, if it differs from the host name. */
   readonly authority?: string | undefined;
   /** PEM files of the client's own certificate, for mutual TLS. */
   readonly clientCertificateFile?: string | undefined;
   readonly clientKeyFile?: string | undefined;
-  /** How long a call may take, each attempt of it, in ms. */
+  /** The timeout for each attempt of a call, in ms. */
   readonly requestTimeoutMs?: number | undefined;
   readonly keepAliveMs?: number | undefined;
-  /** Tenant of calls that name none. */
+  /** The tenant for calls that do not specify a tenant. */
   readonly tenantId?: string | undefined;
   readonly userAgent?: string | undefined;
-  /** A cluster of Camunda's cloud, instead of an address; `oauth` has the client id and the secret. */
+  /** A cluster in Camunda's cloud to use instead of an address. Its client id and secret go into `oauth`. */
   readonly cloud?: CloudCluster | undefined;
   /** Largest message in either direction, in bytes. */
   readonly maxMessageSizeBytes?: number | undefined;
-  /** Lifetime of published messages that name none, in ms. */
+  /** The default time to live of published messages, in ms. */
   readonly messageTimeToLiveMs?: number | undefined;
   readonly oauth?: OAuthOptions | undefined;
-  /** Used instead of OAuth; by default `CAMUNDA_BASIC_AUTH_USERNAME` and `CAMUNDA_BASIC_AUTH_PASSWORD`, if there is no OAuth. */
+  /**
+   * Basic credentials, which take precedence over OAuth. If OAuth is not configured, they default to
+   * `CAMUNDA_BASIC_AUTH_USERNAME` and `CAMUNDA_BASIC_AUTH_PASSWORD`.
+   */
   readonly basicAuth?: BasicAuthOptions | undefined;
-  /** Used instead of both. */
+  /** A custom credentials provider, which takes precedence over `oauth` and `basicAuth`. */
   readonly credentials?: CredentialsProvider | undefined;
-  /** How calls are made again when the gateway is busy or cannot be reached; `false`: not at all. */
+  /** How calls are retried when the gateway is busy or unreachable. `false` turns retries off. */
   readonly retry?: Partial<RetryPolicy> | false | undefined;
-  /** How variables are read and written; by default without losing a digit of an integer. */
+  /** Converts variables to and from JSON. The default mapper keeps every digit of an integer. */
   readonly jsonMapper?: JsonMapper | undefined;
   readonly tracing?: Tracing | undefined;
   readonly metrics?: ClientMetrics | undefined;
-  /** What workers do when their own options say nothing. */
+  /** The defaults for options that a worker does not set. */
   readonly workerDefaults?: Partial<WorkerDefaults> | undefined;
   /**
-   * Is told what no caller sees, such as that no gateway answers while calls go on trying. Printed to the error output by
-   * default. Workers have an `onError` of their own.
+   * Receives errors that reach no caller, such as an unreachable gateway while calls are being retried. By default they are
+   * printed to stderr. Workers have their own `onError`.
    */
   readonly onError?: ((error: unknown) => void) | undefined;
   /**
-   * Who speaks HTTP/2 with the gateway: `own` (default), the client itself, for a fifth of the processor time, or `platform`,
-   * which is `node:http2`. `ZEEBE_CLIENT_HTTP2` in the environment says the same.
+   * The HTTP/2 implementation: `own` (the default) is the client's, which needs a fifth of the CPU time, and `platform` is
+   * `node:http2`. The environment variable `ZEEBE_CLIENT_HTTP2` also sets this option.
    */
   readonly http2?: Http2Implementation | undefined;
-  /** What carries the calls, instead of a connection to the address: see `inProcess`. */
+  /** A transport to use instead of a connection to the address. See `inProcess`. */
   readonly transport?: Transport | undefined;
-  /** Time, timers and randomness of retries and workers: for simulations. The platform's by default. */
+  /** The clock, timers and randomness for retries and workers. Simulations replace the default, which is the platform's. */
   readonly runtime?: Runtime | undefined;
-  /** The environment variables; those of the process by default. */
+  /** The environment variables to read. The default is `process.env`. */
   readonly environment?: Environment;
 }
 
 export interface CloudCluster {
   readonly clusterId: string;
-  /** `bru-2` by default. */
+  /** The cluster's region. The default is `bru-2`. */
   readonly region?: string | undefined;
 }
 
@@ -112,7 +118,7 @@ export interface CloudCluster {
 export interface OAuthOptions {
   readonly clientId?: string | undefined;
   readonly clientSecret?: string | undefined;
-  /** The gateway's host by default. */
+  /** The token's audience. The default is the gateway's host. */
   readonly audience?: string | undefined;
   readonly scope?: string | undefined;
   readonly authorizationUrl?: string | undefined;
@@ -121,10 +127,10 @@ export interface OAuthOptions {
   readonly timeoutMs?: number | undefined;
 }
 
-/** Where a worker's own options say nothing. What is undefined is as JobWorkerOptions has it. */
+/** The defaults for options that a worker does not set. An undefined field keeps the default of `JobWorkerOptions`. */
 export interface WorkerDefaults {
   readonly stream: boolean;
-  /** Tenants whose jobs are taken. */
+  /** The tenants whose jobs the workers activate. */
   readonly tenantIds: readonly string[] | undefined;
   readonly name?: string | undefined;
   readonly timeoutMs?: number | undefined;
@@ -142,11 +148,11 @@ export interface TlsSettings {
 
 export interface ClientSettings {
   readonly address: string;
-  /** Undefined for a client with its own transport, unless the options name one. */
+  /** The address of the REST API. It is undefined if the client has a custom transport and no `restAddress` option. */
   readonly restAddress: string | undefined;
-  /** Undefined: the connection is not encrypted. */
+  /** The TLS settings, or undefined if the connection is not encrypted. */
   readonly tls: TlsSettings | undefined;
-  /** On the way to the address. */
+  /** The HTTP proxy through which the gateway is reached, if any. */
   readonly proxy: Proxy | undefined;
   readonly http2: Http2Implementation;
   readonly requestTimeoutMs: number;
@@ -194,7 +200,7 @@ export function resolveSettings(options: ClientOptions): ClientSettings {
           authority: options.authority ?? fromEnvironment('ZEEBE_OVERRIDE_AUTHORITY'),
         }
       : undefined,
-    // Those of the process hold for clients with an environment of their own, too.
+    // The process's proxy variables also apply to a client that was given its own environment.
     proxy: proxyFor(address, (name) => fromEnvironment(name) ?? nonEmpty(process.env[name])),
     http2: http2Of(options.http2 ?? fromEnvironment('ZEEBE_CLIENT_HTTP2')),
     requestTimeoutMs: options.requestTimeoutMs ?? DEFAULT_REQUEST_TIMEOUT_MS,
@@ -228,7 +234,7 @@ export function resolveSettings(options: ClientOptions): ClientSettings {
   };
 }
 
-/** @throws TypeError for another word */
+/** @throws TypeError unless the text is `own`, `platform` or undefined */
 function http2Of(text: string | undefined): Http2Implementation {
   if (text === undefined || text === 'own') return 'own';
   if (text === 'platform') return text;
@@ -239,7 +245,7 @@ function http2Of(text: string | undefined): Http2Implementation {
 
 type Variable = (name: string) => string | undefined;
 
-/** Host and port win over the address as soon as one of the four is set (spec 02 §1.1). */
+/** Returns the gateway's address. A host or port in the options or the environment overrides the address (spec 02 §1.1). */
 function resolveAddress(options: ClientOptions, fromEnvironment: Variable): SchemedAddress {
   const host = nonEmpty(options.host) ?? fromEnvironment('ZEEBE_HOST');
   const port = nonEmpty(options.port?.toString()) ?? withoutServiceLink(fromEnvironment('ZEEBE_PORT'));
@@ -262,7 +268,7 @@ function resolveRestAddress(
   address: string,
   isEncrypted: boolean,
 ): string | undefined {
-  // Any other address would lead to another server than the transport does.
+  // A custom transport gets no default REST address, because that address would lead to a different server.
   if (nonEmpty(restAddress) !== undefined || transport !== undefined) return nonEmpty(restAddress);
   const named = fromEnvironment('ZEEBE_REST_ADDRESS') ?? fromEnvironment('CAMUNDA_REST_ADDRESS');
   if (named !== undefined) return named;
@@ -271,7 +277,7 @@ function resolveRestAddress(
     : `https://${cloud.region ?? DEFAULT_CLOUD_REGION}.${CLOUD_DOMAIN}/${cloud.clusterId}`;
 }
 
-/** Kubernetes tells every container of a service named `zeebe` in this variable, as in `tcp://10.0.0.1:26500`. */
+/** Ignores a value such as `tcp://10.0.0.1:26500`. Kubernetes puts it into `ZEEBE_PORT` if a service is named `zeebe`. */
 function withoutServiceLink(port: string | undefined): string | undefined {
   return port !== undefined && /^(tcp|udp|sctp):\/\//i.test(port) ? undefined : port;
 }
@@ -317,13 +323,16 @@ function oauthCredentials(
   });
 }
 
-/** All clusters of the cloud have one audience. */
+/** Returns the default OAuth audience for an address. All clusters in Camunda's cloud share one audience. */
 function audienceOf(address: string): string {
   const host = hostOf(address);
   return host.endsWith(`.${CLOUD_DOMAIN}`) ? CLOUD_DOMAIN : host;
 }
 
-/** Two settings of the reference's Java client: 5 s each; here both together bound the whole request. */
+/**
+ * Returns the timeout of a token request: the sum of the connect and read timeouts that Zeebe's Java client reads from the
+ * environment. Each defaults to 5 s.
+ */
 function connectAndReadTimeoutMs(fromEnvironment: Variable): number | undefined {
   const [connectMs, readMs] = ['ZEEBE_AUTH_CONNECT_TIMEOUT', 'ZEEBE_AUTH_READ_TIMEOUT'].map((name) =>
     milliseconds(name, fromEnvironment(name)),
@@ -336,7 +345,7 @@ function nonEmpty(text: string | undefined): string | undefined {
   return text === '' ? undefined : text;
 }
 
-/** Separated by commas. */
+/** Splits a comma-separated list. */
 function list(text: string | undefined): readonly string[] | undefined {
   return text
     ?.split(',')

@@ -1,9 +1,9 @@
-/** How a client proves who it is. */
+/** The interface through which a client authenticates its calls. */
 import type { GatewayError } from './gateway-error.js';
 
 export interface CredentialsProvider {
-  /** Adds what proves the caller's identity to the headers of a call. */
+  /** Adds the caller's credentials to the headers of a call. */
   applyCredentials(headers: Map<string, string>): Promise<void>;
-  /** Whether a call that failed is worth one more attempt, for example because a new token came. */
+  /** Whether a failed call should be retried once, for example because the token has been renewed. */
   shouldRetry(error: GatewayError): Promise<boolean>;
 }

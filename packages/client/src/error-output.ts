@@ -1,4 +1,4 @@
-/** Where errors go that reach no caller, when the application takes none of them: the error output. */
+/** Prints errors that reach no caller to stderr, for applications that set no `onError`. */
 import type { Runtime } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
 import { SimilarLines } from '@grevy/runtime/log-rate';
@@ -8,9 +8,9 @@ import { REPEATED_ERROR_INTERVAL_MS } from './limits.js';
 import { BACKGROUND_RUNTIME, PLATFORM_RUNTIME } from './platform-runtime.js';
 
 /**
- * Prints errors, one after the other. What goes on failing without a job, such as the polls of a gateway that is away, is
- * printed again after a minute at the earliest. An error that many jobs have is printed for the first few and then counted.
- * @param context who has them
+ * Returns a function that prints errors. A repeated error without a job, such as a failing poll, is printed at most once a
+ * minute. An error that many jobs share is printed for the first few jobs and then counted.
+ * @param context names the source of the errors in each line
  */
 export function errorOutput(
   runtime: Runtime,
@@ -27,7 +27,7 @@ export function errorOutput(
       last = message;
       lastMs = nowMs;
     }
-    // The place in the code helps with errors of handlers.
+    // A handler's error is printed with its stack trace, which helps to find the cause.
     const isOfHandler = job !== undefined && error instanceof Error && !(error instanceof GatewayError);
     const place = [context, job === undefined ? undefined : `job ${job.key}`].filter(
       (part) => part !== undefined,

@@ -1,7 +1,10 @@
-/** How errors name a value that somebody has passed. */
+/** Formats a caller's values for error messages. */
 import { MAX_FORMATTED_VALUE_LENGTH } from './limits.js';
 
-/** A value as errors name it: texts in quotes and cut, objects by their kind, since all of them are alike as text. */
+/**
+ * Formats a value for an error message. Strings are quoted and truncated. Objects are named by their kind, because they all
+ * convert to the same string.
+ */
 export function formatValue(value: unknown): string {
   if (Array.isArray(value)) return 'a list';
   if (typeof value === 'object' && value !== null) return 'an object';

@@ -4,10 +4,10 @@ export const DEFAULT_PORT = '26500';
 export const DEFAULT_REST_PORT = '8080';
 export const DEFAULT_HOST = '127.0.0.1';
 
-/** An address with a scheme says itself whether the connection is encrypted. */
+/** An address, and the choice of encryption that its URL scheme implies. */
 export interface SchemedAddress {
   readonly address: string;
-  /** Undefined without a scheme. */
+  /** Whether the scheme implies TLS, or undefined if the address has no scheme. */
   readonly isEncrypted: boolean | undefined;
 }
 
@@ -19,7 +19,7 @@ const SCHEMES: ReadonlyMap<string, boolean> = new Map([
 ]);
 
 /**
- * Takes `grpc://`, `grpcs://`, `http://` or `https://` off an address, and a path behind it.
+ * Removes the scheme (`grpc://`, `grpcs://`, `http://` or `https://`) and any path from an address.
  * @throws RangeError for another scheme
  */
 export function withoutScheme(text: string): SchemedAddress {
@@ -34,7 +34,7 @@ export function withoutScheme(text: string): SchemedAddress {
   return { address, isEncrypted };
 }
 
-/** The address with a port: `:26500` is appended to one without. */
+/** Appends `:26500` to an address that has no port. */
 export function withPort(address: string): string {
   return /:\d*$/.test(address) && !isBareIpv6(address)
     ? address
@@ -52,7 +52,7 @@ export function hostOf(address: string): string {
     .replace(/^\[|\]$/g, '');
 }
 
-/** Whether the address names this machine only, so that nothing can listen in. */
+/** Whether the address is a loopback address, whose traffic cannot be intercepted on the network. */
 export function isLoopback(address: string): boolean {
   const host = hostOf(address);
   return host === 'localhost' || host === '::1' || /^127\.\d+\.\d+\.\d+$/.test(host);

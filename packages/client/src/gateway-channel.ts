@@ -14,15 +14,18 @@ import { isRepeatable, repeatWindowMs, retryPolicy, type RetryPolicy } from './r
 import type { Attempt, Transport } from './transport.js';
 
 export interface CallOptions {
-  /** How long the call may take, each attempt of it, in ms. */
+  /** The timeout for each attempt of the call, in ms. */
   readonly timeoutMs?: number;
   /** Cancels the call; it then rejects with the signal's reason. */
   readonly signal?: AbortSignal;
-  /** How this call is made again, where it differs from the client's policy; `false`: not at all. Unary calls only. */
+  /** Overrides the client's retry policy for this call, and `false` turns retries off. It applies to unary calls only. */
   readonly retry?: Partial<RetryPolicy> | false;
   /** Whether the request may reach the gateway twice; by default that depends on the call. */
   readonly isRepeatable?: boolean;
-  /** Returns how many further messages of a stream the caller can take now. Without this option, 64 KB of pushed jobs may be on their way. */
+  /**
+   * Returns how many more messages of a stream the caller can take now. Without this option, 64 KB of pushed jobs may be in
+   * flight.
+   */
   readonly readAhead?: () => number;
 }
 
@@ -38,7 +41,8 @@ export class GatewayChannel {
   ) {}
 
   /**
-   * @throws GatewayError when the gateway refuses or cannot be reached, and no retry helped
+   * Makes a unary call, with retries.
+   * @throws GatewayError if the gateway rejects the call or is unreachable, and retries did not help
    * @throws TypeError or RangeError for a request that the protocol does not allow
    */
   unary<N extends keyof UnaryCalls>(
@@ -56,10 +60,10 @@ export class GatewayChannel {
   }
 
   /**
-   * A call with one response, whatever carries it.
+   * Makes a unary call over any transport, with retries and hooks.
    * @param send makes one attempt
    * @param isIdempotent whether the request may arrive twice, unless the options say otherwise
-   * @param windowMs for how long it may
+   * @param windowMs how long after the first attempt the request may be repeated
    */
   call<T>(
     name: CallName,
@@ -78,9 +82,9 @@ export class GatewayChannel {
   }
 
   /**
-   * The answers of a server-streaming call. Each is read when the caller asks for it; leaving the loop cancels
-   * the call.
-   * @throws as `unary`; a stream is not retried, but for its credentials
+   * Yields the responses of a server-streaming call, and reads each only on demand. Leaving the loop cancels the call. A stream
+   * is retried only after its credentials were renewed.
+   * @throws the same errors as `unary`
    */
   async *stream<N extends keyof ServerStreamingCalls>(
     name: N,
@@ -128,8 +132,8 @@ export class GatewayChannel {
   }
 
   /**
-   * Retries, and tells the metrics about them and the end. One function does it all: each further `async` on this way is paid
-   * for by every call.
+   * Runs the attempts of a call, and reports each retry and the outcome to the metrics. This is a single function because every
+   * additional `async` layer slows down every call.
    */
   async #untilAnswered<T>(
     send: (attempt: Attempt) => Promise<T>,
@@ -145,10 +149,11 @@ export class GatewayChannel {
     try {
       for (let hasRenewed = false; ;) {
         try {
-          // Awaited even when it is ready, as that of a stream is: calls leave in the order in which they were made.
+          // The attempt is awaited even if it is ready, as for streams, so that calls are sent in the order in which they were
+          // made.
           return await send(await this.#attempt(info, timeoutMs, signal));
         } catch (error) {
-          // Once more at once if the gateway refused the credentials and there are new ones.
+          // If the gateway has rejected the credentials and new ones are available, retry once without a delay.
           hasRenewed = !hasRenewed && error instanceof GatewayError && (await this.#hasNewCredentials(error));
           if (hasRenewed) continue;
           signal?.throwIfAborted();
@@ -181,7 +186,10 @@ export class GatewayChannel {
     );
   }
 
-  /** @throws GatewayError once the client is closed: no retry would help */
+  /**
+   * Returns the attempt with its header names in lower case.
+   * @throws GatewayError (CANCELLED) if the client is closed
+   */
   #ready(call: CallName, attempt: Attempt): Attempt {
     if (this.#isClosed) throw new GatewayError(call, 'CANCELLED', 'The client is closed');
     return attempt.headers.size === 0 ? attempt : { ...attempt, headers: lowerCased(attempt.headers) };

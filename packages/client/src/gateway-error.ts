@@ -42,10 +42,10 @@ export class GatewayError extends Error {
     /** The call that failed, as in `CompleteJob`. */
     readonly call: string,
     readonly code: StatusName,
-    /** What the gateway said. */
+    /** The gateway's error message. */
     readonly description: string,
     readonly details: readonly StatusDetail[] = [],
-    /** Whether no gateway has seen any attempt of the call, so that making it again can do no harm. */
+    /** True if no attempt of the call has reached a gateway, so that a retry is safe. */
     readonly isUnsent: boolean = false,
     options?: ErrorOptions,
   ) {
@@ -53,7 +53,7 @@ export class GatewayError extends Error {
   }
 }
 
-/** Codes that gRPC does not know count as UNKNOWN, and so does an OK where a call failed. */
+/** Returns the name of a failed call's status code. Codes that gRPC does not define, and OK, become UNKNOWN. */
 export function statusName(code: number): StatusName {
   const name = STATUS_NAMES[code];
   return name === undefined || name === 'OK' ? 'UNKNOWN' : name;

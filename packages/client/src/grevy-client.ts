@@ -1,8 +1,8 @@
 /**
- * A client of the gateway: one method per call of the protocol.
+ * A client of the gateway, with one method for each call of the protocol.
  *
- * Requests and answers have the names of the protocol (gateway.proto). Beside that, variables may be objects, the
- * tenant of the settings is filled in, and calls that wait at the gateway get time to do so.
+ * Requests and responses use the names of gateway.proto. In addition, variables may be objects, the default tenant is filled in,
+ * and calls that wait at the gateway get a longer timeout.
  */
 import type { Runtime } from '@grevy/protocol';
 import { resolveSettings, type ClientOptions, type ClientSettings } from './client-settings.js';
@@ -73,7 +73,7 @@ export class GrevyClient implements JobGateway {
   readonly #workers = new Set<JobWorker>();
   #isClosing = false;
 
-  /** Nothing is connected before the first call. */
+  /** The client does not connect until its first call. */
   constructor(options: ClientOptions = {}) {
     this.settings = resolveSettings(options);
     const transport = options.transport ?? new GrpcTransport(this.settings);
@@ -97,16 +97,16 @@ export class GrevyClient implements JobGateway {
   }
 
   /**
-   * The variables, or headers, of an answer. Integers beyond 2^53 are bigints, unless the JSON mapper differs.
-   * @throws SyntaxError or TypeError for a text that is no JSON object
+   * Parses the variables or headers of a response. With the default JSON mapper, integers beyond 2^53 become bigints.
+   * @throws SyntaxError or TypeError if the text is not a JSON object
    */
   parseVariables(text: string): JsonObject {
     return parsedObject(text, this.jsonMapper);
   }
 
   /**
-   * Any unary call, with the request as the protocol has it.
-   * @throws GatewayError when the gateway refuses or cannot be reached
+   * Makes any unary call with a plain protocol request.
+   * @throws GatewayError if the gateway rejects the call or is unreachable
    */
   call<N extends keyof messages.UnaryCalls>(
     name: N,
@@ -122,7 +122,7 @@ export class GrevyClient implements JobGateway {
     return this.call('Topology', {}, options);
   }
 
-  /** The answer has `warnings` if the files have something that deploys but is not executed. */
+  /** Deploys resources. The response has `warnings` if they contain something that can be deployed but is not executed. */
   deployResource(request: messages.DeployResourceRequest, options?: CallOptions): Answer<'DeployResource'> {
     return this.call('DeployResource', { ...request, ...this.#tenant(request) }, options);
   }
@@ -135,8 +135,8 @@ export class GrevyClient implements JobGateway {
   }
 
   /**
-   * Answers when the process instance is completed. `result` has its variables as an object.
-   * @param request `requestTimeout`: how long the gateway waits, in ms
+   * Starts a process instance and resolves when it has completed. `result` has its variables as an object.
+   * @param request its `requestTimeout` is how long the gateway waits, in ms
    */
   async createProcessInstanceWithResult<
     P extends ProcessId = Unchecked,
@@ -166,7 +166,7 @@ export class GrevyClient implements JobGateway {
     return waitForNextStep(this.#rest, this.settings, request, options);
   }
 
-  /** Only for a root instance without one, and only while business ids need not be unique. */
+  /** Assigns a business id to a root instance that has none. This works only while business ids are not required to be unique. */
   assignProcessInstanceBusinessId(
     request: messages.AssignProcessInstanceBusinessIdRequest,
     options?: CallOptions,
@@ -188,7 +188,7 @@ export class GrevyClient implements JobGateway {
   }
 
   /**
-   * Nothing moves in the instance until it is resumed. The call goes to the REST API.
+   * Suspends the instance, which makes no progress until it is resumed. The call goes to the REST API.
    * @throws GatewayError (FAILED_PRECONDITION) if the instance is suspended already
    */
   async suspendProcessInstance(request: SuspensionRequest, options?: CallOptions): Promise<void> {
@@ -208,7 +208,7 @@ export class GrevyClient implements JobGateway {
     return this.call('MigrateProcessInstance', request, options);
   }
 
-  /** Each answer holds the jobs of one partition; there is none if no job came in time. */
+  /** Polls for jobs. Each response contains the jobs of one partition. Nothing is yielded if no job is available in time. */
   activateJobs(
     request: typed.Activation<messages.ActivateJobsRequest> & { readonly requestTimeout?: number },
     options?: CallOptions,
@@ -221,7 +221,7 @@ export class GrevyClient implements JobGateway {
     );
   }
 
-  /** Jobs as they come, until the loop is left. */
+  /** Yields jobs as the gateway pushes them, until the caller leaves the loop. */
   streamActivatedJobs(
     request: typed.Activation<messages.StreamActivatedJobsRequest>,
     options?: CallOptions,
@@ -286,7 +286,7 @@ export class GrevyClient implements JobGateway {
     return this.call('SetVariables', this.#withText(request), options);
   }
 
-  /** Changes variables by path, and reports what keeps an old value. The call goes to the REST API. */
+  /** Changes variables by path, and reports where an old value remains. The call goes to the REST API. */
   async editVariables(
     request: edits.EditVariablesRequest,
     options?: CallOptions,
@@ -295,7 +295,10 @@ export class GrevyClient implements JobGateway {
     return (await this.#rest.call('EditVariables', call, options)) as edits.EditVariablesResponse;
   }
 
-  /** Changes variables by path, and refreshes the copies that the failed step reads. It resolves nothing, and goes to the REST API. */
+  /**
+   * Changes variables by path, and refreshes the copies of them that the failed step reads. The incident is not resolved. The
+   * call goes to the REST API.
+   */
   async correctIncident(
     request: edits.CorrectIncidentRequest,
     options?: CallOptions,
@@ -355,7 +358,7 @@ export class GrevyClient implements JobGateway {
     );
   }
 
-  /** `result` is the value of the decision. Reading it throws the `failureMessage` of a failed evaluation. */
+  /** Evaluates a decision. `result` is its value, and reading `result` throws the `failureMessage` if the evaluation failed. */
   async evaluateDecision<D extends DecisionId = Unchecked>(
     request: typed.Evaluation<D>,
     options?: CallOptions,
@@ -376,8 +379,8 @@ export class GrevyClient implements JobGateway {
   }
 
   /**
-   * Starts a worker; it runs until it or the client is closed.
-   * @throws RangeError for a number that makes no sense, Error once the client is closed
+   * Starts a worker, which runs until it or the client is closed.
+   * @throws RangeError for an invalid numeric option, or Error if the client is closed
    */
   openWorker<
     T extends JobType,
@@ -398,8 +401,8 @@ export class GrevyClient implements JobGateway {
   }
 
   /**
-   * Closes the workers, which finish the jobs that they have, then the connection. Calls that are under way get their
-   * answers; later ones are refused with CANCELLED.
+   * Closes the workers, which finish their jobs, and then the connection. Calls in flight still get their responses, and later
+   * calls fail with CANCELLED.
    * @returns the jobs that were not finished by the deadline
    */
   async close(options?: CloseOptions): Promise<readonly messages.ActivatedJob[]> {

@@ -1,8 +1,8 @@
 /**
- * Hooks for tracing and metrics, such as OpenTelemetry's, without a dependency on any. None of them may throw.
+ * Hooks for tracing and metrics libraries such as OpenTelemetry, without a dependency on them. A hook must not throw.
  *
- * The `around` hooks run what they are given and return its result, so a span that is active meanwhile becomes the
- * parent of what happens inside.
+ * Each `around` hook calls the given function and returns its result, so a span that the hook activates becomes the parent of the
+ * spans inside.
  */
 import type { SuspensionCallName, UserTaskCallName } from '@grevy/protocol';
 import type { StatusName } from './gateway-error.js';
@@ -11,15 +11,15 @@ import type { ActivatedJob, ServerStreamingCalls, UnaryCalls } from '@grevy/prot
 export type { SuspensionCallName, UserTaskCallName };
 
 /**
- * The calls of 1.0. Programs have tables with a row for each, so this union does not grow. The hooks of a program that uses
- * `client.documents` also get `UploadDocument`, `DownloadDocument`, `CreateDocumentLink` and `DeleteDocument`, and
- * `correlateMessage`, `correctIncident` and `editVariables` give their names with a capital.
- * Each request of `client.waitForNextStep` gives `WaitForNextStep`.
+ * The names of the calls in 1.0. The union does not grow, because programs use it as the key of exhaustive tables.
+ *
+ * At run time, hooks may also get `UploadDocument`, `DownloadDocument`, `CreateDocumentLink`, `DeleteDocument`,
+ * `CorrelateMessage`, `CorrectIncident`, `EditVariables`, and `WaitForNextStep` for each request of `client.waitForNextStep`.
  */
 export type CallName = keyof UnaryCalls | keyof ServerStreamingCalls | UserTaskCallName | SuspensionCallName;
 
 export interface CallInfo {
-  /** As in `CompleteJob`. */
+  /** The name of the call, such as `CompleteJob`. */
   readonly call: CallName;
   /** `host:port` of the gateway. */
   readonly address: string;
@@ -28,17 +28,19 @@ export interface CallInfo {
 }
 
 export interface Tracing {
-  /** Around a unary call with all its attempts. */
+  /** Wraps a unary call, including all its retries. */
   aroundCall?<T>(info: CallInfo, run: () => Promise<T>): Promise<T>;
-  /** A stream of answers begins. What it returns is told the end: an error, or undefined. */
+  /** Called when a streaming call starts. The returned function is called when the stream ends, with its error or undefined. */
   streamOpened?(info: CallInfo): (error: unknown) => void;
-  /** Around the handler of a job and the report of its outcome. */
+  /** Wraps a job's handler and the report of its outcome. */
   aroundJob?<T>(job: ActivatedJob, run: () => Promise<T>): Promise<T>;
 }
 
 export interface CallEnd {
   readonly call: CallName;
-  /** `CANCELLED` if the caller's signal was aborted, `UNKNOWN` if no access token could be had. */
+  /**
+   * The call's status. It is `CANCELLED` if the caller's signal was aborted, and `UNKNOWN` if no access token could be obtained.
+   */
   readonly code: StatusName | 'OK';
   readonly durationMs: number;
   readonly attempts: number;
@@ -46,7 +48,7 @@ export interface CallEnd {
 
 export interface CallRetry {
   readonly call: CallName;
-  /** Why. */
+  /** The status with which the attempt failed. */
   readonly code: StatusName;
   /** The attempt that failed; the first is 1. */
   readonly attempt: number;
@@ -56,7 +58,7 @@ export interface CallRetry {
 export interface ClientMetrics {
   /** A unary call ended. */
   callEnded?(end: CallEnd): void;
-  /** A unary call failed and is made again after the pause. */
+  /** Called when a unary call has failed and will be retried after a delay. */
   callRetried?(retry: CallRetry): void;
 }
 
@@ -72,9 +74,9 @@ export type JobOutcome = 'completed' | 'failed' | 'errorThrown' | 'unreported' |
 export interface JobWorkerMetrics {
   jobsActivated?(count: number, source: JobSource): void;
   jobsHandled?(count: number, outcome: JobOutcome, durationMs: number): void;
-  /** Jobs that the worker has now, waiting or running; told after every change. */
+  /** Called after every change with the number of the worker's waiting and running jobs. */
   jobsActive?(count: number): void;
-  /** The worker asks for jobs to be pushed, at its start and after every interruption. */
+  /** Called when the worker opens its job stream, at its start and after every interruption. */
   streamOpened?(): void;
   leaseRenewed?(): void;
 }

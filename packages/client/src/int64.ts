@@ -1,10 +1,10 @@
 /**
- * 64-bit integers such as keys and durations. JavaScript numbers lose digits beyond 2^53, so answers hold decimal text
- * and requests take text, a bigint, or a number that is a safe integer.
+ * 64-bit integers such as keys and durations. JavaScript numbers lose digits beyond 2^53, so responses use decimal strings, and
+ * requests accept a string, a bigint or a safe integer.
  */
 import { formatValue } from './format-value.js';
 
-/** The form in which the protobuf library writes it. */
+/** A 64-bit integer as two 32-bit halves, which is the form that the protobuf library encodes. */
 export interface Int64Halves {
   readonly low: number;
   readonly high: number;
@@ -12,19 +12,19 @@ export interface Int64Halves {
 }
 
 const DIGITS = /^\d+$/;
-/** The lower eight digits of a number are below it. */
+/** The divisor that splits off the lower eight digits of a number. */
 const LOWER_DIGITS = 1e8;
 const MIN_INT64 = -(2n ** 63n);
 const MAX_INT64 = 2n ** 63n - 1n;
 const MAX_UINT64 = 2n ** 64n - 1n;
 
 /**
- * @param name of the field, for the error
- * @throws TypeError for what is no integer, or a number that may have lost digits
+ * @param name the field's name, for error messages
+ * @throws TypeError if the value is not an integer, or is a number that may have lost digits
  * @throws RangeError for an integer that has more than 64 bits
  */
 export function int64Halves(value: unknown, name: string, unsigned: boolean): Int64Halves {
-  // Most are keys of the first partitions, which a number holds exactly.
+  // Fast path: most values are keys of the first partitions, which fit into a safe integer.
   const number = typeof value === 'string' && DIGITS.test(value) ? Number(value) : value;
   if (typeof number === 'number' && number >= 0 && Number.isSafeInteger(number)) {
     return { low: number | 0, high: Math.floor(number / 2 ** 32), unsigned };
@@ -60,7 +60,7 @@ export function int64Text(value: unknown, unsigned: boolean): string {
   return (unsigned ? BigInt.asUintN(64, integer) : integer).toString();
 }
 
-/** In two halves: the platform takes a key for a fraction, and its search for the shortest digits takes several times longer. */
+/** Formats a large integer in two halves. `String` would treat it as a floating-point number, which is several times slower. */
 function longText(number: number): string {
   const upper = Math.floor(number / LOWER_DIGITS);
   const lower = number - upper * LOWER_DIGITS;

@@ -1,7 +1,7 @@
 /**
- * How variables become JSON text, and text variables.
+ * Converts variables to and from JSON.
  *
- * Invariant of the default: no digit of an integer is lost in either direction.
+ * Invariant: the default mapper loses no digit of an integer in either direction.
  */
 import { parse, stringify } from 'lossless-json';
 import { rejectLossyValue } from './lossy-values.js';
@@ -17,7 +17,7 @@ export type Variables = string | object;
 
 export interface JsonMapper {
   stringify(value: object): string;
-  /** @throws SyntaxError for what is no JSON */
+  /** @throws SyntaxError if the text is not valid JSON */
   parse(text: string): unknown;
 }
 
@@ -53,15 +53,15 @@ function exactNumber(text: string): number | bigint {
   return Number.isSafeInteger(number) || !INTEGER.test(text) ? number : BigInt(text);
 }
 
-/** The text of variables; none are the empty object. */
+/** Serializes variables. A string is returned unchanged, and undefined becomes `{}`. */
 export function variablesText(variables: Variables | undefined, mapper: JsonMapper): string {
   if (variables === undefined) return '{}';
   return typeof variables === 'string' ? variables : mapper.stringify(variables);
 }
 
 /**
- * Variables, or headers, of their text.
- * @throws SyntaxError for what is no JSON, TypeError for JSON that is no object
+ * Parses the JSON of variables or headers.
+ * @throws SyntaxError for invalid JSON, or TypeError if the value is not an object
  */
 export function parsedObject(text: string, mapper: JsonMapper): JsonObject {
   const value = mapper.parse(text);
@@ -69,7 +69,7 @@ export function parsedObject(text: string, mapper: JsonMapper): JsonObject {
   return value;
 }
 
-/** What a mapper made of JSON text is a JsonObject if it is an object at all. */
+/** The check is shallow, because any object that a mapper has parsed from JSON is a `JsonObject`. */
 function isObject(value: unknown): value is JsonObject {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

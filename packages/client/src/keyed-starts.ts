@@ -1,8 +1,9 @@
 /**
- * Starts that have an idempotency key (ADR 120).
+ * Starts process instances with an idempotency key (ADR 120).
  *
- * Invariant: such a start is sent only after the server has said that it accepts keys. An older one would ignore the header, and each
- * retry would start another instance. Asking after a failure would be too late, because the server may have been upgraded meanwhile.
+ * Invariant: such a start is sent only after the server has confirmed that it supports the keys. An older server would ignore the
+ * header, and each retry would start another instance. Checking after a failure would be too late, because the server may have
+ * been upgraded meanwhile.
  */
 import type { UnaryCalls } from '@grevy/protocol/gateway-messages/client';
 import {
@@ -26,7 +27,7 @@ export class KeyedStarts {
     private readonly transport: Transport,
   ) {}
 
-  /** @throws as `GatewayChannel.unary` */
+  /** @throws the same errors as `GatewayChannel.unary` */
   async send<N extends StartName>(
     name: N,
     request: UnaryCalls[N]['request'],

@@ -35,7 +35,7 @@ function lossOf(value: unknown, holder: object): string | undefined {
   return isOpaque ? `an instance of ${kind}` : undefined;
 }
 
-/** The functions of a class instance are its methods, and no data. */
+/** Whether the object is a class instance, whose function properties are methods rather than data. */
 function isClassInstance(value: object): boolean {
   const prototype = Reflect.getPrototypeOf(value);
   return !Array.isArray(value) && prototype !== null && Reflect.getPrototypeOf(prototype) !== null;

@@ -1,4 +1,7 @@
-/** The models that paths name: a file as it is named, and of a folder all processes, decisions, forms, RPA scripts and linked files. */
+/**
+ * Finds and reads the files to deploy. A path may name a file, or a folder with processes, decisions, forms, RPA scripts and
+ * linked files.
+ */
 import { readdir, readFile, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { messageOf } from '@grevy/protocol/message-of';
@@ -6,13 +9,16 @@ import { resourceNameOfFile } from '@grevy/protocol/resource-name';
 import { MAX_DEPLOYED_FILES } from './limits.js';
 
 export interface ModelFile {
-  /** The path, with its ending in lower case: servers know the kind of a resource by that. A linked file has no folders. */
+  /**
+   * The file's path, with the extension in lower case, because servers detect the resource type by it. A linked file has only its
+   * base name.
+   */
   readonly name: string;
   readonly content: Uint8Array;
 }
 
 const MODEL = /\.(bpmn|dmn|form|rpa)$/i;
-/** Hidden files, and the models of other people's packages. */
+/** Matches the entries to skip: hidden files, and `node_modules`, whose models belong to other packages. */
 const SKIPPED = /^(\.|node_modules$)/;
 
 /**
@@ -41,7 +47,7 @@ export async function findModelFiles(...paths: readonly string[]): Promise<strin
   for (const path of paths) {
     const isFolder = await stat(path).then(
       (found) => found.isDirectory(),
-      // Reading it will say why.
+      // Treat an inaccessible path as a file, so that reading it reports the error.
       () => false,
     );
     const found = isFolder ? await modelsIn(path) : [path];
@@ -74,7 +80,9 @@ async function modelsIn(folder: string): Promise<readonly string[]> {
   return [...files, ...others.filter((path) => linked.has(basename(path)))];
 }
 
-/** The `resourceId`s in BPMN files. A file that cannot be read is reported when it is deployed. */
+/**
+ * Returns the `resourceId`s that the BPMN files link to. An unreadable file is skipped here, and reported when it is deployed.
+ */
 async function linkedNames(models: readonly string[]): Promise<ReadonlySet<string>> {
   const names = new Set<string>();
   for (const path of models.filter((model) => /\.bpmn$/i.test(model))) {

@@ -1,4 +1,6 @@
-/** The platform's time, timers and randomness. Unlike those of a server, its timers keep the process alive: a call waits. */
+/**
+ * The real clock, timers and randomness. Unlike a server's timers, these keep the process alive, because a call waits for them.
+ */
 import type { Runtime } from '@grevy/protocol';
 import { MAX_TIMER_MS } from './limits.js';
 
@@ -15,7 +17,7 @@ export const PLATFORM_RUNTIME: Runtime = {
   random: () => Math.random(),
 };
 
-/** For timers that must not keep a program alive after it has closed its client. */
+/** A runtime whose timers do not keep the process alive after the client has been closed. */
 export const BACKGROUND_RUNTIME: Runtime = {
   ...PLATFORM_RUNTIME,
   after(delayMs, callback) {

@@ -1,8 +1,8 @@
 /**
- * Requests: from what a caller gives to what is sent.
+ * Converts a caller's requests into the messages that are sent.
  *
- * Invariants: no 64-bit integer passes through a lossy number; a field that the contract does not know is an error, so
- * a misspelt one is noticed.
+ * Invariants: no 64-bit integer passes through a lossy number. A field that is not in the contract is an error, so typos are
+ * noticed.
  */
 import protobuf from 'protobufjs';
 import { int64Halves } from './int64.js';
@@ -11,9 +11,9 @@ import { formatValue } from './format-value.js';
 const LONE_SURROGATE = /\p{Surrogate}/gu;
 
 /**
- * The fields that the caller gives, checked, in the form in which the protobuf library writes them.
+ * Validates the caller's fields and converts them for the protobuf library.
  * @param path names the message in errors
- * @throws TypeError or RangeError for what the contract does not allow
+ * @throws TypeError or RangeError if the message violates the contract
  */
 export function wireMessage(type: protobuf.Type, message: object, path: string): Record<string, unknown> {
   const wire: Record<string, unknown> = {};
@@ -72,13 +72,13 @@ function expected(what: string, value: unknown, path: string): TypeError {
   return new TypeError(`Expected ${path} to be ${what}, but was ${formatValue(value)}`);
 }
 
-/** The request as a gateway reads it: what the caller left out has the default of its type. */
+/** Fills in the protobuf defaults of omitted fields, so that the request looks as if a gateway had decoded it. */
 export function withDefaults(type: protobuf.Type, wire: Readonly<Record<string, unknown>>): object {
   const message: Record<string, unknown> = {};
   for (const field of type.fieldsArray) {
     const value = wire[field.name];
     if (value !== undefined) message[field.name] = filled(field, value);
-    // Of alternatives, only the one that was given is there.
+    // An omitted `oneof` field gets no default.
     else if (!field.partOf) message[field.name] = defaultOf(field);
   }
   return message;
@@ -88,7 +88,10 @@ function filled(field: protobuf.Field, value: unknown): unknown {
   return Array.isArray(value) ? value.map((item) => filledItem(field, item)) : filledItem(field, value);
 }
 
-/** Bytes are copied, as their owner may use them again; text is what it would be after UTF-8. */
+/**
+ * Converts a value as a protobuf round trip would: bytes are copied, because the caller may reuse them, and lone surrogates are
+ * replaced.
+ */
 function filledItem({ resolvedType }: protobuf.Field, value: unknown): unknown {
   if (resolvedType instanceof protobuf.Type) {
     return withDefaults(resolvedType, value as Readonly<Record<string, unknown>>);

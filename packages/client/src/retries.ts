@@ -6,7 +6,7 @@ import { isKeyedStartRetryable, isRetryable, type RetryPolicy } from './retry-po
 /** Whether a request may reach the gateway twice. */
 export type Repeatability = boolean | 'keyed start';
 
-/** With these codes, the gateway has not looked at what an earlier attempt has done. */
+/** These codes mean that the gateway rejected the attempt up front, so they say nothing about the effect of earlier attempts. */
 const TURNED_AWAY: ReadonlySet<string> = new Set([
   'RESOURCE_EXHAUSTED',
   'UNAUTHENTICATED',
@@ -30,7 +30,7 @@ export class Retries {
     this.#startedMs = runtime.monotonicMs();
   }
 
-  /** That were made or allowed, the first one included. */
+  /** The number of attempts that have been made or scheduled, including the first. */
   get attempts(): number {
     return this.#attempts;
   }
@@ -39,7 +39,7 @@ export class Retries {
     return this.runtime.monotonicMs() - this.#startedMs;
   }
 
-  /** The pause before the next attempt, in ms; undefined when there is none. */
+  /** Returns the delay before the next attempt, in ms, or undefined if the call must not be retried. */
   delayAfter(error: GatewayError): number | undefined {
     const { backoff, maxAttempts, maxTotalMs } = this.policy;
     const { repeatability } = this;
@@ -58,7 +58,7 @@ export class Retries {
   failureAfter(last: GatewayError): GatewayError {
     const earlier = this.#uncertain;
     if (earlier === undefined || !(last.isUnsent || TURNED_AWAY.has(last.code))) return last;
-    // Programs take RESOURCE_EXHAUSTED as a promise that nothing has happened.
+    // RESOURCE_EXHAUSTED is replaced, because programs take it to mean that the call had no effect.
     const code = last.code === 'RESOURCE_EXHAUSTED' ? earlier.code : last.code;
     const description = `${last.description} (an earlier attempt may have taken effect, and ended with ${earlier.code}: ${earlier.description})`;
     return new GatewayError(last.call, code, description, last.details, false, { cause: last });

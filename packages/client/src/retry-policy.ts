@@ -1,8 +1,8 @@
 /**
- * Which failed calls are made again, and when (what other clients do: spec 02 §5.5).
+ * Decides which failed calls are retried, and when. For other clients, see spec 02 §5.5.
  *
- * Invariants: a call whose repetition could do its work twice is repeated only if it was not sent at all, or
- * the gateway refused it because it was busy; attempts and total time are bounded.
+ * Invariants: a non-idempotent call is retried only if it was never sent, or a busy gateway rejected it. The attempts and the
+ * total time are limited.
  */
 import type { Backoff } from './backoff.js';
 import { exponentialBackoff } from './backoff.js';
@@ -11,11 +11,11 @@ import { DEFAULT_RETRY_ATTEMPTS, DEFAULT_RETRY_TOTAL_MS } from './limits.js';
 import type { UnaryCalls } from '@grevy/protocol/gateway-messages/client';
 
 export interface RetryPolicy {
-  /** How often a call is made at most, the first time included. */
+  /** The maximum number of attempts, including the first. */
   readonly maxAttempts: number;
   /** No attempt starts later than this after the first, in ms. */
   readonly maxTotalMs: number;
-  /** Pause before the next attempt, given the one before (0 at first), in ms. */
+  /** Computes the delay before the next attempt from the previous delay, which is 0 at first. Both are in ms. */
   readonly backoff: Backoff;
 }
 
@@ -27,7 +27,7 @@ export const DEFAULT_RETRY_POLICY: RetryPolicy = {
 
 export const NO_RETRIES: RetryPolicy = { maxAttempts: 1, maxTotalMs: 0, backoff: exponentialBackoff };
 
-/** `false` turns retries off; what a partial policy leaves out is as in `defaults`. */
+/** Completes a partial policy from `defaults`. The option `false` turns retries off. */
 export function retryPolicy(
   option: Partial<RetryPolicy> | false | undefined,
   defaults: RetryPolicy,
@@ -36,7 +36,7 @@ export function retryPolicy(
   return option === false ? NO_RETRIES : { ...defaults, ...option };
 }
 
-/** Calls that may be made twice: the second time changes nothing, or is refused. */
+/** The calls that are safe to repeat, because a repetition changes nothing or is rejected. */
 const REPEATABLE_CALLS: ReadonlySet<keyof UnaryCalls> = new Set([
   'Topology',
   'DeployResource',
@@ -47,7 +47,7 @@ const REPEATABLE_CALLS: ReadonlySet<keyof UnaryCalls> = new Set([
   'ResolveIncident',
   'EvaluateDecision',
   'CompleteJob',
-  // May take the job from the worker that got it meanwhile, as the end of a lease may, too.
+  // A repeated FailJob may take the job from a worker that has activated it since, but so may an expiring lease.
   'FailJob',
   'ThrowError',
   'UpdateJobRetries',
@@ -55,7 +55,7 @@ const REPEATABLE_CALLS: ReadonlySet<keyof UnaryCalls> = new Set([
   'UpdateJobPriority',
 ]);
 
-/** Whether a request may be sent twice. A message is published once if it has an id. */
+/** Whether a request is safe to send twice. Publishing a message is safe if the message has an id, which deduplicates it. */
 export function isRepeatable<N extends keyof UnaryCalls>(
   name: N,
   request: UnaryCalls[N]['request'],
@@ -76,7 +76,7 @@ export function repeatWindowMs<N extends keyof UnaryCalls>(
   return 'timeToLive' in request ? Number(request.timeToLive ?? 0) / 2 : 0;
 }
 
-/** Whether one more attempt may succeed, and can do no harm. */
+/** Whether a retry may succeed and is safe. */
 export function isRetryable(error: GatewayError, isRepeatableRequest: boolean): boolean {
   switch (error.code) {
     case 'RESOURCE_EXHAUSTED':
@@ -91,8 +91,8 @@ export function isRetryable(error: GatewayError, isRepeatableRequest: boolean): 
 }
 
 /**
- * The same for a start with an idempotency key. Its repetition gets the original response, so an unknown outcome is retried too. A wait
- * for a result that the gateway has ended has used the time that its caller gave it.
+ * Whether a start with an idempotency key may be retried. A repetition gets the original response, so an unknown outcome is
+ * retried too. A wait for a result that timed out at the gateway is not retried, because the caller's time is used up.
  */
 export function isKeyedStartRetryable(error: GatewayError): boolean {
   const isWaitOver =
@@ -102,12 +102,17 @@ export function isKeyedStartRetryable(error: GatewayError): boolean {
   return error.code === 'ABORTED' || (isRetryable(error, true) && !isWaitOver);
 }
 
-/** A message beyond the size limit has the code of a busy gateway, but the call may have been done. */
+/**
+ * Whether the error is about the message size limit. It has the same code as a busy gateway, but the call may have taken effect.
+ */
 export function isTooLarge({ description }: GatewayError): boolean {
   return /larger than|exceeds maximum size/i.test(description);
 }
 
-/** A request that was reset has this code, too, but the gateway may have taken it (gRPC over HTTP/2, "Errors"). */
+/**
+ * Whether a RESOURCE_EXHAUSTED error comes from a stream reset. The gateway may have processed such a request (gRPC over HTTP/2,
+ * "Errors").
+ */
 function isOfConnection({ description }: GatewayError): boolean {
   return /^Bandwidth exhausted/i.test(description);
 }

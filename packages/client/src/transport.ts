@@ -1,7 +1,7 @@
 /**
- * The port between the client and what carries its calls: gRPC, or a gateway in the same process.
+ * The interface between the client and its transport, which is gRPC or a gateway in the same process.
  *
- * Requests and answers are messages as clients see them. A transport knows neither credentials nor retries nor hooks.
+ * Requests and responses are in the client's form. A transport does not handle credentials, retries or hooks.
  */
 import type {
   RestCallName,
@@ -15,20 +15,20 @@ import type { ServerStreamingCalls, UnaryCalls } from '@grevy/protocol/gateway-m
 
 /** One attempt to make a call. */
 export interface Attempt {
-  /** Names in lower case. */
+  /** The request headers, with lower-case names. */
   readonly headers: ReadonlyMap<string, string>;
-  /** The attempt fails with DEADLINE_EXCEEDED after so long, in ms; undefined: never. */
+  /** The attempt fails with DEADLINE_EXCEEDED after this many ms. Undefined means no deadline. */
   readonly timeoutMs: number | undefined;
-  /** The attempt fails with CANCELLED when it is aborted. */
+  /** Aborting this signal fails the attempt with CANCELLED. */
   readonly signal: AbortSignal | undefined;
-  /** As in `CallOptions`. */
+  /** Returns how many more stream messages the caller can take now. See `CallOptions.readAhead`. */
   readonly readAhead?: (() => number) | undefined;
 }
 
 export interface Transport {
   /**
-   * Checks a unary request and gets it ready. What it returns makes the call, as often as it is called; it rejects with
-   * a GatewayError.
+   * Validates and prepares a unary request. The returned function makes one attempt each time it is called, and rejects with a
+   * GatewayError on failure.
    * @throws TypeError or RangeError for a request that the protocol does not allow
    */
   unary<N extends keyof UnaryCalls>(
@@ -36,8 +36,8 @@ export interface Transport {
     request: UnaryCalls[N]['request'],
   ): (attempt: Attempt) => Promise<UnaryCalls[N]['response']>;
   /**
-   * The same for a call with a stream of answers. An answer that nobody asked for is not read, or is counted by the
-   * gateway as unread: it turns to other clients then. Leaving the loop cancels the call.
+   * Validates and prepares a server-streaming request. Responses are read on demand, and while they remain unread, the gateway
+   * pushes to other clients. Leaving the loop cancels the call.
    */
   stream<N extends keyof ServerStreamingCalls>(
     name: N,
@@ -47,12 +47,12 @@ export interface Transport {
   readonly restCall?:
     | (<N extends RestCallName>(name: N, request: RestCalls[N], attempt: Attempt) => Promise<object>)
     | undefined;
-  /** Takes the place of `restCall` for user tasks. Transports that were written for 1.0 have this member and the next one. */
+  /** Replaces `restCall` for user tasks. Transports that were written for 1.0 have this method and `suspension`. */
   readonly userTask?:
     ((name: UserTaskCallName, request: UserTaskCall, attempt: Attempt) => Promise<object>) | undefined;
-  /** The same for suspending and resuming a process instance. */
+  /** Replaces `restCall` for suspending and resuming a process instance, in transports that were written for 1.0. */
   readonly suspension?:
     ((name: SuspensionCallName, request: SuspensionCall, attempt: Attempt) => Promise<unknown>) | undefined;
-  /** Calls that are under way get their answers; there are no later ones. */
+  /** Closes the transport. Calls in flight still get their responses, and no new call may follow. */
   close(): void;
 }

@@ -1,12 +1,12 @@
 /**
- * The answers of a stream, between the connection that brings them and the loop that reads them.
+ * Queues the responses of a stream between the connection and the loop that reads them.
  *
- * Invariant: while answers wait here, no further chunk is taken from the connection. So a worker that is full stops its
- * stream, and the gateway soon turns to other workers.
+ * Invariant: while responses are queued, no further chunk is read from the connection. A full worker therefore stalls its stream,
+ * and the gateway soon pushes to other workers.
  */
 import type { AnswerSink } from './grpc-call.js';
 
-/** Where the answers come from. */
+/** The call that supplies the queue with responses. */
 export interface AnswerSource {
   pause(): void;
   resume(): void;
@@ -33,7 +33,10 @@ export class AnswerQueue implements AnswerSink {
     this.#wakeReader();
   }
 
-  /** @throws the error with which the stream ends, after all answers */
+  /**
+   * Yields the stream's responses in order.
+   * @throws the error that ended the stream, after all responses have been read
+   */
   async *read(source: AnswerSource): AsyncGenerator<Buffer, void, undefined> {
     this.#source = source;
     for (;;) {

@@ -1,6 +1,6 @@
 /**
- * The header fields of a call, with its deadline. Calls of one kind mostly have the same deadline: they get the very same
- * object, whose compressed form is remembered below.
+ * Builds the headers of a call, including its deadline. Calls of one kind usually have the same timeout, so they share one header
+ * object, whose compressed form the HTTP/2 layer caches.
  */
 import type { RequestHeaders } from './http2-connection.js';
 
@@ -24,7 +24,7 @@ export class CallHeaders {
   }
 }
 
-/** At most eight digits and a unit (gRPC over HTTP/2, "Timeout"). */
+/** Formats the `grpc-timeout` header, which has at most eight digits and a unit (gRPC over HTTP/2, "Timeout"). */
 function timeoutText(timeoutMs: number): string {
   const milliseconds = Math.max(1, Math.ceil(timeoutMs));
   if (milliseconds < 10 ** LONGEST_TIMEOUT_DIGITS) return `${milliseconds}m`;

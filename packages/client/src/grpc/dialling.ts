@@ -1,8 +1,7 @@
 /**
- * Connects to a gateway: through a proxy if there is one on the way, encrypted if asked to.
+ * Connects to a gateway, optionally through a proxy and with TLS.
  *
- * Invariant: names are looked up for each connection anew, so a name that leads elsewhere after a fail-over is followed
- * with the next attempt.
+ * Invariant: the host name is resolved for each connection, so the next attempt follows a DNS change after a failover.
  */
 import { readFileSync } from 'node:fs';
 import { connect, isIP, type LookupFunction, type Socket } from 'node:net';
@@ -19,14 +18,14 @@ import { tunnelled, type Proxy } from './proxy.js';
 export interface Destination {
   /** `host:port` of the gateway. */
   readonly address: string;
-  /** Undefined: not encrypted. */
+  /** Returns the TLS options. It is undefined for a plaintext connection. */
   readonly tls: (() => ConnectionOptions) | undefined;
   readonly proxy: Proxy | undefined;
-  /** Finds the addresses of a name; the system's way by default. */
+  /** Resolves a host name. The default is the system's resolver. */
   readonly lookup?: LookupFunction | undefined;
 }
 
-/** @throws Error that says what kept the connection from being made */
+/** @throws Error with the reason if the connection fails */
 export async function dial(destination: Destination, framing: Http2Framing): Promise<Http2Connection> {
   const { address, tls, proxy, lookup } = destination;
   const host = hostOf(address);
@@ -51,7 +50,7 @@ export async function dial(destination: Destination, framing: Http2Framing): Pro
   }
 }
 
-/** All addresses of the name are tried, one after the other. */
+/** Opens a TCP connection, trying each address of the host in turn. */
 function connected(host: string, port: number, lookup: LookupFunction | undefined): Promise<Socket> {
   return new Promise((resolve, reject) => {
     const socket = connect({
@@ -73,7 +72,7 @@ function connected(host: string, port: number, lookup: LookupFunction | undefine
     socket.once('connect', () => {
       clearTimeout(timer);
       socket.removeAllListeners('error');
-      // Whoever uses it next hears of errors by its end.
+      // Errors are ignored here, because the socket's next user notices them when the socket closes.
       socket.on('error', () => undefined);
       resolve(socket);
     });
@@ -83,7 +82,7 @@ function connected(host: string, port: number, lookup: LookupFunction | undefine
 function encrypted(socket: Socket, host: string, options: ConnectionOptions): Promise<Socket> {
   return new Promise((resolve, reject) => {
     const secured = connectTls({
-      // The name that the certificate must have, and that is asked for; addresses are no names.
+      // The host name is sent for SNI and checked against the certificate. SNI does not allow IP addresses.
       ...(isIP(host) === 0 ? { servername: host } : {}),
       ...options,
       host,
@@ -93,14 +92,14 @@ function encrypted(socket: Socket, host: string, options: ConnectionOptions): Pr
     secured.once('error', reject);
     secured.once('secureConnect', () => {
       secured.removeListener('error', reject);
-      // A gateway that refuses the client's certificate says so now, which leaves the socket open.
+      // A gateway rejects a client certificate only after the handshake, and that error does not close the socket.
       secured.on('error', (error: Error) => secured.destroy(error));
       resolve(secured);
     });
   });
 }
 
-/** @throws Error for what is no port */
+/** @throws Error if the port is not a number */
 function portOf(address: string): number {
   const text = /:([^:]*)$/.exec(address)?.[1] ?? '';
   if (text === '') return Number(DEFAULT_PORT);
@@ -108,7 +107,7 @@ function portOf(address: string): number {
   return Number(text);
 }
 
-/** A name that leads nowhere is named; of several addresses, the last one's error is told. */
+/** Returns the error to report: a failed DNS lookup names the host, and if several addresses failed, the last error is used. */
 function dialError(error: Error, host: string, port: number): Error {
   if ('syscall' in error && error.syscall === 'getaddrinfo') {
     return new Error(`Name resolution failed for target dns:${host}:${port}`, { cause: error });
@@ -138,7 +137,7 @@ function readTlsOptions(tls: TlsSettings): ConnectionOptions {
   };
 }
 
-/** Without the file's name the error of a missing file says little. */
+/** Reads a PEM file. Errors name the file, because they would otherwise be hard to trace. */
 function readPem(what: string, file: string | undefined): Buffer | undefined {
   if (file === undefined) return undefined;
   try {

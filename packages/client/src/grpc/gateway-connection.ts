@@ -1,7 +1,7 @@
 /**
- * The way to one gateway: one connection at a time, made when a call needs it and again when it was lost.
+ * Manages the single connection to a gateway, which is opened on demand and reopened after it is lost.
  *
- * Attempts follow each other after pauses that grow. Calls that come meanwhile wait for the next one, and fail with it.
+ * Connection attempts back off exponentially. Calls wait for the next attempt, and fail if that attempt fails.
  */
 import { messageOf } from '@grevy/protocol/message-of';
 import { sleep } from '@grevy/runtime/sleep';
@@ -18,9 +18,9 @@ import type { Http2Connection } from './http2-connection.js';
 
 export interface ConnectionSettings {
   readonly keepAliveMs: number;
-  /** Makes a connection, or rejects with what prevented it. */
+  /** Opens a connection, or rejects with the reason for the failure. */
   readonly connect: () => Promise<Http2Connection>;
-  /** Nobody has answered for a while, and it goes on trying. Called once until somebody does. */
+  /** Called once per outage, when connection attempts have been failing for a while. The attempts continue. */
   readonly onNoAnswer: (cause: string) => void;
 }
 
@@ -28,7 +28,7 @@ export class GatewayConnection {
   #current: LiveConnection | undefined;
   #next: Promise<LiveConnection> | undefined;
   #pauseMs = 0;
-  /** When the first attempt of those that failed in a row began. */
+  /** The start time of the first attempt in the current series of failed attempts. */
   #silentSinceMs: number | undefined;
   #isNoticeGiven = false;
 
@@ -39,17 +39,20 @@ export class GatewayConnection {
     return this.#current?.isOpen === true ? this.#current : undefined;
   }
 
-  /** @throws Error that says what kept the connection from being made */
+  /**
+   * Resolves to an open connection.
+   * @throws Error with the reason if the connection fails
+   */
   opened(): Promise<LiveConnection> {
     this.#next ??= this.#open().finally(() => (this.#next = undefined));
     return this.#next;
   }
 
-  /** Calls that have begun end as they would, those that wait for a connection too. */
+  /** Closes the connection gracefully. Calls in flight, and calls that wait for a connection, finish normally. */
   close(): void {
     this.#current?.close();
     this.#next?.then(
-      // After the calls that waited for it have been sent.
+      // The close is deferred so that the calls which waited for this connection are sent first.
       (connection) => setImmediate(() => connection.close()),
       () => undefined,
     );

@@ -1,10 +1,8 @@
 /**
- * One attempt of a call over gRPC: waits for a connection, sends the request, reads the answers, ends with a status.
+ * One attempt of a gRPC call: it waits for a connection, sends the request, reads the responses, and ends with a status.
  *
- * Invariants:
- *  1. `sink.end` is called once, after the last message.
- *  2. A request that the gateway has refused unseen (REFUSED_STREAM, or a connection that it is leaving) is sent again
- *     over a new connection; every other request is sent once.
+ * `sink.end` is called once, after the last message. A request is resent on a new connection only if the gateway refused it
+ * unprocessed (REFUSED_STREAM, or a connection that the gateway is closing).
  */
 import { messageOf } from '@grevy/protocol/message-of';
 import { GatewayError } from '../gateway-error.js';
@@ -24,22 +22,22 @@ import type { LiveConnection } from './live-connection.js';
 import { MessageReader, MessageTooLargeError } from './message-frame.js';
 import { ResponseWindow } from './response-window.js';
 
-/** Takes what a call brings. */
+/** Receives the messages and the outcome of a call. */
 export interface AnswerSink {
   message(bytes: Buffer): void;
-  /** Is told before `end`. */
+  /** Receives the call's trailers, before `end` is called. */
   trailers?(trailers: ResponseHeaders): void;
   /** @param error undefined if the status is OK */
   end(error: Error | undefined): void;
 }
 
 export interface GrpcRequest {
-  /** As in `CompleteJob`. */
+  /** The name of the RPC, such as `CompleteJob`. */
   readonly name: string;
   readonly headers: CallHeaders;
-  /** The message in its frame. */
+  /** The request message with its gRPC frame header. */
   readonly body: Buffer;
-  /** Whether there is one answer, so that the call is over as soon as that and the status are there. */
+  /** Whether the call has a single response, and therefore ends as soon as that response and the status have arrived. */
   readonly isUnary: boolean;
   readonly maxMessageSizeBytes: number;
 }
@@ -53,7 +51,7 @@ export class GrpcCall implements ResponseReceiver {
   #carrier: LiveConnection | undefined;
   #deadline: NodeJS.Timeout | undefined;
   #httpStatus: number | undefined;
-  /** Of the trailers. */
+  /** The status from the trailers, once they have arrived. */
   #status: { readonly error: GatewayError | undefined } | undefined;
   #messageCount = 0;
   #refusals = 0;
@@ -86,14 +84,14 @@ export class GrpcCall implements ResponseReceiver {
     this.#send();
   }
 
-  /** Nobody waits for the rest. */
+  /** Cancels the stream and ends the call with CANCELLED. */
   readonly cancel = (): void => {
     if (this.#isOver) return;
     this.#stream?.cancel();
     this.#end(new GatewayError(this.request.name, 'CANCELLED', 'Call cancelled'));
   };
 
-  /** Answers that arrive from now on are not read. */
+  /** Stops reading responses from the connection. */
   pause(): void {
     this.#stream?.pause();
   }
@@ -109,7 +107,7 @@ export class GrpcCall implements ResponseReceiver {
   }
 
   data(chunk: Buffer): void {
-    // What a proxy says in a page of its own is no message.
+    // The body of an HTTP error, such as a proxy's error page, is not a gRPC message.
     if (this.#isOver || this.#httpStatus !== HTTP_OK) return;
     this.#carrier?.heard();
     try {
@@ -128,7 +126,7 @@ export class GrpcCall implements ResponseReceiver {
     const error = errorOfTrailers(this.request.name, this.#httpStatus, trailers);
     this.#status = { error };
     this.sink.trailers?.(trailers);
-    // Answers of a stream may still wait to be read.
+    // A streaming call does not end here, because some of its responses may still be unread.
     if (this.request.isUnary && (error !== undefined || this.#messageCount > 0)) this.#end(error);
   }
 
@@ -166,7 +164,7 @@ export class GrpcCall implements ResponseReceiver {
       this.#carrier = carrier;
     } catch (error) {
       const thrown = error instanceof Error ? error : new Error(String(error));
-      // The connection may have ended in the same turn.
+      // The request may have failed because the connection closed in this same tick. It then counts as unsent.
       if (carrier.isOpen) this.#end(thrown);
       else this.#refused(new GatewayError(request.name, 'UNAVAILABLE', thrown.message, [], true));
     }

@@ -15,7 +15,7 @@ const DETAIL_TYPE = /\/google\.rpc\.Status$/;
 
 const HTTP_OK = 200;
 
-/** What an answer without a gRPC status means, by its HTTP status: a proxy on the way has answered. */
+/** Maps the HTTP status of a response without a gRPC status, which comes from a proxy, to a gRPC code. */
 const CODE_OF_HTTP_STATUS: Readonly<Record<number, StatusName>> = {
   400: 'INTERNAL',
   401: 'UNAUTHENTICATED',
@@ -27,7 +27,7 @@ const CODE_OF_HTTP_STATUS: Readonly<Record<number, StatusName>> = {
   504: 'UNAVAILABLE',
 };
 
-/** Undefined if the trailers say OK. */
+/** Returns the error that the trailers describe, or undefined if the status is OK. */
 export function errorOfTrailers(
   call: string,
   httpStatus: number | undefined,
@@ -81,7 +81,7 @@ export function errorOfStreamEnd(
   }
 }
 
-/** Percent-encoded UTF-8; what is no such text stays as it is. */
+/** Decodes a percent-encoded UTF-8 message. A malformed message is returned unchanged. */
 function decodedMessage(text: string): string {
   try {
     return decodeURIComponent(text);
@@ -90,7 +90,7 @@ function decodedMessage(text: string): string {
   }
 }
 
-/** Details that cannot be read are left out: the status stands without them. */
+/** Decodes the status details. Unreadable details are omitted, because the status is valid without them. */
 function decodedDetails(trailer: Uint8Array): readonly StatusDetail[] {
   try {
     return statusMessage(trailer)

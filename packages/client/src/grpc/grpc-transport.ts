@@ -32,7 +32,10 @@ const FRAMINGS: Readonly<Record<Http2Implementation, Http2Framing>> = {
   platform: platformHttp2,
 };
 
-/** The errors of these calls are often too long for the trailers. Other calls are spared the header, which costs time at both ends. */
+/**
+ * The errors of these calls are often too long for the trailers. Only these calls send the header that allows long errors,
+ * because it costs time at both ends.
+ */
 const CALLS_WITH_LONG_ERRORS = /^(Deploy|Migrate|Modify|EvaluateDecision)/;
 
 export interface GrpcTransportOptions {
@@ -43,7 +46,7 @@ export interface GrpcTransportOptions {
 export class GrpcTransport implements Transport {
   readonly #connection: GatewayConnection;
   readonly #headers: RequestHeaders;
-  /** With the path, by the name of the call. */
+  /** The headers of each RPC, including its path, keyed by the RPC's name. */
   readonly #headersOfCalls = new Map<string, CallHeaders>();
 
   /** @throws Error for certificates that cannot be read */
@@ -173,7 +176,10 @@ function withWholeDescription(error: Error, message: Buffer | undefined, trailer
     : error;
 }
 
-/** The release, the installation and the masks are not enumerable, so that a topology still prints and compares as the protocol's message. */
+/**
+ * Adds the information from the trailers to the response. `grevyVersion`, `installationId` and `hasMasks` are not enumerable, so
+ * a topology still prints and compares like the protocol's message.
+ */
 function withTrailers<Response extends object>(response: Response, trailers: ResponseHeaders): Response {
   const value = trailers[GREVY_VERSION_TRAILER];
   if (value !== undefined) Object.defineProperty(response, 'grevyVersion', { value });

@@ -1,14 +1,14 @@
 /**
- * The seam between gRPC and the framing of HTTP/2: what the client needs of a connection, and nothing else. Another
- * framing is another `Http2Framing`.
+ * The interface between gRPC and HTTP/2, which has only what the client needs from a connection. Each HTTP/2 implementation
+ * provides an `Http2Framing`.
  */
 import type { Socket } from 'node:net';
 
-/** Header fields by their names in lower case. Of fields that may be lists, none is read. */
+/** Header fields, keyed by their lower-case names. The client reads no field that can have several values. */
 export type RequestHeaders = Readonly<Record<string, string>>;
 export type ResponseHeaders = Readonly<Record<string, string | undefined>>;
 
-/** Codes with which streams end (RFC 9113, section 7), as far as the client tells them apart. */
+/** The HTTP/2 error codes (RFC 9113, section 7) that the client distinguishes. */
 export const Http2ErrorCode = {
   NO_ERROR: 0,
   REFUSED_STREAM: 7,
@@ -18,30 +18,33 @@ export const Http2ErrorCode = {
 } as const;
 
 export interface StreamEnd {
-  /** 0 if the stream ended without a reset. */
+  /** The error code of the stream's reset, or 0 if it ended without a reset. */
   readonly errorCode: number;
   readonly error?: Error;
   /** Whether the stream ended because its connection did. */
   readonly isConnectionLost: boolean;
 }
 
-/** Is told of a response, in this order. */
+/** Receives the parts of a response. Its methods are called in the order in which they are declared. */
 export interface ResponseReceiver {
-  /** The bytes of the response that may be on their way now, if that is more than the default of HTTP/2. `node:http2` ignores it. */
+  /**
+   * The desired flow-control window for the response, in bytes. It applies only if it exceeds the HTTP/2 default, and
+   * `node:http2` ignores it.
+   */
   readonly windowBytes?: number;
   /**
-   * @param status of HTTP
-   * @param isWhole whether these are the trailers, too, and nothing follows
+   * @param status the HTTP status
+   * @param isWhole true if the headers are also the trailers, so that nothing follows
    */
   headers(status: number, headers: ResponseHeaders, isWhole: boolean): void;
   data(chunk: Buffer): void;
   trailers(trailers: ResponseHeaders): void;
-  /** Once, always, and last. */
+  /** Called exactly once, after all other methods. */
   ended(end: StreamEnd): void;
 }
 
 export interface Http2Stream {
-  /** Tells the other side that nobody waits for the rest. */
+  /** Cancels the stream, so that the server stops sending the response. */
   cancel(): void;
   /** Data that arrives from now on stays in the connection, whose flow control stops the sender. */
   pause(): void;
@@ -49,7 +52,7 @@ export interface Http2Stream {
 }
 
 export interface Http2Connection {
-  /** Whether it takes requests. False for good once it has ended, was closed, or the other side wants no more. */
+  /** Whether the connection accepts requests. It becomes false permanently when the connection ends or either side closes it. */
   readonly isOpen: boolean;
   /**
    * Sends a whole request. What is sent in one turn of the event loop leaves in one write.
@@ -57,7 +60,7 @@ export interface Http2Connection {
    */
   request(headers: RequestHeaders, body: Buffer, receiver: ResponseReceiver): Http2Stream;
   ping(onAnswer: () => void): void;
-  /** Whether the connection keeps the process alive. */
+  /** Sets whether the connection keeps the process alive. */
   hold(isHeld: boolean): void;
   /** Takes no more requests, and ends when those that are open have ended. */
   close(): void;
@@ -66,7 +69,7 @@ export interface Http2Connection {
 }
 
 /**
- * Speaks HTTP/2 as a client over a socket that is connected.
- * @returns the connection, when the other side has shown that it speaks HTTP/2
+ * Starts an HTTP/2 client session on a connected socket.
+ * @returns the connection, once the server has confirmed HTTP/2
  */
 export type Http2Framing = (socket: Socket) => Promise<Http2Connection>;

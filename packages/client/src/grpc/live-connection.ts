@@ -1,6 +1,6 @@
 /**
- * An open connection with its calls: it keeps the process alive while there are some, and is pinged when it has been
- * silent for long meanwhile. One that does not answer a ping is ended, with its calls.
+ * An open connection that counts its calls. While it has calls, it keeps the process alive and sends a ping after a long silence.
+ * If the ping is not acknowledged, the connection is destroyed with its calls.
  */
 import { KEEP_ALIVE_TIMEOUT_MS } from '../limits.js';
 import type { Http2Connection, Http2Stream, RequestHeaders, ResponseReceiver } from './http2-connection.js';
@@ -8,7 +8,7 @@ import type { Http2Connection, Http2Stream, RequestHeaders, ResponseReceiver } f
 export class LiveConnection {
   #calls = 0;
   #lastHeardMs = performance.now();
-  /** Waits for the next silence, or for the answer to a ping. */
+  /** The timer for the next keep-alive check, or for the timeout of a ping. */
   #timer: NodeJS.Timeout | undefined;
 
   constructor(
@@ -20,7 +20,7 @@ export class LiveConnection {
     return this.connection.isOpen;
   }
 
-  /** `callEnded` must follow, once. */
+  /** Sends a request. The caller must call `callEnded` exactly once when the call ends. */
   request(headers: RequestHeaders, body: Buffer, receiver: ResponseReceiver): Http2Stream {
     const stream = this.connection.request(headers, body, receiver);
     this.#calls += 1;
@@ -36,7 +36,7 @@ export class LiveConnection {
     if (this.#calls === 0) this.connection.hold(false);
   }
 
-  /** Something came from the gateway. */
+  /** Records that data has arrived from the gateway. */
   heard(): void {
     this.#lastHeardMs = performance.now();
   }
@@ -45,7 +45,10 @@ export class LiveConnection {
     this.connection.close();
   }
 
-  /** A connection without calls is left alone; one that was silent too long before a call is pinged with it. */
+  /**
+   * Schedules the next keep-alive ping. An idle connection is not pinged, but after a long silence it is pinged with its next
+   * call.
+   */
   #watch(): void {
     if (this.#timer !== undefined || this.keepAliveMs <= 0) return;
     const silentMs = performance.now() - this.#lastHeardMs;

@@ -21,7 +21,7 @@ export function framed(message: Uint8Array, maxMessageSizeBytes: number): Buffer
   return frame;
 }
 
-/** Finds the messages in the data of a response, however it is cut. */
+/** Extracts the messages from the data of a response, regardless of the chunk boundaries. */
 export class MessageReader {
   readonly #splitter: FrameSplitter;
   readonly #complete: Buffer[] = [];
@@ -39,8 +39,8 @@ export class MessageReader {
   }
 
   /**
-   * @returns the messages that are complete with this chunk
-   * @throws MessageTooLargeError, or Error for a compressed message, which nobody asked for
+   * @returns the messages that this chunk completes
+   * @throws MessageTooLargeError, or Error for a compressed message, because the client never requests compression
    */
   add(chunk: Buffer): readonly Buffer[] {
     this.#splitter.add(chunk);

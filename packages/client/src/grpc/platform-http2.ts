@@ -1,4 +1,4 @@
-/** The framing of HTTP/2 that the platform brings (`node:http2`). */
+/** Implements `Http2Framing` with `node:http2`. */
 import {
   connect,
   type ClientHttp2Session,
@@ -28,11 +28,11 @@ export const platformHttp2: Http2Framing = (socket) =>
       reject(socket.errored ?? endedEarly);
       return;
     }
-    // Requests say themselves whom they are for.
+    // This URL is a placeholder, because each request sets its own `:authority`.
     const session = connect('http://localhost', {
       createConnection: () => socket,
       settings: { enablePush: false },
-      // What may wait unread is bounded by the windows of the streams. At this limit the platform resets streams.
+      // Stream windows already limit the unread data. Node.js would reset streams at this memory limit, so it is disabled.
       maxSessionMemory: Number.MAX_SAFE_INTEGER,
     });
     let failure: Error | undefined;
@@ -64,7 +64,7 @@ class PlatformConnection implements Http2Connection {
     let error: Error | undefined;
     stream.on('response', (fields: IncomingHttpHeaders, flags: number) => {
       receiver.headers(Number(fields[':status']), fields as ResponseHeaders, (flags & END_STREAM) !== 0);
-      // Data that came with the headers may otherwise be told of before them.
+      // The listener is added only here, because Node.js might otherwise emit data before the headers.
       stream.on('data', (chunk: Buffer) => receiver.data(chunk));
     });
     stream.on('trailers', (fields: IncomingHttpHeaders) => receiver.trailers(fields as ResponseHeaders));

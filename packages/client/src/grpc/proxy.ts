@@ -1,6 +1,6 @@
 /**
- * The HTTP proxy that a connection goes through, as the environment says: `grpc_proxy`, `https_proxy` or `http_proxy`,
- * but for the hosts of `no_grpc_proxy` or `no_proxy`. This machine is never reached through a proxy.
+ * Chooses the HTTP proxy from `grpc_proxy`, `https_proxy` or `http_proxy`. The local machine and the hosts in `no_grpc_proxy` or
+ * `no_proxy` are reached directly.
  */
 import { BlockList, isIP, type Socket } from 'node:net';
 import { request } from 'node:http';
@@ -17,7 +17,7 @@ type Variable = (name: string) => string | undefined;
 
 const DEFAULT_PROXY_PORT = 80;
 
-/** The proxy on the way to an address; undefined for a direct way, or a proxy that is spoken to by other means than HTTP. */
+/** Returns the proxy for an address, or undefined if no proxy applies or its scheme is not `http:`. */
 export function proxyFor(address: string, variable: Variable): Proxy | undefined {
   const text = variable('grpc_proxy') ?? variable('https_proxy') ?? variable('http_proxy');
   if (text === undefined || isThisMachine(address) || isExempt(hostOf(address), variable)) return undefined;
@@ -50,7 +50,7 @@ function isExempt(host: string, variable: Variable): boolean {
     .some((entry) => entry !== '' && matches(host.toLowerCase(), entry));
 }
 
-/** An entry is `*`, an address, a network such as `10.0.0.0/8`, or a domain, which stands for all hosts in it, too. */
+/** Whether a host matches a `no_proxy` entry: `*`, an address, a network such as `10.0.0.0/8`, or a domain with all its hosts. */
 function matches(host: string, entry: string): boolean {
   if (entry === '*') return true;
   if (isIP(host) !== 0) return isInNetwork(host, entry);
@@ -71,8 +71,8 @@ function isInNetwork(ip: string, entry: string): boolean {
 }
 
 /**
- * Asks a proxy for a way to the target (RFC 9110, section 9.3.6).
- * @param connection with the proxy
+ * Opens a tunnel to the target with HTTP CONNECT (RFC 9110, section 9.3.6).
+ * @param connection the socket to the proxy
  * @param target `host:port`
  */
 export function tunnelled(connection: Socket, proxy: Proxy, target: string): Promise<Socket> {

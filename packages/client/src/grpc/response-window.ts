@@ -1,14 +1,14 @@
-/** How many bytes of a response may be on their way to the client: the flow-control window of a call (ADR 28). */
+/** Computes the flow-control window of a call, which is how many response bytes may be in flight (ADR 28). */
 import { MAX_RESPONSE_WINDOW_BYTES } from '../limits.js';
 
-/** Only these carry variables. Other calls are spared the frame that enlarges a window. */
+/** Only the responses of these calls contain variables. Other calls skip the frame that enlarges the window. */
 const CALLS_WITH_LARGE_RESPONSES: ReadonlySet<string> = new Set([
   'ActivateJobs',
   'CreateProcessInstanceWithResult',
   'EvaluateDecision',
 ]);
 
-/** A window cannot be taken back, so the expected size of a message falls at once, and rises only by this factor. */
+/** A granted window cannot be revoked, so the estimated message size drops immediately but rises by at most this factor. */
 const SIZE_GROWTH = 1.25;
 
 export class ResponseWindow {
@@ -19,7 +19,7 @@ export class ResponseWindow {
     private readonly readAhead: (() => number) | undefined,
   ) {}
 
-  /** Less than the default of HTTP/2 means that default. */
+  /** The window size in bytes. A value below the HTTP/2 default leaves that default in place. */
   get bytes(): number {
     if (this.readAhead === undefined)
       return CALLS_WITH_LARGE_RESPONSES.has(this.call) ? MAX_RESPONSE_WINDOW_BYTES : 0;

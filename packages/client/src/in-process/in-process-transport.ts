@@ -1,5 +1,5 @@
 /**
- * Carries calls to a gateway in the same process: no socket, no protobuf, the same answers and errors.
+ * Sends calls to a gateway in the same process, without sockets or protobuf, but with the same responses and errors as gRPC.
  *
  * Invariant: neither side sees an object that the other may change.
  */
@@ -22,8 +22,8 @@ export interface InProcessServer {
 }
 
 /**
- * The way to a server in the same process.
- * @param runtime time of the calls' deadlines, for simulations; the platform's by default
+ * Returns a transport to a server in the same process.
+ * @param runtime the clock for the calls' deadlines, which simulations replace
  * @example
  * const server = await startServer({ dataDirectory: './data' });
  * const client = new GrevyClient({ transport: inProcess(server) });
@@ -58,7 +58,7 @@ class InProcessTransport implements Transport {
       Buffer.isBuffer(answer) ? Buffer.from(answer) : (JSON.parse(JSON.stringify(answer)) as object),
     );
 
-  // A wrapper that was written for 1.0 passes on only these two.
+  // `userTask` and `suspension` remain because a transport wrapper written for 1.0 forwards only them, and not `restCall`.
   readonly userTask = this.restCall;
   readonly suspension = this.restCall;
 
@@ -82,7 +82,7 @@ class InProcessTransport implements Transport {
     };
   }
 
-  /** Nothing is open between calls. */
+  /** Does nothing, because this transport holds no resources between calls. */
   close(): void {
     return;
   }

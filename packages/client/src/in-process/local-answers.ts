@@ -1,4 +1,4 @@
-/** The answers of a stream in the same process, between the gateway that sends them and the loop that reads them. */
+/** Queues the responses of an in-process stream between the gateway and the loop that reads them. */
 import type { CallFailure, LocalStream, Runtime } from '@grevy/protocol';
 import type { GatewayError } from '../gateway-error.js';
 import { MAX_UNREAD_ANSWERS } from '../limits.js';
@@ -20,7 +20,7 @@ export class LocalAnswers implements LocalStream {
     this.#attempt = new LocalAttempt(name, attempt, runtime, (error) => this.#endWith(error));
   }
 
-  /** Whether the call may be made. */
+  /** Starts the attempt. Returns false if its signal is already aborted. */
   begin(): boolean {
     return this.#attempt.begin();
   }
@@ -55,12 +55,15 @@ export class LocalAnswers implements LocalStream {
     this.#endWith(this.errorOf(failure));
   }
 
-  /** Nobody reads any more: the gateway is told, unless it has ended the stream itself. */
+  /** Cancels the stream when its reader leaves, unless the gateway has already ended it. */
   leave(): void {
     if (this.#ended === undefined) this.#attempt.leave();
   }
 
-  /** @throws GatewayError with which the stream ends, after all answers */
+  /**
+   * Yields the stream's responses in order.
+   * @throws the GatewayError that ended the stream, after all responses have been read
+   */
   async *read(): AsyncGenerator<object, void, undefined> {
     for (;;) {
       const answer = this.#unread.shift();

@@ -8,7 +8,7 @@ export class LocalAttempt implements LocalCall {
   #listeners: (() => void)[] = [];
   #timer: ReturnType<Runtime['after']> | undefined;
 
-  /** @param onCut is told why nobody waits any more, unless `end` comes first */
+  /** @param onCut receives the error if the deadline or the signal ends the attempt before `end` is called */
   constructor(
     private readonly name: string,
     private readonly attempt: Attempt,
@@ -16,7 +16,7 @@ export class LocalAttempt implements LocalCall {
     private readonly onCut: (error: GatewayError) => void,
   ) {}
 
-  /** Whether the call may be made: its signal may be aborted already. */
+  /** Starts watching the signal and the deadline. Returns false if the signal is already aborted. */
   begin(): boolean {
     const { signal, timeoutMs } = this.attempt;
     if (signal?.aborted === true) {
@@ -43,13 +43,13 @@ export class LocalAttempt implements LocalCall {
     else this.#listeners.push(listener);
   }
 
-  /** The call is over: nothing cuts it any more. */
+  /** Stops watching the deadline and the signal, because the call has finished. */
   end(): void {
     this.#timer?.cancel();
     this.attempt.signal?.removeEventListener('abort', this.#cancel);
   }
 
-  /** Nobody waits any more: the gateway is told. */
+  /** Marks the attempt as cancelled and notifies the gateway. */
   leave(): void {
     if (this.#isCancelled) return;
     this.#isCancelled = true;

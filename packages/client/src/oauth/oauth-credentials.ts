@@ -1,8 +1,8 @@
 /**
- * OAuth client credentials (RFC 6749, section 4.4): gets an access token, keeps it in memory and in the cache file, and
- * gets a new one when it expires or the gateway refuses it.
+ * The OAuth client credentials flow (RFC 6749, section 4.4). The access token is cached in memory and in a file, and is renewed
+ * when it expires or the gateway rejects it.
  *
- * Invariant: at most one token request is under way.
+ * Invariant: at most one token request is in flight.
  */
 import { messageOf } from '@grevy/protocol/message-of';
 import { fetchWithin, HttpFailure } from '@grevy/runtime/outgoing';
@@ -18,10 +18,10 @@ export interface OAuthSettings {
   readonly audience: string;
   readonly scope: string | undefined;
   readonly authorizationUrl: string;
-  /** Undefined: tokens are kept in memory only. */
+  /** The token cache file, or undefined to keep tokens only in memory. */
   readonly cacheFile: string | undefined;
   readonly timeoutMs: number;
-  /** Is told that tokens cannot be kept for the next run. */
+  /** Receives the error if a token cannot be written to the cache file. */
   readonly onError: (error: unknown) => void;
 }
 
@@ -36,10 +36,10 @@ export class OAuthCredentials implements CredentialsProvider {
     if (cacheFile !== undefined) this.#cache = new TokenCache(cacheFile, [authorizationUrl, clientId, scope]);
   }
 
-  /** @throws Error if no token can be had */
+  /** @throws Error if no token can be obtained */
   async applyCredentials(headers: Map<string, string>): Promise<void> {
     const { tokenType, accessToken } = await this.#current();
-    // The type is the same in any case (RFC 6749, section 5.1), but many gateways want this one.
+    // The token type is case-insensitive (RFC 6749, section 5.1), but many gateways accept only `Bearer`.
     const type = /^bearer$/i.test(tokenType) ? 'Bearer' : tokenType;
     headers.set('authorization', `${type} ${accessToken}`);
   }
@@ -107,7 +107,9 @@ export class OAuthCredentials implements CredentialsProvider {
     return token;
   }
 
-  /** A cache that cannot be written costs a token request in each run, and no call. */
+  /**
+   * Writes the token to the cache file. A failure is reported but does not fail the call; the next run just requests a new token.
+   */
   async #keep(token: AccessToken): Promise<void> {
     try {
       await this.#cache?.write(this.settings.audience, token);
@@ -134,7 +136,7 @@ function tokenOf(text: string): AccessToken | undefined {
   }
 }
 
-/** Issuers may leave the time out, or say it as text. */
+/** Converts `expires_in` to ms. Issuers may omit the field or send it as a string. */
 function lifetimeMsOf(expiresIn: unknown): number {
   const seconds = typeof expiresIn === 'string' || typeof expiresIn === 'number' ? Number(expiresIn) : NaN;
   return seconds > 0 && Number.isFinite(seconds) ? seconds * 1000 : DEFAULT_TOKEN_LIFETIME_MS;

@@ -8,7 +8,10 @@ import { homedir } from 'node:os';
 import { dirname, isAbsolute, join } from 'node:path';
 import { rename } from '@grevy/runtime/rename';
 
-/** Empty where there is no home directory, as for users of containers that have a number only: tokens stay in memory. */
+/**
+ * The default cache file. It is empty if the user has no home directory, as with a numeric container user, and tokens then stay
+ * in memory.
+ */
 export const DEFAULT_TOKEN_CACHE_FILE = defaultFile();
 
 function defaultFile(): string {
@@ -22,7 +25,7 @@ function defaultFile(): string {
 
 export interface AccessToken {
   readonly accessToken: string;
-  /** As in `Bearer`. */
+  /** The token's type, such as `Bearer`. */
   readonly tokenType: string;
   readonly expiryMs: number;
 }
@@ -30,7 +33,7 @@ export interface AccessToken {
 export class TokenCache {
   readonly #owner: string;
 
-  /** @param grant who asks which server for what; a token of one grant is never used for another */
+  /** @param grant the values that identify the token request. A cached token is never used for a different grant. */
   constructor(
     private readonly file: string,
     grant: readonly (string | undefined)[],
@@ -39,7 +42,7 @@ export class TokenCache {
   }
 
   /**
-   * The token of an audience; undefined if there is none that can be read.
+   * Returns the cached token for an audience, or undefined if there is no readable token.
    * @throws Error if the path cannot be a cache file
    */
   async read(audience: string): Promise<AccessToken | undefined> {
@@ -57,8 +60,8 @@ export class TokenCache {
   }
 
   /**
-   * Keeps the token of an audience, beside those of the others; only the owner may read a new file.
-   * @throws Error if it cannot be written
+   * Stores the token for an audience and keeps the other entries. A new file is readable only by its owner.
+   * @throws Error if the file cannot be written
    */
   async write(audience: string, token: AccessToken): Promise<void> {
     const entries = new Map(Object.entries(await this.#entries()));
@@ -74,7 +77,7 @@ export class TokenCache {
       },
     });
     await mkdir(dirname(this.file), { recursive: true, mode: 0o770 });
-    // Other clients, of this process too, may write at the same time.
+    // The temporary name is unique because other clients, even in this process, may write at the same time.
     const draft = `${this.file}.${randomUUID()}.new`;
     try {
       const { stringify } = await yaml();
@@ -103,13 +106,13 @@ export class TokenCache {
       const content: unknown = parse(await readFile(this.file, 'utf8'), { maxAliasCount: 0 });
       return typeof content === 'object' && content !== null ? content : {};
     } catch {
-      // A damaged cache costs one token request.
+      // A damaged cache is treated as empty, which costs only one token request.
       return {};
     }
   }
 }
 
-/** Only who signs in needs it, and it takes a third of the time in which the client loads. */
+/** The YAML library is loaded on demand, because only OAuth needs it and it makes up a third of the client's load time. */
 const yaml = () => import('yaml');
 
 function member(value: unknown, name: string): unknown {

@@ -1,4 +1,4 @@
-/** No access token could be had, so that the call was not made. */
+/** A call was not sent because no access token could be obtained. */
 export class TokenError extends Error {
   override readonly name = 'TokenError';
 }

@@ -10,7 +10,7 @@ import type { RestCaller } from './rest-calls.js';
 export interface UploadDocumentRequest {
   /** A string is stored as UTF-8. */
   readonly content: Uint8Array | string;
-  /** The document's ID by default. */
+  /** The file name, which defaults to the document's ID. */
   readonly fileName?: string;
   /** `application/octet-stream` by default. */
   readonly contentType?: string;
@@ -20,12 +20,14 @@ export interface UploadDocumentRequest {
   /** The document is erased with this instance. */
   readonly processInstanceKey?: Int64Input;
   readonly customProperties?: object;
-  /** A random one by default. */
+  /** The document's ID. By default it is random. */
   readonly documentId?: string;
   readonly storeId?: string;
 }
 
-/** The value that a variable holds in place of the file. It is a type alias, because an interface would be no `JsonValue`. */
+/**
+ * The value that a variable holds in place of the file. It is a type alias because an interface is not assignable to `JsonValue`.
+ */
 export type DocumentReference = {
   readonly 'camunda.document.type': 'camunda';
   readonly storeId: string;
@@ -47,7 +49,10 @@ export interface DocumentLink {
   readonly expiresAt: string;
 }
 
-/** A `reference` may be the value of any variable. A method rejects with a `TypeError` if it is no `DocumentReference`. */
+/**
+ * Stores and retrieves documents. The methods accept any value as a `reference`, and reject with a `TypeError` if it is not a
+ * `DocumentReference`.
+ */
 export class DocumentClient {
   /** @internal */
   constructor(
@@ -104,7 +109,7 @@ function callOf(reference: unknown): DocumentCall {
     return typeof value === 'string' ? value : undefined;
   };
   const documentId = text('documentId') ?? '';
-  // A URL would resolve the dots, and the request would go to another operation.
+  // `.` and `..` would be resolved as path segments, which would send the request to another endpoint.
   if (['', '.', '..'].includes(documentId))
     throw new TypeError('Expected the reference of a stored document, which is an object with a documentId');
   return { documentId, storeId: text('storeId'), contentHash: text('contentHash') };

@@ -12,7 +12,7 @@ export interface CorrelateMessageRequest {
 
 export interface CorrelateMessageResponse {
   readonly messageKey: string;
-  /** The instance that the message has started, or else the first that has received it. */
+  /** The key of the instance that the message has started, or else of the first instance that has received the message. */
   readonly processInstanceKey: string;
   readonly tenantId: string;
 }

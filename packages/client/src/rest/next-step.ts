@@ -9,9 +9,11 @@ export interface WaitForNextStepRequest {
   readonly elementIds?: readonly string[];
   /** Ignores the tasks and incidents of other elements. A named user task then counts only while it can be completed. */
   readonly onlyNamed?: boolean;
-  /** The key of the previous task or element instance. Neither that task nor an element that was reached until then counts. */
+  /**
+   * The key of the previous task or element instance. The wait ignores that task and all elements that were reached up to then.
+   */
   readonly afterKey?: string | undefined;
-  /** None by default. */
+  /** The names of the variables to return. By default no variables are returned. */
   readonly fetchVariables?: readonly string[];
   /** How long to wait in all, in ms; the client's request timeout by default. With 0 the call does not wait. */
   readonly requestTimeout?: number;
@@ -24,7 +26,9 @@ export interface StepElement {
 }
 
 export interface WaitForNextStepResponse {
-  /** The first that applies. `ENDED` stands for an end that is in missing history. */
+  /**
+   * The first of these statuses that applies. `ENDED` means that the instance has ended, but the history of its end is missing.
+   */
   readonly status: 'COMPLETED' | 'TERMINATED' | 'ENDED' | 'USER_TASK' | 'INCIDENT' | 'ELEMENT' | 'TIMEOUT';
   readonly userTasks: readonly UserTask[];
   readonly incidents: readonly (StepElement & {
@@ -33,10 +37,16 @@ export interface WaitForNextStepResponse {
     readonly errorMessage: string;
   })[];
   readonly elements: readonly StepElement[];
-  /** Empty unless the status is `TIMEOUT`. A server's `reason` has a `kind` with details, and the test engine's a `description`. */
+  /**
+   * What the instance waits for, if the status is `TIMEOUT`. A `reason` has a `kind` and details from a server, or a
+   * `description` from the test engine.
+   */
   readonly waitingFor: readonly { readonly elementId: string; readonly reason: JsonObject }[];
   /** Whether the server's limit has cut off one of the lists. */
   readonly hasMoreItems: boolean;
-  /** The instance's variables, with those of the first task, or else of the called instance with the first incident or element. */
+  /**
+   * The instance's variables, merged with those of the first user task. Without a task, they are merged with the variables of the
+   * called instance that has the first incident or element.
+   */
   readonly variables: JsonObject;
 }

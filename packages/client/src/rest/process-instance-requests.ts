@@ -5,7 +5,7 @@ import { int64Halves, int64Text } from '../int64.js';
 
 export interface SuspensionRequest {
   readonly processInstanceKey: Int64Input;
-  /** Also the instances that it has called, directly or not. By default they are left as they are. */
+  /** Whether the request also applies to all directly or indirectly called instances. The default is false. */
   readonly includeCalledInstances?: boolean;
 }
 
@@ -29,7 +29,7 @@ export function forcedCancellationCall({
   };
 }
 
-/** @throws TypeError or RangeError if the key is no 64-bit integer */
+/** @throws TypeError or RangeError if the key is not a 64-bit integer */
 export function instanceKeyText(key: Int64Input | undefined): string {
   return int64Text(int64Halves(key, 'processInstanceKey', false), false);
 }

@@ -17,10 +17,10 @@ import { RestTransport, type RestRequest } from './rest-transport.js';
 
 interface Route<N extends RestCallName> {
   readonly request: (call: RestCalls[N]) => RestRequest;
-  /** Without this field, the body of the response is ignored. */
+  /** How the response's body is read. Without this field, the body is ignored. */
   readonly response?: 'json' | 'bytes';
   readonly isIdempotent?: true;
-  /** The member that carries the call in a transport which was written for 1.0. */
+  /** The `Transport` method that handles this call in transports that were written for 1.0. */
   readonly member?: 'userTask' | 'suspension';
 }
 
@@ -122,7 +122,7 @@ export class RestCaller {
     const { transport } = this;
     if (transport === undefined || this.settings.restAddress !== undefined) return undefined;
     const { member = 'restCall' } = ROUTES[name];
-    // The route names the member whose parameters fit the call.
+    // The cast is safe because the route names the transport method whose parameters fit the call.
     const send = (transport[member] ?? transport.restCall) as Transport['restCall'];
     return send && ((attempt) => send(name, request, attempt));
   }
@@ -147,7 +147,10 @@ export class RestCaller {
   }
 }
 
-/** Hooks and errors name a cancellation alike, with or without options. `CallName` says why it lacks the other new calls. */
+/**
+ * Returns the name that hooks and errors use. A cancellation has the same name with or without options. See `CallName` for why
+ * the cast is needed.
+ */
 function publicName(name: RestCallName): CallName {
   return name === 'CancelWithOptions' ? 'CancelProcessInstance' : (name as CallName);
 }
@@ -169,14 +172,17 @@ function suspension(end: string): Route<SuspensionCallName> {
     request: ({ processInstanceKey, includeCalledInstances }) => ({
       method: 'POST',
       path: `/process-instances/${processInstanceKey}/${end}`,
-      // Camunda does not know the property.
+      // The property is omitted when it is false, because Camunda does not support it.
       body: JSON.stringify(includeCalledInstances ? { includeCalledInstances } : {}),
     }),
     member: 'suspension',
   };
 }
 
-/** Removing an item twice would remove two, so these calls are not idempotent. */
+/**
+ * Builds the route of a call that edits variables. Such calls are not idempotent, because a repeated removal would remove a
+ * second item.
+ */
 function edit(pathOf: (key: string) => string): Route<'CorrectIncident' | 'EditVariables'> {
   return {
     request: ({ key, body, isDryRun }) => ({

@@ -16,7 +16,7 @@ const CODES: Readonly<Record<number, StatusName>> = {
   504: 'DEADLINE_EXCEEDED',
 };
 
-/** These share their HTTP status with another code, so only the problem's title tells them apart. */
+/** These codes share their HTTP status with another code, so only the problem's title identifies them. */
 const TITLED_CODES = ['ALREADY_EXISTS', 'RESOURCE_EXHAUSTED'] as const;
 
 export function errorOfResponse(
@@ -33,7 +33,7 @@ export function errorOfResponse(
   return new GatewayError(call, code, typeof detail === 'string' ? detail : foreign);
 }
 
-/** Undefined unless the body is a JSON object. */
+/** Parses the body, or returns undefined if it is not a JSON object. */
 export function parsedObject(body: Uint8Array): Readonly<Record<string, unknown>> | undefined {
   try {
     const json: unknown = JSON.parse(new TextDecoder().decode(body));

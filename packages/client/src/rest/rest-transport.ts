@@ -15,7 +15,7 @@ import { errorOfResponse } from './rest-errors.js';
 
 export interface RestRequest {
   readonly method: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
-  /** Below `/v2`, with its query. */
+  /** The path relative to `/v2`, including the query string. */
   readonly path: string;
   readonly body?: string | Uint8Array | undefined;
   /** JSON by default. */
@@ -33,26 +33,26 @@ export interface RestResponse {
   readonly contentType: string | undefined;
   /** The header `Date`, which shows the server's clock. */
   readonly date: string | undefined;
-  /** Only the response to `GET /topology` has it, from Grevy 1.5 on. */
+  /** The server's installation id. Only the response to `GET /topology` has it, since Grevy 1.5. */
   readonly installationId?: string | undefined;
   /** The pause that the server asks for with `Retry-After`. */
   readonly retryAfterMs?: number | undefined;
   readonly body: Uint8Array;
-  /** Must be read to its end or left early. It throws if the response breaks off. */
+  /** The streamed body. The caller must read it to the end or leave the loop. Reading throws if the response breaks off. */
   readonly stream?: AsyncIterable<Uint8Array> | undefined;
-  /** What a call over gRPC would have thrown; undefined if the request has succeeded. */
+  /** The error that the equivalent gRPC call would throw, or undefined if the request has succeeded. */
   readonly error: GatewayError | undefined;
 }
 
 export class RestTransport {
-  /** As in `http://localhost:8080/v2`. */
+  /** The base URL of the API, such as `http://localhost:8080/v2`. */
   readonly root: string;
-  /** By the time for which a pool keeps idle connections. No other transport uses them, because each has its own certificates. */
+  /** The connection pools, keyed by their idle timeout. Transports do not share pools, because each has its own certificates. */
   readonly #pools = new Map<number, ConnectionPool>();
 
   /**
-   * @param keepAlive lets all requests share connections. Without it, a request that cannot be repeated has its own, so that
-   * `isUnsent` of its error is exact, which decides about retries.
+   * @param keepAlive lets all requests share connections. Otherwise a non-repeatable request gets its own connection, so that its
+   * error's `isUnsent`, which controls retries, is exact.
    * @param usesProxy follows `HTTP_PROXY`, `HTTPS_PROXY` and `NO_PROXY`
    * @throws TypeError if the settings have no valid address of the REST API
    */
@@ -65,7 +65,7 @@ export class RestTransport {
   }
 
   /**
-   * Sends a request with the credentials of the settings, and once more if they were refused and could be renewed.
+   * Sends a request with the configured credentials. If they are rejected and can be renewed, it is sent once more.
    * @throws GatewayError if there is no response
    */
   async send(request: RestRequest): Promise<RestResponse> {
@@ -154,7 +154,10 @@ export class RestTransport {
     }
   }
 
-  /** Also ends the requests in flight. Idle connections close by themselves, and keep no process alive. */
+  /**
+   * Closes all connections, which ends the requests in flight. Idle connections also close on their own, and do not keep the
+   * process alive.
+   */
   close(): void {
     for (const pool of this.#pools.values()) pool.close();
   }
@@ -173,7 +176,10 @@ export class RestTransport {
   }
 }
 
-/** Published clients take the address with and without a scheme, and with and without the version at its end. */
+/**
+ * Returns the base URL of the API. As in other published clients, the scheme and the trailing version are optional in the
+ * address.
+ */
 function rootOf(restAddress: string | undefined): string {
   if (restAddress === undefined) {
     throw new TypeError('A client with its own transport needs the option restAddress for the REST API');

@@ -35,12 +35,12 @@ export class UserTaskClient {
     return this.#send('GetUserTask', keyOf(request), options);
   }
 
-  /** It is rejected if somebody else has the task. */
+  /** Assigns the task. The call is rejected if another user is already assigned. */
   claim(request: messages.AssignUserTaskRequest, options?: CallOptions): Promise<void> {
     return this.#assign(request, false, options);
   }
 
-  /** Replaces whoever has the task. */
+  /** Assigns the task, replacing any current assignee. */
   assign(request: messages.AssignUserTaskRequest, options?: CallOptions): Promise<void> {
     return this.#assign(request, true, options);
   }
@@ -82,7 +82,7 @@ export class UserTaskClient {
   }
 }
 
-/** @throws TypeError or RangeError for what is no key */
+/** @throws TypeError or RangeError if `userTaskKey` is not a valid key */
 function keyOf({ userTaskKey }: messages.UserTaskRequest): UserTaskCall {
   return { userTaskKey: int64Text(int64Halves(userTaskKey, 'userTaskKey', false), false) };
 }

@@ -43,13 +43,13 @@ export interface UserTask {
   readonly tenantId: string;
 }
 
-/** The value itself, or operators that all have to hold. */
+/** A filter on one field: either a value to equal, or operators that must all match. */
 export type FilterCondition<Value> =
   | Value
   | (Readonly<Partial<Record<'$eq' | '$neq' | '$gt' | '$gte' | '$lt' | '$lte' | '$like', Value>>> &
       Readonly<Partial<Record<'$in' | '$notIn', readonly Value[]>>> & { readonly $exists?: boolean });
 
-/** `value` is JSON text. */
+/** A filter on a variable, whose `value` is JSON text. */
 export interface VariableCondition {
   readonly name: string;
   readonly value: FilterCondition<string>;
@@ -108,7 +108,7 @@ export interface UserTaskRequest {
 }
 
 export interface ChangeUserTaskRequest extends UserTaskRequest {
-  /** Any word for what the person does, such as `approve`. Task listeners see it. */
+  /** A free-form name for the user's action, such as `approve`. Task listeners see it. */
   readonly action?: string;
 }
 

@@ -5,20 +5,23 @@ import { int64Halves, int64Text } from '../int64.js';
 import type { JsonMapper } from '../json-mapper.js';
 
 export type VariableEdit = {
-  /** As in FEEL: `customer.iban`, or `items[1].price` for the first item. */
+  /** The path in FEEL syntax, such as `customer.iban`, or `items[1].price` for the first item. */
   readonly path: string;
   /** The request is rejected unless the path has this value. A masked value is `"(hidden)"`. By itself, it only compares. */
   readonly expected?: unknown;
-  /** The process or element instance that has the variable. By default the path refers to the case's own variable. */
+  /**
+   * The process or element instance that has the variable. By default the path refers to the original variable, and not to a copy
+   * of it.
+   */
   readonly scopeKey?: Int64Input;
 } & ({ readonly value: unknown } | { readonly unset: true } | { readonly expected: unknown });
 
 interface EditOptions {
-  /** Also computes the copies of running steps and called processes again. */
+  /** Whether to recompute the copies of the variables that running steps and called processes hold. */
   readonly refreshCopies?: boolean;
   /** Applies a change that was rejected as a likely mistake. */
   readonly force?: boolean;
-  /** Changes nothing, and responds as the request would. */
+  /** If true, nothing is changed, and the response shows what the request would do. */
   readonly dryRun?: boolean;
 }
 
@@ -27,9 +30,9 @@ export interface CorrectIncidentRequest extends EditOptions {
   readonly edits?: readonly VariableEdit[];
   /** Further incidents of the same call hierarchy. */
   readonly otherIncidentKeys?: readonly Int64Input[];
-  /** The process or element whose variables are meant. */
+  /** The ID of the process or element that has the variables. */
   readonly scopeId?: string;
-  /** The names of copies to compute again, whatever they hold. */
+  /** The names of copied variables to recompute, regardless of their current values. */
   readonly refresh?: readonly string[];
 }
 
@@ -37,35 +40,37 @@ export interface EditVariablesRequest extends EditOptions {
   /** The key of a process instance or an element instance. */
   readonly elementInstanceKey: Int64Input;
   readonly edits: readonly VariableEdit[];
-  /** Whether the variables are those of this very scope. By default they are the ones that it sees. */
+  /**
+   * Whether the edits apply only to this scope's own variables. By default they apply to all variables that are visible in it.
+   */
   readonly local?: boolean;
   /** Skips each path that has a value, even if that is null. */
   readonly ifMissing?: boolean;
 }
 
 export interface EditedVariable {
-  /** REFRESHED is a copy that was computed again. */
+  /** How the variable has changed. `REFRESHED` means that a copy was recomputed. */
   readonly kind: 'CREATED' | 'REPLACED' | 'REFRESHED' | 'REMOVED';
   readonly name: string;
-  /** Only for an edit. */
+  /** The edited path. It is set only if an edit has caused the change directly. */
   readonly path?: string;
   /** The process or element that has the variable, and the number of its instances in which it was changed. */
   readonly elementId: string;
   readonly count: number;
 }
 
-/** Something that keeps an old value. The reference of the REST API explains the kinds. */
+/** A place where an old value remains after the edit. The REST API reference explains the kinds. */
 export interface KeptValue {
   readonly kind: string;
   readonly name: string;
   readonly elementId: string;
   readonly scopeKey: string;
   readonly count: number;
-  /** Whether `refreshCopies` would give it the new value. */
+  /** Whether the option `refreshCopies` would update this value. */
   readonly isRefreshable: boolean;
-  /** Only for a loop: what happens to which of its rows. */
+  /** The affected rows of a loop, and their problem. It is set only for a loop. */
   readonly rows?: { readonly problem: string; readonly names: readonly string[]; readonly count: number };
-  /** Whether the value only may be an old one. */
+  /** True if the value may be old, but that is not certain. */
   readonly isUncertain?: boolean;
 }
 
@@ -85,7 +90,7 @@ export interface EditableField {
   readonly scopeKey: string;
   readonly elementId: string;
   readonly type: 'STRING' | 'NUMBER' | 'BOOLEAN' | 'NULL' | 'LIST' | 'OBJECT' | 'MISSING';
-  /** JSON text before the correction, or null if the value is missing. */
+  /** The value before the correction, as JSON, or null if the value is missing. */
   readonly value: string | null;
   readonly isMasked: boolean;
 }
@@ -101,11 +106,11 @@ export interface CorrectedStep {
     readonly after: string | null;
     readonly isChanged: boolean;
   }[];
-  /** The case's own values that the step reads. */
+  /** The original variables that the step reads, as opposed to copies. */
   readonly fields: readonly EditableField[];
-  /** Editing one of these does not correct the case. */
+  /** The copies of variables that the step reads. Editing a copy does not correct the original value. */
   readonly copies: readonly EditableField[];
-  /** Whether one of the three lists is cut off. */
+  /** Whether `inputs`, `fields` or `copies` is truncated. */
   readonly isIncomplete: boolean;
 }
 
@@ -131,10 +136,10 @@ export function variableEditsCall(
   return { key, body: bodyOf(options, edits, mapper), isDryRun: dryRun };
 }
 
-/** The application's JSON mapper applies to the edits alone. */
+/** Builds the request body. Only the edits are serialized with the application's JSON mapper. */
 function bodyOf(options: object, edits: readonly VariableEdit[], mapper: JsonMapper): string {
   const items = edits.map(({ scopeKey, ...edit }) => {
-    // An expectation that JSON leaves out would check nothing.
+    // JSON would omit an undefined `expected`, which would silently skip the check.
     if ('expected' in edit && edit.expected === undefined)
       throw new TypeError(`The expected value of '${edit.path}' is undefined`);
     return mapper.stringify({

@@ -16,7 +16,7 @@ export async function waitForNextStep(
 ): Promise<WaitForNextStepResponse> {
   const processInstanceKey = instanceKeyText(key);
   const retriesUntilDeadline = options.retry === undefined && policy.maxAttempts > 1;
-  // A short wait gets the retries of any other call, but those must not extend a long wait.
+  // Retries end at the wait's deadline, but a short wait still gets the full retry time of any other call.
   const lastRetryMs = runtime.monotonicMs() + Math.max(requestTimeout, policy.maxTotalMs);
   const send = async ({ holdMs, responseTimeoutMs }: PollTimes): Promise<WaitForNextStepResponse> => {
     const bytes = await rest.call(
@@ -29,7 +29,7 @@ export async function waitForNextStep(
       },
     );
     const json = new TextDecoder().decode(bytes as Uint8Array);
-    // The application's JSON mapper applies to the variables alone.
+    // Only the variables are parsed with the application's JSON mapper.
     const variables = parsedObject(json, jsonMapper)['variables'] as JsonObject;
     return { ...(JSON.parse(json) as WaitForNextStepResponse), variables };
   };

@@ -24,7 +24,7 @@ declare global {
     interface Decisions {}
     /** A `UserTaskModel` for the element ID of each user task. */
     interface UserTasks {}
-    /** Has a member if the models have a contract. */
+    /** This interface is non-empty if the models have a contract. */
     interface Contract {}
     /** Variables that the application declares itself. They are allowed everywhere, and their types replace generated ones. */
     interface Variables {}
@@ -42,7 +42,7 @@ export interface ProcessModel {
 }
 
 export interface JobTypeModel {
-  /** The variables that a job can see. */
+  /** The variables that are visible to a job. */
   readonly input: object;
   /** The variables that a job can be completed with. */
   readonly output: object;

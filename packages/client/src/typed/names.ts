@@ -1,8 +1,11 @@
-/** The names that the models have. Without generated types, each is any string. */
+/** The types of the names in the models, such as process IDs. Without generated types, each of them is `string`. */
 // oxlint-disable typescript/no-redundant-type-constituents, typescript/no-duplicate-type-constituents -- the generated types are empty in this package
 import type { Variables } from '../json-mapper.js';
 
-/** The compiler resolves this where it is declared, so a program without generated types sees only `Untyped`. */
+/**
+ * Selects `Typed` if the program has generated types, and otherwise `Untyped`. The compiler resolves it at the declaration, so an
+ * untyped program never sees `Typed`.
+ */
 export type IfTyped<Typed, Untyped> = [keyof Grevy.Processes | keyof Grevy.Decisions] extends [never]
   ? Untyped
   : Typed;

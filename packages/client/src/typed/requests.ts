@@ -21,7 +21,7 @@ export type WithVariables<R extends { readonly variables?: string }> = Omit<R, '
 /** With generated types, `Fields` replace the request's fields of the same names. */
 export type Checked<Request, Fields> = IfTyped<Omit<Request, keyof Fields> & Readonly<Fields>, Request>;
 
-/** The field `variables` is required if one of the variables is. */
+/** A request with typed variables. Its field `variables` is required if any variable is required. */
 type Sending<Request extends { readonly variables?: string }, V, Fields = unknown> = IfTyped<
   Checked<Omit<Request, 'variables'>, Fields> &
     (Record<string, never> extends V ? { readonly variables?: V } : { readonly variables: V }),

@@ -3,7 +3,10 @@ import type { JsonObject } from '../json-mapper.js';
 import type { ProcessTypes } from './model-types.js';
 import type { IfTyped, Unchecked } from './names.js';
 
-/** It is always there, but optional without generated types, so that responses which a program's tests build still compile. */
+/**
+ * Adds `result` to a response. The field is always set, but without generated types it is optional, so that mock responses in a
+ * program's tests still compile.
+ */
 export type WithResult<Value> = IfTyped<{ readonly result: Value }, { readonly result?: Value }>;
 
 /** The variables of a completed instance: those that `Fetched` names, or all. */
@@ -14,13 +17,16 @@ export type ProcessResult<P extends string, Fetched, All = ProcessTypes<P>['vari
   JsonObject
 >;
 
-/** The property is lazy and not enumerable, so the response still prints, compares and serializes as the protocol's. */
+/**
+ * Adds `result` as a lazy, non-enumerable property, so the response still prints, compares and serializes like the protocol's
+ * message.
+ */
 export function withResult<Response extends object, Value>(
   response: Response,
   parse: () => Value,
 ): Response & WithResult<Value> {
   let value: Value | undefined;
-  // A mock transport may return the same object each time.
+  // The response is copied, because a mock transport may return the same object each time.
   return Object.defineProperty({ ...response }, 'result', {
     get: () => (value ??= parse()),
   });

@@ -61,10 +61,10 @@ export type VariableName<V> = Name<keyof V | keyof Grevy.Variables>;
 
 type ValueIn<Union, K> = Union extends unknown ? Union[K & keyof Union] : never;
 
-/** Every variable that a member of the union has, as optional. */
+/** An object type in which every variable of every member of the union is optional. */
 type AnyOf<Union> = { [K in KeysOf<Union>]?: ValueIn<Union, K> };
 
-/** The variables of a call that names its target by a key, which tells the compiler nothing. */
+/** The variables of a call that identifies its target by a key, so that the compiler cannot tell which model applies. */
 export type AnyVariables = IfTyped<
   Sent<
     AnyOf<
@@ -93,8 +93,8 @@ export type Nothing = void;
 type NamesOf<V> = KeysOf<Exclude<V, string>>;
 
 /**
- * The compiler does not check the return value of a callback for excess properties. So the callback's `Result` is inferred, and
- * this is the type that it should have been, or `unknown` if it is right. A callback may pass on the variables of its `Input`.
+ * Checks a callback's inferred `Result` for excess properties, which the compiler does not do for return values. It is `unknown`
+ * if `Result` is valid, and otherwise the expected type. A callback may pass on the variables of its `Input`.
  */
 export type ExpectedResult<
   Result,
@@ -114,10 +114,10 @@ export type ExpectedResult<
         : Output | Nothing
       : { readonly [K in Excess]: UndeclaredVariable };
 
-/** Sent variables, and any further ones. */
+/** The variables `V`, in a form that also allows additional properties. */
 export type Extensible<V> = V extends string
   ? never
   : object & WithoutIndexSignature<{ [K in keyof V]: V[K] | undefined }>;
 
-/** `NoInfer`, which TypeScript has only since 5.4. */
+/** A substitute for `NoInfer`, which TypeScript has only since 5.4. */
 export type NotInferred<T> = [T][T extends unknown ? 0 : never];

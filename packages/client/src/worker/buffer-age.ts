@@ -1,6 +1,6 @@
 /**
- * How long a job has waited in the buffers of its stream. Its deadline is on the broker's clock, so it is compared only with the
- * deadlines of other jobs. That clock may also be set or pinned, so no job counts as older than the last time the buffers were empty.
+ * Estimates how long a job has waited in its stream's buffers. Deadlines use the broker's clock, so a deadline is compared only
+ * with those of other jobs. That clock can be set or pinned, so the age is capped by the time since the buffers were last empty.
  */
 import type { Runtime, Timer } from '@grevy/protocol';
 import type { ActivatedJob } from '@grevy/protocol/gateway-messages/client';
@@ -8,15 +8,17 @@ import { BUFFER_CHECK_MS } from '../limits.js';
 
 export class BufferAge {
   #deadline = 0;
-  /** The greatest lead of a deadline over the monotonic clock, which is that of a job that has not waited. */
+  /**
+   * The largest difference seen between a job's deadline and the local monotonic clock. It represents a job that has not waited.
+   */
   #freshLeadMs = Number.NEGATIVE_INFINITY;
   #emptyAtMs = Number.NEGATIVE_INFINITY;
-  /** Since the last check, how long the worker has not been waiting for the stream. */
+  /** The time since the last check that the worker has spent busy rather than waiting for the stream. */
   #busyMs = 0;
   #isBusy = false;
   #timer: Timer | undefined;
 
-  /** @param stopped ends the checks, which would keep the process alive while a closed worker is full of hanging jobs */
+  /** @param stopped ends the periodic checks, which would otherwise keep the process alive if a closed worker's handlers hang */
   constructor(
     private readonly runtime: Runtime,
     private readonly stopped: AbortSignal,
@@ -44,7 +46,7 @@ export class BufferAge {
     }
   }
 
-  /** A late timer shows that the process was frozen or computing, so that jobs may have arrived unread. */
+  /** Schedules the next buffer check. A late timer means that the process was blocked, so jobs may have arrived unread. */
   #checkLater(): void {
     const startMs = this.runtime.monotonicMs();
     this.#busyMs = 0;

@@ -1,4 +1,4 @@
-/** What a handler gets beside its job: variables as values, and the ways to end the job. */
+/** The context that a handler gets with its job. It has the parsed variables and the methods that end the job. */
 import { errorText } from '@grevy/protocol/error-text';
 import type { JobOutcome } from '../instrumentation.js';
 import { parsedObject, type JsonMapper, type JsonObject, type Variables } from '../json-mapper.js';
@@ -17,7 +17,7 @@ import { InvalidVariables, validated, type StandardSchema } from './standard-sch
 
 export interface JobFailure<T extends string = string> {
   readonly errorMessage: string;
-  /** One less than the job has, by default. */
+  /** The remaining retries. The default is the job's retries minus one. */
   readonly retries?: number;
   /** Pause before the job can be activated again, in ms. */
   readonly retryBackOffMs?: number;
@@ -33,7 +33,7 @@ export interface JobError<T extends string = string> {
 
 /** What the worker of an ad-hoc sub-process decides. It either activates elements or fulfills the completion condition. */
 export interface AdHocResult<T extends string = string> {
-  /** The variables of each are local to that activation. */
+  /** The elements to activate. Each element's variables are local to its activation. */
   readonly activateElements?: readonly {
     readonly elementId: JobTypes<T>['activatedId'];
     readonly variables?: JobTypes<T>['otherVariables'];
@@ -47,7 +47,7 @@ export interface AdHocResult<T extends string = string> {
 export interface TaskListenerResult {
   /** Only `assigning`, `updating` and `completing` listeners can deny. */
   readonly denied?: boolean;
-  /** Whoever has asked for the change is told this. */
+  /** The reason for the denial, which is returned to the caller who requested the change. */
   readonly deniedReason?: string;
   /** An attribute that is left out stays as it is; an empty string or list clears it. */
   readonly corrections?: {
@@ -62,11 +62,13 @@ export interface TaskListenerResult {
 
 /** What the worker of any job may add to its completion. */
 export interface BusinessIdResult {
-  /** Is assigned to the job's process instance. If that fails, the job is not completed. */
+  /** The business id to assign to the job's process instance. If the assignment fails, the job is not completed. */
   readonly businessId?: string;
 }
 
-/** A job is ended once: a second report is refused with an Error, unless the first one was rejected for its content. */
+/**
+ * A handler's access to its job. A second report of the job's outcome throws an Error, unless the first was rejected as invalid.
+ */
 export class JobContext<
   T extends string = string,
   Input = JobTypes<T>['input'],
@@ -81,7 +83,7 @@ export class JobContext<
     private readonly mapper: JsonMapper,
     private readonly reportRetry: RetryPolicy,
     private readonly useless: LazyAbort,
-    /** Gets the failure that is to replace a report which was rejected for its content. */
+    /** Called when a report is rejected as invalid, with the failure to report instead. */
     private readonly onRejected?: (failure: JobFailure) => Promise<void>,
     private readonly validation?: {
       /** The variables as the worker's `input` schema has returned them. */
@@ -89,14 +91,17 @@ export class JobContext<
       readonly outputSchema: StandardSchema | undefined;
     },
   ) {
-    // Handlers destructure their context.
+    // The methods are bound because handlers may destructure their context.
     this.variablesAs = this.variablesAs.bind(this);
     this.complete = this.complete.bind(this);
     this.fail = this.fail.bind(this);
     this.throwError = this.throwError.bind(this);
   }
 
-  /** Aborted when the result is of no use any more: the lease is lost, or the worker closed by its deadline. */
+  /**
+   * Aborted when the handler's result is no longer needed, because the lease is lost or the closing worker has reached its
+   * deadline.
+   */
   get signal(): AbortSignal {
     return this.useless.signal;
   }
@@ -114,8 +119,8 @@ export class JobContext<
   }
 
   /**
-   * The variables in the form that a schema gives them.
-   * @param schema checks and converts, such as `OrderSchema.parse` of a validation library; what it throws fails the job
+   * Returns the job's variables as parsed by a schema.
+   * @param schema validates and converts, such as `OrderSchema.parse` of a validation library. An error from it fails the job.
    */
   variablesAs<Parsed>(schema: (variables: JsonObject) => Parsed): Parsed {
     return schema(this.#jobVariables);
@@ -127,7 +132,7 @@ export class JobContext<
     return Object.fromEntries(entries.map(([name, value]) => [name, String(value)]));
   }
 
-  /** How the job was ended through this context, so far. */
+  /** The outcome that has been reported through this context so far. */
   get outcome(): JobOutcome {
     return this.#outcome ?? 'unreported';
   }
@@ -176,7 +181,7 @@ export class JobContext<
           },
           this.#reportOptions,
         ),
-      // A handler that wants an incident, or a pause, still gets it.
+      // If this report is rejected, its replacement keeps the requested incident (0 retries) and backoff.
       {
         ...(retries === 0 && { retries }),
         ...(retryBackOffMs !== undefined && Number.isSafeInteger(retryBackOffMs) && { retryBackOffMs }),
@@ -238,14 +243,14 @@ export class JobContext<
   }
 }
 
-/** How a job fails for an error of its handler or of a schema. */
+/** Converts an error from a handler or a schema into a job failure. */
 export function failureOf(error: unknown): JobFailure {
   return error instanceof InvalidVariables
     ? { errorMessage: error.message, retries: 0 }
     : { errorMessage: errorText(error) };
 }
 
-/** A caller without types may leave the message out, or pass the error itself. */
+/** Truncates an error message. An untyped caller may omit the message or pass the error object itself. */
 function shortened(errorMessage: unknown = ''): string {
   return errorText(errorMessage).slice(0, MAX_ERROR_MESSAGE_LENGTH);
 }

@@ -1,9 +1,8 @@
 /**
- * Polls for jobs of one type (spec 02 §3.3).
+ * Polls for jobs of one type, with at most one poll open (spec 02 §3.3).
  *
- * At most one poll is open. Without a stream it waits at the gateway until there are jobs. Beside a stream it only
- * collects what the stream does not bring (jobs from before it, jobs that nobody could take), so it returns at once,
- * keeps its reserved capacity for no longer than that, and comes less and less often while it finds nothing.
+ * Without a stream, a poll waits at the gateway for jobs. With a stream, polls only collect the jobs that were not pushed. They
+ * then return immediately, which frees their reserved capacity, and back off while they find nothing.
  */
 import { sleep } from '@grevy/runtime/sleep';
 import { GatewayError } from '../gateway-error.js';
@@ -15,15 +14,15 @@ import type { WorkerCapacity } from './worker-capacity.js';
 const NO_WAITING = -1;
 
 /**
- * The stream is not read while all capacity is reserved. The gateway would then yield its jobs, the next poll would find them, and
- * polling would never end.
+ * The fraction of the free capacity that a poll reserves while a stream is open. Reserving all of it would stall the stream, so
+ * the gateway would yield the pushed jobs, and polling would never end.
  */
 const SHARE_BESIDE_STREAM = 0.5;
 
 export class JobPoller {
   #pauseMs: number;
   #resting = new AbortController();
-  /** The last poll got all that it asked for, and has left capacity free, so the next one does not wait for the threshold. */
+  /** True if the last poll got all requested jobs and capacity is still free. The next poll then ignores the threshold. */
   #isFillingUp = false;
 
   constructor(
@@ -38,7 +37,7 @@ export class JobPoller {
     stopped.addEventListener('abort', () => this.#resting.abort(), { once: true });
   }
 
-  /** Ends when the worker is stopped. */
+  /** Polls until the worker is stopped. */
   async run(): Promise<void> {
     while (!this.stopped.aborted) {
       if (!this.#wantsJobs) {
@@ -49,7 +48,7 @@ export class JobPoller {
     }
   }
 
-  /** There may be jobs that the stream does not bring: polls come quickly again. */
+  /** Resets the poll backoff and wakes the poller, because there may be jobs that the stream will not deliver. */
   nudge(): void {
     this.#pauseMs = this.settings.pollIntervalMs;
     this.wake();
@@ -65,7 +64,7 @@ export class JobPoller {
     return (active <= this.settings.pollThreshold + extra || this.#isFillingUp) && free > 0;
   }
 
-  /** Whether it is worth asking again at once. */
+  /** Polls once, and returns whether the next poll should follow immediately. */
   async #pollOnce(): Promise<boolean> {
     try {
       const count = await this.#poll();
@@ -78,7 +77,7 @@ export class JobPoller {
         : this.settings.pollIntervalMs;
     } catch (error) {
       if (this.stopped.aborted) return false;
-      // A busy gateway is no news to a worker that comes again.
+      // Back-pressure is not reported as an error, because the worker polls again anyway.
       if (!(error instanceof GatewayError && error.code === 'RESOURCE_EXHAUSTED')) {
         this.settings.onError(error, undefined);
       }

@@ -20,16 +20,16 @@ import { unreportedJobKeys, unreportedWarning } from './unreported-jobs.js';
 import type { WorkerCapacity } from './worker-capacity.js';
 import { workerJob } from './worker-job.js';
 
-/** A job, and what ends when it does. */
+/** A job that the worker has accepted, with its lease and abort state. */
 interface HeldJob {
-  /** Among the running ones. */
+  /** The job's index in the list of running jobs. */
   place: number;
   readonly job: ActivatedJob;
   /** The monotonic time of the activation or the last renewal. */
   leaseStartMs: number;
   /** Whether the periodic renewal has begun. */
   isRenewed?: true;
-  /** Aborted when the job is done, however. */
+  /** Aborted when the job has ended, whatever its outcome. */
   readonly done: LazyAbort;
   /** Aborted when the handler's result is of no use any more. */
   readonly useless: LazyAbort;
@@ -41,13 +41,16 @@ interface HeldJob {
 
 export class JobRunner {
   readonly #waiting: HeldJob[] = [];
-  /** A list, since a `Set` of V8 keeps what has left it alive for a while; see PassingValues in @grevy/protocol. */
+  /**
+   * The running jobs. This is an array because V8's `Set` keeps deleted entries alive for a while; see PassingValues in
+   * @grevy/protocol.
+   */
   readonly #running: HeldJob[] = [];
-  /** Why jobs are not begun any more. */
+  /** The reason passed to `abandon`. Once it is set, no more jobs are started. */
   #abandonedFor: Error | undefined;
-  /** Reports are tried for as long as the lease may last. */
+  /** The retry policy for reports, which retries for as long as the lease may last. */
   readonly #reportRetry: RetryPolicy;
-  /** False after the first warning. */
+  /** Whether to warn when a handler leaves its job unreported. It becomes false after the first warning. */
   #warnsIfUnreported: boolean;
 
   constructor(
@@ -63,7 +66,10 @@ export class JobRunner {
     };
   }
 
-  /** Takes jobs that the capacity counts already. @param ageMs how long they have waited in a stream's buffer */
+  /**
+   * Accepts jobs that have already been counted against the worker's capacity.
+   * @param ageMs how long they have waited in a stream's buffer
+   */
   accept(jobs: readonly ActivatedJob[], source: JobSource, ageMs = 0): void {
     const { runtime } = this.settings;
     this.settings.metrics.jobsActivated?.(jobs.length, source);
@@ -88,7 +94,7 @@ export class JobRunner {
   }
 
   /**
-   * Gives up all jobs: those that have not begun go back to the gateway, the others are told by their signals.
+   * Abandons all jobs. Unstarted jobs are yielded to the gateway, and the signals of running handlers are aborted.
    * @returns the jobs that were not finished
    */
   async abandon(reason: Error): Promise<readonly ActivatedJob[]> {
@@ -125,7 +131,7 @@ export class JobRunner {
     }
   }
 
-  /** The last one takes its place. */
+  /** Removes a job from the running jobs by moving the last job into its slot. */
   #ended(held: HeldJob): void {
     const last = this.#running.pop();
     if (last === undefined || last === held) return;
@@ -150,7 +156,9 @@ export class JobRunner {
     }
   }
 
-  /** This is no case for `onError`, because an application may leave its jobs open on purpose. */
+  /**
+   * Warns that a handler has not ended its job. This bypasses `onError`, because an application may leave jobs open on purpose.
+   */
   #warnOfUnreported({ job, useless }: HeldJob): void {
     if (!this.#warnsIfUnreported || useless.aborted || !unreportedJobKeys.has(job.key)) return;
     this.#warnsIfUnreported = false;
@@ -170,7 +178,7 @@ export class JobRunner {
     const onRejected = async (failure: JobFailure): Promise<void> => {
       if (held.rejection !== undefined) return;
       held.rejection = failure;
-      // A handler need not wait for its report.
+      // A handler may return without awaiting its report, so the rejection can arrive afterwards.
       if (hasReturned) await this.#failIfRejected(held, context);
     };
     const context = new JobContext(
@@ -210,7 +218,10 @@ export class JobRunner {
     });
   }
 
-  /** @throws what kept a report from the gateway */
+  /**
+   * Runs the handler and reports its outcome.
+   * @throws the error that prevented the report
+   */
   async #runHandler(held: HeldJob, context: JobContext): Promise<void> {
     const { job, useless } = held;
     const hasReported = (): boolean => context.outcome !== 'unreported' || held.rejection !== undefined;
@@ -220,7 +231,7 @@ export class JobRunner {
       if (input !== undefined) held.validation.input = await validated(input, context.variables, 'input');
       result = await this.settings.handler(workerJob(job), context);
     } catch (error) {
-      // A handler that throws after its report, or for nobody's good, has nothing to say about the job.
+      // The job is not failed if the handler has already reported, or if its result is no longer needed.
       if (hasReported() || useless.aborted) throw error;
       this.settings.onError(error, job);
       await context.fail(failureOf(error));
@@ -231,7 +242,10 @@ export class JobRunner {
     await context.complete(isVariables(result) ? result : undefined);
   }
 
-  /** The job can be activated at once, with all its retries. If that fails, it can be when its lease ends. */
+  /**
+   * Yields a job with its retries unchanged, so that it can be activated again at once. If this fails, the job waits for its
+   * lease to end.
+   */
   async #yieldJob({ job, done }: HeldJob, reason: Error): Promise<void> {
     done.abort();
     try {

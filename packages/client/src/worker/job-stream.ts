@@ -1,9 +1,8 @@
 /**
- * Takes the jobs that the gateway pushes (StreamActivatedJobs; spec 01 §4.3), and registers anew whenever the
- * stream ends: by an error, by the gateway's end, by its own lifetime.
+ * Receives the jobs that the gateway pushes (StreamActivatedJobs; spec 01 §4.3), and reopens the stream whenever it ends.
  *
- * Invariant: nothing is read while the worker has no capacity. What arrives then stays in the connection, and the gateway
- * gives further jobs to other workers once that is full.
+ * Invariant: nothing is read while the worker has no capacity. Jobs then stay in the connection's buffer, and once that is full,
+ * the gateway pushes to other workers.
  */
 import { sleep } from '@grevy/runtime/sleep';
 import { GatewayError } from '../gateway-error.js';
@@ -16,7 +15,7 @@ import type { WorkerCapacity } from './worker-capacity.js';
 
 export class JobStream {
   #isSupported = true;
-  /** Decays exponentially from the time of the last job on. */
+  /** A count of recently received jobs, which decays exponentially from `atMs`, the time of the last job. */
   #recent = { jobs: 0, atMs: 0 };
 
   constructor(
@@ -25,17 +24,17 @@ export class JobStream {
     private readonly capacity: WorkerCapacity,
     private readonly stopped: AbortSignal,
     private readonly accept: (job: ActivatedJob, ageMs: number) => void,
-    /** There may be jobs now that no stream brings. */
+    /** Called when jobs may have been created that the stream will not deliver. */
     private readonly onGap: () => void,
     private readonly onEndOfQuiet: () => void,
   ) {}
 
-  /** False once the gateway said that it has no streams. */
+  /** False once the gateway has reported that it does not support job streams. */
   get isSupported(): boolean {
     return this.#isSupported;
   }
 
-  /** Ends when the worker is stopped, or the gateway has no streams. */
+  /** Keeps a stream open until the worker is stopped, or the gateway turns out not to support streams. */
   async run(): Promise<void> {
     const { runtime } = this.settings;
     let pauseMs = 0;
@@ -60,8 +59,8 @@ export class JobStream {
   }
 
   /**
-   * Polls may take the other half of the free capacity. A quiet stream reads little ahead, because its window would stay open
-   * while they fill the worker.
+   * Returns how many jobs the stream may read ahead: at most half of the free capacity, because polls may take the rest. A quiet
+   * stream gets less, because its window would stay open while polls fill the worker.
    */
   readonly #readAhead = (): number =>
     Math.floor(Math.min(this.capacity.free / 2, this.#recentJobs(this.settings.runtime.monotonicMs())));
@@ -90,7 +89,7 @@ export class JobStream {
     const { runtime } = this.settings;
     const age = new BufferAge(runtime, this.stopped);
     for await (const job of age.observe(jobs)) {
-      // Checked and taken without a pause in between, in which a poll could reserve the last place.
+      // No `await` separates the check from `take`, so a poll cannot reserve the last slot in between.
       while (this.capacity.free < 1) await this.capacity.changed();
       this.capacity.take();
       const atMs = runtime.monotonicMs();
@@ -99,13 +98,13 @@ export class JobStream {
       this.accept(job, age.ofLastJobMs);
       if (this.capacity.free > 0) continue;
       while (this.capacity.free < 1) await this.capacity.changed();
-      // While nothing was read, jobs may have been left to the polls.
+      // While the stream was not being read, the gateway may have left jobs that only a poll will find.
       this.onGap();
     }
   }
 }
 
-/** The stream has lasted as long as the worker wanted, or as long as its token was valid. */
+/** Whether the stream has ended because its configured lifetime or its token has expired. */
 function isEndOfLife(error: unknown): boolean {
   if (!(error instanceof GatewayError)) return false;
   const hasTokenExpired =

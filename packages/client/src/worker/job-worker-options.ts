@@ -1,4 +1,4 @@
-/** The options of a job worker, and what they are when they are left out. */
+/** The options of a job worker and their defaults. */
 import type { Runtime } from '@grevy/protocol';
 import { exponentialBackoffBy, type Backoff } from '../backoff.js';
 import { errorOutput } from '../error-output.js';
@@ -32,14 +32,14 @@ export type JobHandler<
 
 type HandlerResult<Output> = Variables extends Output ? unknown : Output | Nothing;
 
-/** The type that a schema gives, or else that of the model. */
+/** The type that the schema declares, or the model's type if there is no schema. */
 type Inferred<OfSchema, OfModel> = unknown extends OfSchema ? OfModel : NotInferred<OfSchema>;
 
 type Resolving<Expected> = unknown extends Expected ? unknown : (...args: never) => Promise<Expected>;
 
 /**
- * Adds nothing to a call, where `Use` has its default. An override, a mock or `Parameters<…>` of `openWorker` sees only that `Use`
- * is a string, and so gets options that are plain `JobWorkerOptions`, as in the versions without type parameters.
+ * Keeps `openWorker` compatible with its earlier non-generic signature. In a call, `Use` has its default and this type adds
+ * nothing. In an override, a mock or `Parameters<…>`, `Use` is `string` and this type is the plain `JobWorkerOptions`.
  */
 export type PlainUnlessCalled<Use extends string> = (Record<string, JobWorkerOptions> & {
   call: unknown;
@@ -63,19 +63,19 @@ export interface JobWorkerOptions<
     NotInferred<Resolving<ExpectedResult<Result, Output, JobTypes<T>['input']>>>;
   /** Validates and converts the variables before the handler runs. Invalid ones raise an incident without retries. */
   readonly input?: StandardSchema<unknown, Input>;
-  /** The same for the variables that a job is completed with. The schema may add names to those of the model. */
+  /** Validates and converts the variables that a job is completed with. The schema may add names to those of the model. */
   readonly output?: StandardSchema<Output, unknown> &
     StandardSchema<unknown, IfTyped<Extensible<JobTypes<T>['output']>, unknown>>;
   readonly autoComplete?: boolean;
   /** Whether the first handler that returns without ending its job prints a warning; true by default. */
   readonly warnIfUnreported?: boolean;
-  /** Name by which jobs and records show the worker. */
+  /** The worker's name, which appears in jobs and records. */
   readonly name?: string;
   /** How long a job is locked, in ms. */
   readonly timeoutMs?: number;
   /**
-   * Leases of jobs that are waiting or running are renewed every half `timeoutMs`, for so long, in ms. By default they
-   * are not.
+   * The total time, in ms, for which a job's lease is kept by renewing it every half `timeoutMs`. By default leases are not
+   * renewed.
    */
   readonly renewLeaseForMs?: number;
   /**
@@ -83,17 +83,17 @@ export interface JobWorkerOptions<
    * sends the token. A job that has been leased once is never given to a worker without this option.
    */
   readonly withLease?: boolean;
-  /** Jobs that the worker has at the same time, waiting or running, polled or pushed. */
+  /** The maximum number of jobs that the worker has at once, counting waiting and running jobs from both polls and the stream. */
   readonly maxJobsActive?: number;
-  /** Handlers that run at the same time; as many as there may be jobs by default. */
+  /** The maximum number of handlers that run at once. The default is `maxJobsActive`. */
   readonly concurrency?: number;
-  /** Whether the gateway pushes new jobs, beside polls for those that were there before. */
+  /** Whether the gateway pushes new jobs over a stream. The worker still polls for jobs that existed before. */
   readonly stream?: boolean;
-  /** A stream is opened anew after so long, in ms. */
+  /** The time after which the stream is reopened, in ms. */
   readonly streamLifetimeMs?: number;
   /** Pause after a poll that brought no job, in ms. With a stream it grows as `backoff` says. */
   readonly pollIntervalMs?: number;
-  /** The worker polls when it has at most this share of `maxJobsActive`. */
+  /** The worker polls when its active jobs are at most this fraction of `maxJobsActive`. */
   readonly pollThreshold?: number;
   /** How long a poll waits at the gateway, in ms. With a stream it does not wait. */
   readonly requestTimeoutMs?: number;
@@ -109,14 +109,14 @@ export interface JobWorkerOptions<
   /** Closes the worker when it is aborted, as `close()` does. */
   readonly signal?: AbortSignal;
   /**
-   * Is told what nobody else sees: errors of handlers, failed polls, broken streams, and jobs whose end could not be
-   * reported. They are printed to the error output by default.
+   * Receives the errors that reach no caller: handler errors, failed polls, broken streams and failed reports. By default they
+   * are printed to stderr.
    */
   readonly onError?: (error: unknown, job: ActivatedJob | undefined) => void;
   readonly metrics?: JobWorkerMetrics;
 }
 
-/** Options without gaps. */
+/** A worker's options with all defaults filled in. */
 export interface JobWorkerSettings {
   readonly type: string;
   readonly handler: JobHandler;
@@ -133,7 +133,7 @@ export interface JobWorkerSettings {
   readonly hasStream: boolean;
   readonly streamLifetimeMs: number;
   readonly pollIntervalMs: number;
-  /** Jobs, not a share. */
+  /** The poll threshold as a number of jobs, whereas the option is a fraction. */
   readonly pollThreshold: number;
   readonly requestTimeoutMs: number | undefined;
   readonly fetchVariables: readonly string[] | undefined;
@@ -145,7 +145,7 @@ export interface JobWorkerSettings {
   readonly runtime: Runtime;
 }
 
-/** @throws RangeError for a number that makes no sense */
+/** @throws RangeError for an invalid numeric option */
 export function workerSettings(options: JobWorkerOptions, runtime: Runtime): JobWorkerSettings {
   const maxJobsActive = atLeastOne('maxJobsActive', options.maxJobsActive ?? DEFAULT_MAX_JOBS_ACTIVE);
   const pollThreshold = Math.round(maxJobsActive * (options.pollThreshold ?? DEFAULT_POLL_THRESHOLD));

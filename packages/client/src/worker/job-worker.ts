@@ -1,8 +1,7 @@
 /**
- * A worker for the jobs of one type: polls for them and has them pushed, within one bound, and gives them to a handler
- * (spec 02 §3.3).
+ * A worker for one job type. It polls and streams jobs within one shared limit, and passes them to a handler (spec 02 §3.3).
  *
- * It goes on by itself when the gateway is away, and comes back after it.
+ * The worker keeps retrying while the gateway is unreachable, and resumes when it is back.
  */
 import type { ActivatedJob } from '@grevy/protocol/gateway-messages/client';
 import { sleep } from '@grevy/runtime/sleep';
@@ -19,7 +18,7 @@ import { workerSettings, type JobWorkerOptions, type JobWorkerSettings } from '.
 import { WorkerCapacity } from './worker-capacity.js';
 
 export interface CloseOptions {
-  /** Jobs that are not finished after so long, in ms, are given up. Without it, every job is finished. */
+  /** Jobs that are still unfinished after this many ms are abandoned. Without a deadline, closing waits for every job. */
   readonly deadlineMs?: number;
 }
 
@@ -40,7 +39,7 @@ export class JobWorker<
   /** Resolves when the worker has ended. */
   readonly closed: Promise<void>;
 
-  /** Starts at once. */
+  /** The worker starts immediately. */
   constructor(gateway: JobGateway, options: JobWorkerOptions<T, Input, Output, Result>);
   constructor(gateway: JobGateway, options: JobWorkerOptions) {
     this.#settings = workerSettings(options, gateway.runtime ?? PLATFORM_RUNTIME);
@@ -63,7 +62,7 @@ export class JobWorker<
     return this.#capacity.active;
   }
 
-  /** Lets the worker take and run so many jobs more than its options say, for instance while some handlers hang. */
+  /** Raises the worker's limits on active and running jobs by `jobs`, for instance while some handlers hang. */
   setExtraCapacity(jobs: number): void {
     if (!Number.isInteger(jobs) || jobs < 0)
       throw new RangeError(`Expected the extra capacity to be an integer of at least 0, but was ${jobs}`);
@@ -72,10 +71,10 @@ export class JobWorker<
   }
 
   /**
-   * Takes no more jobs, and resolves when those that the worker has are handled and reported.
+   * Stops taking jobs, and resolves when the worker's remaining jobs are handled and reported.
    *
-   * At the deadline, jobs that have not begun go back to the gateway at once; the signals of the handlers that still run
-   * are aborted, and their jobs go back when their leases end.
+   * At the deadline, unstarted jobs are yielded to the gateway. Running handlers have their signals aborted, and their jobs
+   * become available when their leases end.
    * @returns the jobs that were not finished
    */
   async close({ deadlineMs }: CloseOptions = {}): Promise<readonly ActivatedJob[]> {

@@ -1,6 +1,6 @@
 /**
- * An abort whose signal exists once somebody reads it. Most handlers of jobs never do, and a signal that is made and
- * aborted costs as much as a call in the same process.
+ * An `AbortController` that creates its signal on first access. Most job handlers never read the signal, and creating and
+ * aborting one costs as much as an in-process call.
  */
 export class LazyAbort {
   #controller: AbortController | undefined;

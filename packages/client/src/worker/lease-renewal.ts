@@ -1,8 +1,8 @@
 /**
- * Keeps a job locked while its handler takes longer than the lease (UpdateJobTimeout; spec 01 §1.4).
+ * Renews a job's lease while its handler is running (UpdateJobTimeout; spec 01 §1.4).
  *
- * Renews every half lease, so that one failed attempt does no harm, and stops when the job is done, lost, or has been
- * kept for as long as the worker may: a handler that hangs gives its job up in the end.
+ * It renews every half lease, so that one failed attempt does no harm. It stops when the job is done or lost, or at the renewal
+ * time limit, so a hanging handler eventually loses its job.
  */
 import { sleep } from '@grevy/runtime/sleep';
 import { GatewayError } from '../gateway-error.js';
@@ -11,7 +11,7 @@ import { WAITED_LEASE_SHARE } from '../limits.js';
 import { type JobGateway, referenceTo } from './job-gateway.js';
 import type { JobWorkerSettings } from './job-worker-options.js';
 
-/** @param stopped when the job is done */
+/** @param stopped is aborted when the job is done */
 export async function renewLease(
   job: ActivatedJob,
   gateway: JobGateway,
@@ -41,7 +41,10 @@ export async function renewLease(
   }
 }
 
-/** Gives a job that has waited for its handler a whole lease again. @returns false if the job is lost, or may be */
+/**
+ * Renews the full lease of a job that has waited for its handler.
+ * @returns false if the job is or may be lost
+ */
 export async function restartLease(
   job: ActivatedJob,
   gateway: JobGateway,
@@ -57,12 +60,12 @@ export async function restartLease(
     metrics.leaseRenewed?.();
     return true;
   } catch (error) {
-    // Zeebe 8.3 cannot renew a lease, so the handler gets the rest of it.
+    // Zeebe 8.3 cannot renew a lease, so after such a failure the handler runs with the remaining lease.
     return !isLost(error) && leftMs() > 0;
   }
 }
 
-/** The job is gone, or is nobody's because its lease ended. */
+/** Whether the error means that the job no longer exists, or that its lease has ended. */
 function isLost(error: unknown): error is GatewayError {
   return (
     error instanceof GatewayError && (error.code === 'NOT_FOUND' || error.code === 'FAILED_PRECONDITION')

@@ -1,11 +1,14 @@
-/** A report that can never be accepted fails its job. Otherwise the job would time out and run again for ever, without an incident. */
+/**
+ * Detects job reports that can never be accepted. The worker fails such a job, which would otherwise time out and run again
+ * forever without an incident.
+ */
 import type { ActivatedJob } from '@grevy/protocol/gateway-messages/client';
 import { GatewayError } from '../gateway-error.js';
 import { isTooLarge } from '../retry-policy.js';
 
 /** Whether the report had no effect because of its content, and not because of the connection or the state of the job. */
 export function isRejectedReport(error: unknown, { kind }: ActivatedJob): boolean {
-  // The request could not be written.
+  // Any other error means that the request could not be encoded.
   if (!(error instanceof GatewayError)) return true;
   switch (error.code) {
     case 'INVALID_ARGUMENT':

@@ -12,7 +12,10 @@ export interface StandardSchema<Input = unknown, Output = Input> {
   };
 }
 
-/** A retry would get the same input, or repeat the handler's side effects, so this error raises an incident at once. */
+/**
+ * The error for variables that fail their schema. It raises an incident at once, because a retry would get the same input or
+ * repeat the handler's side effects.
+ */
 export class InvalidVariables extends Error {
   override readonly name = 'InvalidVariables';
 }

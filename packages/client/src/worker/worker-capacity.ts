@@ -1,7 +1,7 @@
 /**
- * The jobs that a worker may still take, shared by its polls and its stream.
+ * Counts the jobs that a worker may still take. Its polls and its stream share this capacity.
  *
- * Invariant: active + reserved <= max + extra, unless `extra` has just been lowered. A poll reserves what it asks for, as its answer may bring so many.
+ * Invariant: active + reserved <= max + extra, unless `extra` has just been lowered. A poll reserves as many jobs as it requests.
  */
 export class WorkerCapacity {
   /** Jobs that the worker may have beyond its settings. */
@@ -24,12 +24,15 @@ export class WorkerCapacity {
     return Math.max(0, this.max + this.extra - this.#active - this.#reserved);
   }
 
-  /** Resolves after the next change. Between that and a `reserve` or `take` in the same tick nobody else comes. */
+  /**
+   * Resolves after the next change of capacity. The caller can then check and `reserve` or `take` in the same tick without a
+   * race.
+   */
   changed(): Promise<void> {
     return new Promise((resolve) => this.#waiters.push(resolve));
   }
 
-  /** Lets all who wait check again, although the numbers are the same. */
+  /** Resolves all pending `changed` promises, even though the capacity has not changed. */
   wake(): void {
     const waiters = this.#waiters;
     this.#waiters = [];
@@ -43,7 +46,9 @@ export class WorkerCapacity {
     return count;
   }
 
-  /** Jobs came for what was reserved. A gateway that sends more than was asked for is believed. */
+  /**
+   * Turns reserved capacity into active jobs. If the gateway has sent more jobs than were requested, all of them count as active.
+   */
   takeReserved(count: number, reserved: number): void {
     this.#reserved -= Math.min(count, reserved);
     this.#add(count);

@@ -3,11 +3,14 @@ import type { ActivatedJob, UserTaskProperties } from '@grevy/protocol/gateway-m
 import { actorsOfHeaders, type TaskActors } from '@grevy/protocol/task-actors';
 
 export interface WorkerJob extends ActivatedJob {
-  /** Only the job of a task listener has it. */
+  /** The properties of the user task. Only the job of a task listener has this field. */
   readonly userTask?: UserTaskProperties & TaskActors;
 }
 
-/** The gateway's contract has no fields for the actors, so they travel in headers. */
+/**
+ * Converts an activated job for a handler. The users who acted on a task are read from headers, because the gateway's contract
+ * has no fields for them.
+ */
 export function workerJob(job: ActivatedJob): WorkerJob {
   const { userTask } = job;
   return userTask ? { ...job, userTask: { ...userTask, ...actorsOfHeaders(job.customHeaders) } } : job;
