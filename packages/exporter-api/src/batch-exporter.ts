@@ -18,24 +18,24 @@ import type { ExportedRecord } from './exported-record.js';
 // eslint-disable-next-line @typescript-eslint/no-invalid-void-type -- an async method that returns nothing gives Promise<void>
 export type Returned<T> = void | T | Promise<void | T>;
 
-/** When gathered records are passed: as soon as one of the limits is reached. */
+/** The limits of a batch. Buffered records are passed to the exporter as soon as one limit is reached. */
 export interface BatchLimits {
-  /** Records in a batch; 1,000 by default. */
+  /** The maximum number of records in a batch. The default is 1,000. */
   readonly records: number;
   /**
-   * Records in a batch when so many are waiting already: fewer and larger batches while there is much to do. As `records` by
-   * default.
+   * A higher record limit for when that many records are already waiting, so that a backlog goes in fewer batches. The default is
+   * `records`.
    */
   readonly waitingRecords?: number;
-  /** Bytes of their JSON texts together; 10 MiB by default. The record that reaches it is in the batch. */
+  /** The limit on a batch's total JSON size, in bytes; 10 MiB by default. The record that reaches the limit is still included. */
   readonly jsonLength: number;
-  /** Milliseconds that a record waits for others; 0 by default: what there is goes at once. */
+  /** How long a record waits for the batch to fill, in ms. With the default of 0, available records are passed immediately. */
   readonly delayMs: number;
 }
 
 export interface BatchExporterContext extends ExporterContext {
   readonly metrics: ExporterMetrics;
-  /** Time, timers and randomness: use them instead of the platform's, and tests can let hours pass. */
+  /** The clock, timers and randomness. Use them instead of the global ones, so that tests can advance the time. */
   readonly runtime: Runtime;
   /** When the broker's process started, in epoch milliseconds. A partition may take commands before its exporters are open. */
   readonly brokerStartedAt?: number;
@@ -43,58 +43,61 @@ export interface BatchExporterContext extends ExporterContext {
   setBatchLimits(limits: Partial<BatchLimits>): void;
 }
 
-/** How far an exporter is. */
+/** An exporter's progress in the log. */
 export interface ExportedPosition {
   /** Position of the last record that is exported; -1 if none. */
   readonly position: number;
-  /** What `exportBatch` has returned last, to be kept with the position. */
+  /** The metadata that `exportBatch` returned last, which is stored with the position. */
   readonly metadata: Uint8Array | undefined;
 }
 
 export interface RecordBatch {
-  /** At least one. */
+  /** The batch's records. The list is never empty. */
   readonly records: readonly ExportedRecord[];
-  /** Metadata of the batch before, as it was returned then. */
+  /** The metadata that `exportBatch` returned for the previous batch. */
   readonly metadata: Uint8Array | undefined;
-  /** Aborted when the exporter must end at once; pass it to whatever waits. */
+  /** Aborted when the exporter must stop immediately. Pass it to every operation that waits. */
   readonly signal: AbortSignal;
   /**
-   * True when these records were refused earlier and an operator has them exported again. Their positions are below those
-   * of the batch before: an exporter that keeps its position in the target must leave it as it is.
+   * True if an operator is re-exporting records that were refused earlier. Their positions are lower than those of the previous
+   * batch, so an exporter that stores its position in the target must not update it.
    */
   readonly isRetry?: boolean;
 }
 
-/** A record that the target does not take because of what is in it. */
+/** A record that the target rejects because of its content. */
 export interface RefusedRecord {
   readonly position: number;
   readonly reason: string;
 }
 
 export interface BatchResult {
-  /** Kept with the position and given back with the next batch, also after a restart. Without it the old one stays. */
+  /**
+   * Metadata that is stored with the position and passed with the next batch, even after a restart. If it is omitted, the old
+   * metadata is kept.
+   */
   readonly metadata?: Uint8Array;
   /**
-   * Records that the target has refused; it has taken all others. The same batch comes again, and after a number of
-   * tries the refused ones go into the file of refused records. Throw instead when nothing is known about single records.
+   * The records that the target has refused while accepting all others. The batch is retried, and after several tries these
+   * records go into the file of refused records. Throw instead if the failure is not tied to specific records.
    */
   readonly refused?: readonly RefusedRecord[];
 }
 
 export interface BatchExporter {
-  /** As `Exporter.readsWholeLog`. */
+  /** True if the exporter gets every record with all its fields, regardless of `recordFormat`. See `Exporter.readsWholeLog`. */
   readonly readsWholeLog?: boolean;
   /** Reads the configuration and sets filter and limits; a throw stops the start. Opens no connections. */
   configure(context: BatchExporterContext): void | Promise<void>;
   /**
-   * Called once before the first batch. A failure is tried again like that of a batch.
-   * @param last what the engine knows to be exported
-   * @returns the position that the target itself has, when the exporter writes it there in the transaction of the
-   * records: exporting continues after that position. It must be a number, so convert the text or bigint of a database driver.
+   * Called once before the first batch. A failure is retried like a failed batch.
+   * @param last the exported position that the broker has stored
+   * @returns the position stored in the target, if the exporter writes it in the same transaction as the records. Exporting
+   * continues after that position. It must be a number, so convert a database driver's string or bigint.
    */
   open?(last: ExportedPosition): Returned<ExportedPosition>;
-  /** Writes a batch. When it returns or its promise is fulfilled, the target has the records for good. */
+  /** Writes a batch. When this method returns or its promise is fulfilled, the records must be durable in the target. */
   exportBatch(batch: RecordBatch): Returned<BatchResult>;
-  /** Called once at the end, if `open` was due. */
+  /** Called once when exporting ends, unless it ends before the exporter is opened. */
   close?(): void | Promise<void>;
 }

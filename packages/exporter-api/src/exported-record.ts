@@ -1,4 +1,7 @@
-/** A record as an exporter gets it. What is derived from it is made once for all exporters with its record format. */
+/**
+ * A record as an exporter receives it. Derived forms, such as its JSON, are computed once and shared by all exporters with the
+ * same record format.
+ */
 import {
   DEFAULT_RECORD_FORMAT,
   envelopeInFormat,
@@ -23,15 +26,17 @@ export class ExportedRecord {
   }
 
   readonly position: number;
-  /** Epoch milliseconds. */
+  /** The record's timestamp, in epoch milliseconds. */
   readonly timestamp: number;
   readonly valueType: ValueType;
   readonly recordType: RecordType;
-  /** What it is shown in. In an older format, values lack the fields of later versions, although their types name them. */
+  /**
+   * The format in which the record is presented. In an older format, values lack newer fields, although their types declare them.
+   */
   readonly recordFormat: RecordFormat;
-  /** Whether that format does not have the record. Only an exporter that `readsWholeLog` gets such a one. */
+  /** True if the record does not exist in `recordFormat`. Only an exporter with `readsWholeLog` gets such records. */
   readonly isLeftOut: boolean = false;
-  /** The batch of the log that has the record, and its place there; undefined for one that stands for itself. */
+  /** The log batch that contains the record at `#index`, or undefined for a standalone record. */
   #batch: StoredRecords | undefined;
   readonly #index: number;
   #record: AnyRecord | undefined;
@@ -40,8 +45,8 @@ export class ExportedRecord {
   #readable: ReadableRecord | undefined;
 
   /**
-   * @param source the record, or a batch of the log that has it at `index` and is read only as far as an exporter asks
-   * @param recordFormat of the JSON of a record; a batch has its own
+   * @param source the record, or a log batch that contains it at `index` and is decoded on demand
+   * @param recordFormat the JSON format for a single record; a batch specifies its own format
    */
   constructor(
     source: AnyRecord | StoredRecords,
@@ -72,7 +77,7 @@ export class ExportedRecord {
     return shown && new ExportedRecord(shown, 0, recordFormat);
   }
 
-  /** Releases the batch, of which the record otherwise keeps all in memory. */
+  /** Decodes the record and releases its log batch, which the record would otherwise keep in memory. */
   detach(): void {
     if (this.#batch === undefined) return;
     this.#record = this.record;
@@ -85,7 +90,7 @@ export class ExportedRecord {
     return envelopeInFormat(this.recordFormat, this.#batch.envelope(this.#index));
   }
 
-  /** The record; keys in it have the in-memory form: take `readable` for those that people know. */
+  /** The record, with keys in their internal form. Use `readable` for the decimal keys that users see. */
   get record(): AnyRecord {
     this.#record ??= this.#batch && shownRecordInFormat(this.recordFormat, this.#batch.record(this.#index));
     if (this.#record === undefined) throw new Error('Expected a record or a batch.');
@@ -107,18 +112,18 @@ export class ExportedRecord {
     return this.#json;
   }
 
-  /** The same as UTF-8 bytes, for targets that take bytes: it saves the text. They must not be changed. */
+  /** Returns the record's JSON as UTF-8 bytes, without building a string. The caller must not modify the bytes. */
   toJsonBytes(): Uint8Array {
     this.#jsonBytes ??= this.#batch?.json(this.#index) ?? utf8Bytes(this.toJson());
     return this.#jsonBytes;
   }
 
-  /** Length of those bytes. */
+  /** The length of the record's JSON in UTF-8 bytes. */
   get jsonLength(): number {
     return this.#batch?.jsonLength(this.#index) || this.toJsonBytes().length;
   }
 
-  /** Appends those bytes to others: it saves a view of them. */
+  /** Appends the record's JSON to `target`, without allocating an intermediate view of the bytes. */
   writeJson(target: JsonBytes): void {
     if (this.#batch?.jsonLength(this.#index)) this.#batch.copyJson(this.#index, target);
     else target.write(this.toJsonBytes());

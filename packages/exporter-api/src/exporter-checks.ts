@@ -1,8 +1,8 @@
 /**
- * Checks every value that an exporter hands to the server, because an exporter in JavaScript has no compiler. The server and
+ * Validates every value that an exporter passes to the server, because a JavaScript exporter has no type checks. The server and
  * `PlayedExporter` share these checks.
  *
- * Invariant: a position that passes is a whole number that the exporter can have seen, so storing it skips no record.
+ * Invariant: an accepted position is an integer that the exporter can have seen, so storing it skips no record.
  */
 import { inspect, types } from 'node:util';
 import { messageOf } from '@grevy/protocol/message-of';
@@ -76,7 +76,10 @@ export class ExporterChecks {
     };
   }
 
-  /** An exporter may return the result of its last call, such as a query, so a value without the two fields is no mistake. */
+  /**
+   * Validates the result of `exportBatch`. A value without `metadata` or `refused` is accepted, because an exporter may simply
+   * return the result of its last query.
+   */
   batchResult(value: unknown, records: readonly { readonly position: number }[]): BatchResult {
     if (types.isUint8Array(value) || (Array.isArray(value) && value.some(isRefusal)))
       throw this.#error('the result of exportBatch()', 'undefined or { metadata, refused }', value);
@@ -118,7 +121,7 @@ export class ExporterChecks {
     throw this.#error(subject, `at most ${MAX_METADATA_BYTES} bytes long (MAX_METADATA_BYTES)`, bytes.length);
   }
 
-  /** Releases up to 1.6 have stored a returned string or `ArrayBuffer` correctly, so both stay allowed. */
+  /** Validates returned metadata. Strings and `ArrayBuffer`s are accepted, because releases up to 1.6 stored them correctly. */
   #returnedMetadata(callback: string, value: unknown): Uint8Array | undefined {
     if (value === undefined || value === null) return undefined;
     if (typeof value === 'string') return this.metadata(callback, Buffer.from(value));

@@ -1,4 +1,4 @@
-/** The arguments of an exporter, and how they are laid over its defaults (spec 04 §A2 `instantiate`). */
+/** The arguments of an exporter, and how they are merged with its defaults (spec 04 §A2 `instantiate`). */
 import { DEFAULT_RECORD_FORMAT, parseRecordFormat, type RecordFormat } from '@grevy/protocol';
 import { recognizeAcrossCopies } from '@grevy/protocol/across-copies';
 
@@ -22,9 +22,9 @@ export class ExporterConfiguration {
   readonly recordFormat: RecordFormat;
 
   /**
-   * @param id of the exporter
-   * @param args as parsed from the configuration
-   * @param recordFormat holds unless an argument of that name is a record format; any other value is the exporter's own matter
+   * @param id the exporter's id
+   * @param args the arguments as parsed from the configuration
+   * @param recordFormat the default format. An argument of that name overrides it if its value is a valid record format.
    */
   constructor(
     readonly id: string,
@@ -36,9 +36,9 @@ export class ExporterConfiguration {
   }
 
   /**
-   * The defaults with the arguments laid over them. Names match whatever their case and dashes; unknown arguments are ignored;
-   * text becomes a number or a boolean where the default is one.
-   * @throws {ExporterConfigurationError} when a text cannot become what the default is
+   * Returns the defaults merged with the arguments. Names match regardless of case and dashes, and unknown arguments are ignored.
+   * A string is converted if the default is a number or a boolean.
+   * @throws {ExporterConfigurationError} if a string cannot be converted to the default's type
    */
   instantiate<Shape extends object>(defaults: Shape): Shape {
     const configuration = structuredClone(defaults);

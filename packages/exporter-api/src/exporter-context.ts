@@ -10,10 +10,10 @@ export interface ExporterLogger {
 }
 
 export interface ExporterContext {
-  /** Its name holds the id of the exporter. */
+  /** A logger whose name contains the exporter's id. */
   readonly logger: ExporterLogger;
   readonly configuration: ExporterConfiguration;
   readonly partitionId: number;
-  /** Restricts the records that are exported; without a call all are. */
+  /** Restricts the records that are exported. By default all records are exported. */
   setFilter(filter: RecordFilter): void;
 }

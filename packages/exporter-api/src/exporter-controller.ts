@@ -1,4 +1,4 @@
-/** What an exporter tells the engine, and asks of it, while it runs (spec 04 §A2). */
+/** The interface through which a running exporter reports its progress and schedules tasks (spec 04 §A2). */
 
 export interface ScheduledTask {
   cancel(): void;
@@ -6,14 +6,14 @@ export interface ScheduledTask {
 
 export interface ExporterController {
   /**
-   * "Everything up to and including `position` is exported." Ignored unless it is above the last one. May be called at
-   * any time, takes effect after the current callback. A position beyond the log, or a value of another type, stops the exporter.
-   * @param metadata stored with the position and read back after a restart; without it the stored one stays
+   * Acknowledges all records up to and including `position`. It may be called at any time, takes effect after the current
+   * callback, and is ignored unless the position advances. A position beyond the log, or a non-number, stops the exporter.
+   * @param metadata is stored with the position and read back after a restart. If it is omitted, the old metadata is kept.
    */
   updateLastExportedRecordPosition(position: number, metadata?: Uint8Array): void;
   /**
-   * Stores metadata with the position as it is, for an exporter whose state also changes with time and not only with records.
-   * It takes effect after the current callback. Servers always have it; a controller of a test need not.
+   * Stores metadata without changing the position, for an exporter whose state also changes over time. It takes effect after the
+   * current callback. Servers always provide this method, but a test's controller may omit it.
    */
   replaceMetadata?(metadata: Uint8Array): void;
   /** The last position that was stored; -1 if none. */
@@ -26,8 +26,8 @@ export interface ExporterController {
    */
   scheduleCancellableTask(delayMs: number, task: () => void | Promise<void>): ScheduledTask;
   /**
-   * For an exporter that writes in scheduled tasks, where it must not throw: says why it gets no further, or with undefined
-   * that it does again. The server is unhealthy in between. Servers always have it; a controller of a test need not.
+   * Reports why the exporter is blocked, or with undefined that it has recovered. The server is unhealthy in between. Use it in
+   * scheduled tasks, which must not throw. Servers always provide this method, but a test's controller may omit it.
    */
   reportBlocked?(reason: string | undefined): void;
 }

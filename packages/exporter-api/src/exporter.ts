@@ -24,8 +24,8 @@ export interface Exporter {
   /** Allocates what is needed; called once before the first record. */
   open(controller: ExporterController): void | Promise<void>;
   /**
-   * Takes one record. The next one comes after the promise settles.
-   * A throw or a rejection means: pass the same record again, after a pause.
+   * Exports one record. The next record is passed after the promise settles. If this throws or rejects, the same record is
+   * retried after a delay.
    */
   export(record: ExportedRecord): void | Promise<void>;
   /** Flushes if possible. Positions acknowledged here still count. */
@@ -35,5 +35,5 @@ export interface Exporter {
 /** What a module exports: a class without constructor arguments, or a function that makes an exporter. */
 export type ExporterFactory = (new () => Exporter) | (() => Exporter);
 
-/** The same for an exporter that takes batches. */
+/** A class or function that creates a `BatchExporter`. */
 export type BatchExporterFactory = (new () => BatchExporter) | (() => BatchExporter);

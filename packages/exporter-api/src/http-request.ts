@@ -8,26 +8,26 @@ export interface HttpRequest {
   readonly headers: Readonly<Record<string, string>>;
   readonly body?: string | Uint8Array;
   readonly timeoutMs: number;
-  /** Ends the request at once; pass that of the batch. */
+  /** Aborts the request. Pass the batch's signal. */
   readonly signal: AbortSignal;
 }
 
-/** The server has answered, but not with success. */
+/** The server has responded with an unsuccessful HTTP status. */
 export class HttpStatusError extends Error {
   override readonly name = 'HttpStatusError';
   constructor(
     readonly status: number,
     message: string,
-    /** What the server has said, without the address and advice of the message. */
+    /** The server's own error text, without the address and advice that `message` adds. */
     readonly reason = '',
-    /** The pause that the server asks for. The broker waits so long before it calls the exporter again. */
+    /** The retry delay that the server has requested. The broker waits that long before it calls the exporter again. */
     readonly retryAfterMs?: number | undefined,
   ) {
     super(message);
   }
 }
 
-/** What can be done about an answer, by its status. */
+/** Advice for the operator, by HTTP status. */
 const STATUS_ADVICE: Readonly<Record<number, string>> = {
   401: '. Check user, password or token in the arguments of the exporter',
   403: '. The user may not do this, or the server takes no writes, for instance because its disk is full',
@@ -38,8 +38,8 @@ const STATUS_ADVICE: Readonly<Record<number, string>> = {
 const MAX_ANSWER_LENGTH = 500;
 
 /**
- * @returns the text of a successful answer. Redirects are none: they would lose the body.
- * @throws {HttpStatusError} for any other answer
+ * @returns the body of a successful response. Redirects are not followed, because they would lose the request's body.
+ * @throws {HttpStatusError} for any other response
  * @throws {Error} when the server cannot be reached or is too slow
  */
 export async function httpRequest(url: URL, request: HttpRequest): Promise<string> {
@@ -61,7 +61,7 @@ export async function httpRequest(url: URL, request: HttpRequest): Promise<strin
   );
 }
 
-/** What a server says is wrong; the beginning of its answer when that is not in a usual place. */
+/** Extracts the error text from a response body, or returns the start of the body if it has no known error field. */
 function reasonOf(text: string): string {
   try {
     const { error } = JSON.parse(text) as {
@@ -70,7 +70,7 @@ function reasonOf(text: string): string {
     if (typeof error === 'string') return error;
     if (error?.reason !== undefined) return `${error.type ?? 'error'}: ${error.reason}`;
   } catch {
-    // Not JSON: from a proxy, for instance.
+    // The body is not JSON, for instance because it comes from a proxy.
   }
   return text.trim().slice(0, MAX_ANSWER_LENGTH) || 'without a reason';
 }

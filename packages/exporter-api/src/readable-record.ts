@@ -1,6 +1,6 @@
 /**
- * A record with its keys as people know them: the decimal text that JSON, the command line and the web applications
- * show. In memory a key has another form, which means nothing outside of the engine.
+ * Converts the keys of a record into the decimal strings that JSON, the command line and the web applications show. In memory a
+ * key has another form, which is meaningless outside the engine.
  */
 import {
   isKey,
@@ -32,7 +32,7 @@ export type ReadableRecord = { [V in ValueType]: Readable<RecordOf<V>> }[ValueTy
 
 export function readableRecord(record: AnyRecord): ReadableRecord {
   const value = objectConverter(valueTypeDescription(record.valueType).value)(record.value);
-  // The schema of the value type describes what its type says.
+  // The cast is safe because the value type's schema matches its TypeScript type.
   return { ...record, key: keyToText(record.key), value } as ReadableRecord;
 }
 
@@ -59,7 +59,7 @@ function objectConverter(schema: AnyObjectSchema): Convert {
   return convertObject;
 }
 
-/** Undefined for what is readable as it is. */
+/** Returns the function that makes a field readable, or undefined if the field needs no conversion. */
 function converter(kind: FieldKind): Convert | undefined {
   switch (kind.name) {
     case 'key':

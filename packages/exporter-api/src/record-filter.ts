@@ -6,5 +6,5 @@ export interface RecordFilter {
   acceptValue(valueType: ValueType): boolean;
 }
 
-/** What holds for an exporter that sets no filter. */
+/** The default filter, which accepts every record. */
 export const ACCEPT_ALL: RecordFilter = { acceptType: () => true, acceptValue: () => true };

@@ -1,8 +1,8 @@
 /**
- * Thrown from `export`: the target has refused this record for what is in it, and will do so again. After a number of
- * tries the record goes into the file of refused records, and exporting goes on behind it.
+ * Thrown from `export` when the target permanently rejects a record because of its content. After several tries the record goes
+ * into the file of refused records, and exporting continues with the next record.
  *
- * Any other error means that the target cannot be reached at present: the record is passed again until it is taken.
+ * Any other error means that the target is unavailable, so the record is retried until it succeeds.
  */
 export class RecordRefusedError extends Error {
   override readonly name = 'RecordRefusedError';

@@ -37,7 +37,7 @@ export class RecordView {
     };
   }
 
-  /** Those of the records that the exporter sees, as it sees them. */
+  /** Returns the records that are visible to the exporter, in its record format. */
   show(records: readonly AnyRecord[]): readonly ExportedRecord[] {
     const { recordFormat, readsWholeLog } = this;
     return records
@@ -49,7 +49,7 @@ export class RecordView {
       .map((exported) => this.withSettingsApplied(exported));
   }
 
-  /** A record of the exporter's format, without what the exporter's settings leave out of it. */
+  /** Removes the data that the exporter's settings exclude from a record that is already in the exporter's format. */
   withSettingsApplied(exported: ExportedRecord): ExportedRecord {
     if (!this.#cutsJobVariables || exported.valueType !== 'JOB') return exported;
     if (exported.envelope.intent !== 'COMPLETED') return exported;

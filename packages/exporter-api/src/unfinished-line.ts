@@ -15,8 +15,8 @@ export interface AppendedFile {
 }
 
 /**
- * The same file, with a `truncate` that also works on Windows, where a handle that appends may not truncate.
- * @param path at which `file` was opened
+ * Wraps a file so that `truncate` also works on Windows, where a handle that appends may not truncate.
+ * @param path the path at which `file` was opened
  */
 export function truncatable(
   file: AppendedFile & { stat(options: { bigint: true }): Promise<{ readonly ino: bigint }> },

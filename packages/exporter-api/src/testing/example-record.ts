@@ -1,4 +1,4 @@
-/** Records to test exporters with: real ones in every field, with values that can be told apart. */
+/** Example records for testing exporters. Every field is filled, with values that can be told apart. */
 import {
   DEFAULT_RECORD_FORMAT,
   isShownIn,
@@ -14,14 +14,14 @@ import {
 } from '@grevy/protocol';
 import type { AnyObjectSchema, FieldKind } from '@grevy/protocol/schema';
 
-/** What a test may say about a record; the rest has some value. */
+/** The fields of an example record that a test may set. The other fields get example values. */
 export type RecordDetails<V extends ValueType> = Partial<Omit<RecordOf<V>, 'valueType' | 'value'>> & {
   readonly value?: Partial<RecordOf<V>['value']>;
 };
 
 /**
- * `exampleRecord('INCIDENT', { position: 7, value: { errorMessage: 'no such variable' } })`
- * @param recordFormat decides which fields the value has; a value type that the format lacks has all
+ * Returns an example record, as in `exampleRecord('INCIDENT', { position: 7, value: { errorMessage: 'no such variable' } })`.
+ * @param recordFormat decides which fields the value has. A value type that the format lacks gets all its fields.
  */
 export function exampleRecord<V extends ValueType>(
   valueType: V,
@@ -51,7 +51,7 @@ export function exampleRecord<V extends ValueType>(
     valueType,
     value: { ...valueInFormat(format, valueType, whole), ...value },
   };
-  // The description of the value type has the fields that its type has.
+  // The cast is safe because the value was built from the value type's description, which matches its TypeScript type.
   return record as unknown as RecordOf<V>;
 }
 

@@ -1,8 +1,8 @@
 /**
- * Plays records into an exporter as the server does, without a server.
+ * Feeds records to an exporter as a server would, for tests without a server.
  *
- * Invariant: what fails is not tried again, so that a test sees the error. Playing the same records again is what the
- * server would do. A value that would stop the exporter in a server is thrown as an `ExporterContractError`.
+ * Invariant: failures are not retried, so the test sees the error. To simulate a server's retry, play the same records again. A
+ * value that would stop the exporter in a server causes an `ExporterContractError`.
  */
 import type { AnyRecord, RecordFormat } from '@grevy/protocol';
 import { VirtualRuntime } from '@grevy/runtime';
@@ -19,22 +19,22 @@ import { RecordedMetrics } from './recorded-metrics.js';
 export interface PlayOptions {
   /** Arguments, as in the configuration of the server. */
   readonly args?: ConfigurationShape;
-  /** As in the configuration of the server; `8.3` by default. */
+  /** The record format, as in the server's configuration. The default is `8.3`. */
   readonly recordFormat?: RecordFormat;
-  /** 1 by default. */
+  /** The partition's id. The default is 1. */
   readonly partitionId?: number;
-  /** Where another exporter has stopped: this one goes on from there. */
+  /** The position and metadata to resume from, such as `last` of a previous run. */
   readonly last?: ExportedPosition;
   /** The last position of the log at the start. Without it, `open` may name any position that its target has. */
   readonly logEnd?: number;
-  /** The time at which it starts, in epoch milliseconds; 0 by default. */
+  /** The initial time of the virtual clock, in epoch milliseconds. The default is 0. */
   readonly nowMs?: number;
-  /** The time at which its broker started; `nowMs` by default. */
+  /** The start time of the simulated broker. The default is `nowMs`. */
   readonly brokerStartedAt?: number;
 }
 
 export class PlayedExporter {
-  /** Stands still until `pass` is called. */
+  /** The virtual runtime, whose clock advances only when `pass` is called. */
   readonly runtime: VirtualRuntime;
   readonly metrics = new RecordedMetrics();
   /** What the exporter has logged, each with its level: `warn disk is full`. */
@@ -104,7 +104,7 @@ export class PlayedExporter {
     return played;
   }
 
-  /** What is exported for good: pass it to `start` to see the exporter go on after a restart. */
+  /** The last acknowledged position and its metadata. Pass it to `start` to test how the exporter resumes after a restart. */
   get last(): ExportedPosition {
     return this.#last;
   }
@@ -132,7 +132,7 @@ export class PlayedExporter {
     }
   }
 
-  /** Lets time pass, with the tasks that the exporter has scheduled in it. */
+  /** Advances the virtual clock, and runs the exporter's scheduled tasks that become due. */
   async pass(durationMs: number): Promise<void> {
     const end = this.runtime.monotonicMs() + durationMs;
     while (this.runtime.runNext(end - this.runtime.monotonicMs())) await this.#tasks;
@@ -153,7 +153,10 @@ export class PlayedExporter {
     return shown;
   }
 
-  /** The controller of a server never throws, so the test gets the error and the exporter does not. */
+  /**
+   * Runs `change` and saves any error for the test. The exporter does not see the error, because a server's controller never
+   * throws.
+   */
   #unlessMistaken(change: () => void): void {
     try {
       if (this.#mistake === undefined) change();

@@ -1,4 +1,4 @@
-/** Keeps what an exporter counts, for tests to look at. */
+/** Records an exporter's metrics, so that tests can inspect them. */
 import type { ExporterMetrics } from '../exporter-metrics.js';
 
 export class RecordedMetrics implements ExporterMetrics {
