@@ -1,11 +1,11 @@
 /**
- * Writes every record to the log of the server, for tests (spec 04 §B). It never acknowledges, as in the
- * reference: the log of the partition grows while it is configured.
+ * Writes every record to the server's log, for tests (spec 04 §B). As in Zeebe, it never acknowledges a record, so the
+ * partition's log grows while this exporter is configured.
  */
 import type { ExportedRecord, Exporter, ExporterContext, ExporterLogger } from '@grevy/exporter-api';
 import { indentedJson } from './indented-json.js';
 
-/** Names of the reference, and the level that exporters have for each. */
+/** Maps Zeebe's log level names to the levels of the exporter's logger. */
 const LEVELS: Readonly<Record<string, keyof ExporterLogger>> = {
   trace: 'debug',
   debug: 'debug',

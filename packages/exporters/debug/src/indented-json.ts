@@ -1,4 +1,4 @@
-/** JSON text with a line for each member. Numbers stay as they are: 64-bit ones would not survive parsing. */
+/** Indents JSON text without parsing it, because parsing would round 64-bit numbers. */
 export function indentedJson(json: string): string {
   let depth = 0;
   return json.replaceAll(TOKEN, (token) => {
@@ -21,7 +21,7 @@ export function indentedJson(json: string): string {
   });
 }
 
-/** Strings and empty containers are left as they are. */
+/** Matches the JSON tokens that matter for indentation. Strings and empty containers match whole, so they stay unchanged. */
 const TOKEN = /"(?:[^"\\]|\\.)*"|\{\}|\[\]|[{}[\],:]/g;
 
 function newLine(depth: number): string {

@@ -1,13 +1,13 @@
-/** The addresses of the argument `url`, each with how to log in there. */
+/** Parses the argument `url` into addresses and their credentials. */
 
 export interface Address {
-  /** Without a user. */
+  /** The server's URL, without credentials. */
   readonly url: URL;
   /** Value of the header `authorization`. */
   readonly authorization: string | undefined;
 }
 
-/** @throws {Error} that names the address which is none */
+/** @throws {Error} that identifies the invalid address */
 export function parseAddresses(
   text: string,
   authentication: { readonly username: string; readonly password: string },
@@ -22,7 +22,7 @@ export function parseAddresses(
   });
 }
 
-/** The error does not quote the address, which may contain a password. */
+/** Parses one address. Its error does not quote the address, which may contain a password. */
 function parseAddress(text: string, number: number): URL {
   const withScheme = text.includes('://') ? text : `http://${text}`;
   const url = URL.canParse(withScheme) ? new URL(withScheme) : undefined;

@@ -4,7 +4,10 @@ import type { SignRequest } from './search-client.js';
 import type { SearchConfiguration } from './search-configuration.js';
 import { failedTo } from './server-preparation.js';
 
-/** Undefined without a key. The file is read for every request, so that a renewed key needs no restart. */
+/**
+ * Returns a function that adds the API key to a request, or undefined if no key is configured. A key file is read for every
+ * request, so a renewed key needs no restart.
+ */
 export function apiKeySigner({
   apiKey,
   apiKeyFile,

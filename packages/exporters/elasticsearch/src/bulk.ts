@@ -1,4 +1,4 @@
-/** Sends records as documents in requests for many (spec 04 §B5, §B6). */
+/** Sends records as documents through the bulk API (spec 04 §B5, §B6). */
 import { type ExportedRecord, HttpStatusError, type RefusedRecord } from '@grevy/exporter-api';
 import { messageOf } from '@grevy/protocol/message-of';
 import { isDocumentFault, type ItemError } from './document-faults.js';
@@ -7,7 +7,7 @@ import type { SearchClient } from './search-client.js';
 
 const TOO_LARGE = 413;
 
-/** What can be done about errors that are not the document's. */
+/** Advice for the operator, by error type, for errors that a document's content does not cause. */
 const ADVICE: Readonly<Record<string, string>> = {
   cluster_block_exception: '. Free disk space on the server, or remove the write block from its indices',
   security_exception: '. Grant the exporter’s user permission to write to these indices',
@@ -21,10 +21,10 @@ interface ItemAnswer {
 }
 
 /**
- * Sends all. What is too large for one request goes in several.
- * @param stored gets the records that the server has stored while others have failed or are still to be sent
- * @returns those that the server refuses for what is in them
- * @throws {Error} when documents are missing in the server for another reason
+ * Sends all documents, and splits a request that is too large.
+ * @param stored collects the records that the server has stored while others have failed or are still to be sent
+ * @returns the records that the server rejects because of their content
+ * @throws {Error} if documents were not stored for any other reason
  */
 export async function sendBulk(
   documents: Documents,

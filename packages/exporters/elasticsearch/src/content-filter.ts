@@ -6,7 +6,7 @@ type Test<Subject> = (subject: Subject) => boolean;
 type Direction = 'Inclusion' | 'Exclusion';
 type Variable = ValueOf<'VARIABLE'>;
 
-/** By the name of a type, how its JSON begins. A list counts as an object. */
+/** Maps each variable type to a pattern that matches the start of its JSON. A list counts as an object. */
 const JSON_TYPES = new Map([
   ['string', /^"/],
   ['number', /^[-\d]/],
@@ -15,7 +15,7 @@ const JSON_TYPES = new Map([
   ['null', /^n/],
 ]);
 
-/** The records of these value types repeat variables, and no filter looks into them. */
+/** The records of these value types also contain variables, which the content filters do not inspect. */
 const WITH_VARIABLES: readonly ValueType[] = [
   'JOB',
   'MESSAGE',
@@ -25,8 +25,8 @@ const WITH_VARIABLES: readonly ValueType[] = [
 ];
 
 /**
- * Undefined without any filter, so that no record has to be decoded.
- * @throws {Error} for an unknown type of variables
+ * Returns the content filter, or undefined if none is configured, so that no record has to be decoded.
+ * @throws {Error} for an unknown variable type
  */
 export function contentFilter(
   configuration: ExporterConfiguration,
@@ -79,7 +79,7 @@ function hasType(name: string): Test<Variable> {
   );
 }
 
-/** A subject has to match one of the inclusions, if there are any, and none of the exclusions. */
+/** Builds a filter that accepts a subject if it matches an inclusion, or there are no inclusions, and matches no exclusion. */
 function rule<Subject>(
   testsOf: (direction: Direction) => readonly Test<Subject>[],
 ): readonly Test<Subject>[] {
@@ -90,7 +90,7 @@ function rule<Subject>(
   ];
 }
 
-/** Environment variables give a list as a map by index, or as one text with commas. */
+/** Reads a list argument. Environment variables supply a list as a map by index, or as a comma-separated string. */
 function listOf(configuration: ExporterConfiguration, name: string): readonly string[] {
   const defaults: Record<string, object | string | undefined> = { [name]: undefined };
   const given = configuration.instantiate({ index: defaults }).index[name] ?? [];

@@ -1,7 +1,7 @@
 /**
- * Tells an error that comes from what is in a document from one that comes from the server's state or settings. The type of
- * an error does not decide it: `illegal_argument_exception` stands for a term that is too long, but also for a cluster at
- * its shard limit, an alias without a write index and a missing pipeline. Whatever is not known to be the document's is not.
+ * Decides whether a bulk error is caused by a document's content or by the server's state or settings. The error type is not
+ * enough: `illegal_argument_exception` covers an overlong term, but also a shard limit, an alias without a write index and a
+ * missing pipeline. Unknown errors count as the server's.
  */
 
 /** The error of one item of a bulk request. */
@@ -18,7 +18,7 @@ const PARSING_ERRORS: ReadonlySet<string> = new Set([
   'strict_dynamic_mapping_exception',
 ]);
 
-/** Reasons of other types of error that name a field or a value of the document. */
+/** Matches the reasons that blame a document's field or value, in errors other than parsing errors. */
 const DOCUMENT_REASONS = /immense term|mapper \[.*\] (cannot be changed from type|of different type)/;
 
 /** Reasons of parsing errors that are about the index: a limit of its mapping, or a template that is broken. */

@@ -1,4 +1,4 @@
-/** Records as the lines of a bulk request: for each one that says where the document goes, and the document (spec 04 §B3). */
+/** Serializes records for a bulk request. Each record becomes an action line and a document line (spec 04 §B3). */
 import type { ExportedRecord } from '@grevy/exporter-api';
 import { JsonBytes, JsonPattern, type ValueType } from '@grevy/protocol';
 import type { IndexNames } from './index-names.js';
@@ -35,12 +35,12 @@ export class Documents {
   }
 }
 
-/** What is written around the records of one value type and one day. */
+/** The bytes that precede and follow each record of one value type and one day in a bulk request. */
 interface Frame {
   readonly index: string;
-  /** The line that says where the document goes; its integer is the position. */
+  /** The bulk action line, with a placeholder for the record's position. */
   readonly start: JsonPattern;
-  /** The field that readers need besides those of the record. */
+  /** The end of the document, which adds the `sequence` field that readers need. */
   readonly end: JsonPattern;
 }
 
@@ -48,7 +48,7 @@ export class DocumentWriter {
   readonly #names: IndexNames;
   readonly #partitionId: number;
   readonly #frames = new Map<ValueType, Frame>();
-  /** Used for one request after the other. */
+  /** The output buffer, which is reused for each request. */
   readonly #lines = new JsonBytes();
 
   constructor(names: IndexNames, partitionId: number) {
@@ -56,7 +56,7 @@ export class DocumentWriter {
     this.#partitionId = partitionId;
   }
 
-  /** The documents hold until the next call. */
+  /** Serializes the records. The result is valid only until the next call, which reuses the buffer. */
   write(records: readonly ExportedRecord[], counters: SequenceCounters): Documents {
     const lines = this.#lines;
     const ends: number[] = [];
@@ -66,7 +66,7 @@ export class DocumentWriter {
       start.setInteger(0, record.position);
       lines.write(start.bytes);
       record.writeJson(lines);
-      // In place of its last bracket: one more field follows.
+      // Remove the record's closing brace, because the `sequence` field follows.
       lines.takeBack(1);
       end.setKey(0, counters.next(record.valueType, record.position));
       lines.write(end.bytes);

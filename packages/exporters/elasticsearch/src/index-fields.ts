@@ -1,8 +1,8 @@
 /** The fields of an index, and how they become the properties of a mapping. */
 
 /**
- * `disabled` fields are kept, but cannot be searched. `longKeyword` is for free text: a value above 8,191 characters is kept
- * but not searched, where a `keyword` would have the whole document refused.
+ * How a field is indexed. A `disabled` field is stored but not searchable. `longKeyword` is for free text: a value above 8,191
+ * characters is stored but not indexed, whereas with `keyword` the server would reject the document.
  */
 export type IndexKind =
   | 'keyword'
@@ -40,7 +40,7 @@ const PROPERTIES: Readonly<Record<IndexKind, Property>> = {
   nested: { type: 'nested', dynamic: 'strict' },
 };
 
-/** @param lists for each kind the paths of its fields, with blanks between */
+/** @param lists the space-separated field paths for each kind */
 export function listedFields(lists: Readonly<Partial<Record<IndexKind, string>>>): IndexFields {
   return new Map(
     (Object.entries(lists) as [IndexKind, string][]).flatMap(([kind, paths]) =>
@@ -52,7 +52,7 @@ export function listedFields(lists: Readonly<Partial<Record<IndexKind, string>>>
   );
 }
 
-/** Paths with dots become fields in fields. */
+/** Converts fields into mapping properties. Dotted paths become nested properties. */
 export function propertiesOf(fields: IndexFields): Record<string, Property> {
   const root: Property = {};
   for (const [path, kind] of fields) {

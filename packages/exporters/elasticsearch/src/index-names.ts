@@ -1,7 +1,7 @@
 /** Names of indices, templates and aliases (spec 04 §B2). Readers of the exported records find them by these. */
 import type { RecordFormat, ValueType } from '@grevy/protocol';
 
-/** Readers choose by it how they understand an index. */
+/** The version in the index names for each record format. Readers use it to decide how to interpret an index. */
 const INDEX_VERSIONS: Readonly<Record<RecordFormat, string>> = {
   '8.3': '8.3.13',
   '8.9': '8.9.0',
@@ -13,7 +13,7 @@ const DAY_MS = 24 * 60 * 60 * 1_000;
 export class IndexNames {
   readonly #prefix: string;
   readonly #version: string;
-  /** Names of one day, made once: records of a value type mostly go to the same index. */
+  /** Caches the index name of each value type for one day, because consecutive records usually go to the same index. */
   readonly #ofDay = new Map<ValueType, string>();
   #day = Number.NaN;
 
@@ -38,7 +38,10 @@ export class IndexNames {
     return `${this.#prefix}_${dashed(valueType)}_8.*.*_2*-*-*`;
   }
 
-  /** @param timestamp of the record, in milliseconds; the date is that of UTC */
+  /**
+   * Returns the name of the index for a record.
+   * @param timestamp the record's time in milliseconds, whose UTC date becomes part of the name
+   */
   index(valueType: ValueType, timestamp: number): string {
     const day = Math.floor(timestamp / DAY_MS);
     if (day !== this.#day) {

@@ -5,7 +5,10 @@ import { ownIndexPatterns, pathLists, type RetentionPolicy, type TemplateKind } 
 import type { SearchConfiguration } from './search-configuration.js';
 import { failedTo, putAcknowledged, type ServerPreparation } from './server-preparation.js';
 
-/** Without the UUID, the response would leave out the indices that have no policy. */
+/**
+ * The query that reads each index's policy. It also requests the UUID, because the response would otherwise omit indices without
+ * a policy.
+ */
 const READ_SETTINGS = 'filter_path=*.settings.index.lifecycle.name,*.settings.index.uuid';
 
 interface WithSettings {
@@ -43,7 +46,10 @@ export function lifecyclePolicy(retention: SearchConfiguration['retention']): Re
   };
 }
 
-/** Warns of other policies, because one of them may be this exporter's under an earlier name. */
+/**
+ * Groups the exporter's indices by lifecycle policy. It warns of other policies, because one may be this exporter's under an
+ * earlier name.
+ */
 async function indicesByPolicy({ client, configuration, names, logger, signal }: ServerPreparation) {
   const { policyName } = configuration.retention;
   const indices: Record<string, WithSettings> = {};

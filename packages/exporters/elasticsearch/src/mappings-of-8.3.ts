@@ -6,9 +6,9 @@ import type { ValueType } from '@grevy/protocol';
 import type { IndexKind } from './index-fields.js';
 
 export interface ValueMapping {
-  /** Shards of an index, unless the configuration says otherwise; 1 by default. */
+  /** The default number of shards for the value type's indices, or undefined for 1. */
   readonly shards?: number;
-  /** Paths of fields, with blanks between. */
+  /** The space-separated field paths for each kind. */
   readonly fields: Readonly<Partial<Record<IndexKind, string>>>;
 }
 

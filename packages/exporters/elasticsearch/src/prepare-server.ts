@@ -1,4 +1,4 @@
-/** What the server must know before the first record: templates, and when old indices are deleted (spec 04 §B4, §B8). */
+/** Sets up the index templates and the retention policy before the first record is exported (spec 04 §B4, §B8). */
 import { HttpStatusError } from '@grevy/exporter-api';
 import type { ValueType } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
@@ -8,7 +8,7 @@ import { putAcknowledged, type ServerPreparation } from './server-preparation.js
 import { componentTemplate, indexTemplate } from './templates.js';
 import { addedValueFields } from './value-mappings.js';
 
-/** Statuses that another attempt would get again. */
+/** The HTTP statuses for which a retry would fail in the same way. */
 const FINAL_REFUSALS: ReadonlySet<number> = new Set([400, 403, 404]);
 
 /** @throws {Error} when the server refuses or cannot be reached */
@@ -19,7 +19,7 @@ export async function prepareServer(preparation: ServerPreparation, policy: Rete
   for (const valueType of preparation.configuration.valueTypes) await extendIndices(preparation, valueType);
   if (retention.enabled) return policy.attach(preparation);
   if (!retention.managePolicy) return;
-  // A server without such policies has none to take away.
+  // A failure is only logged, because a server that does not support retention policies has none to detach.
   await policy.detach(preparation).catch((error: unknown) => {
     preparation.logger.debug(messageOf(error));
   });
@@ -36,7 +36,7 @@ async function putTemplates(preparation: ServerPreparation, policy: RetentionPol
       await policy.templateSettings(preparation, 'component_template', configuration.index.prefix),
     ),
   );
-  // One after the other: the server takes them so anyway, and those that wait there would run into the time limit.
+  // The templates are sent one at a time. The server processes them serially anyway, and queued requests would time out.
   for (const valueType of configuration.valueTypes) {
     const policySettings = await policy.templateSettings(
       preparation,
@@ -52,7 +52,10 @@ async function putTemplates(preparation: ServerPreparation, policy: RetentionPol
   }
 }
 
-/** A template applies only to new indices, and the strict index of the current day would refuse a field that an upgrade adds. */
+/**
+ * Adds new fields to the mappings of existing indices. Templates apply only to new indices, so today's strict index would reject
+ * a field that an upgrade adds.
+ */
 async function extendIndices(preparation: ServerPreparation, valueType: ValueType): Promise<void> {
   const { configuration, names, logger } = preparation;
   const added = addedValueFields(configuration.recordFormat, valueType);

@@ -10,7 +10,7 @@ const MAX_PATH_LIST_LENGTH = 3_000;
 export type TemplateKind = 'component_template' | 'index_template';
 
 export interface RetentionPolicy {
-  /** What a template needs so that new indices follow their policy. */
+  /** Returns the index settings that a template needs so that new indices follow the policy. */
   templateSettings(
     preparation: ServerPreparation,
     kind: TemplateKind,
@@ -20,11 +20,11 @@ export interface RetentionPolicy {
   put(preparation: ServerPreparation): Promise<void>;
   /** Makes the exporter's existing indices follow the policy, unless they have another one. */
   attach(preparation: ServerPreparation): Promise<void>;
-  /** Retention is disabled, so this policy must no longer delete the exporter's indices. Other policies stay. */
+  /** Removes this policy from the exporter's indices when retention is disabled. Other policies stay in place. */
   detach(preparation: ServerPreparation): Promise<void>;
 }
 
-/** They match the indices of this exporter and no others. */
+/** Returns the patterns that match this exporter's indices and no others. */
 export function ownIndexPatterns(
   names: IndexNames,
   { recordFormat }: SearchConfiguration,

@@ -1,8 +1,8 @@
 /**
- * Requests to a search server that has one or more addresses, over plain HTTP and JSON.
+ * Sends JSON requests over HTTP to a search server that has one or more addresses.
  *
- * Requests go to the addresses in turn. One that cannot be reached is left out for a while, and the request goes on to
- * the next one (spec 04 §B6).
+ * The addresses are used round-robin. An unreachable address is avoided for a while, and the request goes to the next address
+ * (spec 04 §B6).
  */
 import { httpRequest, HttpStatusError } from '@grevy/exporter-api';
 import type { Runtime } from '@grevy/protocol';
@@ -10,21 +10,21 @@ import { parseAddresses, type Address } from './addresses.js';
 
 const AWAY_MS = 60_000;
 
-/** Of an answer that cannot be read. */
+/** The number of characters of an unreadable response that an error quotes. */
 const EXCERPT_LENGTH = 80;
 
-/** The node has failed, not the request. */
+/** The HTTP statuses which mean that the node has failed, rather than the request. */
 const NODE_FAILURES: ReadonlySet<number> = new Set([502, 503, 504]);
 
 export interface SearchRequest {
   readonly method: 'GET' | 'PUT' | 'POST';
-  /** With a slash at the beginning. */
+  /** The request path, which starts with a slash. */
   readonly path: string;
   readonly contentType?: string;
   readonly body: string | Uint8Array<ArrayBuffer>;
 }
 
-/** Adds to a request what proves who sends it. */
+/** Adds authentication to a request. */
 export type SignRequest = (
   url: URL,
   request: SearchRequest,
@@ -45,16 +45,16 @@ export class SearchClient {
   readonly #awayUntil = new Map<Address, number>();
   #turn = 0;
 
-  /** @throws {Error} when `url` is none */
+  /** @throws {Error} if `url` is invalid */
   constructor(options: SearchClientOptions) {
     this.#options = options;
     this.#addresses = parseAddresses(options.url, options.authentication);
   }
 
   /**
-   * @returns the JSON of the answer
-   * @throws {HttpStatusError} when the server refuses
-   * @throws {Error} when no address can be reached, or what is there is no search server
+   * @returns the parsed JSON of the response
+   * @throws {HttpStatusError} if the server rejects the request
+   * @throws {Error} if no address is reachable, or the response does not come from a search server
    */
   async send(request: SearchRequest, signal: AbortSignal): Promise<unknown> {
     let failure: unknown;
@@ -73,7 +73,7 @@ export class SearchClient {
     throw failure;
   }
 
-  /** Those that were away lately come last. */
+  /** Returns the addresses in round-robin order, with recently unreachable addresses last. */
   #inTurn(): readonly Address[] {
     const now = this.#options.runtime.monotonicMs();
     const first = this.#turn++ % this.#addresses.length;

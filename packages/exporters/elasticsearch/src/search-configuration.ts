@@ -12,7 +12,7 @@ const NOT_BY_DEFAULT: ReadonlySet<ValueType> = new Set([
   'PROCESS_INSTANCE_BATCH',
 ]);
 
-/** All that `index.optimizeModeEnabled` leaves of the value types. */
+/** The only value types that are exported if `index.optimizeModeEnabled` is set. */
 const READ_BY_OPTIMIZE: ReadonlySet<ValueType> = new Set([
   'INCIDENT',
   'PROCESS',
@@ -21,21 +21,21 @@ const READ_BY_OPTIMIZE: ReadonlySet<ValueType> = new Set([
   'VARIABLE',
 ]);
 
-/** Servers refuse requests above this by default. */
+/** Search servers reject requests above this size by default. */
 const RECOMMENDED_MAX_BULK_BYTES = 100 * 1024 * 1024;
 
 const DEFAULTS = {
   /** One or more addresses with commas between. */
   url: 'http://localhost:9200',
   requestTimeoutMs: 30_000,
-  /** False has the effect of `index.optimizeModeEnabled`. */
+  /** Setting this to false has the same effect as setting `index.optimizeModeEnabled`. */
   includeEnabledRecords: true,
   bulk: {
-    /** Seconds that a record waits for others. */
+    /** The maximum time that a record waits for the bulk to fill, in seconds. */
     delay: 5,
-    /** Records. */
+    /** The maximum number of records in a bulk. */
     size: 1_000,
-    /** Bytes. */
+    /** The maximum size of a bulk, in bytes. */
     memoryLimit: 10 * 1024 * 1024,
   },
   authentication: { username: '', password: '', apiKey: '', apiKeyFile: '' },
@@ -49,7 +49,7 @@ const DEFAULTS = {
     prefix: 'zeebe-record',
     createTemplate: true,
     templatePriority: 20,
-    /** NaN: as the template of the value type says. */
+    /** NaN means that the default of the value type's template applies. */
     numberOfShards: Number.NaN,
     numberOfReplicas: Number.NaN,
     command: false,
@@ -79,7 +79,7 @@ export function readSearchConfiguration(
   const { index, retention, bulk } = given;
   if (index.prefix.includes('_'))
     throw new Error(`${name} prefix must not contain underscore. Current value: ${index.prefix}`);
-  // In a pattern, these would name the indices of others. No index can have them in its name.
+  // In an index pattern, such a prefix would match unrelated indices. It is not valid in an index name either.
   if (/^$|^[-+]|[*?,]/.test(index.prefix)) {
     throw new Error(
       `${name} prefix must not be empty, begin with - or +, or contain *, ? or a comma. Current value: ${index.prefix}`,
@@ -120,7 +120,7 @@ function isIndexedByDefault(format: RecordFormat, valueType: ValueType): boolean
   return !NOT_BY_DEFAULT.has(valueType) && !(format === '8.10' && valueType === 'JOB');
 }
 
-/** Arguments that are known, but that other arguments leave without their effect. */
+/** Lists the arguments that have no effect because of the values of other arguments. */
 function ineffectiveArguments(
   { authentication, index, retention }: typeof DEFAULTS,
   name: SearchProduct['name'],
@@ -153,7 +153,7 @@ export function filterOf({ index, valueTypes }: SearchConfiguration): RecordFilt
   };
 }
 
-/** `PROCESS_INSTANCE` is switched by `index.processInstance`. */
+/** Returns the name of the `index.*` argument that enables a value type, such as `processInstance` for `PROCESS_INSTANCE`. */
 function switchName(valueType: ValueType): string {
   return valueType.toLowerCase().replace(/_(.)/g, (_, letter: string) => letter.toUpperCase());
 }

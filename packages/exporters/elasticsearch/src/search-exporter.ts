@@ -22,7 +22,9 @@ import type { SearchProduct } from './search-product.js';
 import { SequenceCounters } from './sequence-counters.js';
 import type { ServerPreparation } from './server-preparation.js';
 
-/** A request costs as much as some hundred records, so while many wait, one takes those of several. */
+/**
+ * During a backlog, one request carries up to this many bulks, because a request's overhead equals that of a few hundred records.
+ */
 const MAX_BULKS_AT_ONCE = 5;
 
 const BULK_SIZE_BUCKETS = [10, 100, 1_000, 10_000, 100_000];
@@ -40,7 +42,10 @@ export class SearchExporter implements BatchExporter {
   readonly #product: SearchProduct;
   #running: Running | undefined;
   #isPrepared = false;
-  /** A retry leaves these records out, because an overloaded server might never take the whole batch in one attempt. */
+  /**
+   * The records that the server has already stored. A retry omits them, because an overloaded server might never accept the whole
+   * batch at once.
+   */
   readonly #stored = new WeakSet<ExportedRecord>();
 
   constructor(product: SearchProduct) {
@@ -110,7 +115,7 @@ export class SearchExporter implements BatchExporter {
     return lifecyclePolicy(retention);
   }
 
-  /** For servers that want signed requests. */
+  /** Subclasses override this method if their server requires signed requests. */
   protected signer(_context: BatchExporterContext): SignRequest | undefined {
     return undefined;
   }

@@ -1,6 +1,6 @@
-/** Where exporters into Elasticsearch and OpenSearch differ (spec 04 §C). */
+/** The settings in which the Elasticsearch and OpenSearch exporters differ (spec 04 §C). */
 export interface SearchProduct {
-  /** As messages begin. */
+  /** The product name with which log and error messages begin. */
   readonly name: 'Elasticsearch' | 'Opensearch';
   /** How the names of the metrics begin. */
   readonly metricPrefix: string;

@@ -1,14 +1,14 @@
 /**
- * Numbers the records of each value type without gaps, as readers need them (spec 04 §B3, §D1).
+ * Numbers the records of each value type without gaps, because readers rely on that (spec 04 §B3, §D1).
  *
- * Invariant: a record that is exported again gets the same number, because the counters are kept with the position.
- * After a skip (ADR 76) the numbers continue at the position, which is above the numbers of all lost records.
+ * Invariant: a re-exported record gets the same number, because the counters are stored with the position. After records were
+ * skipped (ADR 76), numbering continues from the log position, which exceeds the numbers of all lost records.
  */
 import { makeKey, MIN_SKIPPED_POSITIONS, type Key, type ValueType } from '@grevy/protocol';
 
 interface StoredCounters {
   readonly recordCountersByValueType?: Partial<Record<ValueType, number>>;
-  /** The highest one that has got a number. 1.0.0 stores neither it nor the floor. */
+  /** The position of the last record that was numbered. Version 1.0.0 stores neither this field nor `floor`. */
   readonly position?: number | undefined;
   readonly floor?: number;
 }
@@ -29,7 +29,7 @@ export class SequenceCounters {
     this.#floor = stored.floor ?? 0;
   }
 
-  /** The number of the next record. It is put together from partition and counter as a key is. */
+  /** Returns the sequence number of the next record. Like a key, it combines the partition id and a counter. */
   next(valueType: ValueType, position: number): Key {
     this.#position ??= position;
     if (position - this.#position > MIN_SKIPPED_POSITIONS) this.#floor = position - 1;

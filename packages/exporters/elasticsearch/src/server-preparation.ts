@@ -1,4 +1,4 @@
-/** What the requests before the first record have in common. */
+/** The context and helpers for the setup requests that precede the first record. */
 import type { ExporterLogger } from '@grevy/exporter-api';
 import { messageOf } from '@grevy/protocol/message-of';
 import type { IndexNames } from './index-names.js';

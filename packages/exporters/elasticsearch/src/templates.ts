@@ -6,7 +6,7 @@ import type { SearchConfiguration } from './search-configuration.js';
 import { shardsOf, valueFields } from './value-mappings.js';
 
 const RECORD_FIELDS = listedFields({
-  // `operationReference` is a field of later versions, which their clients can set.
+  // `operationReference` belongs to later Zeebe versions, whose clients can set it.
   long: 'position sourceRecordPosition key sequence operationReference',
   date: 'timestamp',
   integer: 'partitionId recordVersion',
@@ -15,7 +15,7 @@ const RECORD_FIELDS = listedFields({
   disabled: 'authorizations',
 });
 
-/** What the indices of all value types have in common. */
+/** Returns the component template that the indices of all value types share. */
 export function componentTemplate(configuration: SearchConfiguration, policySettings: object): object {
   return {
     template: {

@@ -17,7 +17,7 @@ type IndexField = readonly [path: string, kind: IndexKind];
 
 export function indexedValueTypes(format: RecordFormat): readonly ValueType[] {
   if (format === '8.3') return Object.keys(MAPPINGS_OF_8_3) as ValueType[];
-  // Results occur in responses only.
+  // PROCESS_INSTANCE_RESULT has no index, because it occurs only in responses.
   return valueTypesIn(format).filter((valueType) => valueType !== 'PROCESS_INSTANCE_RESULT');
 }
 
@@ -26,7 +26,10 @@ export function shardsOf(valueType: ValueType): number {
   return MAPPINGS_OF_8_3[valueType]?.shards ?? 1;
 }
 
-/** A field of 8.3 keeps its kind in later formats, because one alias covers the indices of all of them. */
+/**
+ * Returns the indexed fields of a value type. A field from 8.3 keeps its kind in later formats, because one alias covers the
+ * indices of all formats.
+ */
 export function valueFields(format: RecordFormat, valueType: ValueType): IndexFields {
   const of8_3 = listedFields(MAPPINGS_OF_8_3[valueType]?.fields ?? {});
   if (format === '8.3') return of8_3;
@@ -34,7 +37,7 @@ export function valueFields(format: RecordFormat, valueType: ValueType): IndexFi
   return new Map(derived.map(([path, kind]) => [path, of8_3.get(path) ?? kind]));
 }
 
-/** The fields that an index lacks if an earlier release has created it in the same format. */
+/** Returns the fields that are missing from indices which an earlier release created in the same format. */
 export function addedValueFields(format: RecordFormat, valueType: ValueType): IndexFields {
   const { fields }: AnyObjectSchema = valueTypeDescription(valueType).value;
   return new Map(
@@ -69,7 +72,7 @@ function kindOfConstant(json: string): IndexKind {
 
 function fieldsOfKind(format: RecordFormat, kind: FieldKind, path: string): readonly IndexField[] {
   switch (kind.name) {
-    // Users choose identifiers, too, and nothing bounds their length.
+    // Identifiers are indexed like free text, because users choose them and their length is unlimited.
     case 'identifier':
     case 'string':
     case 'jsonText':
@@ -87,7 +90,7 @@ function fieldsOfKind(format: RecordFormat, kind: FieldKind, path: string): read
     case 'document':
     case 'variant':
       return [[path, 'disabled']];
-    // Any field of an index may have several values.
+    // A list is mapped like its elements, because any field of an index may have several values.
     case 'list':
       return fieldsOfKind(format, kind.element, path);
     case 'object': {

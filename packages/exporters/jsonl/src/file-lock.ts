@@ -1,6 +1,6 @@
 /**
- * One writer at a time for a file that partitions on several threads, or several brokers, share. The lock is the operating
- * system's, so it ends with a process or thread that dies.
+ * An exclusive lock for a file that several partition threads or brokers write to. It is an operating system lock, so it is
+ * released when its process or thread dies.
  */
 import { open, stat, type FileHandle } from 'node:fs/promises';
 // eslint-disable-next-line no-restricted-imports -- another thread or process holds the lock in real time, whatever the Runtime says
@@ -8,7 +8,10 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { tryLock } from 'fs-native-extensions';
 import { LOCK_RETRY_MS, LOCK_TIMEOUT_MS } from './limits.js';
 
-/** Windows lets nobody else read locked bytes, so there the lock covers one byte beyond any file. The length 0 covers all. */
+/**
+ * The byte range to lock, where the length 0 means the whole file. Windows blocks reads of locked bytes, so there the lock covers
+ * one byte far beyond the end.
+ */
 const LOCKED_RANGE: readonly [offset: number, length: number] =
   process.platform === 'win32' ? [2 ** 52, 1] : [0, 0];
 
@@ -32,7 +35,7 @@ export async function withLockedFile<Result>(
   throw new Error(`Another writer has kept ${path} locked for more than ${LOCK_TIMEOUT_MS} ms.`);
 }
 
-/** The writer before may have rotated the file after it was opened here. */
+/** Whether the open file is still the file at `path`. Another writer may have rotated it after it was opened here. */
 async function isStillAt(path: string, file: FileHandle): Promise<boolean> {
   const [named, opened] = await Promise.all([
     stat(path, { bigint: true }).catch(() => undefined),

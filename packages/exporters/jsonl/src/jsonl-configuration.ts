@@ -6,7 +6,7 @@ export interface JsonlConfiguration {
   readonly path: string;
   /** Size in bytes at which the file is renamed to `<path>.<n>` and a new one begun. */
   readonly maxFileBytes: number;
-  /** Rotated files that are kept, the oldest are deleted; 0 keeps all. */
+  /** The number of rotated files to keep. Older files are deleted, and 0 keeps all. */
   readonly maxFiles: number;
   /** Longest time in milliseconds before written records are made durable and acknowledged. */
   readonly flushIntervalMs: number;
@@ -19,7 +19,7 @@ const DEFAULTS: JsonlConfiguration = {
   flushIntervalMs: 500,
 };
 
-/** @throws {Error} when a value makes no sense */
+/** @throws {Error} for an invalid value */
 export function readJsonlConfiguration(
   configuration: ExporterConfiguration,
   partitionId: number,

@@ -1,8 +1,8 @@
 /**
  * Writes every record as one line of JSON into a file that is rotated by size.
  *
- * Lines are gathered and written together, then synced, then acknowledged. So a record may stand in the files twice
- * after a crash (`partitionId` and `position` tell), but none is missing.
+ * Lines are buffered, written, synced and then acknowledged. After a crash a record may therefore appear twice, with the same
+ * `partitionId` and `position`, but no record is missing.
  */
 import type { ExportedRecord, Exporter, ExporterContext, ExporterController } from '@grevy/exporter-api';
 import { JsonBytes, utf8Bytes } from '@grevy/protocol';
@@ -38,7 +38,7 @@ export class JsonlExporter implements Exporter {
   }
 
   export(exported: ExportedRecord): void | Promise<void> {
-    // A record comes again when writing failed after it was gathered.
+    // After a failed write the broker passes the record again, and it must not be buffered twice.
     const { position } = exported;
     if (position > this.#position) {
       exported.writeJson(this.#lines);
@@ -77,7 +77,7 @@ export class JsonlExporter implements Exporter {
         await this.#flush();
         this.#running?.controller.reportBlocked?.(undefined);
       } catch (error) {
-        // The lines stay gathered; the next flush or a failing export tries again.
+        // The lines stay in the buffer, so the next flush or export retries the write.
         const reason = `Error on writing records: ${messageOf(error)}`;
         this.#reportFailure(reason);
         this.#running?.controller.reportBlocked?.(reason);

@@ -7,5 +7,5 @@ export const MAX_GATHERED_BYTES = 256 * 1024;
 export const LOCK_TIMEOUT_MS = 10_000;
 export const LOCK_RETRY_MS = 2;
 
-/** Digits in the number of a rotated file. A longer suffix is the date in the name of somebody's copy. */
+/** The maximum number of digits in a rotated file's suffix. A longer suffix is taken to be the date on a user's copy. */
 export const MAX_ROTATION_DIGITS = 7;

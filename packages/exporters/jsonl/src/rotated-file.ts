@@ -1,9 +1,9 @@
 /**
- * A file of records that is begun anew when it has grown large; the full ones are kept as `<path>.1`, `<path>.2`, … in the
- * order of time. Any number of instances may share a path: each changes the files only while it holds the lock.
+ * A file of records that is rotated by size, to `<path>.1`, `<path>.2`, … from oldest to newest. Any number of instances may
+ * share a path, because each changes the files only while it holds the lock.
  *
- * Invariant: lines are appended only behind a whole line. What a killed process or a failed write left of a line is cut;
- * the record of that line was not acknowledged and comes again.
+ * Invariant: lines are appended only after a complete line. A partial line from a crash or a failed write is cut off. Its record
+ * was not acknowledged, so it is exported again.
  */
 import { mkdir, open, readdir, rename, rm, type FileHandle } from 'node:fs/promises';
 import { basename, dirname, resolve } from 'node:path';
@@ -14,7 +14,7 @@ import { MAX_ROTATION_DIGITS } from './limits.js';
 export interface RotatedFileOptions {
   readonly path: string;
   readonly maxFileBytes: number;
-  /** 0 keeps all. */
+  /** The number of rotated files to keep, where 0 keeps all. */
   readonly maxFiles: number;
 }
 
@@ -44,12 +44,12 @@ export class RotatedFile {
     }
   }
 
-  /** Lines that have been rotated away since they were appended were synced by the writer that rotated. */
+  /** Makes the appended lines durable. Lines in a file that has since been rotated were synced by the writer that rotated it. */
   async sync(): Promise<void> {
     const { path } = this.options;
     const file = await open(path, 'a');
     await file.datasync().finally(() => file.close());
-    // Another writer may have created the file.
+    // The directory is synced too, because another writer may have created the file.
     await syncDirectory(dirname(path));
   }
 
@@ -65,13 +65,13 @@ export class RotatedFile {
       await file.appendFile(lines);
       return true;
     } catch (error) {
-      // All of these lines come again, and readers must not find a part of one meanwhile.
+      // Undo the partial write. All these lines will be written again, and readers must not see a partial line meanwhile.
       await repairable.truncate(size).catch(() => undefined);
       throw error;
     }
   }
 
-  /** The rename comes last: from then on the next writer may lock a new file. */
+  /** Rotates the file. The rename is the last step, because the next writer can lock a new file right after it. */
   async #rotate(file: FileHandle): Promise<void> {
     const { path, maxFiles } = this.options;
     await file.sync();
@@ -86,7 +86,7 @@ export class RotatedFile {
   }
 }
 
-/** The numbers of all files that are named like rotated ones, the highest first. */
+/** Returns the numeric suffixes of all files named `<path>.<n>`, highest first. */
 async function numbersBeside(path: string): Promise<readonly number[]> {
   const prefix = `${basename(path)}.`;
   return (await readdir(dirname(path)))
@@ -95,7 +95,10 @@ async function numbersBeside(path: string): Promise<readonly number[]> {
     .sort((a, b) => b - a);
 }
 
-/** Up to `count` of the numbers whose files hold records. The other files are somebody else's, and are never deleted. */
+/**
+ * Returns up to `count` of the numbers whose files contain records. Other files do not belong to the exporter, and are never
+ * deleted.
+ */
 async function newestRotations(
   path: string,
   numbers: readonly number[],

@@ -1,10 +1,13 @@
-/** How the client connects and logs in, from the properties of Kafka's Java client that existing configurations have. */
+/** Derives the connection and login settings from the properties of Kafka's Java client, which existing configurations use. */
 import type { KafkaConfig, SASLOptions } from 'kafkajs';
 import { logicalLines, propertyOf, unescaped } from './java-properties.js';
 import { type ReadFile, readTlsProperties, type TlsProperties } from './tls-properties.js';
 
 export interface ClientSecurity extends Pick<KafkaConfig, 'ssl' | 'sasl'> {
-  /** Undefined without TLS, and for TLS with the default certificate authorities and no client certificate. */
+  /**
+   * Creates the TLS context. It is undefined if TLS is off, or uses the default certificate authorities and no client
+   * certificate.
+   */
   readonly createTlsContext?: TlsProperties['createContext'];
   /** Properties without effect here. */
   readonly ignored: readonly string[];
@@ -29,7 +32,7 @@ const JAAS_OPTION =
 
 const QUOTED_LOGIN = /\b(?:username|password)\s*=\s*"[^"]*"/g;
 
-/** Backslashes that escape nothing which needs it, as in `CORP\tom`. Java's way to write one takes four. */
+/** Matches backslashes that are meant literally, as in `CORP\tom`. Java would need four backslashes to express one. */
 const PLAIN_BACKSLASHES = /(?<!\\)(?!(?:\\{4})+(?!\\))\\+(?![\\"'=:#! ]|u[\da-fA-F]{4})/g;
 
 /**
@@ -67,12 +70,12 @@ function propertiesOfText(text: string): readonly (readonly [string, string])[] 
   return lines.map(withEscapedBackslashes).map(propertyOf);
 }
 
-/** Java would drop them from the login, or read a control character. */
+/** Escapes literal backslashes in JAAS credentials. Java's rules would otherwise drop them or read a control character. */
 function withEscapedBackslashes(line: string): string {
   return line.replace(QUOTED_LOGIN, (option) => option.replace(PLAIN_BACKSLASHES, (run) => run.repeat(4)));
 }
 
-/** The configuration has split names with dots into nested maps. */
+/** Flattens a map into properties, because the configuration parser has split dotted names into nested maps. */
 function propertiesOfMap(
   value: unknown,
   path: readonly string[] = [],
@@ -112,7 +115,10 @@ function jaasOptions(entry: string): Properties {
   return options;
 }
 
-/** Quotes only the first word: if the line breaks were lost, the rest of the value has the password. */
+/**
+ * Returns the error for an unsupported value. It quotes only the first word, because the rest may contain the password if line
+ * breaks were lost.
+ */
 function unexpected(properties: Properties, name: string, allowed: readonly string[], source: string): Error {
   const value = properties.get(name) ?? '';
   const [word = ''] = value.split(/[\s,;]/);

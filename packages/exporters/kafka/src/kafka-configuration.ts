@@ -32,16 +32,16 @@ export interface KafkaConfiguration {
   readonly maxBatchSize: number;
   readonly flushIntervalMs: number;
   readonly producer: (typeof DEFAULTS)['producer'];
-  /** Undefined for a value type that is not exported. */
+  /** The route of each exported value type. Value types that are not exported have no entry. */
   readonly routes: ReadonlyMap<ValueType, Route>;
 }
 
-/** @throws {Error} for a type of records that there is not */
+/** @throws {Error} for an unknown record type */
 export function readKafkaConfiguration(configuration: ExporterConfiguration): KafkaConfiguration {
   const kinds = valueTypesIn(configuration.recordFormat).map(
     (valueType) => [valueType, kindOf(valueType)] as const,
   );
-  // Undefined: as the defaults say.
+  // Each value type starts with an undefined type and topic, so that `records.defaults` applies to it.
   const open = Object.fromEntries(kinds.map(([, kind]) => [kind, { type: undefined, topic: undefined }]));
   const given = configuration.instantiate({ ...DEFAULTS, records: { ...open, ...DEFAULTS.records } });
   const records = new Map<string, { readonly type?: unknown; readonly topic?: unknown }>(
@@ -78,7 +78,7 @@ function recordTypes(text: string, kind: string): ReadonlySet<RecordType> {
   );
 }
 
-/** `PROCESS_INSTANCE` is configured as `processInstance`. */
+/** Returns a value type's name in the configuration, such as `processInstance` for `PROCESS_INSTANCE`. */
 function kindOf(valueType: ValueType): string {
   return valueType.toLowerCase().replace(/_(.)/g, (_, letter: string) => letter.toUpperCase());
 }

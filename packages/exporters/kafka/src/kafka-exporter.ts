@@ -22,7 +22,7 @@ import { readKafkaConfiguration, topicOf, type KafkaConfiguration } from './kafk
 import { describedFailure, failureKind } from './kafka-failure.js';
 import { KEEP_ALIVE_DELAY_MS, MAX_BATCH_JSON_BYTES } from './limits.js';
 
-/** The only errors that can come from what is in a record. */
+/** The only Kafka errors that a record's content can cause. */
 const TOO_LARGE: ReadonlySet<string> = new Set(['MESSAGE_TOO_LARGE', 'RECORD_LIST_TOO_LARGE']);
 
 export class KafkaExporter implements BatchExporter {
@@ -30,7 +30,7 @@ export class KafkaExporter implements BatchExporter {
   #kafka: Kafka | undefined;
   #producer: Producer | undefined;
   #partitionId = 0;
-  /** A batch comes again when a part of it has failed; the other parts are not sent twice. */
+  /** The records that Kafka has accepted. When a partly failed batch is retried, they are not sent again. */
   readonly #sent = new WeakSet<ExportedRecord>();
 
   configure(context: BatchExporterContext): void {
@@ -63,7 +63,7 @@ export class KafkaExporter implements BatchExporter {
       brokers: producer.servers.split(',').map((server) => server.trim()),
       requestTimeout: producer.requestTimeoutMs,
       connectionTimeout: producer.requestTimeoutMs,
-      // The engine tries again itself, and says so.
+      // The library needs few retries and no logging, because the broker itself retries and logs a failed batch.
       retry: { retries: 2 },
       logLevel: logLevel.NOTHING,
     });
@@ -95,7 +95,7 @@ export class KafkaExporter implements BatchExporter {
       for (const record of records) this.#sent.add(record);
       return [];
     } catch (error) {
-      // A new producer begins with new sequence numbers, which an uncertain one could not.
+      // The producer is replaced, because its sequence numbers are uncertain after a failure.
       await this.close();
       const failure = describedFailure(error, servers, [topic]);
       if (!TOO_LARGE.has(failureKind(error))) throw failure;
@@ -122,14 +122,17 @@ export class KafkaExporter implements BatchExporter {
         ({ partitionMetadata }) =>
           this.#partitionId % partitionMetadata.length,
     });
-    // Known before it connects, so that `close` also ends the sockets of an attempt that fails.
+    // The producer is stored before it connects, so that `close` also closes the sockets of a failed attempt.
     this.#producer = producer;
     await producer.connect();
     return producer;
   }
 }
 
-/** The library's own sockets would keep the certificates of the start. */
+/**
+ * Returns a socket factory that reloads the certificates for each connection. The library's factory would keep those from
+ * startup.
+ */
 function tlsSockets(createContext: () => SecureContext): ISocketFactory {
   return ({ host, port, onConnect }) => {
     const options = {

@@ -1,7 +1,7 @@
-/** What a failure of the client means for the person who has configured the exporter. */
+/** Turns failures of the Kafka client into messages for the operator. */
 import { messageOf } from '@grevy/protocol/message-of';
 
-/** What can be done, by the type of Kafka's error or the name of the client's. */
+/** Advice for the operator, keyed by the Kafka error type or the name of the client's error. */
 const ADVICE: Readonly<Record<string, string>> = {
   INVALID_TOPIC_EXCEPTION: 'A topic name may contain only letters, digits, dots, dashes and underscores',
   UNKNOWN_TOPIC_OR_PARTITION: 'Create the topic, or let the server create topics',
@@ -11,14 +11,17 @@ const ADVICE: Readonly<Record<string, string>> = {
     "Check the argument 'producer.servers', and 'security.protocol' in 'producer.config'",
 };
 
-/** The type of Kafka's error, or the name of the client's, which wraps both more than once. */
+/**
+ * Returns the Kafka error type or the name of the client's error. It follows `cause`, because the client wraps errors several
+ * times.
+ */
 export function failureKind(error: unknown): string {
   if (!(error instanceof Error)) return '';
   if ('type' in error && typeof error.type === 'string') return error.type;
   return Object.hasOwn(ADVICE, error.name) ? error.name : failureKind(error.cause);
 }
 
-/** Names the servers, the topics and what can be done. */
+/** Wraps a failure in an error that names the servers and topics, and gives advice. */
 export function describedFailure(error: unknown, servers: string, topics: Iterable<string>): Error {
   const reason = messageOf(error);
   const advice = ADVICE[failureKind(error)];

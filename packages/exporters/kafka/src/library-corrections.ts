@@ -40,7 +40,10 @@ export function correctKafkaJs(importer: string): void {
   limitArrays(prototypeOf('protocol/decoder'));
 }
 
-/** The timer fires every millisecond on each idle connection (tulios/kafkajs#1704). */
+/**
+ * Stops the request queue's timer while it is idle. It would otherwise fire every millisecond on each connection
+ * (tulios/kafkajs#1704).
+ */
 function stopIdleTimer(prototype: RequestQueue): void {
   const schedule = prototype.scheduleCheckPendingRequests;
   // The queue calls this method again whenever it has added a pending request.
@@ -49,7 +52,10 @@ function stopIdleTimer(prototype: RequestQueue): void {
   };
 }
 
-/** The library splits frames in a listener of the socket, where an exception would end the process. */
+/**
+ * Closes the connection on a malformed frame. The library parses frames in a socket listener, where an exception would crash the
+ * process.
+ */
 function closeOnMalformedFrame(prototype: Connection): void {
   const { processData } = prototype;
   prototype.processData = function (data) {
@@ -61,7 +67,10 @@ function closeOnMalformedFrame(prototype: Connection): void {
   };
 }
 
-/** The decoder reads zeros beyond the end of its bytes, so a wrong count of items would fill the heap. */
+/**
+ * Limits the length of decoded arrays. The decoder reads zeros past the end of its buffer, so a wrong item count would fill the
+ * heap.
+ */
 function limitArrays(prototype: Decoder): void {
   for (const name of ARRAY_READERS) {
     const readArray = prototype[name];

@@ -12,7 +12,10 @@ export interface TlsProperties {
   readonly createContext: () => SecureContext;
 }
 
-/** What each property gives. Those that end in `location` name a file, and the others have PEM text. */
+/**
+ * The parts of the TLS setup that each property provides. Properties that end in `location` name a file, and the others contain
+ * PEM text.
+ */
 const PARTS: Readonly<Record<string, readonly Part[]>> = {
   'ssl.truststore.location': ['ca'],
   'ssl.truststore.certificates': ['ca'],
@@ -28,7 +31,7 @@ const MODIFIERS = ['ssl.truststore.type', 'ssl.keystore.type', 'ssl.keystore.pas
 const PEM_BLOCK = /(-----BEGIN [A-Z\d ]+-----)([^-]*)(-----END [A-Z\d ]+-----)/g;
 
 /**
- * Undefined if no property gives a certificate.
+ * Reads the TLS properties, or returns undefined if none provides a certificate.
  * @param readFile undefined if the author of the properties may not name files
  */
 export function readTlsProperties(
@@ -72,7 +75,10 @@ export function readTlsProperties(
   };
 }
 
-/** Node.js reads no JKS, and no trust store in PKCS12. Such a store stays without effect, and NODE_EXTRA_CA_CERTS applies. */
+/**
+ * Returns the TLS parts that a property provides. Node.js cannot read JKS stores or PKCS12 trust stores, so they are ignored and
+ * NODE_EXTRA_CA_CERTS applies.
+ */
 function partsOf(name: string, properties: ReadonlyMap<string, string>): readonly Part[] {
   const parts = PARTS[name] ?? [];
   if (!name.endsWith('store.location')) return parts;
@@ -81,7 +87,7 @@ function partsOf(name: string, properties: ReadonlyMap<string, string>): readonl
   return name === 'ssl.keystore.location' && /(pkcs12|p12|pfx)$/i.test(typeOrPath) ? ['pfx'] : [];
 }
 
-/** The continued lines of a properties file lose their line breaks, which OpenSSL needs. */
+/** Restores the line breaks of PEM text. OpenSSL needs them, but continued lines in a properties file lose them. */
 function withLineBreaks(pem: string): string {
   return [...pem.matchAll(PEM_BLOCK)]
     .flatMap(([, begin, body = '', end]) => [

@@ -1,4 +1,4 @@
-/** Requests that Amazon's OpenSearch Service takes: signed with the credentials of an AWS user or role (spec 04 §C). */
+/** Signs requests to Amazon OpenSearch Service with the credentials of an AWS user or role (spec 04 §C). */
 import type { SignRequest } from '@grevy/exporter-elasticsearch';
 import type { ExporterConfiguration } from '@grevy/exporter-api';
 import { type AwsCredentials, defaultAwsCredentials } from '@grevy/runtime/aws';
@@ -40,7 +40,7 @@ export function awsSignature(
   };
 }
 
-/** With keys in the environment, the credential provider need not be loaded. */
+/** Reads AWS keys from the environment. If they are set, the credential provider need not be loaded. */
 function keysOf(environment: Environment): AwsCredentials | undefined {
   const {
     AWS_ACCESS_KEY_ID: accessKeyId,

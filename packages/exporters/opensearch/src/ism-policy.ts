@@ -10,13 +10,16 @@ import {
   type ServerPreparation,
 } from '@grevy/exporter-elasticsearch';
 
-/** It wins over a policy for all indices, which usually has 0 or 1. */
+/** The priority of the policy's ISM template. It exceeds that of a catch-all policy, which is usually 0 or 1. */
 const TEMPLATE_PRIORITY = 20;
 
-/** All partitions put the policy at the same time, and all but one get a conflict. */
+/** Writing the policy is retried, because all partitions write it at the same time and all but one get a conflict. */
 const MAX_PUT_ATTEMPTS = 3;
 
-/** Where an explanation names the policy of an index. An index that ISM has not visited yet may have only the second. */
+/**
+ * The fields of an ISM explain response that name an index's policy. An index that ISM has not visited yet may have only the
+ * second.
+ */
 const POLICY_FIELDS = ['policy_id', 'index.plugins.index_state_management.policy_id'] as const;
 
 /** Says which new indices get the policy. */
@@ -52,7 +55,7 @@ type Explanation = Readonly<
 export class IsmPolicy implements RetentionPolicy {
   constructor(private readonly description: string) {}
 
-  /** ISM finds new indices by the patterns in the policy. */
+  /** Returns no settings, because ISM finds new indices by the patterns in the policy. */
   templateSettings(): object {
     return {};
   }
@@ -75,7 +78,7 @@ export class IsmPolicy implements RetentionPolicy {
     if (!managePolicy) await warnUnlessUsable(preparation);
     try {
       const notAdded = await applyToIndices(preparation, 'add', patterns);
-      // An index keeps the version of the policy that it was given, so a new age has to be passed on.
+      // An index keeps the policy version that it was given, so existing indices must be updated when the retention age changes.
       const managed = await managedByThisPolicy(preparation, [...notAdded.keys()]);
       const notChanged = await applyToIndices(preparation, 'change_policy', managePolicy ? managed : []);
       const failures = [...[...notAdded].filter(([index]) => !managed.includes(index)), ...notChanged];
@@ -87,7 +90,7 @@ export class IsmPolicy implements RetentionPolicy {
 
   async detach(preparation: ServerPreparation): Promise<void> {
     const stored = await storedPolicy(preparation);
-    // With another description, an administrator has written it.
+    // A policy with a different description was written by an administrator, and is left alone.
     if (stored?.policy.description !== this.description) return;
     const { default_state, states, ism_template: templates } = stored.policy;
     const others = templatesOfOthers(preparation, stored);
@@ -127,7 +130,7 @@ export class IsmPolicy implements RetentionPolicy {
   }
 }
 
-/** The server adds defaults and timestamps to a policy, so only these parts can be compared. */
+/** Returns the parts of a policy that can be compared, because the server adds defaults and timestamps to the rest. */
 function summaryOf({ description, states, ism_template: templates }: Policy): object {
   const ages = states?.flatMap(({ transitions = [] }) =>
     transitions.map(({ conditions }) => conditions?.min_index_age),
@@ -139,7 +142,10 @@ function patternsOf(templates: Policy['ism_template']): string[] {
   return (templates ?? []).flatMap(({ index_patterns: patterns }) => patterns);
 }
 
-/** Exporters with other prefixes may share the policy, and their new indices must still get it. */
+/**
+ * Returns the policy's ISM templates for exporters with other prefixes. They may share the policy, and their new indices must
+ * still get it.
+ */
 function templatesOfOthers(
   { configuration }: ServerPreparation,
   stored: StoredPolicy | undefined,
@@ -169,7 +175,10 @@ async function writePolicy(
   await send(preparation, 'PUT', policyPath(preparation) + query, { policy });
 }
 
-/** @returns the reason for each index for which it has failed */
+/**
+ * Adds, changes or removes the policy on the indices.
+ * @returns the failure reason for each index on which the action failed
+ */
 async function applyToIndices(
   preparation: ServerPreparation,
   action: 'add' | 'change_policy' | 'remove',
@@ -198,7 +207,10 @@ async function managedByThisPolicy(
   );
 }
 
-/** The exporter's user need not be permitted to read a policy that others manage. */
+/**
+ * Warns if the policy is missing or has no ISM template. A failed read is ignored, because the exporter's user may lack that
+ * permission.
+ */
 async function warnUnlessUsable(preparation: ServerPreparation): Promise<void> {
   const stored = await storedPolicy(preparation).catch(() => null);
   if (stored === null || patternsOf(stored?.policy.ism_template).length > 0) return;

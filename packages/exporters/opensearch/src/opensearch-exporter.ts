@@ -1,4 +1,4 @@
-/** The exporter to OpenSearch; what it has in common with the one to Elasticsearch is over there. */
+/** The exporter to OpenSearch. The code that it shares with the Elasticsearch exporter is in that package. */
 import type { BatchExporterContext } from '@grevy/exporter-api';
 import {
   type RetentionPolicy,
@@ -9,7 +9,7 @@ import {
 import { awsSignature } from './aws-signature.js';
 import { IsmPolicy } from './ism-policy.js';
 
-/** Where it differs from Elasticsearch (spec 04 §C). */
+/** The settings in which OpenSearch differs from Elasticsearch (spec 04 §C). */
 const OPENSEARCH: SearchProduct = {
   name: 'Opensearch',
   metricPrefix: 'zeebe_opensearch_exporter',

@@ -1,12 +1,15 @@
 /** The limits of the exporter of traces. */
 
-/** Start times that a partition remembers before it merges old ones. They take about 4 bytes each when they are stored. */
+/** The number of start times that a partition keeps before it merges old ones. Each takes about 4 bytes when it is stored. */
 export const MAX_START_TIMES = 6_000;
 
-/** After that, a span may start too early by this share of its duration. It leaves fewer than 5,000 start times for 30 years. */
+/**
+ * Merging start times may make a span start too early by at most this fraction of its duration. With this tolerance, 30 years
+ * need fewer than 5,000 start times.
+ */
 export const START_TIME_TOLERANCE = 0.01;
 
-/** Characters of an error message that a span has. */
+/** The maximum length of the error message in a span, in characters. */
 export const MAX_ERROR_MESSAGE_LENGTH = 2_000;
 
 /** Characters of the endpoint's error response that are reported. */

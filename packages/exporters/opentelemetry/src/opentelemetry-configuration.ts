@@ -12,16 +12,16 @@ export interface OpenTelemetryConfiguration extends TracingSettings {
   readonly protocol: (typeof PROTOCOLS)[number];
   /** Value of the header `authorization`; empty for none. */
   readonly authorization: string;
-  /** Empty for that of the environment, or else `grevy`. */
+  /** The service name. If it is empty, the name from the environment is used, or else `grevy`. */
   readonly serviceName: string;
-  /** Error messages may quote variables. */
+  /** Whether spans include error messages, which may contain the values of variables. */
   readonly includeErrorMessages: boolean;
-  /** How long spans are gathered. */
+  /** How long spans are buffered before they are sent, in ms. */
   readonly delayMs: number;
   readonly maxSpansPerRequest: number;
 }
 
-/** @throws {Error} when a value makes no sense */
+/** @throws {Error} for an invalid value */
 export function readOpenTelemetryConfiguration(
   configuration: ExporterConfiguration,
 ): OpenTelemetryConfiguration {
@@ -33,7 +33,7 @@ export function readOpenTelemetryConfiguration(
     includeErrorMessages: false,
     delayMs: Number(variable('BSP_SCHEDULE_DELAY') ?? 1_000),
     maxSpansPerRequest: Number(variable('BSP_MAX_EXPORT_BATCH_SIZE') ?? 512),
-    // The server fills in these two, because its gateways need them as well.
+    // The server supplies `namespace` and `sampleRatio`, because its gateways need the same values.
     namespace: '',
     sampleRatio: 1,
   });

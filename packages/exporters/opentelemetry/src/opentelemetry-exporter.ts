@@ -1,8 +1,8 @@
 /**
  * Sends one trace for each process instance (ADR 210).
  *
- * Invariant: all that it remembers is stored with its position, so a record that comes again after a restart or a failover gives
- * a span with the same ids.
+ * Invariant: the exporter's whole state is stored with its position, so a record that is redelivered after a restart or a
+ * failover produces a span with the same ids.
  */
 import type { ReadableSpan } from '@opentelemetry/sdk-trace';
 import type {
@@ -21,7 +21,7 @@ import { OtlpSpans } from './otlp-spans.js';
 import { spanOf, startsSpan, TRACED_VALUE_TYPES } from './record-spans.js';
 import { StartTimes } from './start-times.js';
 
-/** About five records make a span. */
+/** The batch limits, in records. About five records produce one span. */
 const BATCH_RECORDS = { records: 2_000, waitingRecords: 10_000 };
 
 interface Configured extends Pick<BatchExporterContext, 'logger'> {
@@ -41,8 +41,8 @@ export class OpenTelemetryExporter implements BatchExporter {
   #endpoint: OtlpEndpoint | undefined;
   #startTimes = new StartTimes();
   /**
-   * The positions of the current batch whose spans the endpoint has accepted (undefined) or rejected (the reason). When the
-   * batch comes again, neither is sent again: the first would be duplicates, and OTLP forbids retrying the second.
+   * The outcome for each position of the current batch: undefined if its span was accepted, or the reason for its rejection. A
+   * retry resends neither kind, because accepted spans would be duplicates and OTLP forbids retrying rejected ones.
    */
   #outcomes = new Map<number, string | undefined>();
 
@@ -83,7 +83,10 @@ export class OpenTelemetryExporter implements BatchExporter {
     return { metadata: startTimes.toBytes(), refused };
   }
 
-  /** Divides a request that is too large. An operator's retry also divides one with bad data, to find the spans at fault. */
+  /**
+   * Sends spans, and splits a request that is too large. During an operator's retry it also splits a request with bad data, to
+   * isolate the faulty spans.
+   */
   async #send(endpoint: OtlpEndpoint, ended: readonly EndedSpan[], batch: RecordBatch): Promise<void> {
     const rejection = await endpoint.send(
       ended.map(({ span }) => span),

@@ -1,4 +1,4 @@
-/** Sends spans with the OTLP exporter of the OpenTelemetry libraries, and says what has gone wrong. */
+/** Sends spans with the OTLP exporter of the OpenTelemetry libraries, and turns its failures into readable errors. */
 import { existsSync, readFileSync } from 'node:fs';
 import type { Agent } from 'node:http';
 import { isMainThread } from 'node:worker_threads';
@@ -35,7 +35,8 @@ export class OtlpEndpoint {
   readonly #origin: string;
 
   constructor({ url, protocol, authorization }: OpenTelemetryConfiguration, logger: ExporterLogger) {
-    // The logger of the libraries is global, and that of the main thread belongs to an application that embeds the server.
+    // The libraries' logger is global per thread. On the main thread it is left alone, because an embedding application may own
+    // it.
     if (!isMainThread) logWarningsOfLibraries(logger);
     const agent = agentFor(url);
     const options = {
@@ -74,7 +75,10 @@ export class OtlpEndpoint {
   }
 }
 
-/** The agent of the libraries knows no proxy, and reads the certificates only once. Undefined where it will do. */
+/**
+ * Returns an HTTP agent that supports proxies and reloads certificates, which the libraries' default agent does not. It returns
+ * undefined if the default is sufficient.
+ */
 function agentFor(url: URL): Agent | undefined {
   const files = ['CERTIFICATE', 'CLIENT_CERTIFICATE', 'CLIENT_KEY'].map(
     (name) => variable(`EXPORTER_OTLP_TRACES_${name}`) ?? variable(`EXPORTER_OTLP_${name}`),
@@ -98,8 +102,8 @@ function reasonOf(error: Error | undefined, code: unknown): string {
 }
 
 /**
- * The body of an error is a `Status` of OTLP, or a proxy's text. The libraries have decoded the body as UTF-8, so in protobuf the
- * code and the length before the message are stray characters. JSON is readable as it is.
+ * Extracts the message from an error body, which is an OTLP `Status` or a proxy's text. The libraries decode a protobuf body as
+ * UTF-8, so its code and length appear as stray characters before the message.
  */
 function messageIn(body: string): string {
   const message = body.replace(/^(\x08[^])?\x12\uFFFD*[^]/, '');
@@ -109,7 +113,10 @@ function messageIn(body: string): string {
     .trim();
 }
 
-/** Only there do they report an unreadable certificate, or spans that the endpoint has dropped from a request. */
+/**
+ * Forwards the libraries' warnings to the log. They report an unreadable certificate, or spans that the endpoint has dropped, in
+ * no other way.
+ */
 function logWarningsOfLibraries(logger: ExporterLogger): void {
   const warn = (...parts: unknown[]) => logger.warn(parts.map(String).join(' '));
   diag.setLogger(

@@ -30,7 +30,7 @@ export class OtlpSpans {
       .merge(serviceName === '' ? null : resourceFromAttributes({ 'service.name': serviceName }));
   }
 
-  /** Undefined if its process instance is not sampled. */
+  /** Builds the OTLP span, or returns undefined if the process instance is not sampled. */
   of(span: RecordSpan, record: AnyRecord, startTimes: StartTimes): ReadableSpan | undefined {
     const { partitionId, position, timestamp } = record;
     const { name, processInstanceKey, key, parentKey, link, error } = span;
@@ -75,7 +75,7 @@ export class OtlpSpans {
 
   #messageOf({ type, message }: NonNullable<RecordSpan['error']>): string {
     if (!this.#includesErrorMessages || message === '') return type;
-    // Half of a surrogate pair is not valid in a protobuf string.
+    // The round trip through UTF-8 replaces a surrogate pair that was cut in half, which is invalid in a protobuf string.
     return Buffer.from(message.slice(0, MAX_ERROR_MESSAGE_LENGTH)).toString();
   }
 }

@@ -1,4 +1,4 @@
-/** Which span a record stands for. A span is made from the record that ends it, so nothing is kept while an instance waits. */
+/** Maps records to spans. A span is built from the record that ends it, so no span is kept while an instance waits. */
 import type { Attributes } from '@opentelemetry/api';
 import {
   type AnyRecord,
@@ -21,19 +21,19 @@ export interface SpanReference {
 /** A span that ends at the time of its record. */
 export interface RecordSpan {
   readonly name: string;
-  /** Its trace. */
+  /** The process instance whose trace the span belongs to. */
   readonly processInstanceKey: Key;
-  /** What it lasts as long as; undefined for the span of a moment. */
+  /** The key of the entity whose lifetime the span covers, or undefined for a span without duration. */
   readonly key?: Key;
-  /** `NO_KEY` for the root of a trace. */
+  /** The key of the parent span, or `NO_KEY` for the root of a trace. */
   readonly parentKey: Key;
   readonly attributes: Attributes;
   readonly link?: SpanReference;
-  /** The message may quote variables. */
+  /** The span's error, if any. Its message may contain the values of variables. */
   readonly error?: { readonly type: string; readonly message: string };
 }
 
-/** Whether the key of the record comes into use with it. */
+/** Whether the record creates or activates its entity, and so marks the start time of that entity's span. */
 export function startsSpan({ intent }: AnyRecord): boolean {
   return intent === 'ELEMENT_ACTIVATING' || intent === 'CREATED';
 }
@@ -68,7 +68,10 @@ function elementSpan({ key, intent, value }: RecordOf<'PROCESS_INSTANCE'>): Reco
   };
 }
 
-/** The records of a call activity do not name the instance that it calls, so the link to it has a span of its own. */
+/**
+ * Returns a separate span that links a call activity to the called instance, because the call activity's own records do not name
+ * that instance.
+ */
 function callSpan({ key, intent, value }: RecordOf<'PROCESS_INSTANCE'>): RecordSpan | undefined {
   const isProcessStart = intent === 'ELEMENT_ACTIVATING' && value.bpmnElementType === 'PROCESS';
   if (!isProcessStart || value.parentProcessInstanceKey === NO_KEY) return undefined;
@@ -118,7 +121,10 @@ function jobSpan({ key, intent, value }: RecordOf<'JOB'>): RecordSpan | undefine
   return { name: `failed attempt ${type}`, processInstanceKey, parentKey: key, attributes, error };
 }
 
-/** An incident shows at once, since the spans around it do not end until somebody acts. */
+/**
+ * Returns a span for the creation or resolution of an incident. It is sent at once, because the enclosing spans stay open until
+ * the incident is resolved.
+ */
 function incidentSpan({ key, intent, value }: RecordOf<'INCIDENT'>): RecordSpan | undefined {
   if (intent !== 'CREATED' && intent !== 'RESOLVED') return undefined;
   const { processInstanceKey, elementInstanceKey, errorType, errorMessage, jobKey } = value;

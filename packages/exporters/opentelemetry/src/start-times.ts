@@ -1,6 +1,6 @@
 /**
- * When each key of a partition came into use, which is when its span starts (ADR 210). Keys rise with time, so a list of ranges
- * answers this for any number of waiting instances, in bounded memory.
+ * Records when each key of a partition was first used, which is the start time of its span (ADR 210). Keys grow over time, so a
+ * list of ranges covers any number of waiting instances in bounded memory.
  *
  * Invariant: ranges ascend by counter and by time. Merging them only makes a start earlier, so a span that ends later still
  * contains the spans of its children.
@@ -21,7 +21,10 @@ export class StartTimes {
   #ranges: KeyRange[] = [];
   #highestCounter = 0;
 
-  /** @param stored what `toBytes` has returned; other bytes, as another exporter with the same id leaves them, are ignored */
+  /**
+   * @param stored the result of an earlier `toBytes`. Bytes in another format, which a different exporter with the same id may
+   * have left, are ignored.
+   */
   constructor(stored?: Uint8Array) {
     if (stored?.[0] !== FORMAT) return;
     const [highestCounter = 0, ...differences] = readNumbers(stored.subarray(1));
@@ -35,14 +38,14 @@ export class StartTimes {
     }
   }
 
-  /** A key that is not new changes nothing, so records may be repeated. */
+  /** Records the start time of a key. An already covered key is ignored, so records may be redelivered. */
   add(key: Key, timeMs: number): void {
     const counter = counterOfKey(key);
     if (counter <= this.#highestCounter) return;
-    // The keys in between were given out with this one, but may come into use after it.
+    // The range also covers the skipped keys. They were generated together with this key, but may be used later.
     let firstCounter = this.#ranges.length === 0 ? counter : this.#highestCounter + 1;
     this.#highestCounter = counter;
-    // Several ranges are later only after the clock was set back.
+    // Merge the ranges that do not start before this time. There is more than one only if the clock was set back.
     for (let last = this.#ranges.at(-1); last && last.timeMs >= timeMs; last = this.#ranges.at(-1)) {
       firstCounter = last.firstCounter;
       this.#ranges.pop();
@@ -50,7 +53,7 @@ export class StartTimes {
     this.#ranges.push({ firstCounter, timeMs });
   }
 
-  /** Epoch milliseconds; undefined for a key that is older than the first record that the exporter has got. */
+  /** Returns the key's start time in epoch milliseconds, or undefined if the key predates the exporter's first record. */
   of(key: Key): number | undefined {
     const counter = counterOfKey(key);
     let low = 0;
@@ -70,7 +73,7 @@ export class StartTimes {
     const nowMs = ranges.at(-1)?.timeMs ?? 0;
     let keptMs = -Infinity;
     this.#ranges = ranges.filter(({ timeMs }, index) => {
-      // A range may have been merged before, so all that is known of its keys is that they are older than the next range.
+      // Use the next range's time as the end. This range may already be merged, so that is the only known bound on its keys.
       const endMs = ranges[index + 1]?.timeMs ?? Infinity;
       if (endMs - keptMs <= (nowMs - endMs) * START_TIME_TOLERANCE) return false;
       keptMs = timeMs;
@@ -91,7 +94,9 @@ export class StartTimes {
   }
 }
 
-/** Seven bits in each byte, the lowest first. The numbers are too large for bit operators. */
+/**
+ * Writes a varint: seven bits per byte, lowest first. It uses arithmetic, because the numbers are too large for bit operators.
+ */
 function writeNumber(bytes: number[], value: number): void {
   let rest = value;
   for (; rest >= 128; rest = Math.floor(rest / 128)) bytes.push(128 + (rest % 128));

@@ -1,6 +1,6 @@
 /** The errors of the exporter. */
 
-/** A setting cannot work, so the server does not start. */
+/** The error for an invalid setting, which prevents the server from starting. */
 export class SettingError extends Error {
   override readonly name = 'SettingError';
 
@@ -12,7 +12,7 @@ export class SettingError extends Error {
   }
 }
 
-/** Why the export gets no further. It is tried again, and the engine goes on. */
+/** A problem that blocks the export. The export is retried, and the engine keeps running. */
 export class ExportProblem extends Error {
   override readonly name = 'ExportProblem';
 

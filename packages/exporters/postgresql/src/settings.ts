@@ -10,19 +10,19 @@ export { SettingError } from './errors.js';
 export interface PostgresqlOptions {
   /** A connection URL as `psql` takes it, such as `postgresql://user:password@host/database?sslmode=verify-full`. */
   readonly url: string;
-  /** Replaces the password of the URL. */
+  /** A password that overrides the password in the URL. */
   readonly password?: string | undefined;
   /** Default: `grevy`. */
   readonly schema?: string | undefined;
   /** How long history stays in PostgreSQL after its end. Default: for ever. */
   readonly retentionMs?: number | undefined;
-  /** How long audit entries stay, if that is longer than `retentionMs`; null for ever. Default: 30 days. */
+  /** How long audit entries are kept, if that is longer than `retentionMs`. Null means forever, and the default is 30 days. */
   readonly auditRetentionMs?: number | null | undefined;
   /** How long the read model keeps what is not exported yet; null for no limit. Default: 7 days. */
   readonly maxOutageMs?: number | null | undefined;
   /** The names of the variables whose values are hidden. In all three lists, `*` stands for any characters. */
   readonly maskedVariables?: readonly string[] | undefined;
-  /** If it has names, only these variables are exported. */
+  /** If this list is not empty, only the variables in it are exported. */
   readonly includeVariables?: readonly string[] | undefined;
   readonly excludeVariables?: readonly string[] | undefined;
 }

@@ -2,5 +2,5 @@
 
 export const CONNECT_TIMEOUT_MS = 5_000;
 
-/** TCP keep-alive probes begin after a connection has been idle for so long. */
+/** The idle time after which TCP sends keep-alive probes. */
 export const KEEP_ALIVE_MS = 5_000;

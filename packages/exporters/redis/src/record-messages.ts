@@ -1,6 +1,6 @@
 /**
- * The protobuf form of records that readers of the streams know (spec 21 §6): field numbers of the messages, and how a
- * record becomes one. Value types that are not here have no known form; the JSON format has them all.
+ * Encodes records in the protobuf format that existing readers of the streams expect (spec 21 §6). Value types that are not
+ * listed here have no protobuf message, and are available only in the JSON format.
  */
 import type { ExportedRecord } from '@grevy/exporter-api';
 import type { ValueType, ValueTypeFor } from '@grevy/protocol';
@@ -108,12 +108,12 @@ function message(name: string, fields: string, firstNumber: number): protobuf.Ty
   return type;
 }
 
-/** `PROCESS_INSTANCE` is `ProcessInstanceRecord`. */
+/** Returns a value type's protobuf message name, such as `ProcessInstanceRecord` for `PROCESS_INSTANCE`. */
 function messageName(valueType: string): string {
   return `${valueType.toLowerCase().replace(/(?:^|_)(.)/g, (_, letter: string) => letter.toUpperCase())}Record`;
 }
 
-/** All numbers become doubles: that is how the format is. */
+/** Converts an object to a protobuf `Struct`, in which all numbers are doubles. */
 function struct(object: object): object {
   return {
     fields: Object.fromEntries(Object.entries(object).map(([name, value]) => [name, structValue(value)])),

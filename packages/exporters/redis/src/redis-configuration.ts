@@ -9,10 +9,12 @@ const DEFAULTS = {
   /** The streams are called `<name>:<value type>`. */
   name: 'zeebe',
   format: 'protobuf',
-  /** Names with commas between; empty: all. */
+  /** A comma-separated list of value types. An empty list enables all. */
   enabledValueTypes: '',
   enabledRecordTypes: '',
-  /** `CREATED,COMPLETED`, or `JobIntent=CREATED;ProcessIntent=CREATED`; empty: all. */
+  /**
+   * The intents to export, such as `CREATED,COMPLETED` or `JobIntent=CREATED;ProcessIntent=CREATED`. An empty list enables all.
+   */
   enabledIntents: '',
   cleanupCycleInSeconds: 60,
   minTimeToLiveInSeconds: 0,
@@ -21,7 +23,7 @@ const DEFAULTS = {
   deleteAfterAcknowledge: false,
   batchSize: 2_000,
   batchCycleMillis: 500,
-  /** A connection on which no reply arrives for so long is replaced. */
+  /** A connection is replaced if a reply takes longer than this. */
   requestTimeoutMs: 5_000,
 };
 
@@ -36,8 +38,8 @@ export interface RedisConfiguration extends Omit<typeof DEFAULTS, 'format'> {
 }
 
 /**
- * @param environment `ZEEBE_REDIS_REMOTE_ADDRESS` and others win over the arguments
- * @throws {Error} when a value makes no sense
+ * @param environment its variables, such as `ZEEBE_REDIS_REMOTE_ADDRESS`, override the arguments
+ * @throws {Error} for an invalid value
  */
 export function readRedisConfiguration(
   configuration: ExporterConfiguration,
@@ -89,7 +91,7 @@ function words(text: string): ReadonlySet<string> {
   );
 }
 
-/** Value types that are not named are not restricted. */
+/** Parses `enabledIntents` into a filter. A value type that the text does not name keeps all its intents. */
 function intentFilter(text: string): (record: RecordEnvelope) => boolean {
   if (!text.includes('=')) {
     const intents = words(text);

@@ -28,11 +28,11 @@ interface Running {
 export class RedisExporter implements BatchExporter {
   #running: Running | undefined;
   #redis: Redis | undefined;
-  /** Why there is no connection: commands that wait for one do not say it. */
+  /** The last connection error. It is kept because the commands that fail for lack of a connection do not include the cause. */
   #connectionFailure: Error | undefined;
   #cleanup: Timer | undefined;
   readonly #streams = new Set<string>();
-  /** A batch comes again when a part of it has failed; the entries that were added are not added twice. */
+  /** The records that Redis has accepted. When a partly failed batch is retried, they are not added again. */
   readonly #added = new WeakSet<ExportedRecord>();
 
   configure(context: BatchExporterContext): void {
@@ -105,7 +105,8 @@ export class RedisExporter implements BatchExporter {
       connectTimeout: CONNECT_TIMEOUT_MS,
       socketTimeout: requestTimeoutMs,
       keepAlive: KEEP_ALIVE_MS,
-      // The engine retries, and reports it. The client would hide the outage and send commands twice.
+      // The client must not reconnect, because it would hide the outage and send commands twice. The broker retries and reports
+      // the failure.
       retryStrategy: () => null,
     });
     redis.on('error', (error: Error) => {

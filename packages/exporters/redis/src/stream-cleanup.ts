@@ -1,8 +1,8 @@
-/** Keeps the streams short: removes what is old, or what all readers have had. */
+/** Trims the streams by removing entries that are old, or that all consumer groups have acknowledged. */
 import type { Redis } from 'ioredis';
 import type { RedisConfiguration } from './redis-configuration.js';
 
-/** @throws the first failure, after all streams have had their turn */
+/** @throws the first failure, after all streams have been tried */
 export async function cleanStreams(
   redis: Redis,
   streams: Iterable<string>,
@@ -33,7 +33,7 @@ async function cleanStream(
   await redis.xtrim(stream, 'MINID', isBefore(young, acknowledged) ? young : acknowledged);
 }
 
-/** The id below which every group has acknowledged all; undefined without groups. */
+/** Returns the id below which all consumer groups have acknowledged every entry, or undefined if there are no groups. */
 async function firstUnacknowledged(redis: Redis, stream: string): Promise<string | undefined> {
   const groups = (await redis.xinfo('GROUPS', stream)) as readonly (readonly unknown[])[];
   let first: string | undefined;

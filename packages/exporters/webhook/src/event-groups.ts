@@ -1,25 +1,25 @@
-/** Puts equal events together, so that ten thousand of them are one line with a number. */
+/** Groups similar events, so that ten thousand of them become one line with a count. */
 import type { ExportedRecord } from '@grevy/exporter-api';
 
-/** Groups in a message; what does not fit is counted only. */
+/** The maximum number of groups in a message. The events of further groups are only counted. */
 const MAX_GROUPS = 50;
 
 export interface EventGroup {
   readonly valueType: string;
   readonly intent: string;
-  /** What the events have in common. */
+  /** This field and the next two are the same for all events of the group. */
   readonly bpmnProcessId?: string;
   readonly elementId?: string;
   readonly errorType?: string;
   count: number;
-  /** The first of them, whole. */
+  /** The complete record of the group's first event. */
   readonly first: ExportedRecord;
 }
 
 export interface EventGroups {
-  /** The largest first. */
+  /** The groups, largest first. */
   readonly groups: readonly EventGroup[];
-  /** Events that are in no group, because there are too many kinds. */
+  /** The number of events that are in no group, because the message has reached its limit of groups. */
   readonly others: number;
 }
 

@@ -1,2 +1,2 @@
-/** Posts a message when something happens that people want to know at once. */
+/** An exporter that posts a webhook message for urgent events, such as incidents. */
 export { WebhookExporter, WebhookExporter as default } from './webhook-exporter.js';

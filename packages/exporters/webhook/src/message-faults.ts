@@ -1,7 +1,13 @@
-/** Tells a response that rejects what is in a message from one that is about the address, the credentials or the receiver. */
+/**
+ * Decides whether a webhook's error response is caused by the message's content, or by the address, the credentials or the
+ * receiver.
+ */
 import { HttpStatusError } from '@grevy/exporter-api';
 
-/** Receivers and proxies also answer 400 to a wrong signature, token, host or scheme; a page of HTML is a proxy's. */
+/**
+ * Matches the text of a 400 response that points to a setup problem: a wrong signature, token, host or scheme, or a proxy's HTML
+ * page.
+ */
 const SETUP_REASONS =
   /<html|<!doctype|signature|secret|token|authoriz|authenticat|api.?key|\b(https|tls|ssl|host|hostname|route)\b/i;
 

@@ -1,4 +1,4 @@
-/** The message that is posted. `text` is for people, and where chats look; `groups` is for programs. */
+/** Builds the webhook's message. `text` is for people and is the field that chat services show. `groups` is for programs. */
 import type { EventGroup, EventGroups } from './event-groups.js';
 
 export function messageBody({ groups, others }: EventGroups, partitionId: number, nowMs: number): string {
@@ -10,14 +10,14 @@ export function messageBody({ groups, others }: EventGroups, partitionId: number
     partitionId,
     others,
   });
-  // Records are JSON already, with exact keys.
+  // Each record's own JSON is spliced in, so that its 64-bit keys stay exact.
   const members = groups.map(
     ({ first, ...group }) => `${JSON.stringify(group).slice(0, -1)},"first":${first.toJson()}}`,
   );
   return `${head.slice(0, -1)},"groups":[${members.join(',')}]}`;
 }
 
-/** `3 × INCIDENT CREATED in order, element charge: JOB_NO_RETRIES: no such card` */
+/** Formats a group as one line, such as `3 × INCIDENT CREATED in order, element charge: JOB_NO_RETRIES: no such card`. */
 function lineOf({
   count,
   valueType,

@@ -1,4 +1,7 @@
-/** The receiver of a webhook. Its signature is that of https://www.standardwebhooks.com, so it can check it with a library. */
+/**
+ * Posts messages to a webhook's receiver. They are signed as https://www.standardwebhooks.com specifies, so the receiver can
+ * verify them with a library.
+ */
 import { createHmac } from 'node:crypto';
 import { httpRequest } from '@grevy/exporter-api';
 
@@ -7,7 +10,7 @@ export { isMessageFault } from './message-faults.js';
 export interface ReceiverSettings {
   /** A valid URL. Credentials in it become the header `authorization`, unless that is given. */
   readonly url: string;
-  /** `whsec_` and the key in base64, or any text; empty for no signature. */
+  /** The signing secret: `whsec_` followed by a base64 key, or any other string. If it is empty, messages are not signed. */
   readonly secret: string;
   readonly authorization: string;
   readonly requestTimeoutMs: number;
@@ -19,7 +22,7 @@ export interface Receiver extends Pick<ReceiverSettings, 'authorization' | 'requ
 }
 
 export interface PostedMessage {
-  /** The same when the message is sent again, so that the receiver can tell. */
+  /** The message's id. It stays the same on a retry, so that the receiver can detect duplicates. */
   readonly id: string;
   readonly body: string;
   readonly nowMs: number;
@@ -62,7 +65,7 @@ function signatureHeaders(
   return { ...headers, 'webhook-signature': `v1,${signature}` };
 }
 
-/** Of an address such as `https://user:password@example.org`. */
+/** Returns the Basic authorization header for the credentials in a URL such as `https://user:password@example.org`. */
 function basicAuthorization({ username, password }: URL): string {
   if (username === '' && password === '') return '';
   const credentials = `${decodeURIComponent(username)}:${decodeURIComponent(password)}`;

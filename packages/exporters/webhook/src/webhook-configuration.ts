@@ -12,7 +12,7 @@ import { type Receiver, receiverOf } from './receiver.js';
 const DEFAULTS = {
   /** Where messages are posted. Required. */
   url: '',
-  /** Events that are reported: `INCIDENT.CREATED`, with commas between. */
+  /** A comma-separated list of the events to report, such as `INCIDENT.CREATED`. */
   events: 'INCIDENT.CREATED',
   /** Milliseconds in which events are gathered into one message. */
   groupingMs: 10_000,
@@ -30,7 +30,7 @@ export interface WebhookConfiguration {
   readonly groupingMs: number;
 }
 
-/** @throws {Error} when a value makes no sense */
+/** @throws {Error} for an invalid value */
 export function readWebhookConfiguration(configuration: ExporterConfiguration): WebhookConfiguration {
   const given = configuration.instantiate(DEFAULTS);
   const url = URL.canParse(given.url) ? new URL(given.url) : undefined;

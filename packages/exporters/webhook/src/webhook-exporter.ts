@@ -1,7 +1,7 @@
 /**
- * Posts a message when something happens that people want to know at once: by default, when incidents are created.
+ * Posts a webhook message for the configured events, which by default are new incidents.
  *
- * What happened before the broker was first started with the exporter is not reported.
+ * Events from before the broker's first start with this exporter are not reported.
  */
 import type {
   BatchExporter,
@@ -19,7 +19,7 @@ import { isMessageFault } from './message-faults.js';
 import { postMessage } from './receiver.js';
 import { readWebhookConfiguration, type WebhookConfiguration } from './webhook-configuration.js';
 
-/** Gathered at most: enough for a burst of incidents, whose records are small. */
+/** The batch limits. They are large enough for a burst of incidents, whose records are small. */
 const MAX_GATHERED = { records: 50_000, jsonLength: 64 * 1024 * 1024 };
 
 interface Running extends WebhookConfiguration {
@@ -30,9 +30,9 @@ interface Running extends WebhookConfiguration {
 
 export class WebhookExporter implements BatchExporter {
   #running: Running | undefined;
-  /** Epoch milliseconds; earlier events are not reported. */
+  /** Events before this time, in epoch milliseconds, are not reported. */
   #since = 0;
-  /** A batch comes again when a part of it has failed; the other parts are not posted twice. */
+  /** The records that have been posted. When a partly failed batch is retried, they are not posted again. */
   readonly #posted = new WeakSet<ExportedRecord>();
 
   configure(context: BatchExporterContext): void {
@@ -63,7 +63,10 @@ export class WebhookExporter implements BatchExporter {
     return { metadata: Buffer.from(String(this.#since)), refused };
   }
 
-  /** A message that is rejected is divided, until it is known which group is at fault. @returns the events of those */
+  /**
+   * Posts the records, and splits a rejected message until the faulty groups are isolated.
+   * @returns the records of the faulty groups
+   */
   async #deliver(records: readonly ExportedRecord[], signal: AbortSignal): Promise<readonly RefusedRecord[]> {
     try {
       await this.#post(records, signal);

@@ -1,10 +1,12 @@
-/** Reads a connection URL as PostgreSQL's own clients do. The driver's reader gives `sslmode` other meanings, and ignores typos. */
+/**
+ * Parses a connection URL as PostgreSQL's own clients do. The driver's parser interprets `sslmode` differently and ignores typos.
+ */
 import { SettingError } from '../errors.js';
 import { CONNECT_TIMEOUT_MS } from '../limits.js';
 
 const SSL_MODES = ['disable', 'allow', 'prefer', 'require', 'verify-ca', 'verify-full'] as const;
 const CHANNEL_BINDINGS = ['disable', 'prefer', 'require'] as const;
-/** The exporter always looks for a server that it can write to. */
+/** The accepted values of `target_session_attrs`. They all act alike, because the exporter always looks for a writable server. */
 const SESSION_ATTRIBUTES = ['any', 'read-write', 'primary'] as const;
 
 const PARAMETERS = [
@@ -29,19 +31,19 @@ export interface Endpoint {
 }
 
 export interface ConnectionSettings {
-  /** They are tried in this order. */
+  /** The servers to connect to, in the order in which they are tried. */
   readonly endpoints: readonly Endpoint[];
   readonly database: string;
   readonly user: string;
   readonly password: string | undefined;
   readonly sslMode: (typeof SSL_MODES)[number];
-  /** Undefined for the certificate authorities that Node.js trusts. */
+  /** The file with the trusted CAs, or undefined to use those of Node.js. */
   readonly caFile: string | undefined;
   readonly certificateFile: string | undefined;
   readonly keyFile: string | undefined;
   readonly keyPassword: string | undefined;
   readonly channelBinding: (typeof CHANNEL_BINDINGS)[number];
-  /** 0 for none. */
+  /** The connect timeout, where 0 means no timeout. */
   readonly connectTimeoutMs: number;
   readonly applicationName: string;
   readonly options: string | undefined;
@@ -80,7 +82,7 @@ function settingsOf(given: (name: string) => string | undefined): ConnectionSett
   const trustsSystem = given('sslrootcert') === 'system';
   const caFile = trustsSystem ? undefined : given('sslrootcert');
   const sslMode = oneOf('sslmode', SSL_MODES, given('sslmode') ?? (trustsSystem ? 'verify-full' : 'prefer'));
-  // Anybody can get a certificate from a public authority, so only its name proves something.
+  // Anybody can get a certificate from a public CA, so the system's CAs are useful only if the host name is verified too.
   if (trustsSystem && sslMode !== 'verify-full')
     throw invalid('sslrootcert=system needs sslmode=verify-full.');
   if (sslMode === 'verify-ca' && caFile === undefined)
@@ -126,7 +128,8 @@ function parametersOf(query: string): (readonly [string, string])[] {
     .filter((parameter) => parameter !== '')
     .map((parameter) => {
       const [, name = '', value = ''] = /^(\w+)=(.*)$/s.exec(parameter) ?? [];
-      // An @ in the query is more likely the end of a password with a ? in it.
+      // The error omits the name if the query contains an @, because the "query" is then probably part of a password with a ? in
+      // it.
       const isNameSafe = name !== '' && !query.includes('@');
       if (name === 'ssl' && value === 'true') return ['sslmode', 'require'];
       if (PARAMETERS.includes(name)) return [name, decoded(value)];

@@ -21,16 +21,19 @@ import {
 import { type ConnectionSettings, type Endpoint, formatEndpoint } from './connection-url.js';
 import { problemOf, sqlStateOf, UNREACHABLE } from './problems.js';
 
-/** Whatever the defaults of the database are, the exporter must see the latest row once it has its lock, and commits must be durable. */
+/**
+ * Begins a transaction with explicit settings. Regardless of the database's defaults, the exporter must see the latest row once
+ * it has its lock, and its commits must be durable.
+ */
 const BEGIN = `BEGIN ISOLATION LEVEL READ COMMITTED;
   SET LOCAL statement_timeout = ${STATEMENT_TIMEOUT_MS}; SET LOCAL lock_timeout = ${LOCK_TIMEOUT_MS};
   SET LOCAL idle_in_transaction_session_timeout = ${IDLE_TRANSACTION_TIMEOUT_MS};
   SELECT set_config('synchronous_commit', 'local', true) WHERE current_setting('synchronous_commit') = 'off'`;
 
-/** Only since this version can a view read with the rights of its reader (ADR 239). */
+/** The oldest supported PostgreSQL version. It is the first whose views can use the reader's privileges (ADR 239). */
 const OLDEST_VERSION = 15;
 
-/** `pg_hba.conf` has no entry for a connection with, or without, TLS. */
+/** The SQLSTATE for a connection that `pg_hba.conf` does not allow, for example because it has or lacks TLS. */
 const INVALID_AUTHORIZATION = '28000';
 
 export type Parameter = string | number | boolean | null | readonly string[];
@@ -40,11 +43,14 @@ export class Connection {
 
   private constructor(client: pg.Client) {
     this.#client = client;
-    // The next statement fails with the same error.
+    // Connection errors are ignored here, because the next statement fails with the same error.
     client.on('error', () => undefined);
   }
 
-  /** @throws {ExportProblem} of the endpoint that came furthest */
+  /**
+   * Connects to the first usable endpoint.
+   * @throws {ExportProblem} for the first endpoint that was reachable, or else for the last endpoint
+   */
   static async open(settings: ConnectionSettings): Promise<Connection> {
     const problems: ExportProblem[] = [];
     for (const endpoint of settings.endpoints) {
@@ -57,7 +63,9 @@ export class Connection {
     throw problems.reduce((first, each) => (first.summary === UNREACHABLE ? each : first));
   }
 
-  /** `Row` declares the selected columns. A `bigint` comes as a string. */
+  /**
+   * Runs a statement and returns its rows. `Row` declares the selected columns, and a `bigint` column is returned as a string.
+   */
   async query<Row = unknown>(text: string, ...values: readonly Parameter[]): Promise<readonly Row[]> {
     try {
       return (await this.#client.query(text, [...values])).rows as Row[];
@@ -79,18 +87,18 @@ export class Connection {
     }
   }
 
-  /** Serializes the transactions that name the same subject. */
+  /** Takes a lock on `subject` until the transaction ends, which serializes the transactions that lock the same subject. */
   async lock(subject: string): Promise<void> {
     await this.query('SELECT pg_advisory_xact_lock(hashtextextended($1, 0))', `grevy ${subject}`);
   }
 
-  /** Does not wait, because the server may no longer respond. */
+  /** Closes the connection without waiting, because the server may no longer respond. */
   close(): void {
     this.#client.end().catch(() => undefined);
     SYSTEM_RUNTIME.defer(() => this.#client.connection.stream.destroy());
   }
 
-  /** `allow` and `prefer` try the other way if the server does not take the first one. */
+  /** Connects to one endpoint. With `sslmode` `allow` or `prefer`, a rejected attempt is repeated with TLS switched on or off. */
   static async #openAt(endpoint: Endpoint, settings: ConnectionSettings): Promise<Connection> {
     const { sslMode } = settings;
     const mayUseTls = sslMode !== 'disable' && !endpoint.host.startsWith('/');

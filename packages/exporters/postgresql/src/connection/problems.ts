@@ -7,7 +7,7 @@ export const UNREACHABLE = 'PostgreSQL is unreachable.';
 
 export const INSUFFICIENT_PRIVILEGE = '42501';
 
-/** By the beginning of the SQLSTATE (appendix A of PostgreSQL's manual). */
+/** Summaries of errors, keyed by a prefix of the SQLSTATE (appendix A of PostgreSQL's manual). */
 const SUMMARIES: readonly (readonly [string, string])[] = [
   ['28', 'PostgreSQL rejects the user or the password.'],
   ['3D', 'The database does not exist.'],
@@ -21,7 +21,7 @@ const SUMMARIES: readonly (readonly [string, string])[] = [
 /** The codes with which Node.js reports that it does not trust a certificate. */
 const CERTIFICATE_ERROR = /CERT|SIGNATURE/;
 
-/** The detail of an error is left out, because it may quote a row. */
+/** Converts a driver's error into an `ExportProblem`. The error's `detail` is omitted, because it may quote a row. */
 export function problemOf(error: unknown, endpoint?: string): ExportProblem {
   if (error instanceof ExportProblem) return error;
   const at = endpoint === undefined ? '' : `${endpoint}: `;
@@ -35,7 +35,7 @@ export function problemOf(error: unknown, endpoint?: string): ExportProblem {
   const summary = CERTIFICATE_ERROR.test(code)
     ? 'The certificate of PostgreSQL is not trusted.'
     : UNREACHABLE;
-  // The attempts at the several addresses of a host end in an error without a message.
+  // If all addresses of a host fail, the resulting error has no message, so its code is used instead.
   return new ExportProblem(summary, `${at}${messageOf(error) || code}.`, { cause: error });
 }
 
@@ -44,7 +44,7 @@ export function sqlStateOf(error: unknown): string | undefined {
   return cause instanceof pg.DatabaseError ? cause.code : undefined;
 }
 
-/** Whether PostgreSQL rejects a value: a data exception, or a limit of the program. */
+/** Whether PostgreSQL has rejected a value, with a "data exception" or a "program limit exceeded" error. */
 export function isDataError(error: unknown): boolean {
   return /^(?:22|54)/.test(sqlStateOf(error) ?? '');
 }

@@ -1,6 +1,6 @@
 /**
- * Decides whether the tables hold this partition's own past. Keys and positions repeat in every installation, and again after a
- * restore by 1.0.0, so only times tell two histories apart (ADR 239).
+ * Decides whether the PostgreSQL tables contain this partition's own history. Keys and positions repeat in every installation,
+ * and after a restore by 1.0.0, so only timestamps distinguish two histories (ADR 239).
  */
 import { randomUUID } from 'node:crypto';
 import { type Key, keyFromText, keyToText, makeKey, MAX_KEY_COUNTER } from '@grevy/protocol';
@@ -19,18 +19,21 @@ import type { PartitionStatus, StatusStore, StoredStatus, Target } from './statu
  */
 type Comparison = 'same' | 'unknown' | 'behind' | 'diverged';
 
-/** What a leader does next. `undo` means that the tables have a future that a restore has undone. */
+/** What a leader does next. `undo` means that the tables contain changes which a restore has rolled back. */
 export type Verdict = 'export' | 'wait' | 'undo';
 
 export interface LineageContext {
-  /** Quoted. */
+  /** The schema's name, quoted for SQL. */
   readonly schema: string;
-  /** The id that the first partition has, as far as the server has found it out. */
+  /** Returns the installation id of partition 1, or undefined if the server does not know it yet. */
   installationOfFirstPartition(): string | undefined;
 }
 
 export class Lineage {
-  /** Whether the tables have had this history since the server started. Nothing can have been restored after that. */
+  /**
+   * Whether the tables have matched this partition's history at some point since the server started. A later divergence cannot be
+   * caused by a restore.
+   */
   #isConfirmed = false;
   /** When the tables were first found to have diverged, and their `checked_at` at that time. */
   #divergence: { readonly sinceMs: number; readonly checkedAt: string } | undefined;
@@ -40,7 +43,10 @@ export class Lineage {
     private readonly context: LineageContext,
   ) {}
 
-  /** @param logEnd Infinity on a follower, which does not know it */
+  /**
+   * Compares the tables' status with the local change feed.
+   * @param logEnd the last position of the log, or Infinity on a follower, which does not know it
+   */
   compare(status: PartitionStatus | undefined, local: FeedState, logEnd: number): Comparison {
     if (status === undefined) return 'unknown';
     const { readPosition, readMs } = status;
@@ -51,7 +57,7 @@ export class Lineage {
     return hasRecord ? 'same' : 'diverged';
   }
 
-  /** The tables have this history, and belong to this installation. */
+  /** Records that the tables match this partition's history and belong to this installation. */
   confirm(local: FeedState, installation: string | undefined): void {
     if (installation !== undefined && installation !== local.installation)
       this.feed.setInstallation(installation);
@@ -60,8 +66,8 @@ export class Lineage {
   }
 
   /**
-   * For a leader that has the lock of its partition.
-   * @throws {ExportProblem} if the tables belong to somebody else
+   * Decides what the leader does next. The caller must hold the partition's lock.
+   * @throws {ExportProblem} if the tables belong to another installation or history
    */
   async judge(
     connection: Connection,
@@ -91,7 +97,10 @@ export class Lineage {
     return 'export';
   }
 
-  /** Without a record, an installation could not be told from any other new one. */
+  /**
+   * Claims the schema for this installation. Only partition 1 does so, and only once it has a record, because empty installations
+   * are indistinguishable.
+   */
   async #claim(store: StatusStore, local: FeedState): Promise<boolean> {
     if (this.feed.partitionId !== 1 || local.untilPosition === 0) return false;
     const installation = local.installation ?? randomUUID();
@@ -100,7 +109,10 @@ export class Lineage {
     return true;
   }
 
-  /** A read model lacks the id if it is new, is from a backup from before the export, or has not led yet. */
+  /**
+   * Whether the schema's installation id is ours although the read model lacks it. That happens if the read model is new, comes
+   * from a backup that predates the export, or has never been a leader's.
+   */
   async #recognizes(connection: Connection, installation: string): Promise<boolean> {
     if (await this.#sharesInstance(connection)) return true;
     if (this.feed.partitionId !== 1) {
@@ -113,11 +125,14 @@ export class Lineage {
     );
   }
 
-  /** A copy of the installation, such as a restored backup in a test environment, must not take the schema from the original. */
+  /**
+   * Decides whether to undo diverged rows or to wait. A copy of the installation, such as a backup restored for testing, must not
+   * take the schema from the running original.
+   */
   #verdictOnDivergence({ checkedAt, silenceMs }: StoredStatus): Verdict {
     if (!this.#isConfirmed && silenceMs >= LEASE_MS) return 'undo';
     this.#divergence ??= { sinceMs: SYSTEM_RUNTIME.monotonicMs(), checkedAt };
-    // A deposed leader sees the same until it learns of its successor.
+    // A deposed leader also sees a divergence until it learns of its successor, so it waits before it reports a problem.
     const mayBeDeposed =
       this.#isConfirmed && SYSTEM_RUNTIME.monotonicMs() - this.#divergence.sinceMs < LEASE_MS;
     if (mayBeDeposed || (!this.#isConfirmed && checkedAt === this.#divergence.checkedAt)) return 'wait';
@@ -138,7 +153,10 @@ export class Lineage {
     return (await this.#agreements(connection, isOwn, range)).includes(false);
   }
 
-  /** For the newest selected instances that the read model has too: whether both have the same start. */
+  /**
+   * Returns, for each of the newest selected instances that the read model also has, whether its start time is the same in both
+   * places.
+   */
   async #agreements(
     connection: Connection,
     condition: string,

@@ -39,7 +39,7 @@ export interface Role {
   readonly isLeader: boolean;
   /** The last committed position, which only a leader knows. */
   readonly logEnd: number;
-  /** Of the whole installation. */
+  /** The number of partitions in the whole installation. */
   readonly partitionCount: number;
 }
 
@@ -54,14 +54,14 @@ export class PartitionExport {
   readonly #lineage: Lineage;
   readonly #reader: ExportReader;
   readonly #writer: RowWriter;
-  /** The newest status that is known to be of this history. */
+  /** The newest status in PostgreSQL that is known to match this replica's history. */
   #status: PartitionStatus | undefined;
   /** A status that a follower's read model had not reached when it was read. */
   #awaitedStatus: PartitionStatus | undefined;
   #isCareful = false;
-  /** Since when the backlog has been longer than an outage may be. */
+  /** The time at which the backlog began to exceed `maxOutage`. */
   #beyondSinceMs: number | undefined;
-  /** Monotonic times. */
+  /** The monotonic time at which each periodic task is next due. */
   readonly #due = { heartbeat: 0, acknowledgement: 0, retention: 0, feed: 0 };
 
   constructor(
@@ -76,7 +76,7 @@ export class PartitionExport {
     this.#writer = new RowWriter(this.#schema, (message) => context.log('warn', message));
   }
 
-  /** Undefined until PostgreSQL has said it. */
+  /** The exported position that is stored in PostgreSQL, or undefined until it has been read. */
   get exportedPosition(): number | undefined {
     return this.#status?.position;
   }
@@ -86,14 +86,15 @@ export class PartitionExport {
   }
 
   /**
-   * Does whatever is due.
+   * Runs the export tasks that are due.
    * @returns `more` if the next step should follow at once, and `idle` if PostgreSQL was not needed
    */
   async step(connect: () => Promise<Connection>, role: Role): Promise<'idle' | 'done' | 'more'> {
     const local = this.feed.state();
     if (this.#isTooFarBehind(local)) this.#giveUpBacklog();
     else if (local !== undefined && !this.#isDue(local, role)) return 'idle';
-    // The pause of the feed is for failures that leave the connection intact. Otherwise it stays off until there is one.
+    // A stopped feed is restarted as soon as a connection succeeds again. Its delay applies only to failures that leave the
+    // connection intact.
     const connection = await connect().catch((error: unknown) => {
       this.#due.feed = 0;
       throw error;
@@ -113,7 +114,10 @@ export class PartitionExport {
     return isLeader && (expires || this.isCopying || !isCurrent);
   }
 
-  /** A clock that jumps, or a server that was stopped, makes the backlog look long until its next acknowledgement. */
+  /**
+   * Whether the backlog has exceeded `maxOutage` for the whole grace period. A clock jump or a server's downtime inflates the
+   * backlog only until the next acknowledgement.
+   */
   #isTooFarBehind(local: FeedState | undefined): boolean {
     const nowMs = SYSTEM_RUNTIME.monotonicMs();
     const isBeyond = local !== undefined && local.backlogMs > this.context.settings.maxOutageMs;
@@ -125,7 +129,7 @@ export class PartitionExport {
     return Math.min(Math.max(this.context.settings.maxOutageMs, MIN_OUTAGE_GRACE_MS), MAX_OUTAGE_GRACE_MS);
   }
 
-  /** The read model must not fill the disk, because that would stop the engine. */
+  /** Stops the change feed, so that retention can shrink the read model. A full disk would stop the engine. */
   #giveUpBacklog(): void {
     this.feed.stop();
     this.#due.feed = SYSTEM_RUNTIME.monotonicMs() + this.#graceMs;
@@ -136,7 +140,10 @@ export class PartitionExport {
     );
   }
 
-  /** Under load, a follower's read model is always behind the newest status, so an older one is kept until it can be compared. */
+  /**
+   * Tracks the leader's progress on a follower. Under load the follower's read model never reaches the newest status, so an older
+   * status is kept until it can be compared.
+   */
   async #follow(store: StatusStore): Promise<false> {
     const { installation, status } = await store.read();
     const local = this.feed.state();
@@ -187,7 +194,7 @@ export class PartitionExport {
     await this.#writer.write(connection, this.#reader.changedRows(step), this.#isCareful);
     const isCleared = step.deletions.some(({ resourceType }) => resourceType === 'IMPORT');
     const copy = await this.#copy(connection, isCleared ? START_OF_COPY : start.copy);
-    // Retention would remove an instance whose other rows the copy adds later.
+    // Retention is skipped during a full copy, because it could remove an instance whose remaining rows the copy adds later.
     const expiresMore = copy === undefined && (await this.#expire(removal, local));
 
     const read = this.feed.state();
@@ -224,7 +231,9 @@ export class PartitionExport {
     if (this.feed.partitionId === 1) await removal.undoPartitionsAbove(partitionCount);
   }
 
-  /** Everything is copied if the feed cannot say what the tables lack. */
+  /**
+   * Returns where the next export step starts. It starts a full copy if the change feed does not cover all that the tables lack.
+   */
   #startOfStep(status: StoredStatus | undefined, local: FeedState, isUndone: boolean) {
     if (status === undefined) return { position: local.fromPosition, copy: START_OF_COPY };
     if (isUndone) return { position: Math.min(status.position, local.fromPosition), copy: START_OF_COPY };
@@ -236,7 +245,10 @@ export class PartitionExport {
     return { position: status.position, copy: isComplete ? status.copy : START_OF_COPY };
   }
 
-  /** Goes on through the tables until one has a full step of keys. @returns where the next step begins */
+  /**
+   * Copies rows table by table, until one table fills the step's limit of keys.
+   * @returns where the next step begins
+   */
   async #copy(connection: Connection, from: CopyCursor | undefined): Promise<CopyCursor | undefined> {
     for (let cursor = from; cursor !== undefined;) {
       const { batches, next } = this.#reader.copiedRows(cursor, COPIED_KEYS_PER_STEP);
@@ -247,7 +259,10 @@ export class PartitionExport {
     return undefined;
   }
 
-  /** A controlled clock may be ahead, and retention follows it. @returns whether there may be more to remove */
+  /**
+   * Runs one step of retention, which follows the engine's clock if a controlled clock is ahead.
+   * @returns whether there may be more to remove
+   */
   async #expire(removal: RowRemoval, { untilMs }: FeedState): Promise<boolean> {
     const { retentionMs, auditRetentionMs } = this.context.settings;
     if (retentionMs === undefined || SYSTEM_RUNTIME.monotonicMs() < this.#due.retention) return false;

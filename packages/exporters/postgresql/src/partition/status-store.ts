@@ -6,19 +6,19 @@ import { timeOf } from '../rows/upsert-statement.js';
 export interface PartitionStatus {
   /** The tables have every change up to this position. */
   readonly position: number;
-  /** Rows are read as they are now, so they may be newer than `position`, but not newer than this. */
+  /** The read model's position when the rows were read. Rows may be newer than `position`, but not newer than this position. */
   readonly readPosition: number;
   readonly readMs: number | null;
   readonly purgeId: number;
   readonly settingsChecksum: string;
-  /** Undefined unless a full copy is running. */
+  /** The cursor of the running full copy, or undefined if there is none. */
   readonly copy: CopyCursor | undefined;
 }
 
 export interface StoredStatus extends PartitionStatus {
-  /** Changes with every transaction of a leader. */
+  /** The time of the last check, which every transaction of a leader updates. */
   readonly checkedAt: string;
-  /** The time since then, by the clock of PostgreSQL. */
+  /** The time since `checkedAt`, by PostgreSQL's clock. */
   readonly silenceMs: number;
 }
 
@@ -41,7 +41,7 @@ interface TargetRow {
 }
 
 export class StatusStore {
-  /** @param schema quoted */
+  /** @param schema the schema's name, quoted for SQL */
   constructor(
     private readonly connection: Connection,
     private readonly schema: string,
@@ -58,13 +58,16 @@ export class StatusStore {
     return { installation: row?.installation ?? undefined, status: row && statusOf(row) };
   }
 
-  /** Unlike the lock of a row, this one also works before the row exists. It ends with the transaction. */
+  /**
+   * Locks the partition until the transaction ends, and reads its status. Unlike a row lock, this lock also works before the row
+   * exists.
+   */
   async lockAndRead(): Promise<Target> {
     await this.connection.lock(`partition ${this.partitionId} of ${this.schema}`);
     return this.read();
   }
 
-  /** Only the first partition calls this, under its lock. */
+  /** Stores the installation's id in the schema. Only partition 1 calls this, while it holds its lock. */
   async claim(installation: string): Promise<void> {
     await this.connection.query(
       `INSERT INTO ${this.schema}.installation (installation_id, claimed_at) VALUES ($1, now())`,

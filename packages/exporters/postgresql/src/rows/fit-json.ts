@@ -4,13 +4,16 @@ import { MAX_FRACTION_DIGITS, MAX_INTEGER_DIGITS, MAX_JSON_CHARACTERS, MAX_JSON_
 const HIGH_SURROGATE = String.raw`\\ud[89ab][0-9a-f]{2}`;
 const LOW_SURROGATE = String.raw`\\ud[c-f][0-9a-f]{2}`;
 
-/** An escaped backslash and a whole pair are matched too, so that their parts are not mistaken for the captured escapes. */
+/**
+ * Captures the JSON escapes that PostgreSQL rejects: NUL and lone surrogates. Escaped backslashes and whole pairs are matched
+ * too, so that their parts are not captured by mistake.
+ */
 const ESCAPES = new RegExp(
   String.raw`\\\\|${HIGH_SURROGATE}${LOW_SURROGATE}|(\\u0000|${HIGH_SURROGATE}|${LOW_SURROGATE})`,
   'gi',
 );
 
-/** A shorter text without such an exponent is neither too deep nor has a number with too many digits. */
+/** JSON up to this length cannot be too deep, and cannot have an oversized number unless it matches `LONG_EXPONENT`. */
 const HARMLESS_LENGTH = 2 * MAX_JSON_DEPTH;
 const LONG_EXPONENT = /\d[eE][+-]?\d{4}/;
 
@@ -27,7 +30,10 @@ export function fitEscapes(json: string): string {
   return json.replace(ESCAPES, (escape, rejected?: string) => (rejected === undefined ? escape : '\\ufffd'));
 }
 
-/** Also puts numbers beyond `numeric` into quotes. @returns null for a value that is too deep or too long */
+/**
+ * Adapts JSON for `jsonb`: it replaces invalid escapes, and quotes numbers that exceed `numeric`.
+ * @returns null for a value that is too deep or too long
+ */
 export function fitJson(json: string): string | null {
   if (json.length > MAX_JSON_CHARACTERS) return null;
   const text = fitEscapes(json);

@@ -26,7 +26,7 @@ const REMOVED_WITH_INSTANCES = TABLES_OF_INSTANCES.filter((table) => table !== '
 export class RowRemoval {
   readonly #ownKeys: KeyRange;
 
-  /** @param schema quoted */
+  /** @param schema the schema's name, quoted for SQL */
   constructor(
     private readonly connection: Connection,
     private readonly schema: string,
@@ -38,7 +38,7 @@ export class RowRemoval {
   async follow(deletions: readonly FeedDeletion[]): Promise<void> {
     const of = (type: FeedDeletion['resourceType']) =>
       deletions.filter(({ resourceType }) => resourceType === type);
-    // The audit log says who has begun and aborted the import.
+    // The audit log is kept, because it shows who started and aborted the import.
     if (of('IMPORT').length > 0)
       await this.#clear(EXPORTED_TABLE_NAMES.filter((table) => table !== 'audit_log'));
     await this.#removeInstances(of('PROCESS_INSTANCE').map(({ resourceKey }) => textOf(resourceKey)));
@@ -51,7 +51,7 @@ export class RowRemoval {
     await this.connection.query(`DELETE FROM ${this.schema}.undone_rows`);
   }
 
-  /** Moves the rows that are newer than the start of a skip, or of the feed, into `undone_rows`. */
+  /** Moves the rows that are newer than the start of the change feed, or of a skipped range of the log, into `undone_rows`. */
   async undoAfter({
     highestKey,
     fromPosition,
@@ -62,7 +62,7 @@ export class RowRemoval {
     }
   }
 
-  /** Does the same for all rows of the partitions that were added after the backup. */
+  /** Moves all rows of the partitions that were added after the restored backup into `undone_rows`. */
   async undoPartitionsAbove(partitionCount: number): Promise<void> {
     const keys: KeyRange = [textOf(makeKey(partitionCount, MAX_KEY_COUNTER)), ALL_KEYS[1]];
     for (const table of EXPORTED_TABLE_NAMES) await this.#removeRange(table, keys, 'undone');
@@ -90,7 +90,7 @@ export class RowRemoval {
     const withoutInstance = (key: string, time: string): string =>
       `${time} < ${cutoff} AND ${key} > $2 AND ${key} <= $3 AND NOT EXISTS (
          SELECT FROM ${schema}.process_instances i WHERE i.process_instance_key = t.process_instance_key)`;
-    // The entries of an instance stay as long as the newest one, which may be that of its deletion.
+    // An instance's audit entries are kept until its newest entry expires, which may be the entry for its deletion.
     const isExpiredEntry = `${withoutInstance('audit_log_key', 'occurred_at')} AND NOT EXISTS (
       SELECT FROM ${schema}.audit_log a WHERE a.process_instance_key = t.process_instance_key AND a.occurred_at >= ${cutoff})`;
     const counts = [
@@ -105,7 +105,10 @@ export class RowRemoval {
     return counts.includes(ROWS_PER_REMOVAL);
   }
 
-  /** Every partition has all definitions, and copies again the ones that are still there. */
+  /**
+   * Deletes this partition's rows from the tables, and all definitions. Every partition has all definitions, and copies the
+   * remaining ones again.
+   */
   async #clear(tables: readonly ExportedTable[]): Promise<void> {
     for (const table of tables)
       await this.#removeRange(table, EXPORTED_TABLES[table].isDeployed ? ALL_KEYS : this.#ownKeys, 'deleted');
@@ -122,7 +125,7 @@ export class RowRemoval {
     }
   }
 
-  /** The number 0 stands for all decisions of an evaluation. */
+  /** Deletes decision instances. A `decisionNumber` of 0 means all decisions of the evaluation. */
   async #removeDecisions(decisions: readonly Omit<FeedDeletion, 'resourceType'>[]): Promise<void> {
     if (decisions.length === 0) return;
     await this.connection.query(
@@ -134,8 +137,8 @@ export class RowRemoval {
   }
 
   /**
-   * The key is that of a process definition or of a decision requirements graph. A batch operation deletes the history that the
-   * read model has, unless it is canceled. The history that has expired there is removed here.
+   * Deletes a process definition or a decision requirements graph, with the instances that have already expired from the read
+   * model. The other instances are left to the batch operation, which may be canceled.
    */
   async #removeDefinition(key: string): Promise<void> {
     const { connection, schema, feed } = this;

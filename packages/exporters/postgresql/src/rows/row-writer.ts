@@ -14,7 +14,7 @@ import { columnsOf, upsertStatement } from './upsert-statement.js';
 export class RowWriter {
   readonly #statements: ReadonlyMap<ExportedTable, string>;
 
-  /** @param schema quoted */
+  /** @param schema the schema's name, quoted for SQL */
   constructor(
     private readonly schema: string,
     private readonly warn: (message: string) => void,
@@ -22,7 +22,10 @@ export class RowWriter {
     this.#statements = new Map(EXPORTED_TABLE_NAMES.map((name) => [name, upsertStatement(schema, name)]));
   }
 
-  /** @param isCareful whether PostgreSQL has rejected a value of these batches before, which is then found and left out */
+  /**
+   * @param isCareful true if PostgreSQL has already rejected a value in these batches. That value is then searched for and
+   * omitted.
+   */
   async write(connection: Connection, batches: Iterable<RowBatch>, isCareful: boolean): Promise<void> {
     for (const batch of batches) {
       const { table } = batch;
@@ -41,7 +44,10 @@ export class RowWriter {
     }
   }
 
-  /** The limits of `jsonb` also depend on the server's settings. Halving the batch finds the values beyond them. */
+  /**
+   * Writes a batch, and bisects it to find the values that PostgreSQL rejects. The limits of `jsonb` depend on the server's
+   * settings, so they cannot all be checked in advance.
+   */
   async #writeCarefully(
     connection: Connection,
     table: ExportedTable,
@@ -95,7 +101,7 @@ function listsOf(
   const columns = columnsOf(table);
   const lists = rows.map((row) => {
     let isAltered = false;
-    // `is_altered` comes after the value that it describes.
+    // This relies on the column order: `is_altered` comes after the value that it describes.
     return columns.map(({ name, type }) => {
       const value = row[name];
       if (name === 'is_altered') return isAltered || value;

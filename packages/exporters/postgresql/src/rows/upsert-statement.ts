@@ -28,8 +28,8 @@ const FROM_JSON: Readonly<Record<ColumnType, (index: number) => string>> = {
 };
 
 /**
- * The table may know better than the read model, which lacks some starts and guesses some ends after a gap, and erases the reasons
- * in the audit entries of an expired instance.
+ * The columns that an upsert never overwrites with null. The read model may lack start times after a gap, and erases the
+ * descriptions of an expired instance's audit entries.
  */
 const NEVER_CLEARED: readonly string[] = ['started_at', 'created_at', 'description'];
 const KEEPS_REAL_END =
@@ -46,14 +46,15 @@ export function columnsOf(name: ExportedTable): readonly (Column & { readonly na
   );
 }
 
-/** @param schema quoted */
+/** @param schema the schema's name, quoted for SQL */
 export function upsertStatement(schema: string, name: ExportedTable): string {
   const { primaryKey }: Table = HISTORY_TABLES[name];
   const columns = columnsOf(name);
   const insert = `INSERT INTO ${schema}.${name} AS t (${columns.map((column) => column.name).join(', ')})
     SELECT ${columns.map(({ type }, index) => FROM_JSON[type](index)).join(', ')}
     FROM jsonb_array_elements($1) AS batch (r)`;
-  // The row of the definition was written before in the same transaction, and its lock keeps other partitions out.
+  // A definition's elements are replaced as a whole. This transaction has already written the definition's row, whose lock keeps
+  // other partitions out.
   if (name === 'elements') {
     return `WITH former AS (DELETE FROM ${schema}.elements
       WHERE process_definition_key IN (SELECT (r ->> 0)::bigint FROM jsonb_array_elements($1) AS batch (r))) ${insert}`;
@@ -64,7 +65,7 @@ export function upsertStatement(schema: string, name: ExportedTable): string {
       NEVER_CLEARED.includes(column) ? `coalesce(excluded.${column}, t.${column})` : `excluded.${column}`,
     )
     .join(', ');
-  // A full copy would otherwise leave a dead version of every row.
+  // Unchanged rows are not updated, because a full copy would otherwise leave a dead tuple for every row.
   const differs = `(${changing.map((column) => `t.${column}`).join(', ')}) IS DISTINCT FROM (${values})`;
   return `${insert} ON CONFLICT (${primaryKey.join(', ')}) DO UPDATE SET (${changing.join(', ')}) = (${values})
     WHERE ${differs}${changing.includes('is_outcome_unknown') ? ` AND ${KEEPS_REAL_END}` : ''}`;

@@ -1,8 +1,9 @@
 /**
- * The tables that analysts read. They are a promise: a later version of the schema only adds tables, columns and indexes.
+ * The tables that analysts read. They are a stable interface: a later version of the schema only adds tables, columns and
+ * indexes.
  *
- * No index has a user's text of unlimited length, because PostgreSQL rejects an index row of more than about 2,700 bytes. There are
- * no foreign keys, because partitions write independently of each other.
+ * No index contains user text of unlimited length, because PostgreSQL rejects an index row of more than about 2,700 bytes. There
+ * are no foreign keys, because partitions write independently of each other.
  */
 import { duration, optional, required, type Table } from './table.js';
 

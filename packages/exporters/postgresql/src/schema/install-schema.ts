@@ -1,4 +1,4 @@
-/** Creates or migrates the schema, unless it is up to date. A user who may only write rows gets no further than the check. */
+/** Creates or migrates the schema if it is out of date. For an up-to-date schema, a user needs no privilege to change it. */
 import type { Connection } from '../connection/connection.js';
 import { INSUFFICIENT_PRIVILEGE, sqlStateOf } from '../connection/problems.js';
 import { ExportProblem } from '../errors.js';
@@ -28,7 +28,9 @@ export async function installSchema(connection: Connection, schema: string): Pro
   }
 }
 
-/** Other connections do the same at the same time, so the need is found again under a lock. */
+/**
+ * Migrates the schema under a lock. It checks again what is needed, because another connection may have migrated it meanwhile.
+ */
 async function migrate(connection: Connection, schema: string): Promise<void> {
   await connection.lock(`schema ${schema}`);
   const need = await needOf(connection, schema);
@@ -59,7 +61,7 @@ async function needOf(connection: Connection, schema: string): Promise<Need> {
     SCHEMA_VERSION,
   );
   if (installed.length === 0) return 'tables';
-  // An older release leaves the views of a newer one alone, whose row comes in addition to its own.
+  // A row with a higher version means that a newer release has installed its views, which this release must not replace.
   const isCurrent = installed.some(
     (row) => row.version > SCHEMA_VERSION || row.views_checksum === VIEWS_CHECKSUM,
   );

@@ -6,14 +6,20 @@ export const TABLES_OF_INSTANCES: readonly string[] = Object.entries(HISTORY_TAB
   ([name, { columns }]) => ('process_instance_key' in columns ? [name] : []),
 );
 
-/** Their parameter is an array of keys. @param schema quoted */
+/**
+ * Returns the statements that delete instances from each table. Their parameter is an array of keys.
+ * @param schema the schema's name, quoted for SQL
+ */
 export function instanceDeletions(schema: string, tables = TABLES_OF_INSTANCES): readonly string[] {
   return [...tables, 'undone_rows'].map(
     (table) => `DELETE FROM ${schema}.${table} WHERE process_instance_key = ANY ($1)`,
   );
 }
 
-/** The API cannot delete an instance that the read model no longer has. The function runs with the privileges of its caller. */
+/**
+ * Returns the SQL of a function with which administrators delete instances. The API cannot delete an instance that has left the
+ * read model. The function runs with its caller's privileges.
+ */
 export function deletionFunction(schema: string): readonly string[] {
   const signature = 'delete_process_instances(VARIADIC process_instance_keys bigint[])';
   const body = instanceDeletions(schema).map((statement) => `\n  ${statement};`);

@@ -1,4 +1,4 @@
-/** The SQL that creates the tables and views, or brings older ones up to date. Every statement is repeatable. */
+/** The SQL that creates the tables and views, or upgrades older ones. Every statement is idempotent. */
 import { createHash } from 'node:crypto';
 import { VIEW_STATEMENTS } from '../views/views.js';
 import { HISTORY_TABLES } from './history-tables.js';
@@ -17,7 +17,7 @@ export const VIEWS_CHECKSUM = createHash('sha256')
   .digest('hex')
   .slice(0, 16);
 
-/** The statements must run in one transaction, and the schema must exist. */
+/** Returns the migration's statements. They must run in one transaction, and the schema must already exist. */
 export function migrationStatements(schema: string): string[] {
   return [
     `SET LOCAL search_path = ${quoteName(schema)}`,
@@ -30,7 +30,7 @@ VALUES (${SCHEMA_VERSION}, '${VIEWS_CHECKSUM}', now()) ON CONFLICT DO NOTHING`,
 }
 
 export interface SchemaRoles {
-  /** The user of the export. */
+  /** The database user that the exporter connects as. */
   readonly writer?: string | undefined;
   readonly reader?: string | undefined;
 }

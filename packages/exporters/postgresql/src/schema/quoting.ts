@@ -4,7 +4,7 @@ export function quoteName(name: string): string {
   return `"${name.replaceAll('"', '""')}"`;
 }
 
-/** With `E`, the meaning of a backslash does not depend on the server's `standard_conforming_strings`. */
+/** Quotes a string for SQL. The `E` prefix makes backslashes independent of the server's `standard_conforming_strings`. */
 export function quoteString(text: string): string {
   const quoted = `'${text.replaceAll("'", "''")}'`;
   return text.includes('\\') ? `E${quoted.replaceAll('\\', '\\\\')}` : quoted;

@@ -15,9 +15,9 @@ export interface Column {
 export interface Table {
   readonly comment: string;
   readonly columns: Readonly<Record<string, Column>>;
-  /** Empty for a table whose natural key is a user's text, which may be too long for an index. */
+  /** The columns of the primary key. The list is empty if the natural key is user text, which may be too long for an index. */
   readonly primaryKey: readonly string[];
-  /** What follows `ON <table>`, by the end of the index's name. */
+  /** The table's indexes. Each key is the suffix of an index's name, and its value is the SQL that follows `ON <table>`. */
   readonly indexes: Readonly<Record<string, string>>;
 }
 
@@ -34,7 +34,7 @@ export function duration(from: string, until: string) {
   return { type: 'interval', comment, generated: `${until} - ${from}` } as const satisfies Column;
 }
 
-/** The statements are repeatable. */
+/** Returns the idempotent statements that create a table. */
 export function creationOf(name: string, { comment, columns, primaryKey, indexes }: Table): string[] {
   const parts = Object.entries(columns).map(([column, { type, isRequired, generated }]) => {
     const computed = generated === undefined ? '' : ` GENERATED ALWAYS AS (${generated}) STORED`;
@@ -43,7 +43,7 @@ export function creationOf(name: string, { comment, columns, primaryKey, indexes
   if (primaryKey.length > 0) parts.push(`PRIMARY KEY (${primaryKey.join(', ')})`);
   return [
     `CREATE TABLE IF NOT EXISTS ${name} (\n  ${parts.join(',\n  ')}\n)`,
-    // Without an identity, PostgreSQL rejects deletions from a table that is published for logical replication.
+    // Without a replica identity, PostgreSQL rejects deletions from a table that is published for logical replication.
     ...(primaryKey.length > 0 ? [] : [`ALTER TABLE ${name} REPLICA IDENTITY FULL`]),
     ...Object.entries(indexes).map(
       ([suffix, index]) => `CREATE INDEX IF NOT EXISTS ${name}_${suffix} ON ${name} ${index}`,

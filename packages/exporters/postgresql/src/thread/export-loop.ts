@@ -1,4 +1,6 @@
-/** One connection, and the partitions that take turns at it. A failure is reported and tried again, and ends nothing. */
+/**
+ * A loop that exports several partitions in turn over one connection. Failures are reported and retried, and never end the loop.
+ */
 import { messageOf } from '@grevy/protocol/message-of';
 import { sleep, SYSTEM_RUNTIME } from '@grevy/runtime';
 import { Connection } from '../connection/connection.js';
@@ -9,7 +11,7 @@ import { installSchema } from '../schema/install-schema.js';
 import type { ExportSettings } from '../settings.js';
 import type { FromThread, LogLine } from './messages.js';
 
-/** A partition in its loop. */
+/** A partition's entry in an export loop. */
 export interface Turn {
   readonly partitionId: number;
   readonly file: string;
@@ -20,7 +22,7 @@ export interface Turn {
 interface Failure {
   readonly count: number;
   readonly retryAtMs: number;
-  /** Undefined until the failures count as a blocked export. */
+  /** The problem that blocks the export. It is undefined until enough consecutive attempts have failed. */
   readonly problem: ExportProblem | undefined;
 }
 
@@ -69,9 +71,9 @@ export class ExportLoop {
       this.#report(turn);
       return outcome === 'more';
     } catch (error) {
-      // The next connection checks the schema again, and may reach another server.
+      // Disconnecting makes the next attempt check the schema again, and lets it reach another server.
       this.#disconnect();
-      // A step fails if its file is closed meanwhile.
+      // A failure is ignored if the partition was removed meanwhile, because closing its file makes the step fail.
       if (this.#has(turn)) this.#fail(turn, failure, error);
       return false;
     }

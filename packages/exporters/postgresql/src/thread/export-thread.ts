@@ -1,4 +1,4 @@
-/** The inside of the export's thread: it has the files of the read model open, and gives each partition to a loop. */
+/** Runs on the export thread. It keeps the read model's files open, and assigns each partition to an export loop. */
 import { ChangeFeed, type Database, openFeedFile } from '@grevy/read-model/change-feed';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { DRAIN_TIMEOUT_MS, MAX_CONNECTIONS } from '../limits.js';

@@ -7,11 +7,11 @@ export interface HostedPartition extends Role {
 
 export interface PartitionReport {
   readonly partitionId: number;
-  /** Undefined until PostgreSQL has said it. */
+  /** The exported position that is stored in PostgreSQL, or undefined until it has been read. */
   readonly exportedPosition: number | undefined;
   /** Whether a copy of the whole history is running. */
   readonly isCopying: boolean;
-  /** Why the export gets no further, as a sentence that quotes no data and no setting. */
+  /** Why the export is blocked, as a sentence that contains no data and no setting. */
   readonly problem: string | undefined;
 }
 
@@ -21,7 +21,7 @@ export interface LogLine {
   readonly message: string;
 }
 
-/** The file of a read model. Without a partition, it has all partitions of the broker. */
+/** A read model's database file. If no partition is named, the file contains all partitions of the broker. */
 export interface AttachedFile {
   readonly file: string;
   readonly partitionId: number | undefined;

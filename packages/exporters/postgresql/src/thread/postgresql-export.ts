@@ -1,4 +1,4 @@
-/** The export as its server sees it. The work happens on a thread of its own, so nothing here ever waits for PostgreSQL. */
+/** The server's handle on the PostgreSQL export. The work runs on a separate thread, so this code never waits for PostgreSQL. */
 import { Worker } from 'node:worker_threads';
 import type { Timer } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
@@ -17,7 +17,7 @@ import type {
 export interface ExportHost {
   /** The partitions that are open on this broker. */
   partitions(): readonly HostedPartition[];
-  /** Asks the read model of the first partition, on whichever broker it is. */
+  /** Queries the installation id from the read model of partition 1, which may be on another broker. */
   installation(): Promise<string | undefined>;
   log(line: LogLine): void;
 }
@@ -25,10 +25,10 @@ export interface ExportHost {
 export class PostgresqlExport {
   readonly #files = new Map<string, AttachedFile>();
   readonly #reports = new Map<number, PartitionReport>();
-  /** Who waits for the thread to close a file, by that file. The empty name stands for all. */
+  /** The callbacks that wait for the thread to close a file, keyed by the file's name. The empty name means all files. */
   readonly #closing = new Map<string, () => void>();
   #poll = this.#pollLater();
-  /** Undefined after the thread has ended. */
+  /** The export thread, or undefined after it has ended. */
   #worker: Worker | undefined;
   #restart: Timer | undefined;
   #sentPartitions = '';
@@ -41,7 +41,7 @@ export class PostgresqlExport {
     this.#startThread();
   }
 
-  /** Undefined until the export of the partition has made its first attempt. */
+  /** Returns the partition's latest report, or undefined before its first export attempt. */
   reportOf(partitionId: number): PartitionReport | undefined {
     if (this.#worker !== undefined || this.#isClosed) return this.#reports.get(partitionId);
     return {
@@ -65,7 +65,7 @@ export class PostgresqlExport {
     if (partitionId !== undefined) this.#reports.delete(partitionId);
   }
 
-  /** Close the partitions first, so that their last changes are exported. */
+  /** Stops the export. The caller should close the partitions first, so that their last changes are exported. */
   async close(): Promise<void> {
     this.#isClosed = true;
     this.#poll.cancel();

@@ -15,10 +15,13 @@ const listOf = (types: readonly string[]): string => `(${types.map(quoteString).
 /** The same elements as in the event log of `grevy history export`. */
 export const LOGGED_TYPES = listOf([...ACTIVITIES, ...EVENTS]);
 
-/** The elements that stand for work. An event sub-process is not among them, because it is meant to run for each event. */
+/**
+ * The element types that represent work, for the reports. An event sub-process is excluded, because it is meant to run once per
+ * event.
+ */
 export const WORK_TYPES = listOf([...ACTIVITIES, 'SUB_PROCESS', 'AD_HOC_SUB_PROCESS', 'MULTI_INSTANCE_BODY']);
 
-/** The elements that only a worker can do, or that are done by a worker if the model says so. */
+/** The element types that a job worker executes, either always or when the model says so. */
 export const JOB_TYPES = listOf([
   ...['SERVICE_TASK', 'BUSINESS_RULE_TASK', 'SCRIPT_TASK', 'SEND_TASK'],
   ...['INTERMEDIATE_THROW_EVENT', 'END_EVENT'],

@@ -22,7 +22,10 @@ export const EVENT_LOG: View = {
     WHERE e.state = 'COMPLETED' AND e.element_type IN ${LOGGED_TYPES}`,
 };
 
-/** A period of events cuts the cases at its two ends, which process mining would take for other paths. */
+/**
+ * The report of all events of the instances that started in a period. Filtering by event time instead would truncate cases, which
+ * process mining would mistake for different paths.
+ */
 export const CASE_EVENTS: Report = {
   comment:
     'The whole event log of the instances that started in the period, with the attributes of each case.',

@@ -2,13 +2,19 @@
 import { WORK_TYPES } from './element-types.js';
 import { OF_ELEMENT, type Report } from './view.js';
 
-/** The items of a multi-instance activity have the id of their body, which is counted in their place. */
+/**
+ * Returns the SQL that aggregates an activity's repetitions. For a multi-instance activity it counts the body, and not the items
+ * that share its id.
+ */
 function ofRepetitions(aggregate: string): string {
   return `CASE WHEN bool_or(r.is_body) THEN ${aggregate} FILTER (WHERE r.round > 1 AND r.is_body)
           ELSE ${aggregate} FILTER (WHERE r.round > 1) END`;
 }
 
-/** Executions are compared within their scope, so the activities in the items of a multi-instance sub-process repeat nothing. */
+/**
+ * The report of repeated activities. Repetitions are counted per scope, so the items of a multi-instance sub-process do not count
+ * as rework.
+ */
 export const REWORK: Report = {
   comment:
     'For each activity, how many of the instances that ended in the period entered it more than once. The items of a multi-instance activity are not rework.',

@@ -38,7 +38,10 @@ export const CYCLE_TIMES: Report = {
       GROUP BY i.tenant_id, i.process_id) g${TIME_STATISTICS}`,
 };
 
-/** Without the active elements, the place at which everything is stuck would look fast. */
+/**
+ * The time spent at an element, which for an active element is the time so far. Otherwise an element where all instances are
+ * stuck would look fast.
+ */
 const TIME_AT_ELEMENT = "coalesce(e.duration, greatest(now() - e.started_at, interval '0'))";
 
 export const ELEMENT_TIMES: Report = {

@@ -11,13 +11,22 @@ export interface Report {
   readonly comment: string;
   /** The indexed column that decides which period a row belongs to. */
   readonly time: { readonly table: string; readonly column: string };
-  /** The types of the result. PostgreSQL cannot replace a function by one with other columns. */
+  /**
+   * The result's columns and their types. They must not change, because PostgreSQL cannot replace a function with one that has
+   * other columns.
+   */
   readonly columns: Readonly<Record<string, string>>;
-  /** @param isInPeriod a condition on the column `time` of a table with this alias */
+  /**
+   * Returns the report's SQL.
+   * @param isInPeriod returns the period condition on the column `time` for a table alias
+   */
   query(isInPeriod: (alias: string) => string): string;
 }
 
-/** Without `security_invoker`, a view would read with the rights of its owner, and ignore the row-level security of its reader. */
+/**
+ * Returns the SQL that creates a view. It sets `security_invoker`, because the view would otherwise use its owner's privileges
+ * and bypass the reader's row-level security.
+ */
 export function viewStatements(name: string, { comment, query }: View): string[] {
   return [
     `CREATE OR REPLACE VIEW ${name} WITH (security_invoker = true) AS${query}`,
@@ -43,7 +52,10 @@ export function reportStatements(name: string, report: Report): string[] {
   ];
 }
 
-/** A condition on `month` removes months before their report is made. A plain GROUP BY would need an index on each month's expression. */
+/**
+ * Returns a view that runs the report for each month. A filter on `month` then skips other months entirely, whereas a plain GROUP
+ * BY would need an expression index for that.
+ */
 function byMonth(name: string, { time: { table, column } }: Report): View {
   const monthOf = (aggregate: string) =>
     `(SELECT date_trunc('month', ${aggregate}(${column}) AT TIME ZONE 'UTC') FROM ${table})`;
