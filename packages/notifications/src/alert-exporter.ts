@@ -1,4 +1,7 @@
-/** The exporter of the alerts of one channel. It takes no records: it is an exporter to run on one leader, with replicated metadata. */
+/**
+ * Sends the alerts of one channel. It consumes no records, and is an exporter only so that it runs on one leader with replicated
+ * metadata.
+ */
 import type { BatchExporterContext, Exporter, ExporterController } from '@grevy/exporter-api';
 import type { AlertSource } from './alerts/alert-source.js';
 import { Alerter } from './alerts/alerter.js';
@@ -19,7 +22,7 @@ export default class AlertExporter implements Exporter {
   async open(controller: ExporterController): Promise<void> {
     if (this.#context === undefined) throw new Error('The exporter was not configured.');
     const { configuration, metrics, logger, runtime } = this.#context;
-    // Only the server starts this exporter, with settings that it has checked.
+    // The cast is safe because only the server starts this exporter, with settings that it has validated.
     const settings = configuration.args as unknown as AlertExporterArguments;
     this.#alerter = new Alerter({
       settings,
@@ -35,7 +38,7 @@ export default class AlertExporter implements Exporter {
   }
 
   export(): void {
-    // The filter accepts no record.
+    // This is never called, because the filter accepts no record.
   }
 
   async close(): Promise<void> {

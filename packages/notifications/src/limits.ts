@@ -6,13 +6,16 @@
  */
 export const MAX_NOTIFICATION_AGE_MS = 24 * 60 * 60 * 1_000;
 
-/** Records that the log keeps for waiting notifications when disk space is low. Older ones that do not fit the outbox are given up. */
+/**
+ * The maximum number of records that waiting notifications may retain in the log when disk space is low. Older notifications that
+ * do not fit into the outbox are dropped.
+ */
 export const MAX_LAG_RECORDS = 10_000_000;
 
 /** Recipients of one notification. Further ones are counted as unreachable. */
 export const MAX_RECIPIENTS = 200;
 
-/** Records whose notifications wait in memory. Later ones wait in the log. */
+/** The maximum number of records whose notifications are queued in memory. Later records wait in the log. */
 export const MAX_QUEUED_RECORDS = 10_000;
 
 /** Length of the outbox as JSON, above which it takes no further notification. It is stored with the exporter's position. */
@@ -27,7 +30,7 @@ export const OVERDUE_TASKS_PER_QUERY = 100;
 /** How often the read model is queried for tasks that have become overdue. */
 export const OVERDUE_CHECK_MS = 1_000;
 
-/** Entries in each of the maps that avoid needless notifications, such as the map of the senders of recent commands. */
+/** The maximum size of each map that suppresses needless notifications, such as the map of recent command senders. */
 export const MAX_REMEMBERED = 10_000;
 
 /** The backoff after a failure of the channel. It doubles with each failure. */
@@ -42,7 +45,7 @@ export const FAILURES_BEFORE_BLOCKED = 3;
 /** Time for a mail server or a webhook to connect, and for each of its responses. */
 export const SEND_TIMEOUT_MS = 20_000;
 
-/** An access token for the mail server is renewed so long before it expires. */
+/** An access token for the mail server is renewed this many ms before it expires. */
 export const TOKEN_EXPIRY_MARGIN_MS = 60_000;
 
 export const MAX_TOKEN_RESPONSE_BYTES = 1024 * 1024;
@@ -59,14 +62,17 @@ export const MAX_NAME_LENGTH = 200;
 /** The alerts of one tenant and kind that may fire in a period, and be firing at once. Further conditions share a summary. */
 export const ALERT_QUOTA = { periodMs: 3_600_000, perPeriod: 20, atOnce: 100, perElement: 6 } as const;
 
-/** An element with more causes of incidents gets one alert for them. */
+/** If an element has more incident causes than this, they share one alert. */
 export const MAX_CAUSES_PER_ELEMENT = 3;
 
 /** An alert fires again when its count has grown by this factor. */
 export const ALERT_GROWTH_FACTOR = 10;
 
-/** The stored alerts of all tenants, as JSON. Above the first size only summaries fire, and above the second nothing does. */
+/**
+ * Size limits for the stored alerts of all tenants, as JSON. Above `ofConditions` only summary alerts fire, and above
+ * `withSummaries` no alert fires.
+ */
 export const MAX_FIRING_ALERTS_BYTES = { ofConditions: 160 * 1024, withSummaries: 224 * 1024 } as const;
 
-/** A condition whose names and IDs are larger as JSON is only counted in the summary. */
+/** The maximum JSON size of a condition. A larger condition gets no alert of its own, and is only counted in the summary. */
 export const MAX_ALERT_BYTES = 2 * 1024;

@@ -1,4 +1,6 @@
-/** The exporter of one channel. As an exporter it runs where its partition is led, and continues where the last leader stopped. */
+/**
+ * The exporter for one notification channel. It runs on the partition's leader, and resumes where the previous leader stopped.
+ */
 import type { BatchExporterContext, ExportedRecord, Exporter, ExporterController } from '@grevy/exporter-api';
 import { loadChannel } from './channels/load-channel.js';
 import { DeliveryReport } from './delivery/delivery-report.js';
@@ -14,7 +16,7 @@ export default class NotificationExporter implements Exporter {
   #context: BatchExporterContext | undefined;
   #running: { readonly reader: TaskEventReader; readonly notifier: Notifier } | undefined;
 
-  /** The broker gives every exporter the context of a batch exporter. */
+  /** This is not a batch exporter, but the broker passes a `BatchExporterContext` to every exporter. */
   configure(context: BatchExporterContext): void {
     this.#context = context;
     context.setFilter(TASK_RECORDS);
@@ -24,7 +26,7 @@ export default class NotificationExporter implements Exporter {
     if (this.#context === undefined) throw new Error('The exporter was not configured.');
     const { configuration, partitionId, metrics, logger, runtime } = this.#context;
     const { brokerStartedAt = runtime.now() } = this.#context;
-    // Only the server starts this exporter, with settings that it has checked.
+    // The cast is safe because only the server starts this exporter, with settings that it has validated.
     const settings = configuration.args as unknown as NotificationExporterArguments;
     const notifier = new Notifier({
       partitionId,

@@ -6,7 +6,7 @@ export type NotificationKind = 'new' | 'assigned' | 'overdue';
 export type NotificationLanguage = 'en' | 'de';
 
 export interface Mailbox {
-  /** Empty if the name is unknown. */
+  /** The person's name, or an empty string if it is unknown. */
   readonly name: string;
   readonly address: string;
 }
@@ -14,11 +14,14 @@ export interface Mailbox {
 export interface MailServer {
   readonly host: string;
   readonly port: number;
-  /** `implicit`: TLS from the first byte. The others say whether STARTTLS must succeed, with a trusted certificate. */
+  /**
+   * With `implicit`, TLS starts with the first byte. With `required`, STARTTLS must succeed with a trusted certificate, and with
+   * `opportunistic` it need not.
+   */
   readonly tls: 'implicit' | 'required' | 'opportunistic';
   readonly credentials: { readonly username: string; readonly password: string } | undefined;
   readonly ehloName?: string | undefined;
-  /** Takes the place of `credentials`. */
+  /** OAuth settings, which replace `credentials`. */
   readonly oauth?: MailOAuth | undefined;
 }
 
@@ -28,7 +31,7 @@ export interface MailOAuth {
   readonly tokenUrl: string;
   readonly clientId: string;
   readonly clientSecret: string | undefined;
-  /** Undefined for the grant of client credentials. */
+  /** The refresh token, or undefined to use the client credentials grant. */
   readonly refreshToken: string | undefined;
   readonly scope: string | undefined;
 }
@@ -44,11 +47,11 @@ export type WebhookFormat = 'json' | 'slack' | 'teams' | 'google-chat' | 'matter
 export interface WebhookChannelSettings {
   readonly kind: 'webhook';
   readonly url: string;
-  /** `json` by default. */
+  /** The format of the request's body. The default is `json`. */
   readonly format?: WebhookFormat;
-  /** Empty for requests without a signature. */
+  /** The signing secret. If it is empty, requests are not signed. */
   readonly secret: string;
-  /** Empty for requests without that header. */
+  /** The value of the `authorization` header. If it is empty, the header is omitted. */
   readonly authorization: string;
 }
 
@@ -77,7 +80,7 @@ export interface AlertTiming {
 }
 
 export interface AlertRecipient {
-  /** Undefined for a recipient of the alerts of all tenants. */
+  /** The tenant whose alerts the recipient gets, or undefined for all tenants. */
   readonly tenantId: string | undefined;
   readonly address: string;
 }

@@ -1,6 +1,6 @@
 /**
- * Carries the calls of a source of tasks or alerts from exporters to the server's main thread. An exporter may run on a thread that the
- * thread of its partition has started, and gets only plain data from there, so the two sides find each other by a name.
+ * Forwards an exporter's calls to a task or alert source on the server's main thread. The exporter may run on a nested worker
+ * thread that receives only plain data, so the two sides find each other by name.
  */
 import { randomUUID } from 'node:crypto';
 import { BroadcastChannel } from 'node:worker_threads';
@@ -75,7 +75,7 @@ export function linkedSource<Source extends Methods<Source>>(
   return (method) => ((query: unknown) => send({ method, query })) as Method as Source[typeof method];
 }
 
-/** A channel that stayed open would also receive the requests of all other exporters. */
+/** Posts one message and closes the channel, which would otherwise also receive the requests of all other exporters. */
 function post(name: string, message: Request | Response): void {
   const channel = new BroadcastChannel(name);
   channel.postMessage(message);

@@ -1,4 +1,4 @@
-/** Sends one notification that is about nothing, to show whether the settings of a channel work. */
+/** Sends a test notification, to check the settings of a channel. */
 import { randomUUID } from 'node:crypto';
 import type { Runtime } from '@grevy/protocol';
 import { loadChannel } from './channels/load-channel.js';

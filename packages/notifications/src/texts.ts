@@ -1,8 +1,8 @@
-/** The words of notifications in each language. They are those of the task list. */
+/** The texts of notifications in each language, which match the wording of the task list. */
 import type { NotificationKind, NotificationLanguage } from './settings.js';
 
 export interface Texts {
-  /** For dates. */
+  /** The locale for formatting dates. */
   readonly locale: string;
   readonly headlines: Readonly<Record<NotificationKind, string>>;
   /** The first sentence of an e-mail. */

@@ -1,4 +1,4 @@
-/** Puts the event of an alert into words. Names and error messages come from users, so each is made one line of plain text. */
+/** Formats an alert event as a notice. Names and error messages come from users, so each is reduced to one line of plain text. */
 import { DEFAULT_TENANT_ID } from '@grevy/protocol';
 import { labelled, type Notice, oneLine } from '../channels/notice.js';
 import type { AlertExporterArguments, AlertKind } from '../settings.js';
@@ -75,7 +75,10 @@ export function alertNotice(
   };
 }
 
-/** The ID of a cause is a hash of the error message, so it is withheld unless the message is known to have no masked value. */
+/**
+ * Returns the monitor's path for a condition. A cause's ID is a hash of its error message, so it is included only if the message
+ * is known to have no masked value.
+ */
 function pathOf({ tenantId, subject, search, incident }: Condition, error: ErrorMessage | undefined): string {
   const query = new URLSearchParams({
     process: subject.processDefinitionId,

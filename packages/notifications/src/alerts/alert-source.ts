@@ -1,4 +1,4 @@
-/** The port through which the exporter of alerts reads the conditions that hold in the whole cluster. */
+/** The interface through which the alert exporter reads the current alert conditions of the whole cluster. */
 import type { ProblemReason } from '@grevy/protocol';
 import type { AlertKind } from '../settings.js';
 
@@ -12,7 +12,7 @@ export interface AlertSubject {
   readonly jobType?: string;
   /** The permission that the workers of the job type lack on the process. */
   readonly missingPermission?: string | null;
-  /** As the model has it. */
+  /** The deadline as it is written in the model. */
   readonly deadline?: string;
   /** The cause of a backlog or of a problem of the server. */
   readonly reason?: ProblemReason;
@@ -20,36 +20,38 @@ export interface AlertSubject {
   readonly causes?: number;
 }
 
-/** A problem of the server's list, in the form in which alerts store it. */
+/** A problem from the server's list of problems, in the form in which alerts store it. */
 export interface Condition {
   /** Identifies the condition within its kind. It may be a hash of a masked value, so it is never sent. */
   readonly key: string;
   readonly tenantId: string;
   readonly subject: AlertSubject;
-  /** Of incidents, jobs or instances. */
+  /** The number of affected incidents, jobs or instances. */
   readonly count: number;
-  /** The creation time of the oldest of them. */
+  /** The creation time of the oldest affected incident, job or instance. */
   readonly oldestMs: number;
   /** The monitor's search that lists the affected instances of the process. */
   readonly search: string;
-  /** One of the incidents, whose message stands for all. */
+  /** A sample incident, whose error message represents the whole condition. */
   readonly incident?: { readonly key: string; readonly causeId: string | null };
-  /** One of the failing jobs, whose message stands for all. */
+  /** The key of a sample failing job, whose error message represents the whole condition. */
   readonly jobKey?: string;
-  /** One of the unreachable tasks. */
+  /** The key of one of the unreachable user tasks. */
   readonly userTaskKey?: string;
   /** What is wrong with a connector or the server. It has no values of instances, and can be sent without the read model. */
   readonly message?: string;
-  /** A restart or routine maintenance causes the same, so the alert waits as for a missing worker. */
+  /**
+   * True if a restart or routine maintenance can cause this condition. The alert is then delayed as long as for a missing worker.
+   */
   readonly mayBeTransient?: boolean;
-  /** The condition may or may not hold, so it neither raises an alert nor lets one clear. */
+  /** True if it is unknown whether the condition is met. It then neither fires nor clears an alert. */
   readonly isUncertain?: boolean;
 }
 
 export interface ConditionReading {
   readonly kind: AlertKind;
   readonly conditions: readonly Condition[];
-  /** Why further conditions may hold; undefined if the list is complete. */
+  /** The reason why the list of conditions may be incomplete, or undefined if it is complete. */
   readonly unchecked?: string | undefined;
 }
 
@@ -60,8 +62,8 @@ export interface ErrorMessage {
 }
 
 export interface AlertSource {
-  /** One reading for each of the kinds. */
+  /** Returns the current conditions, with one reading for each requested kind. */
   conditions(kinds: readonly AlertKind[]): Promise<readonly ConditionReading[]>;
-  /** Undefined if the condition has no message, or if its incident or job has been deleted. */
+  /** Returns the condition's error message, or undefined if it has none or its incident or job has been deleted. */
   errorMessage(condition: Condition): Promise<ErrorMessage | undefined>;
 }

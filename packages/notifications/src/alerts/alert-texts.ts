@@ -1,4 +1,4 @@
-/** The words of alerts in each language. */
+/** The texts of alerts in each language. */
 import type { ProblemReason } from '@grevy/protocol';
 import type { AlertKind, NotificationLanguage } from '../settings.js';
 import type { AlertEvent } from './alert.js';

@@ -3,17 +3,20 @@ import type { AlertKind } from '../settings.js';
 import type { Condition } from './alert-source.js';
 
 export interface Alert {
-  /** The same in the messages of both events. */
+  /** The alert's id, which is the same in the messages for its firing and its clearing. */
   readonly id: string;
   readonly kind: AlertKind;
   readonly tenantId: string;
-  /** As it was when the alert fired. Undefined for the summary of the conditions that have no alert of their own. */
+  /**
+   * The condition as it was when the alert fired. It is undefined for a summary alert, which covers the conditions that have no
+   * alert of their own.
+   */
   readonly condition?: Condition | undefined;
-  /** Of incidents, jobs or instances; in a summary, of conditions. */
+  /** The number of affected incidents, jobs or instances. In a summary alert, it is the number of conditions. */
   readonly count: number;
-  /** How often the alert has fired again because it had grown. */
+  /** How often the alert has fired again because its count had grown. */
   readonly repetitions?: number;
-  /** When it fired last. 1.1.0 did not store this. */
+  /** The time at which the alert last fired. Version 1.1.0 did not store this field. */
   readonly firedMs?: number;
 }
 

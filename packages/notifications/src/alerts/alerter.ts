@@ -26,7 +26,7 @@ type Entry = OutboxEntry<AlertEvent>;
 
 interface StoredAlerts extends FiringState {
   readonly outbox: readonly Entry[];
-  /** Only 1.3 writes this part of the outbox. */
+  /** Additional outbox entries, which only version 1.3 writes under this name. */
   readonly outboxSince1_3?: readonly Entry[];
 }
 
@@ -37,7 +37,7 @@ export class Alerter {
   readonly #source: AlertSource;
   readonly #firing: FiringAlerts;
   readonly #outbox: Outbox<AlertEvent>;
-  /** Monotonic time. */
+  /** The monotonic time of the next check of the conditions. */
   #nextCheckMs: number;
 
   constructor(private readonly options: AlerterOptions) {
@@ -48,7 +48,7 @@ export class Alerter {
       outboxSince1_3 = [],
       ...state
     } = metadata ? (JSON.parse(new TextDecoder().decode(metadata)) as StoredAlerts) : NOTHING_STORED;
-    // A kind that has been switched off is not checked any more, so its alerts could never clear.
+    // Drop the alerts of kinds that have been switched off. They are no longer checked, so they could never clear.
     state.alerts = state.alerts.filter(({ kind }) => settings.kinds.includes(kind));
     this.#firing = new FiringAlerts(state, settings, runtime);
     this.#outbox = new Outbox([...outbox, ...outboxSince1_3], idOfAlertEvent);
@@ -74,7 +74,7 @@ export class Alerter {
     if (entry !== undefined) await this.#attempt(entry);
     this.#loop.recover(this.#outbox.entries.length === 0);
     if (entry !== undefined) return 0;
-    // One full mailbox must not keep the alerts from everybody else.
+    // If the outbox is full of deferred messages, drop the oldest, so that one full mailbox cannot block everybody's alerts.
     for (const deferred of this.#outbox.entries) {
       if (!this.#outbox.isFull) break;
       this.#giveUp(deferred, 'the outbox is full of deferred messages (MAX_OUTBOX_LENGTH)');
@@ -107,7 +107,7 @@ export class Alerter {
     const { channel, settings, runtime } = this.options;
     const { event, remaining } = entry;
     const { condition } = event.alert;
-    // An alert without its error message is better than one that waits for the read model.
+    // If the error message cannot be read, the alert is sent without it instead of waiting for the read model.
     const error = condition && (await this.#source.errorMessage(condition).catch(() => undefined));
     const recipients = settings.recipients.filter(
       ({ tenantId }) => tenantId === undefined || tenantId === event.alert.tenantId,
@@ -133,7 +133,10 @@ export class Alerter {
       this.#giveUp(entry, TOO_OLD);
   }
 
-  /** The last message that a recipient gets about a condition must be the one that is still true. */
+  /**
+   * Whether an earlier message about the same condition is still pending for the recipient. The order matters, because the last
+   * message must show the current state.
+   */
   #wouldOvertake(entry: Entry, recipient: string): boolean {
     const topicOf = ({ event: { alert } }: Entry) =>
       `${alert.kind} ${alert.condition?.key ?? alert.tenantId}`;

@@ -20,7 +20,7 @@ type Scope = Pick<Alert, 'kind' | 'tenantId'>;
 interface QuotaUse extends Scope {
   readonly sinceMs: number;
   fired: number;
-  /** For each process and element, by `placeKey`. 1.1.0 did not store this. */
+  /** The number of alerts fired for each process and element, keyed by `placeKey`. Version 1.1.0 did not store this field. */
   firedByPlace?: Record<string, number>;
   hasSummary: boolean;
 }
@@ -28,11 +28,11 @@ interface QuotaUse extends Scope {
 export interface FiringState {
   alerts: readonly Alert[];
   quotas: readonly QuotaUse[];
-  /** Of all alerts that have ever fired. */
+  /** The total number of alerts that have ever fired. */
   firedCount: number;
 }
 
-/** Returns whether the change of this name has been pending in consecutive readings for the delay. */
+/** Returns whether the named change has been pending in consecutive readings for at least `delayMs`. */
 type HasLasted = (change: string, delayMs: number) => boolean;
 
 export class FiringAlerts {
@@ -51,7 +51,7 @@ export class FiringAlerts {
     const { kind } = reading;
     const atMs = this.runtime.now();
     const hasLasted = this.#nextReading(kind);
-    // The clock may have been set back.
+    // Drop expired quotas. The absolute difference is used because the clock may have been set back.
     state.quotas = state.quotas.filter(({ sinceMs }) => Math.abs(atMs - sinceMs) < ALERT_QUOTA.periodMs);
     const firing = state.alerts.filter((alert) => alert.kind === kind);
     const firingKeys = new Set(firing.map(({ condition }) => condition?.key));
@@ -81,7 +81,9 @@ export class FiringAlerts {
     ];
   }
 
-  /** A change that the returned function is not called for is no longer pending. */
+  /**
+   * Starts a new reading and returns its `HasLasted` function. A change that is not passed to that function stops being pending.
+   */
   #nextReading(kind: AlertKind): HasLasted {
     const nowMs = this.runtime.monotonicMs();
     const before = this.#pending.get(kind);
@@ -94,7 +96,10 @@ export class FiringAlerts {
     };
   }
 
-  /** After a quiet period, growth is measured from the lowest count, so that the remains of an outage cannot hide the next one. */
+  /**
+   * Fires an alert again if its count has grown enough. After a quiet period, growth is measured from the lowest count, so that
+   * leftovers of one outage cannot hide the next.
+   */
   #repeatIfGrown(alert: Alert, condition: Condition | undefined): readonly Alert[] {
     if (condition === undefined || condition.isUncertain === true) return [];
     const { count } = condition;
@@ -135,7 +140,10 @@ export class FiringAlerts {
     return [...fired, ...this.#summarize({ ...scope, count: due.length - fired.length }, summary, due[0])];
   }
 
-  /** A summary that has grown fires again, once in a period, because it would otherwise hide every new cause. */
+  /**
+   * Fires or updates the summary alert. A growing summary fires again at most once per period, because it would otherwise hide
+   * every new cause.
+   */
   #summarize(
     content: Omit<Alert, 'id'>,
     summary: Alert | undefined,
@@ -159,7 +167,10 @@ export class FiringAlerts {
     return quota;
   }
 
-  /** A leader that repeats a decision which a crash has lost arrives at the same ID, whereas another installation does not. */
+  /**
+   * Fires a new alert. Its ID is deterministic, so a leader that repeats the decision after a crash gets the same ID, but another
+   * installation does not.
+   */
   #fire(content: Omit<Alert, 'id'>, origin: Condition | undefined): Alert {
     const { state } = this;
     state.firedCount += 1;
@@ -172,7 +183,7 @@ export class FiringAlerts {
   }
 }
 
-/** Returns false if the process or the element has had its share (invariant 3). */
+/** Charges an alert to the quota. Returns false if the process or the element has used up its share (invariant 3). */
 function takeFromQuota(
   quota: QuotaUse,
   { tenantId, subject }: Condition,

@@ -1,9 +1,12 @@
-/** Folds the many causes of one element into one condition. Error messages that name customers make a cause of each incident. */
+/**
+ * Merges the many incident causes of one element into one condition. If error messages name customers, every incident would
+ * otherwise be its own cause.
+ */
 import { createHash } from 'node:crypto';
 import { ALERT_GROWTH_FACTOR, MAX_CAUSES_PER_ELEMENT } from '../limits.js';
 import type { Condition } from './alert-source.js';
 
-/** Short enough to be stored. Without an element, it identifies the process. */
+/** Returns a key for an element, or for the process if no element is given. The key is short enough to be stored. */
 export function placeKey(tenantId: string, processDefinitionId: string, elementId?: string): string {
   return createHash('sha256')
     .update(JSON.stringify([tenantId, processDefinitionId, elementId]))
@@ -11,7 +14,10 @@ export function placeKey(tenantId: string, processDefinitionId: string, elementI
     .slice(0, 11);
 }
 
-/** A cause whose alert is firing stays apart, or else that alert would clear while its incidents are open. */
+/**
+ * Merges the causes of each element that has many. A cause with a firing alert stays separate, because that alert would otherwise
+ * clear while its incidents are open.
+ */
 export function foldCauses(
   causes: readonly Condition[],
   firingKeys: ReadonlySet<string | undefined>,
@@ -26,7 +32,7 @@ export function foldCauses(
     if (ofElement.length <= MAX_CAUSES_PER_ELEMENT && !firingKeys.has(key)) return ofElement;
     const counts = ofElement.map(({ count }) => count).sort((one, other) => one - other);
     const median = counts[Math.floor((counts.length - 1) / 2)] ?? 0;
-    // An outage at the same element must not disappear among the small causes.
+    // A much larger cause also stays separate, so that an outage is not hidden among the element's small causes.
     const isApart = (cause: Condition) =>
       firingKeys.has(cause.key) || cause.count >= median * ALERT_GROWTH_FACTOR;
     const others = ofElement.filter((cause) => !isApart(cause));

@@ -1,16 +1,21 @@
-/** A way to send notifications. */
+/** The interface of a channel that sends notifications. */
 import type { Mailbox } from '../settings.js';
 import type { Notice } from './notice.js';
 
 export type SendOutcome =
   | { readonly kind: 'sent' }
-  /** Both concern this message alone, so other messages do not wait for it. Only a deferred one is retried. */
+  /**
+   * `rejected` and `deferred` concern only this message, so other messages do not wait for it. Only a deferred message is
+   * retried.
+   */
   | { readonly kind: 'rejected' | 'deferred'; readonly reason: string }
-  /** The reply may concern this message or the channel. The message is deferred, and a series of these blocks the exporter. */
+  /**
+   * `failed` may concern either this message or the channel. The message is deferred, and repeated failures block the exporter.
+   */
   | { readonly kind: 'failed'; readonly reason: string };
 
 export interface Message {
-  /** Tells the messages of one notification apart. It is stored and logged. */
+  /** Identifies the message among those of one notification. The value is stored and logged. */
   readonly recipient: string;
   /** Replaces a masked recipient in the log. */
   readonly loggedAs?: string;
@@ -21,13 +26,13 @@ export interface Message {
 export interface Addressees {
   /** Whether a recipient comes from a masked variable, so that the log must not have the addresses. */
   readonly areMasked?: boolean;
-  /** Each address once. */
+  /** The recipients' mailboxes, without duplicates. */
   readonly mailboxes: readonly Mailbox[];
 }
 
 export interface Channel {
   readonly needsRecipients: boolean;
   messagesOf(notice: Notice, addressees: Addressees): readonly Message[];
-  /** Rejects while the channel is down. A webhook has no such check, because any request may have an effect there. */
+  /** Checks the channel, and rejects if it is down. A webhook has no probe, because any request to it may have an effect. */
   readonly probe?: (signal: AbortSignal) => Promise<void>;
 }

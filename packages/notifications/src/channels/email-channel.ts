@@ -8,7 +8,7 @@ import { MailTokens } from './mail-tokens.js';
 import { oneLine } from './notice.js';
 import { probeServer, sendMail } from './smtp.js';
 
-/** They keep out-of-office replies away: RFC 3834 §5, and the header that Exchange reads instead. */
+/** Headers that suppress out-of-office replies: the one of RFC 3834 §5, and the one that Exchange reads instead. */
 const AUTOMATIC = { 'Auto-Submitted': 'auto-generated', 'X-Auto-Response-Suppress': 'All' };
 
 const HIDDEN = '(hidden)';
@@ -41,7 +41,10 @@ export function emailChannel({ server, from }: EmailChannelSettings, runtime: Ru
   };
 }
 
-/** The replies of a mail server quote the address, perhaps in another spelling, so every address is removed from them. */
+/**
+ * Wraps a message so that all e-mail addresses are removed from the server's replies, which may quote the recipient in another
+ * spelling.
+ */
 function withHiddenAddress({ recipient, send }: Message): Message {
   const hide = (reply: string) => reply.replace(/[^\s<>]+/g, (word) => (word.includes('@') ? HIDDEN : word));
   return {

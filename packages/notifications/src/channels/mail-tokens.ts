@@ -58,7 +58,7 @@ export class MailTokens {
     return value;
   }
 
-  /** A token that was revoked would otherwise fail every attempt until it expires. */
+  /** Discards the cached token. A revoked token would otherwise fail every attempt until it expires. */
   forget(): void {
     this.#token = undefined;
   }

@@ -4,10 +4,10 @@ import { MAX_NAME_LENGTH } from '../limits.js';
 export interface Notice {
   /** The ID by which receivers recognize a duplicate. */
   readonly id: string;
-  /** Such as `grevy.task.new`. */
+  /** The notification's type, such as `grevy.task.new`. */
   readonly type: string;
   readonly atMs: number;
-  /** One line. */
+  /** A one-line summary of the notification. */
   readonly headline: string;
   /** The lines of an e-mail, whose subject is the headline. */
   readonly emailLines: readonly string[];
@@ -27,7 +27,7 @@ export function oneLine(text: string): string {
   return characters.slice(0, MAX_NAME_LENGTH).join('') + (isCut ? '…' : '');
 }
 
-/** No line for a value that is missing. */
+/** Returns a line with the label and the value, or no line if the value is missing. */
 export function labelled(label: string, value: string | null | undefined): readonly string[] {
   const text = oneLine(value ?? '');
   return text === '' ? [] : [`${label}: ${text}`];

@@ -1,25 +1,40 @@
-/** Tells a failure of one e-mail from a failure of the channel, by the reply (RFC 5321 §4.2) and its enhanced status (RFC 3463). */
+/**
+ * Decides from an SMTP reply (RFC 5321 §4.2) and its enhanced status code (RFC 3463) whether one e-mail or the whole channel has
+ * failed.
+ */
 import type { SendOutcome } from './channel.js';
 
-/** The server shuts down or wants a sign-in, or the status is that of a bad sender, of Exchange's "send as", or of Gmail's quota. */
+/**
+ * Matches the replies that concern the whole channel: a shutdown, required authentication, a bad sender, Exchange's "send as"
+ * error, or Gmail's quota.
+ */
 const CHANNEL_REPLY = /^(421|53\d)|^\d+[ -]\d\.(1\.[78]|2\.252|7\.60|4\.5)\b/;
-/** Servers also use the statuses and the words of a recipient for the sender's account. */
+/**
+ * Matches replies that blame the sender's account. Servers report such problems with the same statuses and words as for a
+ * recipient.
+ */
 const SENDER_WORDS = /sender|sending|submission|\bfrom\b|authenticat|client host/i;
 
-/** A bad or moved address, a domain without mail, a disabled or full mailbox, or an address that is not ASCII. */
+/**
+ * Matches the statuses that concern one recipient: a bad, moved or non-ASCII address, a domain without mail, or a disabled or
+ * full mailbox.
+ */
 const RECIPIENT_STATUS = /^(1\.([1-46]|10)|2\.[12]|6\.7)$/;
 const RECIPIENT_WORDS =
   /(no such|unknown|invalid) (user|recipient|mailbox)|(user|recipient|mailbox) (is )?(unknown|not found|does not exist|unavailable|full)|unroute?able address/i;
-/** After the content, a disabled or full mailbox may be the sender's, so only a bad address and the size count. */
+/**
+ * Matches the statuses that concern one message after its content was sent: a bad address or the size. At that stage, a disabled
+ * or full mailbox may be the sender's.
+ */
 const MESSAGE_STATUS = /^(1\.([1-3]|10)|2\.3|3\.4)$/;
 const MESSAGE_WORDS = /message (is )?too (big|large)|message size|gr[ae]ylist/i;
 
-/** Undefined if the channel has failed. */
+/** Returns the message's outcome for an SMTP error, or undefined if the whole channel has failed. */
 export function outcomeOfReply(error: unknown): Exclude<SendOutcome['kind'], 'sent'> | undefined {
   if (!(error instanceof Error && 'command' in error && 'responseCode' in error && 'response' in error))
     return undefined;
   const { command, responseCode } = error;
-  // An address that the reply quotes may contain any word.
+  // Addresses are removed from the reply, because they could contain any of the words that are matched below.
   const reply = String(error.response)
     .split(/\s+/)
     .filter((word) => !word.includes('@'))

@@ -23,7 +23,7 @@ type Login = { readonly user: string } & (
 const TLS_OPTIONS: Readonly<Record<MailServer['tls'], SMTPTransportOptions>> = {
   implicit: { secure: true },
   required: { secure: false, requireTLS: true },
-  // A connection without TLS would be accepted too, so any certificate is better than none (RFC 7435 §3).
+  // This mode also accepts plaintext connections, so an unverified certificate is still an improvement (RFC 7435 §3).
   opportunistic: { secure: false, tls: { rejectUnauthorized: false } },
 };
 
@@ -71,7 +71,7 @@ async function runSession(
   }
 }
 
-/** The library gets a connected socket, because it has no other way to abort a message. */
+/** Runs one SMTP session. The socket is opened here and passed to the mail library, which has no other way to abort a message. */
 async function transmit(
   { from, mail }: Session,
   { host, port, tls, ehloName }: MailServer,
@@ -82,7 +82,7 @@ async function transmit(
   const connection = connect({ host, port, noDelay: true, timeout: SEND_TIMEOUT_MS });
   const abort = () => void connection.destroy(new Error('The exporter has stopped'));
   const timeOut = () => void connection.destroy(new Error(`no connection within ${SEND_TIMEOUT_MS} ms`));
-  // The library reports errors through its result, but it does not listen for them all the time.
+  // The library reports errors through its result, but does not always listen on the socket, so this listener prevents a crash.
   connection.on('error', () => undefined).once('timeout', timeOut);
   signal.addEventListener('abort', abort);
   try {
@@ -110,7 +110,10 @@ async function transmit(
   }
 }
 
-/** A server may quote the line that it rejects, in which the password or the token is plain or in base64. */
+/**
+ * Returns the secrets to remove from error messages. A server may quote a rejected line, with the password or token in plain text
+ * or base64.
+ */
 function secretsOf(login: Login): readonly string[] {
   const secret = 'pass' in login ? login.pass : login.accessToken;
   const lines = [`\0${login.user}\0${secret}`, `user=${login.user}\x01auth=Bearer ${secret}\x01\x01`, secret];

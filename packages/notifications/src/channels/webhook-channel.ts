@@ -20,7 +20,7 @@ export function webhookChannel(webhook: WebhookChannelSettings, runtime: Runtime
       return { kind: 'sent' };
     } catch (error) {
       if (!(error instanceof HttpStatusError)) throw error;
-      // The error's own message gives advice about the arguments of exporters.
+      // The error's own message is not used, because its advice refers to exporter arguments.
       const reason = `${receiver.url.origin} answered ${error.status}: ${error.reason}`;
       if (isMessageFault(error)) return { kind: isTooLarge(error) ? 'rejected' : 'failed', reason };
       throw new Error(reason, { cause: error });
@@ -35,7 +35,10 @@ export function webhookChannel(webhook: WebhookChannelSettings, runtime: Runtime
   };
 }
 
-/** All notifications have the same fields, so any other objection to one of them may well apply to all. */
+/**
+ * Whether the receiver rejects the message as too large. Any other rejection probably applies to all notifications, because they
+ * have the same fields.
+ */
 function isTooLarge({ status, reason }: HttpStatusError): boolean {
   return status === 413 || /(text|message|msg|payload|body)[ _](is )?too[ _](long|large|big)/i.test(reason);
 }

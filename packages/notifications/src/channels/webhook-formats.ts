@@ -59,7 +59,7 @@ export const WEBHOOK_FORMATS: Readonly<Record<WebhookFormat, (notice: Notice) =>
     };
   },
 
-  // Mattermost takes `type` for the type of the post, and always reads `text` as Markdown.
+  // Mattermost interprets a `type` field as the type of the post, and always renders `text` as Markdown.
   mattermost: ({ headline, chatLines, link }) => ({
     text: [...[headline, ...chatLines].map(escapeMattermost), link.url].join('\n'),
   }),
@@ -82,7 +82,10 @@ function escapeMattermost(line: string): string {
     .replace(/(?<![a-z\d])@/gi, '@\u200B');
 }
 
-/** Chats read `<!channel>` and `@all` as mentions of everybody, and `<url|text>` and `[text](url)` as disguised links. */
+/**
+ * Neutralizes chat markup. Chat services read `<!channel>` and `@all` as mentions of everybody, and `<url|text>` and
+ * `[text](url)` as disguised links.
+ */
 function withoutChatMarkup(line: string): string {
   return line
     .replaceAll('<', '‹')

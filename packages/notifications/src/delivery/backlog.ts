@@ -1,8 +1,8 @@
 /**
  * The notifications that one channel of a partition has yet to send: events that are still in the log, and the outbox.
  *
- * Invariant: a position is acknowledged only together with the outbox and the watermark that its records have led to. Whoever
- * continues from there loses nothing.
+ * Invariant: a position is acknowledged only together with the outbox and watermark that result from its records, so the next
+ * leader loses nothing.
  */
 import type { ExporterController } from '@grevy/exporter-api';
 import { BoundedMap } from '@grevy/runtime';
@@ -18,7 +18,10 @@ export class Backlog {
   readonly outbox: Outbox<TaskEvent>;
   readonly watermark: OverdueWatermark;
   readonly #history: History;
-  /** The read model may be ahead of the queue, so a query may find an overdue task before the record of its due date is taken. */
+  /**
+   * The overdue events that a query has already reported. The read model may be ahead of the queue, so the record that set the
+   * due date may come later.
+   */
   readonly #reportedOverdue = new BoundedMap<string, true>(MAX_REMEMBERED);
 
   constructor(
@@ -41,8 +44,8 @@ export class Backlog {
   }
 
   /**
-   * Moves notifications from the beginning of the queue into the outbox until that is full, so that the log need not keep their records.
-   * @param isCurrent says which of them are still worth sending, and never rejects
+   * Moves the oldest queued notifications into the outbox until it is full, so that their records can be compacted.
+   * @param isCurrent returns whether an event is still worth sending, and never rejects
    */
   async park(
     isTooOld: (event: TaskEvent) => boolean,
@@ -53,7 +56,8 @@ export class Backlog {
     let { freeLength } = outbox;
     if (freeLength <= 0) return;
     while (freeLength > 0 && queue.oldest !== undefined && isTooOld(queue.oldest)) {
-      // The record stays in the queue meanwhile, because the exporter acknowledges positions whenever the queue is empty.
+      // The record stays in the queue during these queries, because the exporter acknowledges positions whenever the queue is
+      // empty.
       const current = new Set<TaskEvent>();
       for (const event of queue.eventsOfOldest) if (await isCurrent(event)) current.add(event);
       for (const event of this.#shift(nowMs).filter((each) => current.has(each)))
@@ -105,7 +109,7 @@ export class Backlog {
       outbox: this.outbox.entries,
     });
     controller.updateLastExportedRecordPosition(this.queue.takenPosition, metadata);
-    // A task becomes overdue without a record, so the position may be the same as before.
+    // The metadata is stored separately because the position may be unchanged: a task becomes overdue without a record.
     controller.replaceMetadata?.(metadata);
   }
 

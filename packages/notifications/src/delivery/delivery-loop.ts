@@ -19,11 +19,11 @@ export class DeliveryLoop {
   #running: Promise<void> | undefined;
   /** Consecutive failures of any kind. */
   #failures = 0;
-  /** The failures of the channel since it last responded. They still count when no notification waits any more. */
+  /** The channel's consecutive failures since its last success. They are not reset when the backlog becomes empty. */
   #channelFailures: { readonly count: number; readonly reason: string } | undefined;
   #sentCount = 0;
   #lastFailure: string | undefined;
-  /** The attempts with the outcome `failed` since a message was last sent, while notifications have been waiting. */
+  /** The attempts with the outcome `failed` since the last sent message. They are reset when no notification is waiting. */
   #failedAttempts: { readonly count: number; readonly reason: string } | undefined;
   #isStopping = false;
   /** Ends the current sleep. */
@@ -40,7 +40,7 @@ export class DeliveryLoop {
     return this.#isStopping;
   }
 
-  /** Undefined unless the last step has failed. */
+  /** The reason why the last step failed, or undefined if it succeeded. */
   get lastFailure(): string | undefined {
     return this.#lastFailure;
   }
@@ -91,7 +91,7 @@ export class DeliveryLoop {
     return outcome.kind === 'sent' || outcome.kind === 'rejected';
   }
 
-  /** Only a use that succeeds ends an outage of the channel. */
+  /** Runs an operation on the channel and counts its failures. Only a successful operation ends the channel's outage. */
   async useChannel<Result>(use: (signal: AbortSignal) => Promise<Result>): Promise<Result> {
     try {
       const result = await use(this.signal);
@@ -103,12 +103,12 @@ export class DeliveryLoop {
     }
   }
 
-  /** Blocks the exporter until a message is sent, or none waits any more. */
+  /** Marks the exporter as blocked until a message is sent or no message is waiting. */
   block(reason: string): void {
     this.#failedAttempts = { count: FAILURES_BEFORE_BLOCKED, reason };
   }
 
-  /** @param forgetsFailedAttempts true when a message was sent, or none waits any more */
+  /** @param forgetsFailedAttempts true if a message was sent, or no message is waiting */
   recover(forgetsFailedAttempts: boolean): void {
     if (forgetsFailedAttempts) this.#failedAttempts = undefined;
     this.#failures = 0;
@@ -127,7 +127,7 @@ export class DeliveryLoop {
     }
   }
 
-  /** Returns the delay before the next step. */
+  /** Records a failed step, and returns the backoff before the next step. */
   #fail(reason: string): number {
     if (this.#isStopping) return 0;
     this.#failures += 1;

@@ -26,7 +26,8 @@ export class DeliveryReport {
     family: 'notifications' | 'alerts' = 'notifications',
   ) {
     this.#prefix = `grevy_${family}_${channel}`;
-    // Prometheus can show the first increase only of a counter that it has seen before.
+    // The counters are registered up front, because Prometheus misses the first increase of a counter that it has not seen at
+    // zero.
     for (const [name, help] of Object.entries(COUNTERS))
       metrics.counter(`${this.#prefix}_${name}_total`, help);
   }

@@ -35,7 +35,7 @@ export class EventQueue {
     if (first !== undefined) this.#records.push([first, ...others]);
   }
 
-  /** The events of the oldest record. */
+  /** Removes the oldest record from the queue and returns its events. */
   shift(): readonly TaskEvent[] {
     return this.#records.shift() ?? [];
   }

@@ -33,7 +33,7 @@ export interface NotifierOptions extends DeliveryLoopOptions {
   /** Opens the source. The signal aborts when the notifier has stopped. */
   readonly openSource: (signal: AbortSignal) => TaskSource;
   readonly reportsOverdue: boolean;
-  /** By the system's clock. The first start with notifications reports nothing from before this time. */
+  /** The broker's start time by the system clock. When notifications are first enabled, earlier events are not reported. */
   readonly brokerStartedAt: number;
 }
 
@@ -41,9 +41,9 @@ const DISK_LOW =
   'disk space is low, the outbox is full (MAX_OUTBOX_LENGTH), and the log has kept their records for too long (MAX_NOTIFICATION_AGE_MS, MAX_LAG_RECORDS)';
 
 interface Deferral {
-  /** The engine's time of the first one. */
+  /** The engine's time at which the message was first deferred. */
   readonly sinceMs: number;
-  /** The messages that the channel had sent at the last one. */
+  /** The number of messages that the channel had sent when this message was last deferred. */
   readonly sentCount: number;
 }
 
@@ -52,12 +52,12 @@ export class Notifier {
   readonly #loop: DeliveryLoop;
   readonly #source: TaskSource;
   readonly #deferrals = new WeakMap<OutboxEntry<TaskEvent>, Deferral>();
-  /** Undefined until the partition has been read once. */
+  /** The backlog, which is undefined until the partition's state has been read once. */
   #backlog: Backlog | undefined;
   #reading: PartitionReading = { nowMs: 0, position: -1, isDiskLow: false };
-  /** Whether no query has waited for the read model to reach the reading's position yet. */
+  /** True from a new reading of the partition's time and position until the first query after it has returned. */
   #isReadingNew = false;
-  /** Monotonic times. */
+  /** The monotonic times at which the next reading, query and sweep are due. */
   #nextReadingMs = -Infinity;
   #nextQueryMs = -Infinity;
   #nextSweepMs = -Infinity;
@@ -72,8 +72,8 @@ export class Notifier {
   }
 
   /**
-   * Takes the events of the next record. The function is called only if there is capacity for them.
-   * @throws {Error} when there is none; the broker passes the record again later
+   * Queues the events of the next record. `events` is called only if the queue has capacity.
+   * @throws {Error} if the queue is full; the broker then retries the record
    */
   offer(position: number, events: () => readonly TaskEvent[]): void {
     if (this.#queue.isFull) {
@@ -122,8 +122,8 @@ export class Notifier {
   }
 
   /**
-   * Under a bulk load, the first query of a reading waits for the read model. The reading's time begins after that wait, or else
-   * each notification would need a new reading, and wait again.
+   * Awaits a query, and restarts the reading's lifetime after the first one. Under load that query waits for the read model to
+   * catch up, so the reading would otherwise expire before every notification.
    */
   async #query<Result>(query: Promise<Result>): Promise<Result> {
     const result = await query;
@@ -137,7 +137,7 @@ export class Notifier {
     const metadata = controller.readMetadata();
     if (metadata !== undefined) return new Backlog(decodeState(metadata), this.#queue, controller);
     const { nowMs, position } = this.#reading;
-    // A partition takes commands before its exporters are open, so the history ends with the start of the broker.
+    // The cut-off for old events is the broker's start, because a partition processes commands before its exporters are open.
     const beforeMs = nowMs - (runtime.now() - brokerStartedAt);
     const state = { history: { position, beforeMs }, watermark: { dueMs: beforeMs }, outbox: [] };
     const backlog = new Backlog(state, this.#queue, controller);
@@ -156,7 +156,7 @@ export class Notifier {
     };
     const { oldest } = this.#queue;
     if (oldest === undefined || !holdsLogTooLong(oldest)) return;
-    // A low disk must be freed even while the tasks cannot be read, so their notifications count as current then.
+    // If the tasks cannot be read, their notifications count as current, because disk space must be freed regardless.
     let canRead = true;
     const isCurrent = async (event: TaskEvent): Promise<boolean> => {
       try {
@@ -176,7 +176,7 @@ export class Notifier {
     if (isDiskLow) report.gaveUp(backlog.discardQueued(holdsLogTooLong, nowMs).map(idOfEvent), DISK_LOW);
   }
 
-  /** Undefined if the task has ended, or the event is outdated. */
+  /** Reads the task's details, or returns undefined if the task has ended or the event is outdated. */
   #detailsOf(event: TaskEvent, needsRecipients: boolean): Promise<TaskDetails | undefined> {
     const { partitionId } = this.options;
     const position = Math.max(this.#reading.position, event.position);
@@ -186,7 +186,8 @@ export class Notifier {
   async #findOverdueTasks(backlog: Backlog): Promise<void> {
     const { partitionId, reportsOverdue, runtime } = this.options;
     const { nowMs, position } = this.#reading;
-    // After an outage, a task is reported as new before it is reported as overdue.
+    // The query stops at the oldest queued event, so that after an outage a task is reported as new before it is reported as
+    // overdue.
     const untilMs = Math.min(nowMs, this.#queue.oldest?.atMs ?? Infinity);
     const after = backlog.watermark.place;
     if (untilMs < after.dueMs || runtime.monotonicMs() < this.#nextQueryMs) return;
@@ -221,7 +222,10 @@ export class Notifier {
     this.#defer(entry, backlog);
   }
 
-  /** After a day, a message is given up if others get through. If none does, the target may defer all, which is an outage. */
+  /**
+   * Defers a message. After a day it is dropped if other messages get through. If none does, the channel is treated as blocked
+   * instead.
+   */
   #defer(entry: OutboxEntry<TaskEvent>, backlog: Backlog): void {
     const { report, runtime } = this.options;
     const { nowMs } = this.#reading;

@@ -10,13 +10,13 @@ export interface OutboxEntry<Event> {
 
 interface Deferral {
   readonly attempts: number;
-  /** Monotonic time. */
+  /** The monotonic time until which the entry is deferred. */
   readonly untilMs: number;
 }
 
 export class Outbox<Event> {
   #entries: OutboxEntry<Event>[];
-  /** They are not stored, so a new leader tries every entry at once. */
+  /** The deferral of each entry. Deferrals are not stored, so a new leader tries every entry at once. */
   readonly #deferrals = new WeakMap<OutboxEntry<Event>, Deferral>();
 
   constructor(
@@ -38,7 +38,7 @@ export class Outbox<Event> {
     return MAX_OUTBOX_LENGTH - JSON.stringify(this.#entries).length;
   }
 
-  /** Ignores an event that is in the outbox already. Returns how much of `freeLength` the event has taken. */
+  /** Adds an event unless it is already in the outbox. Returns how much of `freeLength` the event has used. */
   add(event: Event): number {
     const id = this.idOf(event);
     if (this.#entries.some((entry) => this.idOf(entry.event) === id)) return 0;
@@ -51,7 +51,7 @@ export class Outbox<Event> {
     return this.#entries.find((entry) => (this.#deferrals.get(entry)?.untilMs ?? -Infinity) <= monotonicMs);
   }
 
-  /** Returns how often the entry has been deferred. */
+  /** Postpones the entry's next attempt, and returns how often the entry has been deferred. */
   defer(entry: OutboxEntry<Event>, monotonicMs: number): number {
     const attempts = (this.#deferrals.get(entry)?.attempts ?? 0) + 1;
     const delayMs = backoffMs(attempts - 1, DEFERRAL_BACKOFF.firstMs, DEFERRAL_BACKOFF.maxMs);

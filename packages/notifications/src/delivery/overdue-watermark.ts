@@ -19,7 +19,7 @@ export class OverdueWatermark {
   }
 
   /**
-   * Moves past the result of a query.
+   * Advances the watermark past the tasks that a query has returned.
    * @param isComplete whether these are all tasks up to `untilMs`
    */
   advance(tasks: readonly DueTask[], untilMs: number, isComplete: boolean): void {
@@ -30,7 +30,7 @@ export class OverdueWatermark {
   observe(event: OverdueEvent, nowMs: number): boolean {
     if (!this.#hasPassed(event)) return false;
     if (event.dueMs <= nowMs) return true;
-    // The clock has been set back, so queries have to cover this time again.
+    // A future due date lies behind the watermark only if the clock was set back, so the watermark moves back too.
     this.#place = { dueMs: event.dueMs - 1 };
     return false;
   }

@@ -1,9 +1,9 @@
-/** What an exporter of notifications stores with its position, and the next leader of the partition continues from. */
+/** The state that a notification exporter stores with its position, from which the partition's next leader resumes. */
 import type { TaskEvent } from '../tasks/task-event.js';
 import type { DuePlace } from '../tasks/task-source.js';
 import type { OutboxEntry } from './outbox.js';
 
-/** The records from before notifications were switched on: those up to the position that are also older than the time. */
+/** Identifies the records from before notifications were enabled: those up to `position` that are also older than `beforeMs`. */
 export interface History {
   readonly position: number;
   readonly beforeMs: number;

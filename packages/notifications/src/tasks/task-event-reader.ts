@@ -24,7 +24,9 @@ export const TASK_RECORDS: RecordFilter = {
 type TaskRecord = RecordOf<'USER_TASK'>;
 type Envelope = Pick<TaskRecord, 'key' | 'position' | 'timestamp'>;
 
-/** The maps only avoid needless notifications. After a restart they are empty, and no event is lost for that. */
+/**
+ * Derives task events from records. Its maps only suppress needless notifications, so losing them in a restart loses no event.
+ */
 export class TaskEventReader {
   /** The users who have sent commands, by the positions of the commands. */
   readonly #actorsOfCommands = new BoundedMap<number, string>(MAX_REMEMBERED);
@@ -35,9 +37,9 @@ export class TaskEventReader {
 
   constructor(private readonly kinds: readonly NotificationKind[]) {}
 
-  /** An overdue event only says that a due date has been set. The date may be in the future. */
+  /** Returns the task events of a record. An `overdue` event only means that a due date was set, which may be in the future. */
   eventsOf(exported: ExportedRecord): readonly TaskEvent[] {
-    // Most records are those of ordinary jobs, and the envelope costs less than the value.
+    // Most records belong to ordinary jobs, so check the envelope first, which is cheaper to decode than the value.
     if (exported.valueType === 'JOB' && exported.envelope.intent !== 'CREATED') return [];
     const { record } = exported;
     if (record.valueType === 'JOB' && record.value.type === USER_TASK_JOB_TYPE)
@@ -47,7 +49,7 @@ export class TaskEventReader {
 
   #eventsOfTaskRecord(record: TaskRecord): readonly TaskEvent[] {
     const { key, value } = record;
-    // Clients always have an action, so an assignment without one is that of the model, which follows CREATED.
+    // A client's assignment always has an action. An assignment without one comes from the model, right after CREATED.
     const isOfModel = value.action === '';
     switch (record.intent) {
       case 'ASSIGN':
@@ -78,7 +80,7 @@ export class TaskEventReader {
     }
   }
 
-  /** Without a signed-in user, a claim counts as the act of the assignee. */
+  /** Remembers who sent a command. If no user is signed in, a claim is attributed to the assignee. */
   #rememberActor({ position, intent, sender, value }: TaskRecord): void {
     if (sender?.kind === 'user') this.#actorsOfCommands.set(position, sender.name);
     else if (intent === 'CLAIM') this.#actorsOfCommands.set(position, value.assignee);
@@ -89,7 +91,10 @@ export class TaskEventReader {
     return [...this.#assignment(kind, record, assignee, undefined), ...this.#dueDate(record, dueDate)];
   }
 
-  /** Listeners may correct any attribute, so the changed attributes decide, and not the intent. */
+  /**
+   * Returns the events for a changed task. They depend on the changed attributes rather than the intent, because listeners may
+   * correct any attribute.
+   */
   #changed(record: TaskRecord): readonly TaskEvent[] {
     const { assignee, dueDate, changedAttributes } = record.value;
     const hasChanged = (...names: readonly (keyof UserTaskAttributes)[]) =>

@@ -2,7 +2,7 @@
 
 interface EventOfTask {
   readonly taskKey: string;
-  /** The read model must have this position of the log before it is asked about the task. */
+  /** The log position that the read model must reach before the task is queried. */
   readonly position: number;
   /** The engine's time, in epoch milliseconds. */
   readonly atMs: number;
@@ -11,7 +11,7 @@ interface EventOfTask {
 /** The task has been offered to its candidates, or has got an assignee. */
 export interface AssignmentEvent extends EventOfTask {
   readonly kind: 'new' | 'assigned';
-  /** Empty for none. If the task has another assignee by now, the event is outdated. */
+  /** The assignee, or an empty string for none. The event is outdated if the task's assignee has changed since. */
   readonly assignee: string;
   /** The user who has caused the event, and is therefore not notified of it. */
   readonly actor: string | undefined;
@@ -19,13 +19,13 @@ export interface AssignmentEvent extends EventOfTask {
 
 export interface OverdueEvent extends EventOfTask {
   readonly kind: 'overdue';
-  /** If the task has another due date by now, the event is outdated. */
+  /** The due date. The event is outdated if the task's due date has changed since. */
   readonly dueMs: number;
 }
 
 export type TaskEvent = AssignmentEvent | OverdueEvent;
 
-/** It stays the same in retries and on other brokers. A task is overdue once for each due date. */
+/** Returns an event's id, which is the same across retries and brokers. An overdue event has one id for each due date. */
 export function idOfEvent(event: TaskEvent): string {
   return [event.kind, event.taskKey, event.kind === 'overdue' ? event.dueMs : event.position].join('-');
 }

@@ -1,4 +1,4 @@
-/** Puts an event of a task into words. Names come from models and variables, so each is made one line of plain text. */
+/** Formats a task event as a notice. Names come from models and variables, so each is reduced to one line of plain text. */
 import { labelled, type Notice, oneLine } from '../channels/notice.js';
 import type { MessageSettings } from '../settings.js';
 import { TEXTS } from '../texts.js';
@@ -33,7 +33,10 @@ export function taskNotice(event: TaskEvent, details: TaskDetails, settings: Mes
   };
 }
 
-/** The fields of the task are listed, so that one which the API gains later is not sent to a third party unasked. */
+/**
+ * Returns the task's data for a webhook. The fields are listed explicitly, so that a future API field is not sent to a third
+ * party by accident.
+ */
 function dataOf({ task, caseName }: TaskDetails): object {
   return {
     caseName,
@@ -58,7 +61,7 @@ function taskName({ task }: TaskDetails): string {
   return oneLine(task.name ?? '') || task.elementId;
 }
 
-/** The due date is in the time zone of the server, which it names. */
+/** Returns the lines for the process and the due date. The date is shown in the server's time zone, with the zone's name. */
 function processAndDueDate({ task }: TaskDetails, { language }: MessageSettings): readonly string[] {
   const { labels, locale } = TEXTS[language];
   const dueDate =

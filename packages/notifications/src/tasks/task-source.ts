@@ -1,4 +1,6 @@
-/** The port through which an exporter reads what records do not say: the current state of tasks, and the addresses of people. */
+/**
+ * The interface through which an exporter reads what records do not contain: the current state of tasks, and people's addresses.
+ */
 import type { UserTask } from '@grevy/api';
 import type { Addressees } from '../channels/channel.js';
 import type { TaskEvent } from './task-event.js';
@@ -12,10 +14,10 @@ export interface PartitionReading {
   readonly isDiskLow: boolean;
 }
 
-/** A place in the order of a partition's tasks by due date and key. */
+/** A cursor into a partition's tasks, which are ordered by due date and key. */
 export interface DuePlace {
   readonly dueMs: number;
-  /** Undefined for the place after all tasks with this due date. */
+  /** The task's key, or undefined for the position after all tasks with this due date. */
   readonly taskKey?: string | undefined;
 }
 
@@ -25,35 +27,35 @@ export interface DueTask extends DuePlace {
 
 export interface DueTasksQuery {
   readonly partitionId: number;
-  /** The read model must have this position. */
+  /** The log position that the read model must have reached. */
   readonly position: number;
   readonly after: DuePlace;
-  /** Inclusive. */
+  /** The latest due date to include. */
   readonly untilMs: number;
   readonly limit: number;
 }
 
 export interface TaskDetailsQuery {
   readonly partitionId: number;
-  /** The read model must have this position. */
+  /** The log position that the read model must have reached. */
   readonly position: number;
   readonly event: TaskEvent;
-  /** Only e-mail needs recipients, and with them the identity data of partition 1. */
+  /** Whether to resolve the recipients, which requires the identity data of partition 1. Only e-mail needs them. */
   readonly needsRecipients: boolean;
 }
 
 export interface Recipients extends Addressees {
-  /** Those who should be notified but cannot be, with the reason: `user 'ana' has no e-mail address`. */
+  /** The people who should be notified but cannot be, counted by reason, such as `user 'ana' has no e-mail address`. */
   readonly unreachable: readonly { readonly count: number; readonly reason: string }[];
 }
 
 export interface TaskDetails {
-  /** Without the values of masked variables, like the name of the case. */
+  /** The task. As in `caseName`, the values of masked variables are removed. */
   readonly task: UserTask;
   readonly caseName: string | null;
   /** The assignee, or else the candidates: by name where one is known, and otherwise by ID. */
   readonly addresseeNames: readonly string[];
-  /** Empty unless the query needs them. */
+  /** The recipients, which are empty unless the query sets `needsRecipients`. */
   readonly recipients: Recipients;
 }
 
@@ -62,7 +64,7 @@ export interface TaskSource {
   /** The open tasks in the order of their due dates and keys. Undefined while the read model is behind. */
   dueTasks(query: DueTasksQuery): Promise<readonly DueTask[] | undefined>;
   /**
-   * Undefined if the task has ended, or the event is outdated.
+   * Returns the task's details, or undefined if the task has ended or the event is outdated.
    * @throws while the read model or the identity data is unavailable
    */
   taskDetails(query: TaskDetailsQuery): Promise<TaskDetails | undefined>;
