@@ -2,7 +2,7 @@
 /** Entry of the command `zbctl`. */
 import { runZbctl, tolerateClosedOutput } from '@grevy/cli';
 
-// Warnings of Node about libraries are for developers.
+// Hide the deprecation warnings of Node.js about libraries, because they are meant for developers and not for users.
 process.noDeprecation = true;
 tolerateClosedOutput();
 process.exitCode = await runZbctl(process.argv.slice(2));

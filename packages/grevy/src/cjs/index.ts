@@ -1,6 +1,9 @@
-/** What `require('grevy')` gives. The server is made of ES modules, which older versions of Node can only import. */
+/**
+ * The CommonJS entry point for `require('grevy')`. The server consists of ES modules, which older versions of Node.js can load
+ * only with `import()`.
+ */
 import type * as Modules from '../index.js';
 
-// One function for all overloads, which are those of the module.
+// Loads the ES module and calls its `startServer`. The cast gives this wrapper the same overloads.
 export const startServer = (async (options: Modules.ServerOptions) =>
   (await import('../index.js')).startServer(options)) as typeof Modules.startServer;

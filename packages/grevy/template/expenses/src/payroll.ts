@@ -3,7 +3,7 @@ export interface Payment {
   readonly amount: number;
 }
 
-/** Stands for your payroll system: replace `pay` with a call to it. */
+/** A placeholder for your payroll system. Replace `pay` with a call to that system. */
 export class Payroll {
   readonly payments = new Map<string, Payment>();
 

@@ -9,7 +9,7 @@ export function openWorkers(client: GrevyClient, payroll: Payroll): void {
     tenantFilter: 'ASSIGNED',
     handler: async ({ userTask }, context) => {
       const { actor, startedBy } = userTask ?? {};
-      // If either is unknown, they could be the same person.
+      // If either user is unknown, deny the approval, because they could be the same person.
       const denied = actor === undefined || startedBy === undefined || actor === startedBy;
       await context.complete(undefined, {
         denied,
@@ -26,7 +26,8 @@ export function openWorkers(client: GrevyClient, payroll: Payroll): void {
     tenantFilter: 'ASSIGNED',
     handler: async ({ processInstanceKey }, context) => {
       const { employee, amount } = context.variables;
-      // The server holds requesters and clerks to the forms, but an operator or a program can send any value.
+      // The server validates the input of requesters and clerks against the forms, but an operator or a program can send any
+      // value.
       if (typeof employee !== 'string' || typeof amount !== 'number' || amount <= 0) {
         // A retry cannot help. With no retries left, the claim gets an incident and waits for an operator.
         await context.fail({ errorMessage: `Cannot pay the amount ${amount} to ${employee}`, retries: 0 });

@@ -1,7 +1,7 @@
 import { GrevyClient } from 'grevy/client';
 import { openWorkers } from './workers.js';
 
-// It connects to ZEEBE_ADDRESS, or else to the server on this machine.
+// The client connects to ZEEBE_ADDRESS, or else to the server on this machine.
 const client = new GrevyClient();
 
 // The application only needs the role `worker`, because `npm run dev` and `npm run deploy` deploy the models.
