@@ -15,7 +15,7 @@ export interface EntityChange {
 
 const NUMBER = 0;
 const STRING = 1;
-/** Stands for the length of the value that a deletion does not have. */
+/** The value length that marks a deletion. */
 const DELETED = 0xffff_ffff;
 
 /** @throws RangeError when a value is too large. */
@@ -50,7 +50,7 @@ export function packChanges(changes: readonly EntityChange[]): ArrayBuffer {
   return memory;
 }
 
-/** The changes of a packed buffer; their bytes are views of it. */
+/** Decodes the changes in a packed buffer. Their bytes are views into that buffer, not copies. */
 export function* unpackChanges(memory: ArrayBuffer): Generator<EntityChange> {
   const packed = Buffer.from(memory);
   let offset = 0;

@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import { DATA_FILE } from './environment.js';
 
-/** A key of an entity, as the tables have it. */
+/** The key of an entity in the engine's tables. */
 export type EntityKey = number | string;
 
 /** Any error of the store. */
@@ -12,8 +12,8 @@ export class CheckpointError extends Error {
 }
 
 /**
- * The checkpoint on disk is not what was written. It is never repaired and nothing of it is used: remove the
- * directory to rebuild the state from the log, or restore a backup when the log does not reach back that far.
+ * The checkpoint on disk is corrupt. It is never repaired or partly used. Remove the directory to rebuild the state from the log,
+ * or restore a backup if the log has been compacted.
  */
 export class CheckpointCorruptionError extends CheckpointError {
   override readonly name = 'CheckpointCorruptionError';
@@ -51,7 +51,7 @@ export class CheckpointFormatError extends CheckpointError {
   }
 }
 
-/** A checkpoint could not be written. The one before it stays in force. */
+/** A checkpoint could not be written. The previous checkpoint stays valid. */
 export class CheckpointWriteError extends CheckpointError {
   override readonly name = 'CheckpointWriteError';
 }

@@ -1,11 +1,10 @@
 /**
- * The record that describes a checkpoint: what position of the log it reflects and what it must contain.
+ * The header of a checkpoint: its log position, and a summary of each table.
  *
- * The digest of a table is the sum of the checksums of its entries. A lost entry, or an old one that came
- * back intact, changes it: each entry alone would pass its own check.
+ * A table's digest is the sum of its entries' checksums. It detects a lost or stale entry, which the entry's own checksum cannot.
  *
- * Tables of indexes are listed apart. A version that does not know them ignores that list, and leaves it out of its next
- * checkpoint, which tells later versions that the indexes are out of date.
+ * Index tables are listed separately. An older version ignores that list and omits it from its next checkpoint, which tells newer
+ * versions that the indexes are out of date.
  */
 
 import { CheckpointCorruptionError, CheckpointFormatError } from './checkpoint-error.js';
@@ -13,10 +12,10 @@ import { HEADER_KEY, isIndexTable } from './entry-key.js';
 import { isIntact, openValue, sealValue } from './entry-value.js';
 import type { Environment } from './environment.js';
 
-/** Grows with every change of the format; older formats stay readable. */
+/** The checkpoint format's version, which increases with every change. Older formats stay readable. */
 export const FORMAT_VERSION = 1;
 
-/** Digests wrap here: sums stay exact. */
+/** Digests are computed modulo this value, so that their sums stay exact. */
 const DIGEST_RANGE = 2 ** 48;
 
 export interface TableSummary {
@@ -38,7 +37,7 @@ export const EMPTY_HEADER: CheckpointHeader = {
   tables: new Map(),
 };
 
-/** A summary that follows the entries of a table as they come and go. */
+/** A table summary that is updated as entries are added and removed. */
 export class RunningSummary implements TableSummary {
   count: number;
   digest: number;
@@ -76,7 +75,7 @@ export function encodeHeader({ formatVersion, position, metadata, tables }: Chec
 }
 
 /**
- * The header of the newest checkpoint; that of an empty one when there is none.
+ * Reads the header of the newest checkpoint, or returns an empty header if there is no checkpoint.
  * @throws CheckpointCorruptionError when it is damaged.
  * @throws CheckpointFormatError when a newer version wrote it.
  */

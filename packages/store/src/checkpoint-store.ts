@@ -57,7 +57,7 @@ export class CheckpointStore implements Checkpoints {
   #header: CheckpointHeader;
   /** A descriptor of the data file, for reading its size; undefined once the store is closed. */
   #file: number | undefined;
-  /** Only a rewrite shrinks the data file, so a file below this size has been truncated. */
+  /** The minimum size of the data file. Only a rewrite shrinks the file, so a smaller file has been truncated. */
   #leastBytes: number;
   #writer: CheckpointWriter | undefined;
   /** Bytes read since the last checkpoint began. */
@@ -248,7 +248,9 @@ export class CheckpointStore implements Checkpoints {
     return this.#damage !== undefined;
   }
 
-  /** After damage, no checkpoint is written and so the log is not compacted. The next start verifies the whole file. */
+  /**
+   * Records damage. No checkpoint is written afterwards, so the log is not compacted, and the next start verifies the whole file.
+   */
   #noteDamage(error: unknown): void {
     if (!(error instanceof CheckpointCorruptionError)) return;
     this.#damage = error;
@@ -298,7 +300,7 @@ export class CheckpointStore implements Checkpoints {
     await requireSpace(directory, this.usedBytes);
     try {
       mkdirSync(scratch);
-      // The name is unique, because the copying process of a killed broker may still be running.
+      // The directory's name is unique, because a copy process that a killed broker started may still be running.
       const copy = await mkdtemp(join(scratch, 'copy-'));
       await copyVerified(directory, copy, this.#mapSizeBytes, cancelled);
       forgetDataSize(directory);
@@ -346,7 +348,10 @@ export class CheckpointStore implements Checkpoints {
     this.#file = undefined;
   }
 
-  /** After a failed write, LMDB may reject every access. The environment is then reopened, and the access retried. */
+  /**
+   * Runs an access, and retries it once after reopening the environment, because LMDB may reject every access after a failed
+   * write.
+   */
   #reopeningOnce<T>(access: () => T): T {
     try {
       return access();
@@ -371,7 +376,7 @@ export class CheckpointStore implements Checkpoints {
 
   #showNewest(): void {
     this.#environment.resetReadTxn();
-    // The process of a cancelled rewrite leaves its reader behind, which would keep old pages from being reused.
+    // Clear the stale reader slot of a cancelled rewrite's process, which would keep old pages from being reused.
     this.#environment.readerCheck();
     this.#header = readHeader(this.#environment, this.directory);
     recordDataSize(this.directory);
@@ -379,13 +384,16 @@ export class CheckpointStore implements Checkpoints {
     if (this.#mappedBytes > MAX_MAPPED_BYTES && this.#runningBackups + this.#pins.size === 0) this.#mapAnew();
   }
 
-  /** Releases the mapped pages. The writer thread shares the memory map, and has closed it with its checkpoint. */
+  /**
+   * Reopens the environment to release its mapped pages. The writer thread shares the memory map, but has already closed it at
+   * the end of its checkpoint.
+   */
   #mapAnew(): void {
     this.#reopen();
     this.#mappedBytes = 0;
   }
 
-  /** The file is mapped into memory, so a read beyond the end of a truncated file would kill the process. */
+  /** Throws if the data file has been truncated. It is memory-mapped, so a read beyond its end would crash the process. */
   #requireWholeFile(): void {
     const { sizeBytes } = this;
     if (this.#file === undefined || sizeBytes >= this.#leastBytes) return;
@@ -409,7 +417,7 @@ export class CheckpointStore implements Checkpoints {
 function openNewest(directory: string, mapSizeBytes: number): [Environment, CheckpointHeader] {
   return guarded(directory, () => {
     const environment = openEnvironment(directory, mapSizeBytes);
-    // A process that was killed leaves its readers behind, which would keep old pages from being reused.
+    // Clear the stale reader slots of killed processes, which would keep old pages from being reused.
     environment.readerCheck();
     try {
       return [environment, readHeader(environment, directory)];

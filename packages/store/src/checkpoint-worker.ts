@@ -18,7 +18,7 @@ import { WriteTransaction } from './write-transaction.js';
 import type { BeginRequest, ToWriterThread, WriterReply, WriterRequest } from './writer-protocol.js';
 
 class CheckpointWorker {
-  /** The open transactions by the IDs of their checkpoints. Each takes its next request. */
+  /** The open transactions, keyed by checkpoint ID. Each value is the function that handles that checkpoint's next request. */
   readonly #open = new Map<number, (request: WriterRequest) => void>();
 
   constructor(private readonly port: MessagePort) {}

@@ -13,7 +13,7 @@ export interface NextCheckpointOptions {
 }
 
 export interface RewriteOptions {
-  /** Rejects if the disk of the directory cannot spare so many bytes. */
+  /** Rejects if the directory's disk does not have this many bytes to spare. */
   readonly requireSpace: (directory: string, bytes: number) => Promise<void>;
   readonly syncDirectory: (directory: string) => Promise<void>;
 }
@@ -32,7 +32,7 @@ export interface Checkpoints {
   readonly tables: readonly string[];
   /** Size of the newest checkpoint on disk or in memory; 0 once the store is closed. */
   readonly sizeBytes: number;
-  /** About the size of a copy, which leaves out the free pages of the file. */
+  /** The approximate size of a compacted copy, which excludes the file's free pages. */
   readonly usedBytes?: number;
   /** Whether reads have mapped so much of the file into memory that a checkpoint, which unmaps it, is due. */
   readonly wantsCheckpoint?: boolean;

@@ -1,22 +1,27 @@
-/** Tells the damage that LMDB notices from all other errors. */
+/** Distinguishes the corruption that LMDB detects from all other errors. */
 
 import { messageOf } from '@grevy/protocol/message-of';
 import { CheckpointCorruptionError, CheckpointError, type EntityKey } from './checkpoint-error.js';
 
 const DAMAGE = /MDB_(INVALID|CORRUPTED|PAGE_NOTFOUND|VERSION_MISMATCH|BAD_TXN|CURSOR_FULL)/;
 
-/** The verifying process ends with it at damage. Node.js itself ends with 1, for example when it cannot load the program. */
+/**
+ * The exit code with which the verifying process reports corruption. It differs from 1, which Node.js uses for its own failures.
+ */
 export const DAMAGE_EXIT_CODE = 65;
 
-/** After one failed write of a meta page LMDB refuses everything until it is opened anew; nothing is damaged by it. */
+/**
+ * Matches the error that LMDB returns for every access after a failed write of a meta page, until it is reopened. The data is not
+ * damaged.
+ */
 const REFUSAL = /MDB_PANIC/;
 
-/** Whether an error goes away when the environment is closed by all and opened again. */
+/** Whether an error goes away once all threads have closed the environment and it is reopened. */
 export function needsReopening(error: unknown): boolean {
   return error instanceof Error && REFUSAL.test(error.message);
 }
 
-/** Runs an access to LMDB and gives its errors their place. */
+/** Runs an LMDB access, and converts its errors into checkpoint errors that say where they occurred. */
 export function guarded<T>(directory: string, access: () => T, table?: string, key?: EntityKey): T {
   try {
     return access();

@@ -1,8 +1,8 @@
 /**
- * Refuses a data file that would kill the process when LMDB reads it.
+ * Rejects a data file that would crash the process when LMDB reads it.
  *
- * LMDB maps its file into memory and trusts it: a file that was cut off or overwritten is a bus error. The file
- * never shrinks, so a size that was seen once, and is noted beside it, is a size it must still have.
+ * LMDB trusts its memory-mapped file, so a truncated or overwritten file causes a bus error. The file never shrinks, so its last
+ * known size is recorded next to it and checked as a lower bound.
  */
 
 import {
@@ -21,9 +21,9 @@ import { DATA_FILE } from './environment.js';
 
 const SIZE_FILE = 'data.size';
 
-/** What each of the two meta pages, with which the file begins, bears near its start. */
+/** The magic number near the start of each of the file's two meta pages. */
 const LMDB_MAGIC = Buffer.from([0xde, 0xc0, 0xef, 0xbe]);
-/** Where the magic number may lie, and where the size of a page lies behind it. */
+/** The magic number lies within this many bytes from the start of a meta page. */
 const MAGIC_WITHIN_BYTES = 64;
 const PAGE_SIZE_AFTER_MAGIC = 24;
 const PAGE_SIZES = [512, 1024, 2048, 4096, 8192, 16384, 32768, 65536];
@@ -61,7 +61,7 @@ function readPart(descriptor: number, position: number): Buffer {
   return part;
 }
 
-/** Notes the size of the data file, which is on disk. On a full disk the older note stays, which is still a lower bound. */
+/** Records the size of the synced data file. If the disk is full, the older size is kept, which is still a valid lower bound. */
 export function recordDataSize(directory: string): void {
   const { size } = statSync(join(directory, DATA_FILE));
   if (size === recordedSize(directory)) return;
@@ -70,20 +70,23 @@ export function recordDataSize(directory: string): void {
     writeFileSync(`${file}.new`, `${size}\n`);
     renameSync(`${file}.new`, file);
   } catch {
-    // The checkpoint is committed, and must not be reported as failed.
+    // The error is ignored, because the checkpoint is committed and must not be reported as failed.
   }
 }
 
-/** For a data file that is about to be replaced by a smaller one. */
+/** Deletes the recorded size, before the data file is replaced by a smaller one. */
 export function forgetDataSize(directory: string): void {
   rmSync(join(directory, SIZE_FILE), { force: true });
 }
 
-/** A size that cannot be read is as good as none: it only guards against a rare case. */
+/**
+ * Returns the recorded size, or undefined if it is unreadable. That is acceptable, because the size only guards against a rare
+ * case.
+ */
 function recordedSize(directory: string): number | undefined {
   try {
     const size = Number(readFileSync(join(directory, SIZE_FILE), 'utf8'));
-    // The file grows by whole pages, so any other number is damage to the note, and must not condemn the checkpoint.
+    // The data file grows by whole pages. Any other number means that the size file is damaged, and not the checkpoint.
     return size > 0 && size % SMALLEST_SYSTEM_PAGE_BYTES === 0 ? size : undefined;
   } catch {
     return undefined;

@@ -11,16 +11,16 @@ import { MAX_PLAIN_KEY_UNITS, MAX_TABLE_NAME_BYTES } from './limits.js';
 
 const NUMBER = 1;
 const STRING = 2;
-/** A string too long for a key of LMDB; the entry's value carries the string. */
+/** The key kind for a string that is too long for an LMDB key. The key is its hash, and the entry's value contains the string. */
 const HASHED_STRING = 3;
 
 /** The key of the record that describes the checkpoint. No table has an empty name. */
 export const HEADER_KEY: Buffer = Buffer.from([0]);
 
-/** The names of the tables of indexes begin with it. They follow from the other tables, and may be dropped (ADR 4). */
+/** The prefix of the names of index tables. Indexes are derived from the other tables, and may be dropped (ADR 4). */
 const INDEX_MARK = '#';
 
-/** The keys of all their entries. */
+/** The key range that covers the entries of all index tables. */
 export const INDEX_KEYS = {
   start: Buffer.from(INDEX_MARK),
   end: Buffer.from([INDEX_MARK.charCodeAt(0) + 1]),
@@ -30,7 +30,10 @@ export function isIndexTable(table: string): boolean {
   return table.startsWith(INDEX_MARK);
 }
 
-/** What precedes the key of each entry of a table. @throws RangeError when the name is not usable. */
+/**
+ * Returns the prefix of all entry keys of a table.
+ * @throws RangeError if the table's name is invalid.
+ */
 export function tablePrefix(table: string): Buffer {
   const prefix = Buffer.from(`${table}\0`);
   if (table === '' || prefix.indexOf(0) !== prefix.length - 1 || prefix.length > MAX_TABLE_NAME_BYTES + 1) {
@@ -48,7 +51,7 @@ export function afterTable(prefix: Buffer): Buffer {
   return end;
 }
 
-/** @throws RangeError when a number is not a safe integer from 0 on. */
+/** @throws RangeError if a numeric key is not a non-negative safe integer. */
 export function entryKey(prefix: Buffer, key: EntityKey): Buffer {
   if (typeof key === 'number') {
     if (!Number.isSafeInteger(key) || key < 0) throw new RangeError(`${key} is not a key of an entity`);
@@ -66,12 +69,12 @@ export function entryKey(prefix: Buffer, key: EntityKey): Buffer {
   return Buffer.concat([prefix, Buffer.from([STRING]), Buffer.from(key, 'utf16le')]);
 }
 
-/** Whether the entry of a key has the key in its value. */
+/** Whether a key is stored as a hash, with the full key in the entry's value. */
 export function isHashed(key: EntityKey): key is string {
   return typeof key === 'string' && key.length > MAX_PLAIN_KEY_UNITS;
 }
 
-/** The inverse of `entryKey`; `undefined` when the key stands in the value, or is none. */
+/** Decodes the entity's key from an entry key. Returns `undefined` if the key is hashed or malformed. */
 export function entityKeyOf(bytes: Buffer, prefixLength: number): EntityKey | undefined {
   if (bytes[prefixLength] === NUMBER && bytes.length === prefixLength + 9) {
     return bytes.readUInt32BE(prefixLength + 1) * 2 ** 32 + bytes.readUInt32BE(prefixLength + 5);

@@ -14,7 +14,10 @@ const crc32: (bytes: Uint8Array, seed: number) => number =
 const CHECKSUM_BYTES = 4;
 const KEY_LENGTH_BYTES = 4;
 
-/** Seals the bytes of an entity for `key` (of LMDB). `longKey` is the entity's key when `key` is its hash. */
+/**
+ * Builds the stored value for the LMDB key `key`: a checksum and the entity's bytes. `longKey` is the entity's key if `key` is
+ * its hash.
+ */
 export function sealValue(
   key: Uint8Array,
   bytes: Uint8Array,
@@ -56,7 +59,7 @@ export function openHashedValue(sealed: Buffer): { key: string; bytes: Uint8Arra
 }
 
 function checksum(key: Uint8Array, sealed: Buffer): number {
-  // Starting from a hash of the key costs less than a second call for a few bytes.
+  // The CRC is seeded with a hash of the key, which is cheaper than a second `crc32` call for a few bytes.
   let start = 0;
   for (let index = 0; index < key.length; index++) start = Math.imul(start ^ (key[index] ?? 0), 0x01000193);
   return crc32(sealed.subarray(CHECKSUM_BYTES), start >>> 0);

@@ -15,8 +15,8 @@ export const LOCK_FILE = 'lock.mdb';
 const FREE_LIST_OPTIONS = { maxFreeSpaceToRetain: 0 };
 
 /**
- * Opens the environment; both threads of a store do. Committing waits until everything is on disk: a commit
- * that overlaps with the next transaction would have to be told apart at recovery.
+ * Opens the LMDB environment, on either thread of a store. Each commit waits for its sync, because overlapping syncs would
+ * complicate recovery.
  */
 export function openEnvironment(directory: string, mapSizeBytes: number): Environment {
   return open<Buffer, Buffer>({

@@ -1,9 +1,8 @@
 /**
- * Survives a checkpoint that is so damaged that reading it kills the process.
+ * Protects the broker from a checkpoint that is so damaged that reading it crashes the process.
  *
- * A mark stands in the directory from opening until the start has read what it needs, and after damage was found. A process that finds the mark
- * of another one lets a child process read the checkpoint first: either the other one was only stopped too
- * early, or the child dies in its place.
+ * A marker file exists from opening until recovery has read what it needs, and after damage was found. If a start finds the
+ * marker, a child process reads the checkpoint first, so that only the child can crash.
  */
 
 import { execFile, spawnSync } from 'node:child_process';
@@ -19,7 +18,10 @@ const MARK_FILE = 'unread';
 const CRASHES: readonly unknown[] = ['SIGSEGV', 'SIGBUS', 'SIGABRT', 0xc0000005, 0xc0000006, 0xc0000409];
 const VERIFIER = fileURLToPath(new URL('./verify-checkpoint.js', import.meta.url));
 
-/** @throws CheckpointCorruptionError when the last process did not survive reading, and none can. */
+/**
+ * Writes the marker file. If one already exists, a child process verifies the checkpoint first.
+ * @throws CheckpointCorruptionError if that verification finds damage or crashes.
+ */
 export function beginFirstReading(directory: string, mapSizeBytes: number): void {
   const mark = join(directory, MARK_FILE);
   if (existsSync(mark)) requireReadable(directory, mapSizeBytes);
@@ -31,18 +33,18 @@ export function markUnread(directory: string): void {
   try {
     writeFileSync(join(directory, MARK_FILE), '');
   } catch {
-    // The caller reports damage, which a full disk must not hide.
+    // The error is ignored, so that a full disk does not hide the damage that the caller is reporting.
   }
 }
 
-/** The start has read what it needs. */
+/** Removes the marker file, once recovery has read what it needs. */
 export function endFirstReading(directory: string): void {
   rmSync(join(directory, MARK_FILE), { force: true });
 }
 
 /**
- * Reads a copy of a checkpoint in a process of its own, before anybody relies on it. Nothing else may have it open.
- * @throws CheckpointCorruptionError when it is not whole
+ * Verifies a copy of a checkpoint in a child process, before it is used. The copy must not be open elsewhere.
+ * @throws CheckpointCorruptionError if it is damaged or incomplete
  */
 export function verifyCopy(directory: string): Promise<void> {
   return new Promise((resolve, reject) => {
@@ -55,8 +57,8 @@ export function verifyCopy(directory: string): Promise<void> {
 }
 
 /**
- * Reads a checkpoint that is in use in a process of its own.
- * @throws CheckpointCorruptionError at damage, and CheckpointError when the process could not do its work
+ * Verifies, in a child process, a checkpoint that is in use.
+ * @throws CheckpointCorruptionError if it is damaged, and CheckpointError if the process fails for another reason
  */
 export function verifyInUse(directory: string, mapSizeBytes: number, closed: AbortSignal): Promise<void> {
   return new Promise((resolve, reject) => {

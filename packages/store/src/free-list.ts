@@ -11,8 +11,8 @@ import { type Environment, statisticsOf } from './environment.js';
 import { FREE_LIST_PROBE_PAGES } from './limits.js';
 
 /**
- * Gives an empty list a small record, by writing the header again unchanged. The list of every snapshot and backup is empty, and
- * the search does not end in an empty list. Each later commit leaves a record of its own, so one call for each opening is enough.
+ * Adds a record to an empty free list by rewriting the header. Snapshots and backups have an empty list, in which LMDB's backward
+ * search does not stop. Every later commit adds a record, so one call per opening is enough.
  */
 export function seedFreeList(environment: Environment): void {
   environment.transactionSync(() => {
@@ -25,8 +25,8 @@ export function seedFreeList(environment: Environment): void {
 }
 
 /**
- * Makes LMDB load the list before the commit, by storing and removing large values under the key of the header. The search for a
- * run of pages loads all records unless a run has about the right length, so several lengths are tried.
+ * Makes LMDB load its whole free list before the commit, by storing and removing large values under the header's key. The search
+ * for contiguous pages stops early if it finds a fitting run, so several sizes are tried.
  */
 export function loadFreeList(environment: Environment): void {
   const { pageSize } = statisticsOf(environment);

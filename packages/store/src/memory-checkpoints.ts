@@ -1,5 +1,5 @@
 /**
- * Checkpoints that live in memory: for a server without a data directory, and for tests. They let it forget its log, and keep
+ * In-memory checkpoints, for tests and for a server without a data directory. They let the server compact its log, and keep
  * rarely used entities as bytes, which are smaller than objects.
  */
 import type { EntityChange } from './change-batch.js';

@@ -24,15 +24,18 @@ export function copyEntries(source: Environment, target: Environment): void {
   if (!target.doesExist(HEADER_KEY)) throw new Error('the header is missing');
 }
 
-/** Nobody may have the environment open. Both files have the same checkpoint, so a crash may leave either. */
+/**
+ * Replaces the data file with the copy. The environment must be closed. Both files contain the same checkpoint, so a crash may
+ * safely leave either.
+ */
 export function replaceDataFile(directory: string, copy: string): void {
   try {
     // Freeing a large file takes long. With this link, that happens when the copy's directory is removed in the background.
     linkSync(join(directory, DATA_FILE), join(copy, 'replaced'));
   } catch {
-    // Some file systems have no hard links.
+    // The error is ignored, because some file systems have no hard links.
   }
-  // The lock file names the newest transaction of the old data file.
+  // The lock file is removed because it refers to the newest transaction of the old data file.
   rmSync(join(directory, LOCK_FILE), { force: true });
   renameSync(join(copy, DATA_FILE), join(directory, DATA_FILE));
 }

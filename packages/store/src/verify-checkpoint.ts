@@ -1,8 +1,9 @@
 /**
- * The program that reads a whole checkpoint in a process of its own; see first-reading.ts.
- * Arguments: the directory and the size of the map. Ends with 0 when everything is intact, with 65 at damage, else with 2.
- * It reads in one synchronous run, and so in one transaction: another process may write checkpoints meanwhile.
- * With a third argument, it first copies the entries of the checkpoint in that directory into the first, empty one.
+ * A program that verifies a whole checkpoint in its own process; see first-reading.ts. It reads in one transaction, so another
+ * process may write checkpoints meanwhile. It exits with 0 if all is intact, 65 on damage, and otherwise 2.
+ *
+ * Its arguments are the directory and the map size. If a third argument names a source directory, that checkpoint is first copied
+ * into the empty directory.
  */
 
 import { messageOf } from '@grevy/protocol/message-of';

@@ -7,13 +7,13 @@ import { sealValue, sealedChecksum } from './entry-value.js';
 import type { Environment } from './environment.js';
 import { loadFreeList } from './free-list.js';
 
-/** Lives inside a write transaction of the environment. */
+/** Writes one checkpoint. It must be used inside a write transaction of the environment. */
 export class WriteTransaction {
   readonly #environment: Environment;
   readonly #summaries = new Map<string, RunningSummary>();
   #buffer = Buffer.alloc(0);
 
-  /** LMDB copies a value at once, so one buffer serves them all. */
+  /** Returns a shared buffer for values. Reusing it is safe, because LMDB copies each value immediately. */
   readonly #reuseBuffer = (length: number): Buffer => {
     if (length > this.#buffer.length) this.#buffer = Buffer.allocUnsafe(2 * length);
     return this.#buffer.subarray(0, length);
@@ -42,7 +42,7 @@ export class WriteTransaction {
     }
   }
 
-  /** Also removes entries that the header does not list: an older version has left them behind. */
+  /** Deletes all index tables, including entries that an older version left behind and that the header does not list. */
   dropIndexes(): void {
     for (const key of [...this.#environment.getKeys(INDEX_KEYS)]) this.#environment.removeSync(key);
     for (const table of this.#summaries.keys()) if (isIndexTable(table)) this.#summaries.delete(table);

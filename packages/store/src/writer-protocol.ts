@@ -5,7 +5,7 @@ export interface BeginRequest {
   readonly directory: string;
   readonly mapSizeBytes: number;
   readonly dropsIndexes: boolean;
-  /** Becomes 1 when the thread has closed the environment. A read may have to wait for that without events. */
+  /** A shared flag that becomes 1 when the thread has closed the environment. A synchronous read may have to block on it. */
   readonly closed: Int32Array;
 }
 

@@ -25,7 +25,8 @@ export class WriterThread {
 
   constructor(private readonly events: { idle(): void; exited(): void }) {
     let detail = 'the thread ended';
-    // A thread that is stopped within a transaction deadlocks in lmdb 3.5, and the process would wait for it for ever.
+    // Aborts open checkpoints on exit. In lmdb 3.5, a thread that is stopped within a transaction deadlocks, and the process
+    // would never end.
     const beforeProcessExits = (): void => {
       for (const checkpoint of this.#checkpoints.values()) void checkpoint.abort();
       for (const checkpoint of this.#checkpoints.values()) checkpoint.waitUntilClosed();
