@@ -1,15 +1,15 @@
-/** How the clients of a test engine tell its gateway who makes a call. */
+/** Passes the caller's identity from a test engine's clients to its gateway. */
 import type { GatewayCalls, LocalCall, Sender } from '@grevy/protocol';
 
 const PREFIX = 'Test ';
 
 export interface TestCaller {
-  /** Undefined for somebody who has all tenants. */
+  /** The caller's only tenant, or undefined if the caller has access to all tenants. */
   readonly tenantId?: string | undefined;
   readonly sender?: Sender | undefined;
 }
 
-/** The same calls, each with a header that says who makes it. */
+/** Wraps the gateway's calls so that each has a header that identifies the caller. */
 export function callsOf(caller: TestCaller, calls: GatewayCalls): GatewayCalls {
   const named = <Call extends LocalCall>(call: Call): Call => {
     const given = call.header.bind(call);
@@ -23,7 +23,7 @@ export function callsOf(caller: TestCaller, calls: GatewayCalls): GatewayCalls {
   };
 }
 
-/** The credentials of an application's own client mean nothing here. */
+/** Reads the caller from the authorization header. The credentials of an application's own client are ignored. */
 export function callerOf(authorization: string | undefined): TestCaller {
   if (authorization?.startsWith(PREFIX) !== true) return {};
   return JSON.parse(authorization.slice(PREFIX.length)) as TestCaller;

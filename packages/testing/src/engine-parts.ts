@@ -27,7 +27,7 @@ export interface EngineParts {
   readonly standIns: StandIns;
   readonly forms: SubmittedForms;
   readonly contract: ContractGuard;
-  /** For the expressions that mocked connectors evaluate. */
+  /** Returns the clock, zone and randomness for the expressions that mocked connectors evaluate. */
   readonly expressionRuntime: () => { nowMs: number; zone: string; random: () => number };
 }
 
@@ -49,7 +49,8 @@ export function engineParts(
   const clock = new VirtualClock(epochMsOf(options.now), zone);
   const bus = new PartitionBus(jobStreams, SYSTEM_RUNTIME, VERSION, partitionCount);
   const contract = new ContractGuard(files.contract);
-  // Connectors share it, because a second generator with the same seed would repeat the engine's `uuid()`.
+  // The connectors share the engine's generator, because a second one with the same seed would repeat the engine's `uuid()`
+  // values.
   const engineRandom = seededRandom(seed);
   const partitions: MemoryPartitions = new MemoryPartitions({
     partitionCount,

@@ -1,4 +1,4 @@
-/** What a test deploys: files and folders by their paths, or content that it has already. */
+/** Reads the resources that a test deploys: files and folders by path, or content in memory. */
 import { findModelFiles, readModelFiles } from '@grevy/client';
 import { isGenericFile } from '@grevy/protocol/resource-name';
 import { basename, relative } from 'node:path';
@@ -13,11 +13,11 @@ export type TestResource = string | URL | { readonly name: string; readonly cont
 export interface ReadResource {
   readonly name: string;
   readonly content: Uint8Array;
-  /** Absent when the test has made the content. */
+  /** The file's path, which is absent if the test has supplied the content. */
   readonly path?: string;
 }
 
-/** A file is named without its folders; the models of a folder are named by their paths within it. */
+/** Reads a resource. A single file is named by its base name, and the models in a folder by their paths within that folder. */
 export async function readResources(resource: TestResource): Promise<readonly ReadResource[]> {
   if (typeof resource === 'string' || resource instanceof URL) {
     const path = pathOf(resource);

@@ -1,4 +1,4 @@
-/** What an application does in a test engine: for one tenant, whose application sees nothing of the others. */
+/** A test engine's operations for one tenant, which sees nothing of the other tenants. */
 import {
   GrevyClient,
   type AnyVariables,
@@ -20,7 +20,7 @@ import { senderOf, type ActorOption } from './actor.js';
 import { readResources, type ReadResource, type TestResource } from './resources.js';
 import type { ProcessInstance } from './process/process-instance.js';
 
-/** What the clients of a test engine are made with. */
+/** The client options that connect a client to a test engine. */
 export type Connection = Pick<
   ClientOptions,
   'transport' | 'tracing' | 'environment' | 'requestTimeoutMs' | 'tenantId'
@@ -29,10 +29,12 @@ export type Connection = Pick<
 export interface PublishedMessage<M extends string = string> {
   readonly correlationKey?: string;
   readonly variables?: MessageVariables<M>;
-  /** How long it waits for somebody who wants it, in ms; an hour by default. */
+  /** How long the message is buffered for a subscriber, in ms. The default is one hour. */
   readonly timeToLive?: number;
   readonly messageId?: string;
-  /** A waiting instance must have it, and an instance that the message starts gets it. */
+  /**
+   * A business id. A waiting instance must have this id to receive the message, and an instance that the message starts gets it.
+   */
   readonly businessId?: string;
 }
 
@@ -41,15 +43,15 @@ export interface StartOptions<P extends string = string> extends ActorOption {
   readonly at?: readonly ProcessTypes<P>['elementId'][];
   /** The instance is terminated when one of these elements has ended, to test only what comes before. */
   readonly until?: readonly ProcessTypes<P>['elementId'][];
-  /** Every job of the instance has them. */
+  /** The instance's tags, which each of its jobs also gets. */
   readonly tags?: readonly string[];
-  /** Called instances inherit it. */
+  /** The instance's business id, which called instances inherit. */
   readonly businessId?: string;
   /** A repetition with the same key gives the same instance, also after it has ended. */
   readonly idempotencyKey?: string;
 }
 
-/** The variables are required if one of them is. */
+/** The arguments of `start`. The variables argument is required if any start variable is required. */
 export type StartArguments<P extends string> =
   Record<string, never> extends ProcessTypes<P>['start']
     ? [variables?: ProcessTypes<P>['start'] | Unchecked | undefined, options?: StartOptions<P> | undefined]
@@ -65,7 +67,7 @@ export type PublishArguments<M extends string> = IfRequired<
 export interface TenantEngine {
   /** Resolves when the process instances have done all that they can do. */
   idle(): Promise<void>;
-  /** A client of the same tenant that has signed in. */
+  /** Returns a client of the same tenant that is signed in as `sender`. */
   clientOf(sender: Sender): GrevyClient;
   /** The JSON text of the variables that a start form sends. */
   fillInStartForm(processId: string, entries: AnyVariables): string;
@@ -76,11 +78,11 @@ export interface TenantEngine {
 
 export class Tenant {
   /**
-   * For clients of the application's own making: `new GrevyClient(engine.connection)`. The engine waits for their calls and
+   * The options for the application's own clients: `new GrevyClient(engine.connection)`. The engine waits for their calls and
    * workers.
    */
   readonly connection: Connection;
-  /** A client for everything that there is no method for, and for workers. */
+  /** A client for workers, and for the calls that this class has no method for. */
   readonly client: GrevyClient;
 
   /** @internal */
@@ -94,7 +96,7 @@ export class Tenant {
 
   /**
    * Deploys files together.
-   * @throws GatewayError with what is wrong in a model
+   * @throws GatewayError with the validation errors of a model
    */
   async deploy(...resources: readonly TestResource[]): Promise<void> {
     const files = (await Promise.all(resources.map(readResources))).flat();
@@ -106,7 +108,7 @@ export class Tenant {
 
   /**
    * Starts the newest version of a process.
-   * @throws GatewayError when there is none
+   * @throws GatewayError if the process is not deployed
    */
   start<P extends ProcessId>(
     processId: IfTyped<P, string>,

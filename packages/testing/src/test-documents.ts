@@ -10,11 +10,14 @@ interface StoredDocument {
   readonly contentHash: string;
   readonly contentType: string;
   readonly expiresAtMs: number;
-  /** As JSON. */
+  /** The document's reference, encoded as JSON. */
   readonly reference: Uint8Array;
 }
 
-/** Every store ID names the same store, so an application that uses S3 needs no other settings in its tests. */
+/**
+ * Returns an in-memory document store. All store IDs refer to it, so an application that uses S3 needs no other settings in its
+ * tests.
+ */
 export function testDocuments(now: () => number): DocumentCalls {
   const documents = new Map<string, StoredDocument>();
   let uploads = 0;
@@ -76,7 +79,7 @@ export function testDocuments(now: () => number): DocumentCalls {
       return reference;
     },
     DownloadDocument: (call) => withHash(call).content,
-    // The engine has no port, but `fetch` can read a `data:` URL.
+    // The link is a `data:` URL, which `fetch` can read although the engine has no port.
     CreateDocumentLink: (call) => {
       const { timeToLive } = readBody(documentLinkRequest, JSON.stringify({ timeToLive: call.timeToLive }));
       if (timeToLive <= 0n)

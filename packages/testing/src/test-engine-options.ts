@@ -4,21 +4,21 @@ import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import type { TestJobPolicy } from './partition/job-policy-command.js';
 
 export interface TestEngineOptions {
-  /** As if each were set with `setJobPolicy`. */
+  /** The job policies to start with, as if each were set with `setJobPolicy`. */
   readonly jobPolicies?: readonly TestJobPolicy[];
   /** A file with the server's settings, such as `config/application.yaml`. Its job policies and its default backoff apply. */
   readonly jobPoliciesFrom?: string | URL;
   /** The contract that variables have to meet, or false for none. By default it is the contract of the files given to `deploy`. */
   readonly contract?: string | URL | false;
-  /** Where the clock stands at first; the real time by default. */
+  /** The clock's initial time. The default is the real time. */
   readonly now?: Date | string | number;
-  /** IANA zone of `now()` and of timers; that of this machine by default. */
+  /** The IANA time zone for `now()` and timers. The default is this machine's zone. */
   readonly timeZone?: string;
-  /** Of the random numbers in expressions; 1 by default. */
+  /** The seed for the random numbers in expressions. The default is 1. */
   readonly seed?: number;
-  /** As many as your servers have; 1 by default. */
+  /** The number of partitions, which should match your servers. The default is 1. */
   readonly partitions?: number;
-  /** What is set on your servers. */
+  /** The settings of your servers that the test engine should use too. */
   readonly settings?: ServerSettings;
   /** Turns multi-tenancy on, with these tenants besides `<default>`: see `tenant`. */
   readonly tenants?: readonly string[];
@@ -26,31 +26,37 @@ export interface TestEngineOptions {
   readonly secrets?: Readonly<Record<string, string>>;
   /** How long to wait for a handler that does not end, in ms of real time. */
   readonly handlerPatienceMs?: number;
-  /** After so many records without rest a process counts as endless, and the engine stops; 200,000 by default. */
+  /**
+   * A process that writes this many records without becoming idle counts as endless, and the engine stops. The default is
+   * 200,000.
+   */
   readonly maxRecordsWithoutRest?: number;
 }
 
-/** Settings of a server that processes can notice; what is left out is as on a server without settings. */
+/** The server settings that affect processes. An omitted setting has the server's default. */
 export interface ServerSettings {
-  /** `zeebe.broker.processing.maxCommandsInBatch` */
+  /** The server setting `zeebe.broker.processing.maxCommandsInBatch`. */
   readonly maxCommandsInBatch?: number;
-  /** `zeebe.broker.experimental.engine.maxProcessDepth` */
+  /** The server setting `zeebe.broker.experimental.engine.maxProcessDepth`. */
   readonly maxProcessDepth?: number;
-  /** `camunda.process-instance-creation.business-id-uniqueness-enabled` */
+  /** The server setting `camunda.process-instance-creation.business-id-uniqueness-enabled`. */
   readonly businessIdUniquenessEnabled?: boolean;
-  /** `grevy.starts.businessIdRetention`, in ms */
+  /** The server setting `grevy.starts.businessIdRetention`, in ms. */
   readonly businessIdRetentionMs?: number;
-  /** `grevy.starts.idempotencyKeyRetention`, in ms */
+  /** The server setting `grevy.starts.idempotencyKeyRetention`, in ms. */
   readonly idempotencyKeyRetentionMs?: number;
-  /** Whether a deleted version with running instances drains, as over REST and from `grevy.compatibility` 8.9 on. */
+  /**
+   * Whether a deleted version lets its running instances finish, as it does over REST and with `grevy.compatibility` 8.9 or
+   * later.
+   */
   readonly drainsDeletedVersions?: boolean;
-  /** `grevy.userTasks.runAsJobs` */
+  /** The server setting `grevy.userTasks.runAsJobs`. */
   readonly runUserTasksAsJobs?: boolean;
-  /** `zeebe.broker.network.maxMessageSize`, in bytes */
+  /** The server setting `zeebe.broker.network.maxMessageSize`, in bytes. */
   readonly maxMessageSizeBytes?: number;
   /**
-   * `zeebe.broker.experimental.engine.messages.ttlCheckerInterval`, in ms: so much longer than its time to live a message may
-   * be there. In a test it ends at its time by default, on a server within a minute.
+   * `zeebe.broker.experimental.engine.messages.ttlCheckerInterval`, in ms: how long a message may outlive its time to live. By
+   * default a message expires on time in a test, and within a minute on a server.
    */
   readonly messageExpiryPeriodMs?: number;
 }

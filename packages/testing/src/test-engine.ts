@@ -1,10 +1,8 @@
 /**
- * An engine inside a unit test: the engine of the server, with a clock that the test moves.
+ * The server's engine inside a unit test, with a clock that the test controls.
  *
- * Invariants:
- *  1. When a method has resolved, the process instances have done all that they can do at this moment, and so have the
- *     application's workers.
- *  2. No port, file or thread, unless a test asks for a port, or `grevy coverage` for what was passed.
+ * When a method has resolved, the process instances and the application's workers have done all that they can do at the current
+ * time. The engine uses no port, file or thread, unless a test requests a port or `grevy coverage` is collecting.
  */
 import {
   GrevyClient,
@@ -113,7 +111,7 @@ export class TestEngine {
   }
 
   /**
-   * For clients of the application's own making: `new GrevyClient(engine.connection)`. The engine waits for their calls and
+   * The options for the application's own clients: `new GrevyClient(engine.connection)`. The engine waits for their calls and
    * workers.
    */
   get connection(): Connection {
@@ -132,7 +130,7 @@ export class TestEngine {
     );
   }
 
-  /** What the clock of the engine shows. */
+  /** The current time of the engine's clock. */
   get now(): Date {
     return new Date(this.#parts.clock.now());
   }
@@ -142,13 +140,13 @@ export class TestEngine {
     return this.#parts.partitions.records;
   }
 
-  /** What partitions send each other, for tests in which it is late or gets lost. */
+  /** The network between the partitions, for tests in which commands are delayed or lost. */
   get network(): PartitionNetwork {
     return this.#parts.partitions.network;
   }
 
   /**
-   * The engine as an application of one tenant sees it: what it deploys and starts belongs to the tenant.
+   * Returns one tenant's view of the engine. What it deploys and starts belongs to that tenant.
    * @throws RangeError when the engine was started without this tenant
    */
   tenant(tenantId: string): Tenant {
@@ -164,7 +162,7 @@ export class TestEngine {
 
   /**
    * Deploys files, and the models in folders, together.
-   * @throws GatewayError with what is wrong in a model
+   * @throws GatewayError with the validation errors of a model
    */
   deploy(...resources: readonly TestResource[]): Promise<void> {
     return this.#everybody.deploy(...resources);
@@ -172,7 +170,7 @@ export class TestEngine {
 
   /**
    * Starts the newest version of a process.
-   * @throws GatewayError when there is none
+   * @throws GatewayError if the process is not deployed
    */
   start<P extends ProcessId>(
     processId: IfTyped<P, string>,
@@ -210,9 +208,9 @@ export class TestEngine {
   }
 
   /**
-   * Creates or updates what expressions read as `camunda.vars.env.NAME`; `undefined` deletes it.
-   * @param tenantId without it, the variable is global
-   * @param kind of a new variable; with `SECRET_REFERENCE`, `camunda.secrets.NAME` in its strings refers to a secret
+   * Creates or updates a cluster variable, which expressions read as `camunda.vars.env.NAME`. The value `undefined` deletes it.
+   * @param tenantId the variable's tenant; by default it is global
+   * @param kind the kind of a new variable. With `SECRET_REFERENCE`, `camunda.secrets.NAME` in its strings refers to a secret.
    */
   async setClusterVariable(
     name: string,
@@ -228,7 +226,7 @@ export class TestEngine {
     await this.write(jobPolicyCommand(policy));
   }
 
-  /** The jobs of a type, for a stand-in: `engine.jobs('charge').complete({ paid: true })`. */
+  /** Returns the jobs of a type, to declare a mock worker: `engine.jobs('charge').complete({ paid: true })`. */
   jobs<T extends JobType>(type: IfTyped<T, string>): JobsOfType<T> {
     return new JobsOfType(type, this.#parts.standIns);
   }
@@ -244,10 +242,10 @@ export class TestEngine {
   }
 
   /**
-   * A job that waits at an element now, to end this one alone: `await engine.jobAt('check').complete({ approved: true })`. It
-   * needs no stand-in and no worker.
-   * @param number which one if several wait there, in the order of their creation, from 1
-   * @throws Error when none waits there
+   * Returns one job that is waiting at an element, to end it without any worker: `await engine.jobAt('check').complete({
+   * approved: true })`.
+   * @param number selects one of several jobs, counted from 1 in the order of creation
+   * @throws Error if no such job is waiting
    */
   jobAt<E extends ElementId>(
     elementId: IfTyped<E, string>,
@@ -265,7 +263,10 @@ export class TestEngine {
     );
   }
 
-  /** The timer of an event, to fire or reschedule it. `number` is as in `jobAt`. @throws Error when none waits there */
+  /**
+   * Returns the timer of an event, to fire or reschedule it. `number` selects one of several timers, counted from 1.
+   * @throws Error if no such timer is pending
+   */
   timerAt(elementId: ElementId, number = 1): WaitingTimer {
     return waitingTimer(this.#parts.partitions.states, elementId, number, (command) => this.write(command));
   }
@@ -289,8 +290,8 @@ export class TestEngine {
   }
 
   /**
-   * Tries again what has failed at an element, after the test has fixed the cause.
-   * @param number which incident if there are several, in the order of their creation, from 1
+   * Resolves the incident at an element, which retries the failed step. Call it after the test has fixed the cause.
+   * @param number selects one of several incidents, counted from 1 in the order of creation
    * @throws Error when there is no incident, or its job has no retries
    */
   async resolveIncidentAt(elementId: ElementId, number = 1): Promise<void> {
@@ -334,37 +335,37 @@ export class TestEngine {
   }
 
   /**
-   * Processes nothing from now on, as a server that is down: timers are missed, and calls get their answers after `resume`, so a
-   * test awaits them then. Time may pass meanwhile.
-   * @param partitionId one partition alone; all by default
+   * Stops processing, like a server that is down: timers do not fire, and calls get their responses only after `resume`. The
+   * clock may be advanced meanwhile.
+   * @param partitionId the partition to pause; by default all are paused
    */
   pause(partitionId?: number): void {
     this.#parts.partitions.pause(partitionId);
   }
 
-  /** Goes on: what was sent and what has become due since `pause` happens now. */
+  /** Resumes processing, including the commands that were sent and the timers that became due since `pause`. */
   async resume(partitionId?: number): Promise<void> {
     this.#parts.partitions.resume(partitionId);
     await this.idle();
   }
 
   /**
-   * Writes a command into the log, as servers do it themselves: the counterpart of `records`. No gateway checks or completes
-   * it. What an application can do is better done with `client`.
-   * @throws CommandRefused with the reason when the engine refuses it
+   * Writes a command directly into the log, as a server does internally. No gateway validates or completes it, so prefer `client`
+   * for anything that an application can do.
+   * @throws CommandRefused with the reason when the engine rejects it
    */
   async write<V extends ValueType>(command: LogCommand<V>): Promise<void> {
     const before = this.records.length;
     const request = requestOfCommand(command, this.#parts.tenantIds);
     await this.#write(request);
-    // Servers do not answer themselves.
+    // A server's internal commands get no response, so their rejection has to be looked up in the log.
     const rejection = this.records.slice(before).find((record) => isRejectionOf(request, record));
     if (rejection !== undefined) throw new CommandRefused(rejection.rejectionReason);
   }
 
   /**
-   * Lets time pass: `P3D`, `PT15M` or milliseconds. Timers, time-outs of jobs, retries after a pause and the end of messages
-   * happen one after the other, each at its time.
+   * Advances the clock by a duration: `P3D`, `PT15M` or milliseconds. Timers, job timeouts, retry backoffs and message expiries
+   * are triggered in order, each at its exact time.
    */
   async advance(duration: string | number): Promise<void> {
     await this.idle();
@@ -374,8 +375,8 @@ export class TestEngine {
   }
 
   /**
-   * Resolves when nothing can happen any more before a test does something or time passes.
-   * @throws when a stand-in has failed, a process never comes to rest, or the handler of a worker does not end
+   * Resolves when nothing more can happen until the test acts or time passes.
+   * @throws when a mock worker has failed, a process is endless, or the handler of a worker does not end
    */
   async idle(): Promise<void> {
     await nextTask();
@@ -400,7 +401,7 @@ export class TestEngine {
     if (directory !== undefined) writeCoverage(directory, this.records, this.#deployed);
   }
 
-  /** @param tenantId the only tenant that the maker of the calls has; undefined for somebody who has all */
+  /** @param tenantId the caller's only tenant, or undefined for a caller with access to all tenants */
   #newTenant(settings: Pick<Connection, 'tenantId'>, tenantId?: string): Tenant {
     const connectionOf = (sender?: Sender): Connection => ({
       ...settings,
@@ -449,7 +450,7 @@ export class TestEngine {
     await this.#rest();
   }
 
-  /** Waits for the application, and throws what has gone wrong meanwhile. */
+  /** Waits until the application is idle, and throws any failure that occurred meanwhile. */
   async #rest(): Promise<void> {
     const { partitions, standIns, contract } = this.#parts;
     await this.#idleWait.untilIdle();

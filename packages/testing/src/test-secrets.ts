@@ -1,7 +1,7 @@
 /** The secrets of a test engine, which are given as an option and not as files. */
 import type { SecretSource } from '@grevy/gateway';
 
-/** @param values by the name of the secret; every tenant has them all */
+/** @param values the secrets by name, all of which every tenant can use */
 export function testSecrets(values: Readonly<Record<string, string>>): SecretSource {
   const known = new Map(Object.entries(values));
   return {

@@ -1,5 +1,5 @@
 /** The version that a test engine says it has. */
 import { DEFAULT_SETTINGS } from '@grevy/gateway';
 
-/** What records and the topology show. */
+/** The version that the test engine's records and topology report. */
 export const VERSION = DEFAULT_SETTINGS.gatewayVersion;

@@ -1,4 +1,4 @@
-/** The time of a test engine: it stands still until a test moves it. */
+/** The clock of a test engine, which advances only when the test moves it. */
 import { firstOccurrence, timerOf } from '@grevy/bpmn';
 
 export class VirtualClock {
@@ -7,7 +7,7 @@ export class VirtualClock {
     private readonly zone: string,
   ) {}
 
-  /** Epoch milliseconds. */
+  /** Returns the current time in epoch milliseconds. */
   now(): number {
     return this.epochMs;
   }
@@ -17,9 +17,9 @@ export class VirtualClock {
   }
 
   /**
-   * The moment after a duration: ISO 8601 as in timer events, `PT15M` or `P1M`, or milliseconds. Months and days count on
-   * the calendar of the engine's zone.
-   * @throws RangeError for anything else, and for a duration below zero
+   * Returns the time after a duration, which is milliseconds or ISO 8601 such as `PT15M` or `P1M`. Months and days follow the
+   * calendar of the engine's zone.
+   * @throws RangeError for an invalid or negative duration
    */
   after(duration: string | number): number {
     const end = typeof duration === 'number' ? this.epochMs + duration : this.#afterText(duration);

@@ -1,9 +1,9 @@
-/** What clients and workers of the application do in the same process, and a test must wait for. */
+/** Tracks the calls and job handlers of the application's in-process clients, so that a test can wait for them. */
 import type { Attempt, Tracing, Transport } from '@grevy/client';
 
 type Stream = ReturnType<ReturnType<Transport['stream']>>;
 
-/** Such a call waits for a process instance to end, which may need time to pass. */
+/** This call is not tracked, because it waits for an instance to end, which may require the test to advance the clock. */
 const WAITING_CALL = 'CreateProcessInstanceWithResult';
 
 export class ApplicationWork {
@@ -12,17 +12,17 @@ export class ApplicationWork {
   #openCalls = 0;
   #onChange: (() => void) | undefined;
 
-  /** Whether workers have come to this engine, or calls are under way. */
+  /** Whether the application has an open poll, a running handler or a call in flight. */
   get isThere(): boolean {
     return this.#openPolls.size + this.#runningJobs.size + this.#openCalls > 0;
   }
 
-  /** Job types that somebody asks for now. */
+  /** The job types that workers are currently polling for. */
   get wantedTypes(): ReadonlySet<string> {
     return new Set([...this.#openPolls.values()].filter((type) => type !== undefined));
   }
 
-  /** Job types of the handlers that run. */
+  /** The job types of the running handlers. */
   get runningTypes(): readonly string[] {
     return [...this.#runningJobs.values()];
   }
@@ -31,7 +31,7 @@ export class ApplicationWork {
     return this.#openCalls > 0;
   }
 
-  /** For clients of the application: counts their handlers, with the reports that these make. */
+  /** Tracing hooks for the application's clients, which count the running handlers, including their reports. */
   readonly tracing: Tracing = {
     aroundJob: async (job, run) => {
       const handler = {};
@@ -45,7 +45,7 @@ export class ApplicationWork {
     },
   };
 
-  /** The same transport, whose calls are counted. */
+  /** Wraps a transport so that its calls are tracked. */
   follow(transport: Transport): Transport {
     return {
       // The calls that gRPC lacks are not counted: a change may wait for a task listener that the test has yet to complete.
@@ -56,7 +56,7 @@ export class ApplicationWork {
       },
       stream: (name, request) => {
         const call = transport.stream(name, request);
-        // A stream gets new jobs only: what is there already waits for somebody else.
+        // A stream has no wanted job type, because it receives only new jobs and not the existing ones.
         const jobType = name === 'StreamActivatedJobs' ? undefined : (request.type ?? '');
         const followed = (attempt: Attempt): Stream => this.#polled(jobType, call(attempt));
         return followed;
@@ -65,7 +65,7 @@ export class ApplicationWork {
     };
   }
 
-  /** Resolves when a call or a handler has ended, or after so many milliseconds of real time. */
+  /** Resolves when a call or a handler has ended, or after `timeoutMs` of real time. */
   changed(timeoutMs: number): Promise<void> {
     return new Promise((resolve) => {
       const timer = setTimeout(resolve, timeoutMs);

@@ -5,7 +5,7 @@ import type { MemoryPartitions } from '../partition/memory-partitions.js';
 import type { ApplicationWork } from './application-work.js';
 
 export class IdleWait {
-  /** @param handlerTimeoutMs in real time */
+  /** @param handlerTimeoutMs how long to wait for a handler, in real time */
   constructor(
     private readonly work: ApplicationWork,
     private readonly partitions: MemoryPartitions,
@@ -21,7 +21,7 @@ export class IdleWait {
       const { position } = partitions;
       await nextTask();
       if (partitions.position !== position) continue;
-      // Nobody gets an answer now, nor a job.
+      // A paused engine sends no responses and no jobs, so there is nothing to wait for.
       if (partitions.isPaused) break;
       const types = this.#unfinishedTypes;
       if (types.length === 0 && !work.hasOpenCalls) break;
@@ -54,7 +54,7 @@ function unfinished(types: readonly string[], timeoutMs: number): string {
   );
 }
 
-/** Lets answers and jobs reach those who wait for them. */
+/** Yields to the event loop, so that pending responses and jobs are delivered. */
 export function nextTask(): Promise<void> {
   return new Promise((resolve) => {
     setImmediate(resolve);

@@ -1,4 +1,4 @@
-/** Holds the commands and the jobs of a test engine to the contracts of its models. */
+/** Checks the commands and jobs of a test engine against the contracts of its models. */
 import { USER_TASK_JOB_TYPE } from '@grevy/bpmn';
 import type { Contract, Payload, SchemaObject } from '@grevy/bpmn/data-flow';
 import { type EngineState, formOfStart, formOfTask, variablesOfJob } from '@grevy/engine';
@@ -17,13 +17,13 @@ import { loadContract, type LoadedContract } from './load-contract.js';
 type AnyRequest = { [V in ValueType]: CommandRequest<V> }[ValueType];
 
 export class ContractGuard {
-  /** The latest comes first, and wins where several declare a name. */
+  /** The loaded contracts, newest first. If several declare a name, the newest applies. */
   #contracts: readonly LoadedContract[] = [];
   readonly #checkedJobs = new Set<Key>();
-  /** A worker may swallow its rejection, so the test is told with its next call. */
+  /** A pending contract violation. The test's next call throws it, because a worker may swallow the rejection. */
   #failure: string | undefined;
 
-  /** @param named the contract that replaces those beside the models; false for none */
+  /** @param named a contract that replaces the contracts next to the models, or false for no contract */
   constructor(private readonly named: LoadedContract | false | undefined) {
     if (named) this.#contracts = [named];
   }
@@ -79,7 +79,7 @@ export class ContractGuard {
       state.processDefinitions.get(start.processDefinitionKey) ??
       state.latestProcess(start.bpmnProcessId, start.tenantId)
     )?.value;
-    // An instance that begins in the middle needs other variables than the start event.
+    // The start variables are not checked if the instance begins in the middle, because it then needs different variables.
     if (definition === undefined || start.startInstructions.length > 0) return undefined;
     const id = definition.bpmnProcessId;
     const hasForm = formOfStart(state, definition) !== undefined;
@@ -130,7 +130,10 @@ export class ContractGuard {
     );
   }
 
-  /** @param isPartial whether the schema describes only some of the variables, as beside a form or for a job's input */
+  /**
+   * @param isPartial whether the schema describes only some of the variables, as for a task that also has a form, or for a job's
+   * input
+   */
   #violation(
     subject: string,
     payloadOf: (contract: Contract) => Payload | undefined,
@@ -156,7 +159,7 @@ function formatViolation(subject: string, violation: string, file: string, line:
   return `${subject} breaks the contract: ${violation} (${file}:${line})`;
 }
 
-/** Zod forbids further properties in every object that it describes. */
+/** Returns a copy of the schema that allows additional properties, which Zod's schemas forbid in every object. */
 function withFurtherProperties(schema: SchemaObject): SchemaObject {
   return JSON.parse(JSON.stringify(schema), (key, value: unknown) =>
     value === false && (key === 'additionalProperties' || key === 'unevaluatedProperties')

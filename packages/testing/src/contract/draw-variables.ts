@@ -1,4 +1,7 @@
-/** Draws variables from a schema of the contract. The generator does not meet every constraint, so its results are validated. */
+/**
+ * Generates random variables from a contract's schema. The generator does not meet every constraint, so its results are
+ * validated.
+ */
 import type { SchemaObject } from '@grevy/bpmn/data-flow';
 import type { JsonObject, JsonValue } from '@grevy/client';
 import { messageOf } from '@grevy/protocol/message-of';
@@ -8,10 +11,16 @@ import { pick, type Random } from '../simulation/values/domain.js';
 import { generateSync } from './schema-libraries.js';
 import { pathOf, violationOf } from './validation.js';
 
-/** A schema with one of these lists its own choices or parts, which a suggestion would hide. */
+/**
+ * The keywords with which a schema defines its own choices or parts. Such a schema does not take a suggested value, which would
+ * override them.
+ */
 const STRUCTURE = ['enum', 'const', 'properties', 'items', 'prefixItems', 'anyOf', 'oneOf', 'allOf', '$ref'];
 
-/** The longest list where the schema sets no limit. Long ones are rare, and meet conditions that count items. */
+/**
+ * The maximum lengths, picked at random, for lists whose schema sets no limit. The occasional long list satisfies conditions that
+ * count items.
+ */
 const LIST_LENGTHS = [2, 2, 3, 12];
 
 type Suggest = (path: readonly string[]) => JsonValue | undefined;
@@ -20,7 +29,7 @@ export function drawVariables(schema: SchemaObject, random: Random, suggest: Sug
   let violation: string | undefined;
   for (let attempt = 0; attempt < MAX_DRAW_ATTEMPTS; attempt++) {
     try {
-      // Suggestions that are valid one by one may be invalid together, as under `uniqueItems`.
+      // Later attempts use no suggestions, because values that are valid alone may be invalid together, as with `uniqueItems`.
       const variables = drawOnce(schema, random, attempt < MAX_DRAW_ATTEMPTS / 2 ? suggest : () => undefined);
       violation = violationOf(schema, variables);
       if (violation === undefined) return variables as JsonObject;
@@ -60,12 +69,12 @@ function* candidates(
   if (!hasStructure && typeof drawn === 'number') yield Math.round(drawn);
   yield drawn;
   yield* [field['examples']].flat();
-  // The generator misses a lone bound that lies outside its default range.
+  // Also try values near the bound, because the generator misses a single bound that lies outside its default range.
   const bound =
     field['minimum'] ?? field['exclusiveMinimum'] ?? field['maximum'] ?? field['exclusiveMaximum'];
   const step = Number(field['multipleOf'] ?? 1);
   if (typeof bound === 'number') yield* [0, 1, -1].map((steps) => (Math.round(bound / step) + steps) * step);
-  // Of a format and a pattern, the generator follows only the format.
+  // If a field has both a format and a pattern, the generator follows only the format, so also try without the format.
   if ('pattern' in field) yield generate({ ...field, format: undefined }, random);
 }
 

@@ -5,7 +5,7 @@ import { MAX_NAMED_VIOLATIONS, MAX_SHOWN_VALUE_LENGTH } from '../limits.js';
 import { addFormats, Ajv2020 } from './schema-libraries.js';
 
 const ajv = new Ajv2020({
-  // The reader of the contract has checked the schemas.
+  // Schema validation is off, because the contract's reader has already checked the schemas.
   meta: false,
   validateSchema: false,
   strict: false,
@@ -19,7 +19,7 @@ const ajv = new Ajv2020({
 });
 addFormats(ajv);
 
-/** By the JSON of the schema, because each test reads the contract again. */
+/** Caches the compiled validators by the schema's JSON, because each test reads the contract again. */
 const validators = new Map<string, ValidateFunction>();
 
 export function violationOf(schema: SchemaObject, value: unknown): string | undefined {
@@ -55,7 +55,7 @@ function formatValue(value: unknown): string {
   return text.length > MAX_SHOWN_VALUE_LENGTH ? `${text.slice(0, MAX_SHOWN_VALUE_LENGTH)}…` : text;
 }
 
-/** `\p{L}` needs the Unicode flag, which forbids needless escapes such as `\-` that people often write. */
+/** Compiles a schema's pattern. `\p{L}` needs the Unicode flag, but that flag forbids common needless escapes such as `\-`. */
 function regExpOf(pattern: string, flags: string): RegExp {
   try {
     return new RegExp(pattern, flags);

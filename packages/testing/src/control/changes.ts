@@ -11,12 +11,12 @@ export class Changes {
     this.#end('reached');
   }
 
-  /** No change will come. */
+  /** Ends all waits with `stopped`, because no further change will come. */
   stop(): void {
     this.#end('stopped');
   }
 
-  /** A time that is not above 0 is over at once. */
+  /** Waits for the next change. A timeout of 0 or less expires immediately. */
   next(timeoutMs: number): Promise<WaitOutcome> {
     if (timeoutMs <= 0) return Promise.resolve('timed-out');
     return new Promise((resolve) => {

@@ -14,16 +14,16 @@ const increaseTimeRequest = root.lookupType('engine_protocol.IncreaseTimeRequest
 const waitRequest = root.lookupType('engine_protocol.WaitRequest');
 const recordResponse = root.lookupType('engine_protocol.RecordResponse');
 
-/** Requests and answers without fields. */
+/** The encoding of a request or response that has no fields. */
 export const EMPTY_MESSAGE = new Uint8Array(0);
 
-/** @throws Error if the bytes are no such message */
+/** @throws Error if the bytes are not a valid request */
 export function millisecondsOf(request: Uint8Array): number {
   const { milliseconds } = increaseTimeRequest.decode(request) as protobuf.Message & { milliseconds: number };
   return milliseconds;
 }
 
-/** @throws Error if the bytes are no such message */
+/** @throws Error if the bytes are not a valid request */
 export function timeoutMsOf(request: Uint8Array): number {
   const message = waitRequest.decode(request);
   return Number(waitRequest.toObject(message, { longs: Number, defaults: true })['timeout']);

@@ -22,7 +22,7 @@ import { ControlledEngine, type ListenOptions } from './controlled-engine.js';
 
 export interface ControlOptions {
   readonly host: string;
-  /** 0 for any free port. */
+  /** The control service's port, or 0 for any free port. */
   readonly controlPort: number;
   readonly gatewayPort: number;
 }
@@ -33,7 +33,7 @@ export interface ControlServer {
   close(): Promise<void>;
 }
 
-/** Listens on both ports when it resolves. The engine is there and waits for StartEngine. */
+/** Starts the control server, and resolves when both ports are listening. The engine exists, but waits for StartEngine. */
 export async function startControlServer(options: ControlOptions): Promise<ControlServer> {
   const { host, controlPort, gatewayPort } = options;
   const engine = await ControlledEngine.open({ host, port: gatewayPort });
@@ -63,7 +63,7 @@ export async function startControlServer(options: ControlOptions): Promise<Contr
 }
 
 function controlMethods(engine: ControlledEngine): readonly MethodHandler[] {
-  // Waits and GetRecords do not hold up the others, which run one after the other (spec 05 §A4).
+  // Control calls run one at a time, except for the waits and GetRecords, which must not block the others (spec 05 §A4).
   let last: Promise<unknown> = Promise.resolve();
   const inTurn = (step: () => void | Promise<void>): Promise<Uint8Array> => {
     const done = last.then(step);
@@ -103,7 +103,7 @@ function controlMethods(engine: ControlledEngine): readonly MethodHandler[] {
   ];
 }
 
-/** What is written after the call began is left out: an assertion of the client would otherwise never end. */
+/** Streams the records that existed when the call began. If later records were included, a client's assertion might never end. */
 function sendRecords(texts: readonly string[], stream: ResponseStream, first = 0, end = texts.length): void {
   for (let index = first; index < end && !stream.cancelled; index += 1) {
     if (stream.unreadBytes > MAX_UNREAD_RECORD_BYTES) {

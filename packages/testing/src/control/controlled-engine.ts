@@ -1,4 +1,4 @@
-/** The engine behind the control service: at most one at a time, with a gateway whose port stays (spec 05 §A4, §E). */
+/** The engine behind the control service. At most one runs at a time, and its gateway keeps the same port (spec 05 §A4, §E). */
 import { OpenJobStreams } from '@grevy/broker/core';
 import { startGateway, type GatewayHandle } from '@grevy/gateway';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
@@ -11,7 +11,7 @@ import { LivePartition } from './live-partition.js';
 
 export interface ListenOptions {
   readonly host: string;
-  /** 0 for any free port. */
+  /** The gateway's port, or 0 for any free port. */
   readonly port: number;
 }
 
@@ -21,7 +21,7 @@ export class ControlledEngine {
   readonly #changes = new Changes();
   #engine = this.#newEngine();
   #isStarted = false;
-  /** Something was processed since the time was moved, and no wait has told so. */
+  /** True if something was processed since the clock was moved, and no wait has reported it yet. */
   #hasNews = false;
 
   #gateway: GatewayHandle | undefined;
@@ -57,7 +57,7 @@ export class ControlledEngine {
     });
   }
 
-  /** The records stay readable. Waits and calls to the gateway that are open end. */
+  /** Stops the engine, and ends the open waits and gateway calls. The records stay readable. */
   async stop(): Promise<void> {
     if (!this.#isStarted) return;
     this.#isStarted = false;
@@ -80,7 +80,9 @@ export class ControlledEngine {
     this.#engine.moveTime(byMs);
   }
 
-  /** Nothing has happened for a while. The engine itself is always at rest here: what is waited for are workers. */
+  /**
+   * Waits until nothing has been processed for a while. The engine processes synchronously, so this really waits for the workers.
+   */
   async idle(timeoutMs: number): Promise<WaitOutcome> {
     const deadlineMs = SYSTEM_RUNTIME.monotonicMs() + timeoutMs;
     let restMs = timeoutMs;
@@ -96,7 +98,10 @@ export class ControlledEngine {
     return 'timed-out';
   }
 
-  /** Something is processed, or was since the time was moved: the engine may have been faster than the caller. */
+  /**
+   * Waits until something is processed. Processing since the last clock move counts too, because the engine may have been faster
+   * than the caller.
+   */
   async busy(timeoutMs: number): Promise<WaitOutcome> {
     const outcome = this.#hasNews ? 'reached' : await this.#changes.next(timeoutMs);
     if (outcome === 'reached') this.#hasNews = false;

@@ -1,4 +1,4 @@
-/** A partition in memory whose time passes as the real time does, and can be moved besides. */
+/** An in-memory partition whose clock follows real time, and can also be moved. */
 import type { OpenJobStreams } from '@grevy/broker/core';
 import { recordInFormat, recordToJson } from '@grevy/protocol';
 import { SYSTEM_RUNTIME, systemZone } from '@grevy/runtime';
@@ -9,7 +9,7 @@ import { VERSION } from '../version.js';
 export interface LivePartitionOptions {
   readonly jobStreams: OpenJobStreams;
   jobsAvailable(jobType: string): void;
-  /** Records were written. */
+  /** Called after records have been written. */
   changed(): void;
 }
 
@@ -37,7 +37,7 @@ export class LivePartition {
     });
   }
 
-  /** The records of the format 8.3, which the clients of the service read, as JSON in log order. Clients read all of them for each assertion, so they are kept. */
+  /** The records as JSON in format 8.3, in log order. They are cached, because clients read all of them for each assertion. */
   get recordTexts(): readonly string[] {
     for (const record of this.partition.records.slice(this.#readRecords)) {
       const shown = recordInFormat('8.3', record);
@@ -47,7 +47,7 @@ export class LivePartition {
     return this.#recordTexts;
   }
 
-  /** Moves the clock, backwards too. What has become due is done when this returns. */
+  /** Moves the clock forwards or backwards. Everything that has become due is processed before this returns. */
   moveTime(byMs: number): void {
     this.#offsetMs += byMs;
     this.#checkDueDates();
@@ -67,7 +67,7 @@ export class LivePartition {
     this.#setAlarm();
   }
 
-  /** The clock of this machine may be set meanwhile, so no alarm is far away. */
+  /** Sets a timer for the next due date. Its delay is capped, because the system clock may be changed meanwhile. */
   #setAlarm(): void {
     this.#alarm?.cancel();
     const now = this.#now();

@@ -1,6 +1,6 @@
 /**
- * What test processes leave for `grevy coverage`: in one folder, each deployed file once, and a file of passes for each thread
- * that runs tests. Nobody else writes to that one, so workers of a test runner need not know of each other.
+ * The files that test processes write for `grevy coverage`. One folder has a copy of each deployed file, and a file of pass
+ * counts for each test thread, so the workers of a test runner need no coordination.
  */
 import { createHash } from 'node:crypto';
 import { appendFileSync, existsSync, mkdirSync, renameSync, writeFileSync } from 'node:fs';
@@ -17,9 +17,9 @@ export const COVERAGE_VARIABLE = 'GREVY_COVERAGE';
 const PASSES = '.jsonl';
 const CONTENT = '.model';
 
-/** A line of a file of passes: one deployed file of one engine. */
+/** One line in a file of pass counts, which covers one deployed file in one engine. */
 interface PassLine {
-  /** Path from the current directory if the test has named one, else the name of the resource. */
+  /** The file's path relative to the current directory if the test deployed it by path, or else the resource's name. */
   readonly name: string;
   readonly hash: string;
   readonly passes: Readonly<Record<string, number>>;
@@ -44,7 +44,7 @@ export function writeCoverage(
   appendFileSync(join(directory, `${process.pid}-${threadId}${PASSES}`), text);
 }
 
-/** Another process may write the same at the same time: whoever reads finds all of it or nothing. */
+/** Writes a file atomically, because another process may write the same file at the same time. */
 function writeOnce(path: string, content: Uint8Array): void {
   if (existsSync(path)) return;
   const unfinished = `${path}.${process.pid}-${threadId}`;
@@ -52,7 +52,7 @@ function writeOnce(path: string, content: Uint8Array): void {
   renameSync(unfinished, path);
 }
 
-/** All passes of all threads; a file has one entry for each content under which it was deployed. */
+/** Reads the pass counts of all threads. A file has one entry for each distinct content with which it was deployed. */
 export async function readCoverage(directory: string): Promise<readonly PassedFile[]> {
   const files = new Map<string, PassedFile & { readonly passes: Map<string, number> }>();
   const names = await readdir(directory);

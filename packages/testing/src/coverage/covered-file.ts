@@ -1,4 +1,4 @@
-/** A model with everything that tests can pass in it, and how often they have. */
+/** A model's coverable parts, and how often the tests have passed each of them. */
 import { readDeployedBpmn, type ExecutableProcess, type FlowNode, type SequenceFlow } from '@grevy/bpmn';
 import { parseXml, xmlText, type XmlElement } from '@grevy/xml';
 import { passOfElement, passOfFlow, passOfRule, type PassedFile } from './passes.js';
@@ -8,9 +8,12 @@ export type PartKind = (typeof PART_KINDS)[number];
 
 export interface CoveredPart {
   readonly kind: PartKind;
-  /** Of the element, the flow, or the flow with the condition; of a rule the decision with the rule's number from 1. */
+  /**
+   * The id of the element or sequence flow. A condition has its flow's id, and a rule has its decision's id with its 1-based
+   * number.
+   */
   readonly id: string;
-  /** Of a condition: each has two parts, one for true and one for false. */
+  /** The outcome that a condition's part stands for. Each condition has two parts, one for true and one for false. */
   readonly outcome?: boolean;
   /** Line in the file, from 1. */
   readonly line: number;
@@ -32,7 +35,7 @@ export interface Share {
 export function coverageOf(files: readonly PassedFile[]): readonly CoveredFile[] {
   return files.flatMap((file) => {
     const xml = parseXml(file.content);
-    // It was deployed, so it can be read.
+    // This cannot happen, because the file was deployed and is therefore valid XML.
     if (!xml.ok) return [];
     const { root } = xml.document;
     const language = root.namespace.includes('/DMN/') ? 'dmn' : 'bpmn';
@@ -41,18 +44,18 @@ export function coverageOf(files: readonly PassedFile[]): readonly CoveredFile[]
   });
 }
 
-/** Of all parts, or of one kind. */
+/** Counts the covered parts and all parts, optionally only those of one kind. */
 export function shareOf(parts: readonly CoveredPart[], kind?: PartKind): Share {
   const counted = parts.filter((part) => kind === undefined || part.kind === kind);
   return { passed: counted.filter(({ passes }) => passes > 0).length, all: counted.length };
 }
 
-/** Rounded down, so that 100 is everything. */
+/** Returns the coverage in percent. It is rounded down, so that 100 means complete coverage. */
 export function percentOf({ passed, all }: Share): number {
   return all === 0 ? 100 : Math.floor((100 * passed) / all);
 }
 
-/** `f3`; for a condition `f3 is false`. */
+/** Formats a part for a report, such as `f3`, or `f3 is false` for a condition. */
 export function partText({ id, outcome }: CoveredPart): string {
   return outcome === undefined ? id : `${id} is ${outcome}`;
 }
@@ -71,7 +74,8 @@ function processParts(root: XmlElement, file: PassedFile): readonly CoveredPart[
       if (element.elementType !== 'SEQUENCE_FLOW') {
         return [{ kind: 'element', id, line, passes: file.passes.get(passOfElement(id)) ?? 0 }];
       }
-      // No record names a flow out of an event-based gateway, but it is the only way to the event that it leads to.
+      // No record names a flow out of an event-based gateway, so the flow counts as taken when the event that it leads to was
+      // reached.
       const isUnrecorded = element.source.elementType === 'EVENT_BASED_GATEWAY';
       const pass = isUnrecorded ? passOfElement(element.target.id) : passOfFlow(id);
       const taken: CoveredPart = { kind: 'flow', id, line, passes: file.passes.get(pass) ?? 0 };
@@ -85,7 +89,7 @@ function processParts(root: XmlElement, file: PassedFile): readonly CoveredPart[
     .sort((a, b) => a.line - b.line);
 }
 
-/** Only these gateways ask the conditions of their flows. */
+/** Whether the flow has a condition that its source gateway evaluates. */
 function isDecided({ condition, isDefault, source }: SequenceFlow): boolean {
   const { elementType } = source;
   return (
@@ -100,7 +104,7 @@ interface Choice {
   readonly count: number;
 }
 
-/** By gateway. */
+/** Returns the recorded choices of flows, keyed by gateway id. */
 function choicesOf({ passes }: PassedFile): ReadonlyMap<string, readonly Choice[]> {
   const choices = new Map<string, Choice[]>();
   for (const [pass, count] of passes) {
@@ -112,8 +116,8 @@ function choicesOf({ passes }: PassedFile): ReadonlyMap<string, readonly Choice[
 }
 
 /**
- * What the condition of a flow was. An inclusive gateway asks all conditions; an exclusive one asks them in the order of its
- * outgoing flows until one is true.
+ * Counts how often a flow's condition was true and false. An inclusive gateway evaluates all conditions, and an exclusive gateway
+ * evaluates them in order until one is true.
  */
 function outcomesOf(flow: SequenceFlow, choices: readonly Choice[]): Record<'true' | 'false', number> {
   const { elementType, outgoing } = flow.source;
@@ -144,7 +148,9 @@ function ruleParts(root: XmlElement, { passes }: PassedFile): readonly CoveredPa
     });
 }
 
-/** All below an element, in document order. A loop, not a recursion: files may be deep. */
+/**
+ * Returns all descendants of an element in document order. It iterates instead of recursing, because files may be deeply nested.
+ */
 function elementsIn(root: XmlElement): readonly XmlElement[] {
   const found: XmlElement[] = [];
   const waiting = [...root.children].reverse();

@@ -1,4 +1,4 @@
-/** `@grevy/testing/coverage`: what tests have passed in processes and decisions. For `grevy coverage`. */
+/** `@grevy/testing/coverage`: the test coverage of processes and decisions, for `grevy coverage`. */
 export { COVERAGE_VARIABLE, readCoverage } from './coverage-files.js';
 export {
   coverageOf,

@@ -8,7 +8,7 @@ export function lcovOf(files: readonly CoveredFile[]): string {
 function fileText({ name, parts }: CoveredFile): string {
   const lines = new Map<number, number>();
   for (const { kind, line, passes } of parts) {
-    // What shares a line with something that was passed counts as passed, as statements of code do.
+    // A line counts as covered if any part on it was passed, as with the statements of source code.
     if (kind !== 'condition') lines.set(line, Math.max(lines.get(line) ?? 0, passes));
   }
   const conditions = parts.filter(({ kind }) => kind === 'condition');

@@ -1,6 +1,6 @@
 /**
- * What an engine has passed, counted from its records, for each deployed file: elements, sequence flows, choices of gateways,
- * rules of decision tables. The model is not needed here: tests should not become slower by it.
+ * Counts from an engine's records how often each element, sequence flow, gateway choice and decision rule was passed, per
+ * deployed file. The models are not parsed here, so that tests stay fast.
  */
 import { consumerFilter, type AnyRecord, type Key, type RecordFor, type RecordOf } from '@grevy/protocol';
 
@@ -8,17 +8,17 @@ export interface PassedFile {
   /** Name under which it was deployed. */
   readonly name: string;
   readonly content: Uint8Array;
-  /** How often, by `passOf…`. */
+  /** The pass counts, keyed by the strings that the `passOf…` functions return. */
   readonly passes: ReadonlyMap<string, number>;
 }
 
-/** Ids of XML have no spaces. */
+/** Returns the key of an element's pass count. A space is a safe separator, because XML ids contain none. */
 export const passOfElement = (elementId: string): string => `element ${elementId}`;
 export const passOfFlow = (flowId: string): string => `flow ${flowId}`;
-/** What a gateway with conditions has chosen at one time. */
+/** Returns the key that counts one combination of flows which a conditional gateway has taken. */
 export const passOfChoice = (gatewayId: string, flowIds: readonly string[]): string =>
   `choice ${[gatewayId, ...flowIds].join(' ')}`;
-/** @param ruleIndex from 1 */
+/** @param ruleIndex the rule's 1-based number */
 export const passOfRule = (decisionId: string, ruleIndex: number): string =>
   `rule ${decisionId} ${ruleIndex}`;
 
@@ -41,7 +41,7 @@ const CHOOSING: ReadonlySet<string> = new Set(['EXCLUSIVE_GATEWAY', 'INCLUSIVE_G
 
 class PassCounter {
   readonly #files = new Map<string, PassedFile & { readonly passes: Map<string, number> }>();
-  /** By the key of the process or of the decision requirements. */
+  /** The pass counts, keyed by the key of the process or of the decision requirements. */
   readonly #byDefinition = new Map<Key, Map<string, number>>();
   #choice: Choice | undefined;
 
@@ -79,7 +79,7 @@ class PassCounter {
     }
   }
 
-  /** Processes of one file share its passes. */
+  /** Registers a definition. The processes of one file share the same pass counts. */
   #define(key: Key, { resourceName: name, resource }: { resourceName: string; resource: Uint8Array }): void {
     const identity = `${name}\n${Buffer.from(resource).toString('latin1')}`;
     const file = this.#files.get(identity) ?? { name, content: resource, passes: new Map<string, number>() };
@@ -89,7 +89,7 @@ class PassCounter {
 
   #countElement({ intent, value, sourceRecordPosition }: RecordOf<'PROCESS_INSTANCE'>): void {
     const { processDefinitionKey: definitionKey, elementId, bpmnElementType } = value;
-    // The body of a multi-instance activity has the id of the activity, which counts itself.
+    // A multi-instance body is not counted, because it has the same id as its inner activity.
     if (intent === 'ELEMENT_ACTIVATED' && bpmnElementType !== 'MULTI_INSTANCE_BODY') {
       this.#add(definitionKey, passOfElement(elementId));
     }
@@ -99,7 +99,7 @@ class PassCounter {
     }
     if (intent === 'SEQUENCE_FLOW_TAKEN') {
       this.#add(definitionKey, passOfFlow(elementId));
-      // A gateway takes its flows with the command that completes it.
+      // A gateway takes its flows while its completion command is processed, so the flows have that source position.
       if (this.#choice?.sourceRecordPosition === sourceRecordPosition) this.#choice.flowIds.push(elementId);
     }
   }

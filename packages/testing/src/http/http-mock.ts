@@ -4,18 +4,18 @@ import type { CallOutcome, SentRequest } from '@grevy/connectors/mocked';
 
 export interface MockRequest {
   readonly method: string;
-  /** With the query. */
+  /** The request's URL, including the query string. */
   readonly url: string;
-  /** By their names in small letters. Secrets have their values. */
+  /** The request's headers, keyed by lower-case name. Secret references are replaced by their values. */
   readonly headers: Readonly<Record<string, string>>;
-  /** Parsed if it is JSON, null if there is none, and otherwise a string. */
+  /** The request's body: the parsed value if it is JSON, null if there is none, and otherwise a string. */
   readonly body: JsonValue;
   /** Id of the task in the model. */
   readonly elementId: string;
 }
 
 export interface MockResponse {
-  /** 200 by default. */
+  /** The response's HTTP status. The default is 200. */
   readonly status?: number;
   readonly headers?: Readonly<Record<string, string>>;
   /** A string and bytes are sent as they are, and other values as JSON. */
@@ -23,7 +23,7 @@ export interface MockResponse {
 }
 
 /**
- * The outcomes of requests, one request after the other; the last one applies to all further requests.
+ * A mock whose declared outcomes apply to successive requests. The last outcome applies to all further requests.
  * @example
  * engine.http('GET', 'https://shop.example.com/orders/*').respond({ status: 503 }).respond({ body: { total: 10 } });
  */
@@ -43,7 +43,7 @@ export class HttpMock {
     return this;
   }
 
-  /** No response arrives, as after a timeout or a refused connection. `error.code` is `"408"`. */
+  /** Makes the request fail without a response, as after a timeout or a refused connection. `error.code` is `"408"`. */
   fail(reason = 'the connection was refused'): this {
     this.#outcomes.push(() => ({ failure: reason }));
     return this;
@@ -103,7 +103,7 @@ function outcomeOf(response: MockResponse): CallOutcome {
   return {
     status,
     headers: hasType ? given : [...given, ['Content-Type', 'application/json']],
-    // The writer takes only objects and lists.
+    // The body is wrapped in a list and unwrapped again, because the JSON writer accepts only objects and lists.
     body: Buffer.from(EXACT_JSON.stringify([body]).slice(1, -1)),
   };
 }

@@ -1,4 +1,7 @@
-/** The HTTP mocks of a test engine. The first one starts the connectors, whose jobs wait until then like any others. */
+/**
+ * The HTTP mocks of a test engine. Declaring the first mock starts the connectors. Until then, connector jobs wait like other
+ * jobs.
+ */
 import {
   type CallOutcome,
   type MockedConnectorsOptions,
@@ -39,7 +42,7 @@ export class HttpMocks {
     return mock;
   }
 
-  /** The first request since the last call that had no mock, or whose mock has thrown. */
+  /** Returns and clears the error of the first request that had no mock, or whose mock threw. */
   takeFailure(): Error | undefined {
     const failure = this.#failure;
     this.#failure = undefined;
@@ -69,7 +72,10 @@ function outcomeOf({ name, mock }: Route, request: SentRequest): CallOutcome | u
   }
 }
 
-/** `*` stands for any characters. The request must have the query parameters of the pattern, and may have others. */
+/**
+ * Returns a matcher for a URL pattern, in which `*` matches any characters. A URL must have the pattern's query parameters, and
+ * may have others.
+ */
 function urlTest(pattern: string): (url: URL) => boolean {
   if (!/^https?:\/\//i.test(pattern) || !URL.canParse(pattern))
     throw new TypeError(`Expected a URL that begins with http:// or https://, but was: ${pattern}`);

@@ -6,9 +6,9 @@ import { documentOf, requestOf } from '../partition/command-requests.js';
 import type { JobEnd } from './test-job.js';
 
 /**
- * @param retriesLeft what the job has now; a failure takes one unless it says otherwise
- * @param ignoresLease for a job that a worker has activated with a lease
- * @returns undefined for a job that nobody answers
+ * @param retriesLeft the job's current retries. A failure subtracts one unless it specifies the retries.
+ * @param ignoresLease true for a job that a worker has activated with a lease
+ * @returns undefined if the job is kept without a response
  */
 export function jobEndRequest(
   key: Key,

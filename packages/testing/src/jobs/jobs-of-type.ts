@@ -12,7 +12,10 @@ import { StandIn, type MockOutput, type PerJob } from './stand-in.js';
 import type { StandIns } from './stand-ins.js';
 import type { TestJob } from './test-job.js';
 
-/** Each method declares a new stand-in, which replaces the one before; further ways may follow (see `StandIn`). */
+/**
+ * Declares mock workers for one job type. Each method replaces the previous mock worker, and further outcomes can be chained (see
+ * `StandIn`).
+ */
 export class JobsOfType<T extends string = string> {
   /** @internal */
   constructor(
@@ -20,7 +23,7 @@ export class JobsOfType<T extends string = string> {
     private readonly standIns: StandIns,
   ) {}
 
-  /** Jobs that stand-ins have taken so far, in order. */
+  /** The jobs that mock workers have taken so far, in order. */
   get taken(): readonly TestJob<T>[] {
     return this.standIns.taken.filter(({ type }) => type === this.type);
   }

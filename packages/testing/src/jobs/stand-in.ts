@@ -15,10 +15,12 @@ import type {
 import type { ErrorOrCode } from '../model-types.js';
 import type { JobEnd, TestJob } from './test-job.js';
 
-/** A value, or what makes it of a job. */
+/** A value, or a function that computes the value from a job. */
 export type PerJob<Value, T extends string = string> = Value | ((job: TestJob<T>) => Value);
 
-/** A function has a `name` and a `length`, so it could pass for variables with such names. */
+/**
+ * Excludes functions from `V`. A function has a `name` and a `length`, so it would otherwise match variables with those names.
+ */
 type NoFunction<V> = V extends string
   ? V
   : keyof V extends never
@@ -37,7 +39,7 @@ export type MockOutput<T extends string, Result> = IfTyped<
 >;
 
 /**
- * Ways to end jobs, one job after the other; the last way holds for all further ones.
+ * A mock worker whose declared outcomes apply to successive jobs. The last outcome applies to all further jobs.
  * @example
  * engine.jobs('charge').fail({ errorMessage: 'no network' }).complete({ paid: true });
  */
@@ -76,7 +78,7 @@ export class StandIn<T extends string = string> {
     });
   }
 
-  /** Takes the job and never answers, as a worker that has crashed: the job times out. */
+  /** Takes the job and never responds, like a crashed worker, so the job times out. */
   keep(): this {
     return this.#then(() => ({ kind: 'keep' }));
   }
@@ -88,7 +90,7 @@ export class StandIn<T extends string = string> {
     return end?.(job) ?? { kind: 'keep' };
   }
 
-  /** @internal The last job was replaced before it could end, so the next one ends in its way. */
+  /** @internal Reuses the last outcome for the next job, because the last job was replaced before it could end. */
   repeatLastEnd(): void {
     this.#next -= 1;
   }

@@ -1,4 +1,4 @@
-/** The stand-ins of a test engine, by job type. They work with the partitions directly: no gateway, no waiting. */
+/** The mock workers of a test engine, by job type. They access the partitions directly and synchronously, without a gateway. */
 import { USER_TASK_JOB_TYPE } from '@grevy/bpmn';
 import { businessIdOfJob } from '@grevy/engine';
 import { NO_KEY, VALUE_TYPES, type Key } from '@grevy/protocol';
@@ -13,20 +13,20 @@ import { testJob, type TestJob } from './test-job.js';
 const WORKER = 'stand-in';
 
 export class StandIns {
-  /** Jobs that stand-ins have taken, in order. */
+  /** The jobs that mock workers have taken, in order. */
   readonly taken: TestJob[] = [];
   readonly #byType = new Map<string, StandIn>();
   readonly #takenUserTasks = new Set<Key>();
-  /** What a test's function has thrown, or a partition has refused: the test is told with its next call. */
+  /** An error that a test's callback threw, or a partition's rejection. The test's next call throws it. */
   #failure: Error | undefined;
 
-  /** @param tenantIds they take the jobs of all of them */
+  /** @param tenantIds the tenants whose jobs the mock workers take */
   constructor(
     private readonly partitions: Pick<MemoryPartitions, 'submit' | 'all'>,
     private readonly tenantIds: readonly string[],
   ) {}
 
-  /** Jobs that are waiting already are taken as soon as the test's own code pauses. */
+  /** Registers a mock worker. It takes the jobs that are already waiting as soon as the test next awaits. */
   declare(type: string, standIn: StandIn): StandIn {
     this.#byType.set(type, standIn);
     queueMicrotask(() => {
@@ -41,7 +41,7 @@ export class StandIns {
     if (standIn !== undefined) this.#activate(type, partitionId, standIn);
   }
 
-  /** The stand-in for the jobs of user tasks gets each native task once. */
+  /** Passes each native user task once to the mock worker for user task jobs. */
   takeUserTasks(): void {
     const standIn = this.#byType.get(USER_TASK_JOB_TYPE);
     if (standIn === undefined) return;

@@ -19,20 +19,20 @@ export interface TestJob<T extends string = string> {
   readonly type: string;
   /** Id of the task in the model. */
   readonly elementId: string;
-  /** `BPMN_ELEMENT` for the work of the element itself. */
+  /** The job's kind, which is `BPMN_ELEMENT` for the element's own work. */
   readonly kind: JobKind;
   /** `START`, `END`, `BEFORE_ALL` or `CANCEL` for the job of an execution listener; `COMPLETING` and the like for that of a task listener. */
   readonly listenerEventType: JobListenerEventType;
   readonly processId: string;
   readonly processInstanceKey: string;
   readonly retries: number;
-  /** 0 unless the model or an update gives another one. */
+  /** The job's priority, which is 0 unless the model or an update sets it. */
   readonly priority?: number;
-  /** `<default>` without tenants. */
+  /** The job's tenant, which is `<default>` without multi-tenancy. */
   readonly tenantId: string;
-  /** Those of the process instance. */
+  /** The tags of the job's process instance. */
   readonly tags: readonly string[];
-  /** That of the process instance when the job was created; empty for none. */
+  /** The business id that the process instance had when the job was created, or an empty string. */
   readonly businessId: string;
   readonly headers: IfTyped<JobTypes<T>['headers'], JsonObject>;
   readonly variables: JobTypes<T>['input'];
@@ -46,7 +46,7 @@ export type JobEnd =
     } & ActorOption)
   | ({ readonly kind: 'fail' } & Partial<JobFailure>)
   | ({ readonly kind: 'throwError' } & JobError)
-  /** The job is taken and never answered: it times out. */
+  /** The job is taken and never ended, so it times out. */
   | { readonly kind: 'keep' };
 
 export function testJob(key: Key, value: ValueOf<'JOB'>, businessId: string): TestJob {

@@ -16,7 +16,7 @@ import type { JobEnd } from './test-job.js';
 
 export class WaitingJob<T extends string = string, Output = Variables> {
   /**
-   * @param end ends the job, and resolves when the process is at rest again
+   * @param end ends the job, and resolves when the engine is idle again
    * @internal
    */
   constructor(
@@ -24,7 +24,11 @@ export class WaitingJob<T extends string = string, Output = Variables> {
     private readonly setRetries: (retries: number) => Promise<void>,
   ) {}
 
-  /** @param result a business id to assign, or the decision for the job of an ad-hoc sub-process or of a task listener; for a user task, who completes it */
+  /**
+   * Completes the job.
+   * @param result a business id to assign, the decision of an ad-hoc sub-process or a task listener, or the user who completes a
+   * user task
+   */
   complete(
     ...[variables, { as, ...result } = {}]: VariableArguments<
       Output,
@@ -39,7 +43,7 @@ export class WaitingJob<T extends string = string, Output = Variables> {
     });
   }
 
-  /** One retry less, unless `retries` says otherwise. */
+  /** Fails the job with one retry less, unless `retries` is given. */
   fail(failure: Partial<JobFailure<T>> = {}): Promise<void> {
     return this.end({ kind: 'fail', ...failure });
   }
@@ -49,13 +53,13 @@ export class WaitingJob<T extends string = string, Output = Variables> {
     return this.end({ kind: 'throwError', ...(typeof error === 'string' ? { errorCode: error } : error) });
   }
 
-  /** For a job without retries, before its incident is resolved. */
+  /** Sets the job's retries. A job without retries needs this before its incident can be resolved. */
   updateRetries(retries: number): Promise<void> {
     return this.setRetries(retries);
   }
 }
 
-/** Jobs that somebody could work on at an element, native user tasks among them, in the order of their creation. */
+/** Returns the jobs and native user tasks that can be worked on at an element, in the order of their creation. */
 export function jobsAt(
   state: EngineState,
   elementId: string,
@@ -67,7 +71,7 @@ export function jobsAt(
     .sort((a, b) => a.key - b.key);
 }
 
-/** @throws Error that says where jobs wait, when none with this number waits at the element */
+/** @throws Error that lists the waiting jobs, if the element has no job with this number */
 export function jobWaitingAt(states: readonly EngineState[], elementId: string, number: number) {
   const job = states.flatMap((state) => jobsAt(state, elementId))[number - 1];
   if (job === undefined) {

@@ -14,7 +14,7 @@ export function assertThat<P extends string>(instance: ProcessInstance<P>): Proc
   return new ProcessAssertions(instance);
 }
 
-/** Each throws an AssertionError that tells what has happened instead. */
+/** Assertions about a process instance. A failed assertion throws an AssertionError that describes what happened instead. */
 export class ProcessAssertions<P extends string = string> {
   constructor(private readonly instance: ProcessInstance) {}
 
@@ -34,7 +34,7 @@ export class ProcessAssertions<P extends string = string> {
     return this.#assert(CHECKS.haveTerminated(this.instance));
   }
 
-  /** Elements or sequence flows by their ids, in this order; others may lie between them. */
+  /** Asserts that the instance has passed these elements or sequence flows in this order. Others may lie between them. */
   hasPassed(...elementIds: readonly ElementIdIn<P>[]): this {
     return this.#assert(CHECKS.havePassed(this.instance, ...elementIds));
   }
@@ -47,7 +47,7 @@ export class ProcessAssertions<P extends string = string> {
     return this.#assert(CHECKS.waitAt(this.instance, ...elementIds));
   }
 
-  /** An open user task at this element, with these values. */
+  /** Asserts that the element has an open user task with the expected values. */
   hasUserTask(elementId: ElementIdIn<P>, expected?: Partial<TestUserTask>): this {
     return this.#assert(CHECKS.haveUserTask(this.instance, elementId, expected));
   }
@@ -59,7 +59,7 @@ export class ProcessAssertions<P extends string = string> {
     return this.#assert(CHECKS.haveVariable(this.instance, DEEP_EQUALS, name, ...value));
   }
 
-  /** An incident that is not resolved, in the instance or in one that it has called. */
+  /** Asserts that the instance, or an instance that it has called, has an unresolved incident. */
   hasIncident(expected?: ExpectedIncident): this {
     return this.#assert(CHECKS.haveIncident(this.instance, expected));
   }

@@ -1,6 +1,6 @@
 /**
- * What tests say about process instances. Each check gives the words for both outcomes; `matchers.ts` and `assert-that.ts`
- * make them usable.
+ * The checks behind assertions about process instances. Each returns its result with the texts for a failure message.
+ * `matchers.ts` and `assert-that.ts` expose them to tests.
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { ElementId, JsonValue } from '@grevy/client';
@@ -11,9 +11,9 @@ import { requireElementOrCalled, requireElements, requireProcess } from './known
 
 export interface CheckResult {
   readonly isTrue: boolean;
-  /** Behind "Expected the process instance to": `have completed`. */
+  /** The text that follows "Expected the process instance to" in a failure message, such as `have completed`. */
   readonly expectation: string;
-  /** Behind "but": `it is active`. */
+  /** The text that follows "but" in a failure message, such as `it is active`. */
   readonly truth: string;
 }
 
@@ -33,7 +33,7 @@ export const CHECKS = {
   haveCompleted: (instance: ProcessInstance) => stateCheck(instance, 'completed', 'have completed'),
   haveTerminated: (instance: ProcessInstance) => stateCheck(instance, 'terminated', 'have been terminated'),
 
-  /** Elements and sequence flows, in this order; others may lie between them. */
+  /** Checks that the instance has passed these elements and sequence flows in this order. Others may lie between them. */
   havePassed(instance: ProcessInstance, ...elementIds: readonly string[]): CheckResult {
     requireElements(instance, elementIds);
     let found = 0;
@@ -50,7 +50,7 @@ export const CHECKS = {
     };
   },
 
-  /** A multi-instance activity counts once for each completed item. */
+  /** Checks how often an element was completed. A multi-instance activity counts once for each completed item. */
   havePassedTimes(instance: ProcessInstance, elementId: string, times: number): CheckResult {
     requireElements(instance, [elementId]);
     const emptyLoops = instance.passed.filter(
@@ -64,7 +64,7 @@ export const CHECKS = {
     };
   },
 
-  /** All of these; it may wait at others as well. */
+  /** Checks that the instance waits at all of these elements. It may wait at other elements too. */
   waitAt(instance: ProcessInstance, ...elementIds: readonly string[]): CheckResult {
     requireElements(instance, elementIds);
     const waiting = new Set(instance.waiting.map(({ elementId }) => elementId));
@@ -76,7 +76,7 @@ export const CHECKS = {
     };
   },
 
-  /** An open one at this element, with these values. */
+  /** Checks that the element has an open user task with the expected values. */
   haveUserTask(
     instance: ProcessInstance,
     elementId: string,
@@ -97,7 +97,7 @@ export const CHECKS = {
     };
   },
 
-  /** A variable of the process instance; a local one counts only if the instance has none of this name. */
+  /** Checks a variable of the process instance. A local variable counts only if the instance has no variable of this name. */
   haveVariable(
     instance: ProcessInstance,
     equals: Equals,
@@ -115,12 +115,12 @@ export const CHECKS = {
     };
   },
 
-  /** An incident that is not resolved, in the instance or in one that it has called. */
+  /** Checks that the instance, or an instance that it has called, has an unresolved incident. */
   haveIncident(instance: ProcessInstance, expected: ExpectedIncident = {}): CheckResult {
     const { incidents } = instance;
     const { elementId: place } = expected;
     const candidates = place === undefined ? incidents : instance.incidentsAt(place);
-    // The incident of an uncaught error names no element of the model.
+    // The id is validated only if nothing matched, because the incident of an uncaught error has an id that is not in the model.
     if (place !== undefined && candidates.length === 0) requireElementOrCalled(instance, place);
     const wanted = Object.entries(expected).map(([name, value]) => `${name} ${String(value)}`);
     return {
@@ -144,7 +144,7 @@ export const CHECKS = {
 
 export const DEEP_EQUALS: Equals = isDeepStrictEqual;
 
-/** The whole message of a check that has not gone as expected. */
+/** Builds the complete message for a failed check. */
 export function failureMessage(instance: ProcessInstance, check: CheckResult, isNegated = false): string {
   const { expectation, truth } = check;
   const waiting = instance.waiting.map(({ elementId, reason }) => `  at '${elementId}' ${reason}`);

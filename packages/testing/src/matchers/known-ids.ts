@@ -1,15 +1,15 @@
-/** A misspelled id fails every assertion, negated ones too: "it has never passed 'notfiy'" would hold for ever. */
+/** Rejects unknown ids in assertions, including negated ones. Otherwise "has not passed 'notfiy'" would always succeed. */
 import { AssertionError } from 'node:assert';
 import type { ProcessInstance } from '../process/process-instance.js';
 
-/** @throws AssertionError when an id is neither that of the process nor of one of its elements or sequence flows */
+/** @throws AssertionError if an id does not belong to the process or to one of its elements or sequence flows */
 export function requireElements({ definition, processId }: ProcessInstance, ids: readonly string[]): void {
   const unknown = ids.find((id) => id !== processId && !definition.elementsById.has(id));
   if (unknown === undefined) return;
   throw new AssertionError({ message: `The process '${processId}' has no element '${unknown}'.` });
 }
 
-/** @throws AssertionError when neither the process nor one that the instance has called has the element */
+/** @throws AssertionError if the element is neither in the process nor in a process that the instance has called */
 export function requireElementOrCalled(instance: ProcessInstance, id: string): void {
   const isBelow = ({ called }: ProcessInstance): boolean =>
     called.some((child) => child.processId === id || child.definition.elementsById.has(id) || isBelow(child));

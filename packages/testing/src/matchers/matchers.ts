@@ -24,17 +24,17 @@ export interface ProcessMatchers<R = void, Received = unknown, P extends string 
   toBeSuspended(): R;
   toHaveCompleted(): R;
   toHaveTerminated(): R;
-  /** Elements or sequence flows by their ids, in this order; others may lie between them. */
+  /** Asserts that the instance has passed these elements or sequence flows in this order. Others may lie between them. */
   toHavePassed(...elementIds: readonly ElementIdIn<P>[]): R;
   toHavePassedTimes(elementId: ElementIdIn<P>, times: number): R;
   toWaitAt(...elementIds: readonly ElementIdIn<P>[]): R;
-  /** An open user task at this element, with these values. */
+  /** Asserts that the element has an open user task with the expected values. */
   toHaveUserTask(elementId: ElementIdIn<P>, expected?: Partial<TestUserTask>): R;
   toHaveVariable<Name extends ProcessTypes<P>['variableName']>(
     name: Name,
     ...value: readonly [] | readonly [VariableValue<P, Name>]
   ): R;
-  /** An incident that is not resolved, in the instance or in one that it has called. */
+  /** Asserts that the instance, or an instance that it has called, has an unresolved incident. */
   toHaveIncident(expected?: ExpectedIncident): R;
   toHaveCalled(processId: ProcessId): R;
 }
@@ -44,7 +44,7 @@ interface MatcherResult {
   message(): string;
 }
 
-/** What both runners give a matcher as `this`. */
+/** The part of a matcher's `this` that both Vitest and Jest provide. */
 interface MatcherContext {
   readonly isNot?: boolean;
   readonly equals?: Equals;
@@ -60,7 +60,7 @@ function matcher<A extends readonly unknown[]>(
   };
 }
 
-/** For `expect.extend(processMatchers)`. */
+/** The matchers to register with `expect.extend(processMatchers)`. */
 export const processMatchers = {
   toBeActive: matcher(CHECKS.beActive),
   toBeSuspended: matcher(CHECKS.beSuspended),
@@ -76,7 +76,7 @@ export const processMatchers = {
     name: string,
     ...value: readonly [] | readonly [unknown]
   ): MatcherResult {
-    // That of the runner knows `expect.any` and its like.
+    // The test runner's `equals` is preferred, because it supports asymmetric matchers such as `expect.any`.
     const equals = this.equals ?? DEEP_EQUALS;
     const check = (instance: ProcessInstance): CheckResult =>
       CHECKS.haveVariable(instance, equals, name, ...value);

@@ -1,4 +1,4 @@
-/** What a test tells an ad-hoc sub-process, as the values of commands. */
+/** Builds the command values for a test's instructions to an ad-hoc sub-process. */
 import type { AdHocResult, AnyVariables, ElementId, TaskListenerResult } from '@grevy/client';
 import {
   listenerResult,

@@ -4,7 +4,7 @@ import { canonicalJson } from '@grevy/protocol';
 import type { LogCommand } from './log-command.js';
 
 /**
- * Undefined if a variable that does not exist is to be deleted.
+ * Returns the command, or undefined if the variable is to be deleted and does not exist.
  * @throws TypeError for a value that is not JSON
  */
 export function clusterVariableCommand(

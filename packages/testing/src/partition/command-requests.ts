@@ -14,7 +14,7 @@ import {
 } from '@grevy/protocol';
 import { PARTITION_ID } from './memory-partition.js';
 
-/** For the partition of the key; without one, for the first partition. */
+/** Builds a command request for the key's partition, or for the first partition if there is no key. */
 export function requestOf<V extends ValueType>(
   valueType: V,
   intent: CommandIntentOf<V>,
@@ -26,7 +26,7 @@ export function requestOf<V extends ValueType>(
   return { partitionId, valueType, intent, key, value, authorizedTenants };
 }
 
-/** @throws TypeError when a text is no JSON object */
+/** @throws TypeError if `variables` is a string that is not a JSON object */
 export function documentOf(variables: Variables | undefined): JsonDocument {
   const text = typeof variables === 'string' ? variables : EXACT_JSON.stringify(variables ?? {});
   const parsed = parseDocument(text);

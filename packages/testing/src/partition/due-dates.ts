@@ -1,9 +1,9 @@
-/** When something is due next: timers, deadlines of jobs, retries after a pause, the end of messages. */
+/** Finds the next due date among timers, job deadlines, retry backoffs and message expiries. */
 import type { EngineState } from '@grevy/engine';
 
 /**
- * The earliest moment after `nowMs` at which something becomes due, in epoch milliseconds. Deadlines of jobs and pauses before
- * retries are over when they have passed, so one millisecond later than their date.
+ * Returns the earliest time after `nowMs` at which something becomes due, in epoch milliseconds. Job deadlines and retry backoffs
+ * become due one millisecond after their date.
  */
 export function nextDueDate(
   { timers, messages, jobDeadlines, jobBackoffs }: EngineState,

@@ -1,12 +1,12 @@
 /** A process that writes records without end while no time passes. */
 import type { AnyRecord } from '@grevy/protocol';
 
-/** So many of the last records tell where the process runs in circles. */
+/** The number of most recent records that are inspected to find the loop. */
 const RECORDS_OF_A_CIRCLE = 2_000;
 
 export class EndlessProcess extends Error {
   override readonly name = 'EndlessProcess';
-  /** Elements that it passes again and again, in their order. */
+  /** The elements of the loop, in the order in which they are passed. */
   readonly elementIds: readonly string[];
 
   constructor(records: readonly AnyRecord[]) {

@@ -14,7 +14,7 @@ import {
 } from '@grevy/protocol';
 import { PARTITION_ID } from './memory-partition.js';
 
-/** The same fields, where any text may stand for a JSON document: nobody has checked it. */
+/** The input type with plain strings in place of JSON documents, because a test's input is not validated. */
 type WithTexts<Input> = {
   readonly [Field in keyof Input]: Input[Field] extends JsonDocument | undefined ? string : Input[Field];
 };
@@ -22,17 +22,17 @@ type WithTexts<Input> = {
 export interface LogCommand<V extends ValueType = ValueType> {
   readonly valueType: V;
   readonly intent: CommandIntentOf<V>;
-  /** Of the entity that the command is about, as records have it; left out for a new one. */
+  /** The key of the entity that the command applies to, in the form that records use. It is omitted for a new entity. */
   readonly key?: Key;
-  /** What is left out has the protocol's default. Variables are JSON texts. */
+  /** The command's value. Omitted fields get the protocol's defaults, and variables are JSON strings. */
   readonly value?: InputOf<V> | WithTexts<InputOf<V>>;
-  /** That of the key by default, and the first one without a key. */
+  /** The target partition. The default is the key's partition, or the first partition if there is no key. */
   readonly partitionId?: number;
-  /** Whose entities the command may touch; those of all tenants by default. */
+  /** The tenants whose entities the command may access. The default is all tenants. */
   readonly authorizedTenants?: readonly string[];
 }
 
-/** The engine has refused a command; its message is the reason. */
+/** The engine has rejected a command. The error's message is the rejection reason. */
 export class CommandRefused extends Error {
   override readonly name = 'CommandRefused';
 }
@@ -41,7 +41,7 @@ export function requestOfCommand<V extends ValueType>(
   { valueType, intent, key = NO_KEY, value, partitionId, authorizedTenants }: LogCommand<V>,
   tenantIds: readonly string[],
 ): CommandRequest<V> {
-  // TypeScript does not follow a value type through the table.
+  // The cast is needed because TypeScript loses the link between a value type and its schema in this lookup.
   const schema = VALUE_TYPES[valueType].value as { create(input: InputOf<V>): ValueOf<ValueType> };
   return {
     partitionId: partitionId ?? (key === NO_KEY ? PARTITION_ID : partitionOfKey(key)),

@@ -1,10 +1,8 @@
 /**
- * A partition without log files, timers and threads: a command has had all its effects when `submit` returns.
+ * A synchronous partition without log files, timers or threads: a command has had all its effects when `submit` returns.
  *
- * Invariants:
- *  1. After each call the partition is at rest: no command waits, and nothing is due that was not checked.
- *  2. Time passes only through the clock; who moves it calls `run` afterwards.
- *  3. The same commands at the same times give the same records.
+ * After each call the partition is idle: no command waits, and all due dates were checked. A caller that moves the clock must
+ * call `run` afterwards. The same commands at the same times produce the same records.
  */
 import {
   DEFAULT_CHECKS,
@@ -37,10 +35,10 @@ import { hasDeadlineAt, nextDueDate } from './due-dates.js';
 import { EndlessProcess } from './endless-process.js';
 import { RecordLog } from './record-log.js';
 
-/** The first partition, and the only one unless there are others. */
+/** The id of the first partition, which by default is the only one. */
 export const PARTITION_ID = 1;
 
-/** What is due happens at its time: there are no pauses between two checks. */
+/** Check settings without delays, so that everything is triggered exactly when it is due. */
 const WITHOUT_PAUSES = { ...DEFAULT_CHECKS, jobTimeoutPeriodMs: 0, dueDateResolutionMs: 0 };
 
 /** A command that a partition sends to another one, or to itself. */
@@ -49,15 +47,15 @@ export type SentCommand = Extract<PostCommitTask, { kind: 'send-command' }>['com
 export interface MemoryPartitionOptions {
   readonly partitionId?: number;
   readonly partitionCount?: number;
-  /** Partitions with one log have all their records in the order in which they were written. */
+  /** The log to write to. Partitions that share a log have their records in one overall order. */
   readonly log?: RecordLog;
   readonly limits?: Partial<EngineLimits> | undefined;
-  /** Pause between two checks for messages whose time has ended; none by default. */
+  /** The interval between checks for expired messages. By default messages expire without delay. */
   readonly messageExpiryPeriodMs?: number | undefined;
-  /** Epoch milliseconds. */
+  /** Returns the current time in epoch milliseconds. */
   now(): number;
   random(): number;
-  /** Version in records, `major.minor.patch`. */
+  /** The broker version that records carry, as `major.minor.patch`. */
   readonly version: string;
   /** IANA zone of `now()` in expressions. */
   readonly zone: string;
@@ -69,17 +67,17 @@ export interface MemoryPartitionOptions {
   readonly runsUserTasksAsJobs?: boolean | undefined;
   readonly defaultJobBackoff?: EngineSettings['defaultJobBackoff'];
   readonly maxRecordsWithoutRest: number;
-  /** A reason to reject a command before the engine sees it. */
+  /** Returns a reason to reject a command before the engine sees it, or undefined to accept it. */
   rejectionOf?<V extends ValueType>(request: CommandRequest<V>, state: EngineState): string | undefined;
-  /** Jobs of a type can be activated. */
+  /** Called when jobs of this type can be activated. */
   jobsAvailable(jobType: string): void;
-  /** A native user task may have begun to wait for a person. */
+  /** Called when a native user task may have become ready for a person. */
   userTasksChanged?(): void;
-  /** Carries commands to other partitions; left out when there are none. */
+  /** Sends a command to another partition. It is omitted if there is only one partition. */
   send?(command: SentCommand): void;
-  /** Records were written, and the partition is at rest again. */
+  /** Called after records were written and the partition is idle again. */
   changed?(): void;
-  /** The engine has thrown while it processed a command, and has rejected the command for it. */
+  /** Called when the engine has thrown while processing a command, and has therefore rejected the command. */
   engineFailed(error: unknown): void;
 }
 
@@ -92,7 +90,7 @@ export class MemoryPartition implements CommandTarget {
   #recordsWithoutRest = 0;
   #failure: Error | undefined;
 
-  /** @param origin begins as this one is now, without reading its models again */
+  /** @param origin a partition whose current state is copied, so that its models need not be parsed again */
   constructor(
     private readonly options: MemoryPartitionOptions,
     origin?: MemoryPartition,
@@ -104,7 +102,7 @@ export class MemoryPartition implements CommandTarget {
       partitionId,
       partitionCount,
       brokerVersion: options.version,
-      // An endless loop fails the test by `maxRecordsWithoutRest`, where an incident could go unnoticed.
+      // The engine's loop limit is off, because its incident could go unnoticed. `maxRecordsWithoutRest` fails the test instead.
       limits: { ...DEFAULT_LIMITS, maxLoopSteps: Infinity, ...options.limits },
       jobStreams: options.jobStreams,
       zone: options.zone,
@@ -132,17 +130,17 @@ export class MemoryPartition implements CommandTarget {
     return this.#core.lastPosition;
   }
 
-  /** Why the partition has stopped: a process that never rests, or an error of the engine. */
+  /** The error that has stopped the partition: an endless process, or an engine failure. */
   get failure(): Error | undefined {
     return this.#failure;
   }
 
-  /** When something becomes due after now, or has to be checked, in epoch milliseconds. */
+  /** The next time at which something becomes due or has to be checked, in epoch milliseconds. */
   get nextDueDate(): number | undefined {
     const nowMs = this.options.now();
     const date = nextDueDate(this.state, nowMs);
     const dueInMs = this.#core.dueInMs(this.#at);
-    // What is due now and is still there, such as a timer that was refused, waits for something else to happen.
+    // Work that is due now but was not done, such as a rejected timer, is ignored, because only another change can unblock it.
     if (dueInMs === undefined || dueInMs === 0) return date;
     return Math.min(date ?? Infinity, nowMs + dueInMs);
   }
@@ -178,15 +176,15 @@ export class MemoryPartition implements CommandTarget {
     this.#waiting.delete(requestId);
   }
 
-  /** Writes commands for which nobody waits. */
+  /** Writes commands that need no response. */
   write(commands: readonly DueCommand[]): void {
     this.#core.receive(commands, this.#at);
     this.run();
   }
 
-  /** Does what there is to do now. */
+  /** Processes all pending commands and everything that is due. */
   run(): void {
-    // What a command causes outside may bring new commands: the loop below has them next.
+    // Callbacks may submit commands while this method runs. The running loop processes them, so it is not re-entered.
     if (this.#isRunning || this.#failure !== undefined) return;
     this.#isRunning = true;
     this.#recordsWithoutRest = 0;
@@ -203,18 +201,18 @@ export class MemoryPartition implements CommandTarget {
     if (this.position > position) this.options.changed?.();
   }
 
-  /** Only writes commands from now on, and lets nothing happen that is due. */
+  /** Pauses processing. Commands are still written to the log, but are not processed, and due dates are not triggered. */
   pause(): void {
     this.#core.pause();
   }
 
-  /** Goes on, with what came and what has become due meanwhile. */
+  /** Resumes processing, including the commands and due dates from the pause. */
   resume(): void {
     this.#core.resume();
     this.run();
   }
 
-  /** Ends the partition, which from now on answers with the error. */
+  /** Stops the partition, which then responds to every command with the error. */
   fail(error: Error): void {
     this.#failure = error;
     this.#core.end(this.#core.lastPosition);
@@ -245,12 +243,12 @@ export class MemoryPartition implements CommandTarget {
     }
   }
 
-  /** The clock of the test is the only one: pauses end when it has passed them. */
+  /** The current time for the core. The monotonic clock is constant, so only the test's clock ends delays. */
   get #at(): Moment {
     return { nowMs: this.options.now(), monotonicMs: 0 };
   }
 
-  /** Returns whether there was something due that can be done. */
+  /** Runs the due date checks, and returns whether they found work to do. */
   #checksDueDates(): boolean {
     if (this.#core.dueInMs(this.#at) !== 0) return false;
     const before = this.#core.lastPosition;
@@ -292,7 +290,7 @@ export class MemoryPartition implements CommandTarget {
         if (this.options.send === undefined) this.#core.receive([task.command as DueCommand], this.#at);
         else this.options.send(task.command);
         break;
-      // Every check finds all that is due.
+      // No timer is needed, because every check finds everything that is due.
       case 'due-date':
         break;
       // A test engine has no metrics and no server log.

@@ -1,7 +1,7 @@
 /**
- * The partitions of a test engine: one log, one clock, and a network between them.
+ * The partitions of a test engine, with one log, one clock and a network between them.
  *
- * Invariant: after each call all partitions are at rest, and nothing is under way between them unless the network is held.
+ * Invariant: after each call all partitions are idle, and no command is in flight between them unless the network is held.
  */
 import type { DueCommand, EngineState } from '@grevy/engine';
 import {
@@ -22,9 +22,9 @@ export interface MemoryPartitionsOptions extends Omit<
   'partitionId' | 'partitionCount' | 'log' | 'jobsAvailable' | 'send'
 > {
   readonly partitionCount: number;
-  /** Jobs of a type can be activated on a partition. */
+  /** Called when jobs of this type can be activated on a partition. */
   jobsAvailable(jobType: string, partitionId: number): void;
-  /** All partitions are at rest, after a test has let something arrive. */
+  /** Resolves when the engine is idle again, after a test has delivered held commands. */
   rested(): Promise<void>;
 }
 
@@ -33,7 +33,7 @@ export class MemoryPartitions {
   readonly network: PartitionNetwork;
   readonly #log = new RecordLog();
   readonly #paused = new Set<MemoryPartition>();
-  /** Calls that are under way; only the outermost one lets commands arrive at other partitions. */
+  /** The nesting depth of calls. Only the outermost call delivers commands to other partitions. */
   #depth = 0;
 
   constructor(private readonly options: MemoryPartitionsOptions) {
@@ -58,7 +58,7 @@ export class MemoryPartitions {
     });
   }
 
-  /** What all partitions have written, in order. The list grows. */
+  /** The records of all partitions, in order. Later records are appended to this same list. */
   get records(): readonly AnyRecord[] {
     return this.#log.records;
   }
@@ -80,14 +80,14 @@ export class MemoryPartitions {
     return this.#paused.size > 0;
   }
 
-  /** @throws RangeError when there is none with this id */
+  /** @throws RangeError if there is no partition with this id */
   partition(id: number): MemoryPartition {
     const partition = this.all[id - 1];
     if (partition !== undefined) return partition;
     throw new RangeError(`There is no partition ${id}: they are numbered from 1 to ${this.all.length}.`);
   }
 
-  /** The one where the entity with this key lives. */
+  /** Returns the partition that owns the entity with this key. */
   partitionOf(key: Key): MemoryPartition {
     return this.partition(partitionOfKey(key));
   }
@@ -100,12 +100,12 @@ export class MemoryPartitions {
     this.partition(partitionId).forget(requestId);
   }
 
-  /** Does what there is to do now. */
+  /** Processes all pending commands and everything that is due, on every partition. */
   run(): void {
     this.#atRest(() => this.all.forEach((partition) => partition.run()));
   }
 
-  /** @param id all partitions if none is named */
+  /** @param id the partition to pause; by default all are paused */
   pause(id?: number): void {
     for (const partition of this.#named(id)) {
       partition.pause();
@@ -122,7 +122,7 @@ export class MemoryPartitions {
     });
   }
 
-  /** As that of each partition, the earliest one. */
+  /** The earliest next due date of the running partitions. */
   get nextDueDate(): number | undefined {
     const dates = this.#running.map(({ nextDueDate }) => nextDueDate ?? Infinity);
     const earliest = Math.min(...dates);
@@ -145,7 +145,7 @@ export class MemoryPartitions {
     return id === undefined ? this.all : [this.partition(id)];
   }
 
-  /** Does something, and lets what that causes arrive at the partitions, in the order in which it was sent. */
+  /** Runs `act`, and then delivers the resulting commands between partitions in the order in which they were sent. */
   #atRest<T>(act: () => T): T {
     this.#depth += 1;
     try {
@@ -165,7 +165,7 @@ export class MemoryPartitions {
       const next = network.underway.shift();
       if (next === undefined) return;
       this.#arrive([next]);
-      // A circle that leads over several partitions is none for any of them.
+      // An endless loop across partitions must be detected here, because no single partition sees it.
       if (this.position - before > this.options.maxRecordsWithoutRest) {
         this.partition(next.partitionId).fail(new EndlessProcess(this.records));
         network.underway.length = 0;
@@ -173,7 +173,7 @@ export class MemoryPartitions {
     }
   }
 
-  /** Each partition gets its commands together. */
+  /** Delivers commands, in one batch for each partition. */
   #arrive(commands: readonly SentCommand[]): void {
     for (const [index, partition] of this.all.entries()) {
       const own = commands.filter(({ partitionId }) => partitionId === index + 1);

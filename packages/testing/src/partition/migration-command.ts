@@ -7,25 +7,28 @@ import { type AnyRecord, keyFromText, keyToText, NO_KEY } from '@grevy/protocol'
 import type { LogCommand } from './log-command.js';
 
 export interface MigrationOptions {
-  /** That of the instance by default. */
+  /** The target process. The default is the instance's own process. */
   readonly processId?: ProcessId;
-  /** The latest one by default. */
+  /** The target version. The default is the latest version. */
   readonly version?: number;
   /** The ids that have changed, as `{ source: 'target' }`. `null` leaves an element unmapped although its id is equal. */
   readonly mapping?: Readonly<Record<string, ElementId | null>>;
-  /** Catch events of the target that are to wait for its message, signal, timer or condition instead of the old one. */
+  /**
+   * Catch events of the target that should subscribe to the target's message, signal, timer or condition instead of keeping the
+   * old one.
+   */
   readonly resubscribe?: readonly ElementId[];
   /** Elements of the target whose jobs are created anew if anything about them differs. */
   readonly recreateJobs?: readonly ElementId[];
   /** User tasks of the target whose open tasks get the target's form. */
   readonly replaceForms?: readonly ElementId[];
-  /** Native user tasks of the target whose open tasks get the people, dates, headers and inputs that it has changed. */
+  /** Native user tasks of the target whose open tasks should take over the changed assignments, dates, headers and inputs. */
   readonly updateTasks?: readonly ElementId[];
 }
 
-/** What `grevy migrate --strict` would refuse. */
+/** A conflict for which `grevy migrate --strict` would reject the migration. */
 export interface MigrationConflict {
-  /** As `--accept` takes it, such as `stuck-join:join:parking`. */
+  /** The conflict's id as `--accept` takes it, such as `stuck-join:join:parking`. */
   readonly id: string;
   readonly message: string;
 }
@@ -41,7 +44,10 @@ export function dryRunOf(
   };
 }
 
-/** @param records those since the dry run was written */
+/**
+ * Returns the conflicts that a migration's dry run has reported.
+ * @param records the records since the dry run's command was written
+ */
 export function conflictsIn(
   records: readonly AnyRecord[],
   instanceKey: string,

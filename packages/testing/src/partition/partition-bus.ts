@@ -1,4 +1,4 @@
-/** The way of a gateway to partitions in memory. Without any the gateway answers that it knows no brokers. */
+/** Connects a gateway to in-memory partitions. Without partitions, the gateway responds that it knows no brokers. */
 import type { OpenJobStreams } from '@grevy/broker/core';
 import type {
   Bus,
@@ -65,7 +65,10 @@ export class PartitionBus implements Bus {
     return () => this.#topologyListeners.delete(listener);
   }
 
-  /** Nearly every command is answered at once; a timer is only for those that wait for a process instance. */
+  /**
+   * Sends a command. Most commands get their response immediately, so only those that wait for a process instance need a timeout
+   * timer.
+   */
   send<V extends ValueType>(request: CommandRequest<V>, timeoutMs: number): Promise<CommandOutcome> {
     const target = this.#target;
     if (target === undefined) {

@@ -1,35 +1,32 @@
 /**
- * What partitions send each other: openings of message subscriptions, messages that have come, deployments. It arrives at
- * once, unless a test holds it.
+ * The network between partitions, which carries message subscriptions, correlations and deployments. Commands arrive immediately,
+ * unless a test holds the network.
  */
 import type { SentCommand } from './memory-partition.js';
 
 export class PartitionNetwork {
-  /**
-   * What is under way, in the order in which it was sent. While it is held, a test may take commands out, which are lost then,
-   * or change the order.
-   */
+  /** The commands in flight, in the order in which they were sent. While the network is held, a test may drop or reorder them. */
   readonly underway: SentCommand[] = [];
   #isHeld = false;
 
-  /** @param arrive gives the commands to their partitions, and resolves when these are at rest again */
+  /** @param arrive delivers the commands to their partitions, and resolves when those are idle again */
   constructor(private readonly arrive: (commands: readonly SentCommand[]) => Promise<void>) {}
 
   get isHeld(): boolean {
     return this.#isHeld;
   }
 
-  /** From now on nothing arrives. */
+  /** Holds back all commands until `deliver` or `release` is called. */
   hold(): void {
     this.#isHeld = true;
   }
 
-  /** What is under way arrives; what it causes is held again. */
+  /** Delivers the commands in flight. Commands that they cause are held again. */
   deliver(): Promise<void> {
     return this.arrive(this.underway.splice(0));
   }
 
-  /** Everything arrives again. */
+  /** Delivers the held commands, and stops holding the network. */
   release(): Promise<void> {
     this.#isHeld = false;
     return this.arrive([]);

@@ -1,10 +1,10 @@
-/** Lets time pass in a partition: what is due happens one after the other, each at its time. */
+/** Advances a partition's clock, and triggers each due date in order at its exact time. */
 import type { VirtualClock } from '../virtual-clock.js';
 import type { MemoryPartition } from './memory-partition.js';
 
 type DueDates = Pick<MemoryPartition, 'nextDueDate' | 'hasDeadlineAt'>;
 
-/** The moments at which something is due, up to and with the end. Who gets one moves the clock there. */
+/** Yields each time at which something is due, and finally `endMs`. The caller must move the clock to each time. */
 export function* dueMoments(partition: DueDates, endMs: number): Generator<number, void> {
   for (;;) {
     const next = partition.nextDueDate;
@@ -12,7 +12,7 @@ export function* dueMoments(partition: DueDates, endMs: number): Generator<numbe
     yield next;
   }
   yield endMs;
-  // Such a deadline has passed for the engine one millisecond later, and for whoever let that much time pass.
+  // The engine expires a deadline one millisecond after its date. A test that advances exactly to it expects it to have expired.
   if (partition.hasDeadlineAt(endMs)) yield endMs + 1;
 }
 

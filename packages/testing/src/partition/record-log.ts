@@ -1,4 +1,4 @@
-/** The log of a partition in memory. Records are decoded when somebody reads them: most tests read few. */
+/** The in-memory log of a partition. Records are decoded on demand, because most tests read few of them. */
 import {
   BatchReader,
   decodeRecord,
@@ -30,7 +30,7 @@ export class RecordLog {
     return this.#records;
   }
 
-  /** Tests see variables as exporters do (ADR 244). */
+  /** Restores a record's complete variable values, so that tests see variables as exporters do (ADR 244). */
   #withWholeValue(stored: AnyRecord): AnyRecord {
     const record = this.#jobVariables.fromStored(stored);
     if (!isListUpdate(record)) return record;

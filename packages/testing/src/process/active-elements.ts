@@ -1,8 +1,8 @@
-/** The element instances of one element that are active now, for those who need their keys. */
+/** Finds the keys of an element's active instances. */
 import type { EngineState } from '@grevy/engine';
 import type { Key } from '@grevy/protocol';
 
-/** In the order of their activation. */
+/** Returns an element's active instances, in the order of their activation. */
 export function activeElements(
   { elementInstances }: EngineState,
   processInstanceKey: Key,

@@ -2,7 +2,7 @@
 import type { EngineState } from '@grevy/engine';
 import type { Key, ValueOf } from '@grevy/protocol';
 
-/** The open ones at an element, in the order of their creation. */
+/** Returns the open incidents at an element, in the order of their creation. */
 export function incidentsAt(state: EngineState, elementId: string): readonly Key[] {
   return [...state.incidents.entries()]
     .flatMap(([key, { value }]) =>
@@ -11,7 +11,7 @@ export function incidentsAt(state: EngineState, elementId: string): readonly Key
     .sort((a, b) => a - b);
 }
 
-/** The incident of an uncaught error has NO_CATCH_EVENT_FOUND in place of the id of its element. */
+/** Returns the id of an incident's element. The incident of an uncaught error has NO_CATCH_EVENT_FOUND in place of that id. */
 export function elementIdOfIncident(state: EngineState, incident: ValueOf<'INCIDENT'>): string {
   return (state.elementInstances.get(incident.elementInstanceKey)?.value ?? incident).elementId;
 }

@@ -39,7 +39,7 @@ function messagesIn(records: readonly AnyRecord[]): readonly SentMessage[] {
   return [...messages.values()];
 }
 
-/** Those that are open, or were closed by something other than a message. */
+/** Returns the message subscriptions that are still open, or were closed without a message. */
 function unansweredSubscriptions(
   records: readonly AnyRecord[],
   processInstanceKey: Key,

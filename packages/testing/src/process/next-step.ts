@@ -1,4 +1,7 @@
-/** `client.waitForNextStep` in a test engine, which has no read model. The timeout is real time, and the engine's clock stays. */
+/**
+ * Implements `client.waitForNextStep` for a test engine, which has no read model. The timeout is real time, and does not move the
+ * engine's clock.
+ */
 import type { NextStepRequest } from '@grevy/api';
 import type { StepElement, WaitForNextStepResponse } from '@grevy/client';
 import { type AwaitStep, GrpcError, StatusCode } from '@grevy/gateway';
@@ -81,7 +84,7 @@ function currentStep(partitions: MemoryPartitions, request: NextStepRequest, acc
     scopes.has(key) ? [...around(scopes.get(key)?.flowScopeKey), key] : [];
   const [first] = status === 'INCIDENT' ? incidents : status === 'ELEMENT' ? elements : [];
   const owner = keyOf(first?.processInstanceKey);
-  // The copies in a called instance that has ended may be older than the values of its caller.
+  // Later scopes override earlier ones. If the called instance has ended, its copies may be stale, so the root's values win.
   const instances = state.elementInstances.has(owner) ? [root, owner] : [owner, root];
   const variables = [...instances, ...around(keyOf(userTasks[0]?.elementInstanceKey))].flatMap((key) =>
     writes.filter(({ scopeKey, name }) => scopeKey === key && request.fetchVariables.includes(name)),

@@ -5,7 +5,7 @@ export interface ProcessIncident {
   readonly errorType: string;
   readonly errorMessage: string;
   readonly elementId: string;
-  /** Only if the incident is in a called process instance: the id of that process. */
+  /** The id of the called process, if the incident is in a called instance. */
   readonly calledProcessId?: string;
 }
 
@@ -15,12 +15,12 @@ export interface OpenIncident {
   readonly callActivityIds: readonly string[];
 }
 
-/** In the order in which they came up. */
+/** Returns the open incidents of an instance and its called instances, in the order in which they were raised. */
 export function openIncidents(
   records: readonly AnyRecord[],
   processInstanceKey: Key,
 ): readonly OpenIncident[] {
-  /** For the instance and each one below it, the keys of the call activities that lead there. */
+  /** Maps the instance and each instance that it has called to the keys of the call activities that lead there. */
   const callers = new Map<Key, readonly Key[]>([[processInstanceKey, []]]);
   const callActivityIds = new Map<Key, string>();
   const open = new Map<Key, { readonly incident: ProcessIncident; readonly callerKeys: readonly Key[] }>();

@@ -1,4 +1,4 @@
-/** A process instance as a test asks about it. Everything is read from the records and the state of the engine. */
+/** A test's view of a process instance. Everything is read from the engine's records and state. */
 import { readDeployedBpmn, type ExecutableProcess } from '@grevy/bpmn';
 import { EXACT_JSON, type IfTyped, type JsonObject, type JsonValue, type ProcessTypes } from '@grevy/client';
 import { keyToText, NO_KEY, type AnyRecord, type Key, type RecordOf } from '@grevy/protocol';
@@ -14,7 +14,7 @@ export type ProcessInstanceState = 'active' | 'suspended' | 'completed' | 'termi
 
 export interface PassedElement {
   readonly elementId: string;
-  /** Of BPMN, in the engine's words: `SERVICE_TASK`. */
+  /** The BPMN element type as the engine names it, such as `SERVICE_TASK`. */
   readonly elementType: string;
 }
 
@@ -47,8 +47,8 @@ export class ProcessInstance<P extends string = string> {
   }
 
   /**
-   * Elements that are completed, in this order; the process itself is not among them. A multi-instance activity is listed for
-   * each completed item. Without any, its `MULTI_INSTANCE_BODY` is listed once.
+   * The completed elements in order, without the process itself. A multi-instance activity is listed once for each completed
+   * item. If it had no items, its `MULTI_INSTANCE_BODY` is listed once.
    */
   get passed(): readonly PassedElement[] {
     return this.#countedRecords
@@ -57,7 +57,7 @@ export class ProcessInstance<P extends string = string> {
       .map(({ value }) => ({ elementId: value.elementId, elementType: value.bpmnElementType }));
   }
 
-  /** Ids of what is completed and of the sequence flows that were taken, in order. */
+  /** The ids of the completed elements and the taken sequence flows, in order. */
   get trail(): readonly string[] {
     const trail: string[] = [];
     for (const { intent, value } of this.#countedRecords) {
@@ -68,29 +68,29 @@ export class ProcessInstance<P extends string = string> {
     return trail;
   }
 
-  /** Ids of what is completed, in order. */
+  /** The ids of the completed elements, in order. */
   get completedElements(): readonly string[] {
     return this.#countedRecords
       .filter(({ intent }) => intent === 'ELEMENT_COMPLETED')
       .map(({ value }) => value.elementId);
   }
 
-  /** What has happened, in words, line by line. */
+  /** A readable trace of the instance, with one line for each event. */
   get story(): readonly string[] {
     return storyOf(this.partition.records, this.instanceKey);
   }
 
-  /** Where it waits, and for what. */
+  /** The elements at which the instance waits, and what it waits for at each. */
   get waiting(): readonly WaitingToken[] {
     return waitingTokens(this.partition.state, this.instanceKey);
   }
 
-  /** @internal Messages that were probably meant for it, each with the reason why it has not arrived. */
+  /** @internal The messages that were probably meant for this instance, each with the reason why it has not arrived. */
   get missedMessages(): readonly string[] {
     return missedMessages(this.allPartitions.records, this.instanceKey);
   }
 
-  /** Its user tasks that have not ended, in the order of their creation. */
+  /** The instance's open user tasks, in the order of their creation. */
   get userTasks(): readonly TestUserTask[] {
     return openUserTasks(this.partition.state).filter(
       ({ processInstanceKey }) => processInstanceKey === this.key,
@@ -98,9 +98,9 @@ export class ProcessInstance<P extends string = string> {
   }
 
   /**
-   * The key of an element that is active now, for calls of the client such as `setVariables`.
-   * @param number which one if several are active, in the order of their activation, from 1
-   * @throws Error when it is not active
+   * Returns the key of an active element, for client calls such as `setVariables`.
+   * @param number selects one of several active instances, counted from 1 in the order of activation
+   * @throws Error if the element is not active
    */
   keyOf(elementId: ProcessTypes<P>['elementId'], number = 1): string {
     const key = activeElements(this.partition.state, this.instanceKey, elementId)[number - 1];
@@ -113,7 +113,7 @@ export class ProcessInstance<P extends string = string> {
     return this.#variables((scopeKey) => scopeKey === this.instanceKey);
   }
 
-  /** All variables, local ones too: of one name, the value that was written last. */
+  /** All variables, including local ones. If several have the same name, the value that was written last is used. */
   get allVariables(): ProcessTypes<P>['variables'] {
     return this.#variables(() => true);
   }
@@ -190,7 +190,10 @@ export class ProcessInstance<P extends string = string> {
     return this.#records.filter(isElementEvent);
   }
 
-  /** A multi-instance body has the id of its activity, so its completion would count as one more item. */
+  /**
+   * The element records to count. A multi-instance body with completed items is omitted, because it has its activity's id and
+   * would count as one more item.
+   */
   get #countedRecords(): readonly RecordOf<'PROCESS_INSTANCE'>[] {
     const records = this.#elementRecords;
     const scopesWithCompletions = new Set(
@@ -206,7 +209,7 @@ export class ProcessInstance<P extends string = string> {
     for (const record of this.#records) {
       if (record.valueType !== 'VARIABLE' || !isWanted(record.value.scopeKey)) continue;
       if (record.intent === 'DELETED') variables.delete(record.value.name);
-      // The event of a migration has no value.
+      // A MIGRATED event is skipped, because it does not contain the variable's value.
       else if (record.intent !== 'MIGRATED')
         variables.set(record.value.name, EXACT_JSON.parse(record.value.value) as JsonValue);
     }

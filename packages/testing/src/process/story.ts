@@ -1,12 +1,10 @@
-/**
- * What has happened to a process instance, in words: one line for each event that a reader of a failed test wants to know.
- */
+/** Formats the trace of a process instance, with one line for each event that helps to understand a failed test. */
 import { consumerFilter, type AnyRecord, type Key, type UserTaskValue } from '@grevy/protocol';
 import { MAX_STORY_LINES, MAX_FORMATTED_VALUE_CHARACTERS } from '../limits.js';
 
 const isTold = consumerFilter('story');
 
-/** The events of one instance, each with the time since its start when that has changed. */
+/** Returns the trace of one instance. A line shows the time since the start whenever that time has changed. */
 export function storyOf(records: readonly AnyRecord[], processInstanceKey: Key): readonly string[] {
   const lines: string[] = [];
   let startMs: number | undefined;
@@ -61,7 +59,7 @@ function eventText(record: AnyRecord, processInstanceKey: Key): string | undefin
   }
 }
 
-/** A multi-instance body has the id of its activity. */
+/** The words that precede an element's id in a trace. A multi-instance body needs them, because it has the id of its activity. */
 const SUBJECTS: Readonly<Partial<Record<string, string>>> = {
   PROCESS: 'the process ',
   MULTI_INSTANCE_BODY: 'the loop of ',
@@ -106,7 +104,7 @@ function shortened(text: string): string {
     : `${text.slice(0, MAX_FORMATTED_VALUE_CHARACTERS)}…`;
 }
 
-/** `3 d 04:00:00`, `00:15:00`, `00:00:01.500` */
+/** Formats a duration, such as `3 d 04:00:00`, `00:15:00` or `00:00:01.500`. */
 function durationText(durationMs: number): string {
   const days = Math.floor(durationMs / 86_400_000);
   const time = new Date(durationMs % 86_400_000)

@@ -1,4 +1,4 @@
-/** A timer that waits now, for a test that does what an operator can: `engine.timerAt('reminder')`. */
+/** A test's handle on a pending timer, which it can fire or reschedule like an operator: `engine.timerAt('reminder')`. */
 import type { EngineState } from '@grevy/engine';
 import type { Key } from '@grevy/protocol';
 import type { LogCommand } from '../partition/log-command.js';

@@ -7,11 +7,11 @@ type ElementInstance = ReturnType<EngineState['instanceOf']>;
 
 export interface WaitingToken {
   readonly elementId: string;
-  /** In words: `for a worker that takes jobs of type 'charge'`. */
+  /** What the token waits for, such as `for a worker that takes jobs of type 'charge'`. */
   readonly reason: string;
 }
 
-/** The tokens of a process instance, innermost elements only, in the order in which they came there. */
+/** Returns the tokens of a process instance at its innermost elements, in the order of their arrival. */
 export function waitingTokens(state: EngineState, processInstanceKey: Key): readonly WaitingToken[] {
   const instance = state.elementInstances.get(processInstanceKey);
   const tokens = instance === undefined ? [] : tokensIn(state, instance);
@@ -36,14 +36,14 @@ function tokensIn(state: EngineState, scope: ElementInstance): readonly WaitingT
     const own = reasonsOf(state, child);
     const below = tokensIn(state, child);
     const isAdHoc = child.value.bpmnElementType === 'AD_HOC_SUB_PROCESS';
-    // The job of an ad-hoc sub-process waits beside its children.
+    // An ad-hoc sub-process with a job is listed in addition to its children, because that job waits too.
     if (below.length > 0 && !(isAdHoc && child.jobKey > 0)) return below;
     const reason = own.length > 0 ? own.join(', or ') : 'for something that the engine does not name';
     return [{ elementId: child.value.elementId, reason }, ...below];
   });
   const tokens = [...inside, ...atJoins];
   if (tokens.length > 0 || scope.value.bpmnElementType !== 'PROCESS') return tokens;
-  // A process has no element below while its own execution listeners run.
+  // The scope itself is reported, because a process has no active child while its own execution listeners run.
   return reasonsOf(state, scope).map((reason) => ({ elementId: scope.value.elementId, reason }));
 }
 
@@ -112,7 +112,7 @@ function calledReason(state: EngineState, key: Key): string {
   return `'${called.value.bpmnProcessId}', which waits ${inside.join(' and ')}`;
 }
 
-/** A boundary event or an event behind a gateway is another element than the one that waits. */
+/** Names the catch event if it differs from the waiting element, as for a boundary event or an event after a gateway. */
 function elsewhere(targetElementId: string, { value }: ElementInstance): string {
   return targetElementId === value.elementId ? '' : ` of '${targetElementId}'`;
 }

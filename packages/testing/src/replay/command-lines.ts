@@ -1,4 +1,4 @@
-/** For each command of a replay, the call of the test engine that sends it. */
+/** Generates the test engine call that sends each command of a replay. */
 import type { EngineState } from '@grevy/engine';
 import { keyToText, type Key, type UserTaskAttributes, type ValueOf } from '@grevy/protocol';
 import { jobsAt } from '../jobs/waiting-job.js';
@@ -10,15 +10,18 @@ import { openUserTasks } from '../user-tasks/test-user-task.js';
 import { FailedCommand, type Draft, type DraftOf } from './replayer/replay-engine.js';
 
 export interface LineContext {
-  /** Before the command. */
+  /** The engine's state before the command. */
   readonly state: EngineState;
-  /** As in `ActorOption`. */
+  /** The actor of the command. See `ActorOption`. */
   readonly as: string | null | undefined;
   /** The expression by which the test reaches a process instance. */
   instanceOf(processInstanceKey: Key): string;
 }
 
-/** @throws FailedCommand if the test has nothing to send the command to */
+/**
+ * Returns the source code of the call that sends a command.
+ * @throws FailedCommand if the command's target does not exist in the test
+ */
 export function commandLine(command: Draft, context: LineContext): string {
   const { state, as, instanceOf } = context;
   const { key } = command;
@@ -57,7 +60,8 @@ export function commandLine(command: Draft, context: LineContext): string {
       const { scopeKey, updateSemantics } = command.value;
       const variables = variablesCode(command.value.variables) ?? {};
       const options = given({ local: updateSemantics === 'LOCAL' });
-      // A client would wait for the listeners of a user task, whose jobs the test completes only afterwards.
+      // A user task's variables are not set through the client, which would wait for listeners that the test completes only
+      // afterwards.
       const [, task] =
         [...state.userTasks.native.entries()].find(
           ([, { value }]) => value.elementInstanceKey === scopeKey,
@@ -164,7 +168,7 @@ function userTaskLine({ key, intent, value }: DraftOf<'USER_TASK'>, { state, as 
   return value.assignee === '' ? line('unassign') : line(intent.toLowerCase(), value.assignee);
 }
 
-/** The id of an element means the oldest open task there. */
+/** Returns the code that identifies a task. The element's id is enough for the oldest open task at that element. */
 function taskCode(key: Key, state: EngineState): string | Code {
   const tasks = openUserTasks(state);
   const task = found(tasks.find((each) => each.key === keyToText(key)));
@@ -220,7 +224,7 @@ function keyCode(key: Key, { state, instanceOf }: LineContext): Code | undefined
   return new Code(call(`${instanceOf(processInstanceKey)}.keyOf`, elementId, number));
 }
 
-/** Undefined for the first one, which is the default. */
+/** Returns the key's 1-based number among `keys`, or undefined for the first key, which is the default. */
 function numberOf(key: Key, keys: readonly Key[]): number | undefined {
   const number = found(keys.indexOf(key) + 1 || undefined);
   return number === 1 ? undefined : number;

@@ -1,16 +1,16 @@
 /**
- * A download from the history (ADR 219) has the elements and the inputs of an instance, but not the batches of a log. This gives
- * it the form that the replayer reads.
+ * Converts a download from the history (ADR 219) into the form that the replayer reads. A download has an instance's elements and
+ * inputs, but not the batches of a log.
  */
 import type { AnyRecord, Key } from '@grevy/protocol';
 import { kindOf } from './replayer/recorded-batches.js';
 
-/** No broker has written the records of a download. */
+/** Whether the records are a download from the history rather than records that a broker has written. */
 export function isDownload(records: readonly AnyRecord[]): boolean {
   return records.every(({ brokerVersion }) => brokerVersion === '');
 }
 
-/** Each event is a batch of its own. */
+/** Converts a download into log events, with each event in a batch of its own. */
 export function eventsOfDownload(records: readonly AnyRecord[]): readonly AnyRecord[] {
   const { length } = records;
   // The history places an interrupting event behind the elements that it has terminated, so terminations are matched last.
@@ -26,7 +26,7 @@ export function eventsOfDownload(records: readonly AnyRecord[]): readonly AnyRec
 }
 
 function loggedEvents(record: AnyRecord): readonly AnyRecord[] {
-  // Each intent below belongs to the value type of its case.
+  // The cast is safe because each intent below belongs to the value type of its case.
   const as = (intent: string, key = record.key) =>
     ({ ...record, recordType: 'EVENT', intent, key }) as AnyRecord;
   switch (kindOf(record)) {

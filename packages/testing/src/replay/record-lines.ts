@@ -8,13 +8,13 @@ import {
 } from '@grevy/protocol';
 
 export interface RecordLines {
-  /** In log order, one partition after the other; a record that stands in the files twice counts once. */
+  /** The records in log order, partition by partition, without duplicates. */
   readonly records: readonly AnyRecord[];
-  /** The number of the last line, if it breaks off: the file was copied while a server wrote it, or after a crash. */
+  /** The number of the last line if it is incomplete, which happens if the file was copied during a write or after a crash. */
   readonly truncatedLine: number | undefined;
 }
 
-/** @throws SyntaxError with the number of the line that is no record */
+/** @throws SyntaxError with the number of a line that is not a valid record */
 export function readRecordLines(text: string): RecordLines {
   const lines = text.replace(/^\uFEFF/, '').split(/\r?\n/);
   const lastNumber = lines.findLastIndex((line) => line.trim() !== '') + 1;
@@ -36,7 +36,7 @@ export function readRecordLines(text: string): RecordLines {
   return { records, truncatedLine };
 }
 
-/** After a power failure, a file system may show zeros in place of what was written last. */
+/** Whether a line may be an incomplete record. After a power failure, a file system may show zeros in place of the last write. */
 function mayBeTruncated(line: string): boolean {
   return line.startsWith('{') || line.startsWith('\0');
 }

@@ -1,4 +1,4 @@
-/** Finds one process instance in a file of records, with those that it has called. */
+/** Finds one process instance and its called instances in a file of records. */
 import {
   EventRouter,
   isInstanceStart,
@@ -15,16 +15,16 @@ import type { Recording } from './replayer/recording.js';
 import { SourceFacts } from './replayer/source-facts.js';
 import { UsedDefinitions } from './replayer/used-definitions.js';
 
-/** The file has several instances, or not the one that is asked for. */
+/** The file does not contain the requested instance, or contains several and none was chosen. */
 export class UnknownInstance extends Error {
   override readonly name = 'UnknownInstance';
 }
 
-/** The newest ones. */
+/** The maximum number of instances that an error lists. The newest are listed. */
 const MAX_LISTED_INSTANCES = 20;
 
 /**
- * The activation of the root of an instance.
+ * Returns the record that activates the root of the chosen instance.
  * @throws UnknownInstance
  */
 export function chosenStart(
@@ -56,8 +56,8 @@ export function chosenStart(
 }
 
 /**
- * @param records of the instance's partition
- * @param givenFiles replace the recorded definitions
+ * @param records the records of the instance's partition
+ * @param givenFiles files that replace the recorded definitions
  * @throws NotRepeatable if a definition is unknown or rejected
  */
 export function recordingOf(

@@ -20,11 +20,11 @@ export class RecordedResources {
   readonly deployed = new Map<RecordedFile, ScenarioResource>();
   readonly #definitions = new Map<Key, { readonly id: string; readonly file: RecordedFile }>();
   readonly #files: RecordedFile[] = [];
-  /** By the id of a definition, the file that has its latest version in the test. */
+  /** Maps each definition's id to the file that has its latest version in the test. */
   readonly #latest = new Map<string, RecordedFile>();
-  /** The processes and decisions of the instance, with that of its root first. */
+  /** The files of the processes and decisions that the instance uses, with the root process first. */
   readonly #used: readonly RecordedFile[];
-  /** The forms and scripts that those name, until they are deployed. */
+  /** The forms and scripts that the used files link to, and that are not deployed yet. */
   #linked: readonly RecordedFile[];
 
   constructor(
@@ -53,7 +53,7 @@ export class RecordedResources {
       );
   }
 
-  /** The deployments before the start: of each definition, the version that the instance has used first. */
+  /** Returns the deployments before the instance starts, with the version of each definition that the instance used first. */
   atStart(): readonly Deployment[] {
     const { position } = this.recording.start;
     const models = this.#used.filter(({ created }) => created.position < position);
@@ -71,7 +71,7 @@ export class RecordedResources {
     return [...tagged.map((file) => [file]), together].map((files) => this.#deploy(files));
   }
 
-  /** The deployments that make the definitions which these events use the latest ones. */
+  /** Returns the deployments that must precede these events, so that the definitions which they use are the latest versions. */
   before(events: readonly AnyRecord[]): readonly Deployment[] {
     return [
       ...this.#takeLinked(events[0]?.position ?? 0).map((file) => this.#deploy([file])),
@@ -115,7 +115,10 @@ export class RecordedResources {
     return due;
   }
 
-  /** A process with a `deployment` binding can only be deployed with its targets, which the same command has created. */
+  /**
+   * Returns the file, and the files that were deployed with it if it has a `deployment` binding, because it cannot be deployed
+   * without its targets.
+   */
   #boundTo(file: RecordedFile): readonly RecordedFile[] {
     if (!DEPLOYMENT_BINDING.test(xmlText(file.content))) return [file];
     const { sourceRecordPosition } = file.created;
@@ -137,7 +140,10 @@ export class RecordedResources {
     });
   }
 
-  /** The files are written into one folder, perhaps on a file system that ignores case: a second `a.bpmn` becomes `a-2.bpmn`. */
+  /**
+   * Returns a unique file name, so that a second `a.bpmn` becomes `a-2.bpmn`. All files go into one folder, whose file system may
+   * ignore case.
+   */
   #freeName(original: string): string {
     const fileName = (path: string): string => posix.basename(path.replaceAll('\\', '/')).toLowerCase();
     const taken = new Set([...this.deployed.values()].map(({ name }) => fileName(name)));
@@ -156,7 +162,7 @@ function definitionOf({ valueType, value }: AnyRecord) {
   return { ...value, key: value.decisionRequirementsKey, id: value.decisionRequirementsId };
 }
 
-/** A deployment holds each id once, so the first file that defines it wins. */
+/** Drops files that define an id again, because a deployment may contain each id only once. The first file wins. */
 function withoutClashes(files: readonly RecordedFile[]): readonly RecordedFile[] {
   const defined = new Set<string>();
   return files.filter(({ ids }) => ids.every((id) => !defined.has(id)) && ids.every((id) => defined.add(id)));

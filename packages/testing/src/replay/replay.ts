@@ -18,13 +18,13 @@ import { candidateZones, countMissingValues, isTimeZone } from './time-zones.js'
 export interface ReplayOptions {
   /** Key of the instance; not needed if the file has only one. */
   readonly instanceKey?: string | undefined;
-  /** Files for an instance whose records have none; these win over those in the records. */
+  /** Model files to deploy. They override the files in the records, and are needed if the records have none. */
   readonly resources?: readonly ScenarioResource[];
-  /** What a file out of the records of this instance is called beside the test. */
+  /** Returns the name under which a file from the records is saved next to the test. */
   readonly nameOf?: (name: string, instanceKey: string) => string;
-  /** What the test imports the test engine from; `@grevy/testing` by default. */
+  /** The module from which the test imports the test engine. The default is `@grevy/testing`. */
   readonly importFrom?: string | undefined;
-  /** IANA zone of the server; by default one in which the replay matches the records. */
+  /** The server's IANA time zone. By default a zone is chosen in which the replay matches the records. */
   readonly timeZone?: string | undefined;
 }
 
@@ -41,8 +41,9 @@ export interface ReplayedInstance {
 }
 
 /**
- * @param text records as lines of JSON
- * @throws SyntaxError when they are none
+ * Generates a test from the records of an instance.
+ * @param text the records as JSON lines
+ * @throws SyntaxError if the text is not valid records
  * @throws UnknownInstance when it is not clear which instance is meant
  * @throws RefusedStep when a test cannot repeat what has happened
  */
@@ -81,7 +82,7 @@ export function replay(text: string, options: ReplayOptions = {}): ReplayedInsta
     };
   } catch (cause) {
     if (!(cause instanceof NotRepeatable)) throw cause;
-    // Without --all, files are arguments of the command.
+    // The advice is reworded, because without `--all` the files are plain arguments and not given with `--models`.
     throw new RefusedStep(cause.message.replace('with --models', 'as well'), { cause });
   }
 }
@@ -94,12 +95,13 @@ interface Attempt {
   readonly deviation: string | undefined;
 }
 
-/** Without these in a model, no time zone can change anything: functions of the clock, dates and cron expressions. */
+/** Matches the expressions that depend on the time zone: clock functions, dates and cron expressions. */
 const READS_ZONE = /\b(?:now|today|date|time)\s*\(|@(?:"|&)|time(?:Date|Cycle|Duration)|taskSchedule/;
 
 /**
- * Of the time zones in which the instance takes the recorded path, the first one that gives most of the recorded values.
- * @throws RefusedStep with the reason of the first zone, if there is none
+ * Replays in the candidate time zones. Among those that follow the recorded path, returns the first that reproduces the most
+ * recorded values.
+ * @throws RefusedStep with the first zone's failure, if no zone follows the path
  */
 function bestAttempt(source: TestSource, givenZone: string | undefined, isTruncated: boolean): Attempt {
   if (givenZone !== undefined && !isTimeZone(givenZone)) {
@@ -128,7 +130,7 @@ function bestAttempt(source: TestSource, givenZone: string | undefined, isTrunca
 
 function attempt(source: TestSource, timeZone: string, seed: number, mayGoFurther: boolean): Attempt {
   const writer = new TestWriter(source, timeZone, seed);
-  // A download lacks the open incidents, and given files are often meant to fix them.
+  // Incidents are not compared for a download, which lacks the open ones, or with given files, which are often meant to fix them.
   const comparesIncidents = source.givenFiles === undefined && !isDownload(source.records);
   const valueTypes = comparesIncidents
     ? (['PROCESS_INSTANCE', 'INCIDENT'] as const)
@@ -149,7 +151,10 @@ function attempt(source: TestSource, timeZone: string, seed: number, mayGoFurthe
   return { writer, timeZone, seed, deviation };
 }
 
-/** @throws NotRepeatable if missing records are the reason */
+/**
+ * Returns a hint at why the test deviates from the records.
+ * @throws NotRepeatable if missing records are the reason
+ */
 function hintFor(
   { recording, records, givenFiles }: TestSource,
   { writer }: Attempt,

@@ -2,54 +2,54 @@
 
 export interface ShadowReport {
   readonly total: ShadowCounts;
-  /** Those with differences first. A called instance counts with its root. */
+  /** The results for each process, with the processes that have differences first. A called instance counts with its root. */
   readonly processes: readonly ShadowProcess[];
-  /** What is missing in the records. */
+  /** The kinds of data that the records lack, each with a remedy. */
   readonly findings: readonly { readonly kind: string; readonly reason: string; readonly remedy: string }[];
-  /** What the run has assumed. */
+  /** The assumptions that the run has made. */
   readonly notes: readonly string[];
   /** The XML of the definitions that have a difference, by their keys. */
   readonly diagrams: Readonly<Record<string, string>>;
 }
 
-/** The first four add up to all instances. */
+/** The number of instances by outcome. `alike`, `different`, `notRepeated` and `incomplete` add up to all instances. */
 export interface ShadowCounts {
   readonly alike: number;
   readonly different: number;
   readonly notRepeated: number;
   /** Instances that began before the oldest record. */
   readonly incomplete: number;
-  /** Of those that are alike: they have not ended, and are alike so far. */
+  /** The number of `alike` instances that have not ended, and so match only up to now. */
   readonly running: number;
-  /** Of those that are alike: a result of `now()`, `uuid()` or the like was taken from the records. */
+  /** The number of `alike` instances for which a result of `now()`, `uuid()` or similar was taken from the records. */
   readonly withRecordedResults: number;
 }
 
 export interface ShadowProcess extends ShadowCounts {
   readonly processId: string;
   readonly tenantId: string;
-  /** The most frequent first, as in `obstacles`. */
+  /** The causes of differences, most frequent first. `obstacles` has the same order. */
   readonly causes: readonly DifferenceCause[];
   readonly obstacles: readonly ShadowObstacle[];
   readonly notCompared: readonly UncomparedPart[];
 }
 
-/** A part of instances that are otherwise alike, such as a field of a variable that holds a `uuid()`. */
+/** A part of otherwise matching instances that could not be compared, such as a variable's field that holds a `uuid()`. */
 export interface UncomparedPart {
-  /** Of the element, which may be in a called process. */
+  /** The id of the element's process, which may be a called process. */
   readonly processId: string;
   readonly elementId: string;
   readonly subject: string;
   readonly reason: string;
-  /** Of instances. */
+  /** The number of affected instances. */
   readonly count: number;
 }
 
 /** Instances whose first difference is of the same kind, at the same element. */
 export interface DifferenceCause {
-  /** Without values. */
+  /** A description of the difference, without values. */
   readonly summary: string;
-  /** Of the element, which may be in a called process. */
+  /** The id of the element's process, which may be a called process. */
   readonly processId: string;
   readonly elementId: string;
   readonly count: number;
@@ -60,14 +60,14 @@ export interface DifferenceExample {
   readonly processInstanceKey: string;
   readonly processDefinitionKey: string;
   readonly version: number;
-  /** ISO 8601. */
+  /** The time as an ISO 8601 string. */
   readonly time: string;
-  /** What the source did, and what Grevy does instead. */
+  /** What the source did. The next field says what Grevy does instead. */
   readonly recorded: string;
   readonly replayed: string;
-  /** The elements and sequence flows that both have passed before. */
+  /** The elements and sequence flows that both the recorded and the replayed instance passed before the difference. */
   readonly sharedPath: readonly string[];
-  /** Where only one of the two goes next. */
+  /** The element or sequence flow that only the recorded instance enters next. */
   readonly recordedNextId?: string | undefined;
   readonly replayedNextId?: string | undefined;
 }

@@ -12,7 +12,7 @@ import type { ShadowCounts, ShadowReport } from './shadow-report.js';
 import { ShadowTally } from './shadow-tally.js';
 
 export interface ShadowRunSettings {
-  /** IANA zone of the source; by default one that fits the records. */
+  /** The IANA time zone of the source. By default a zone is chosen that matches the records. */
   readonly timeZone?: string | undefined;
   /** Processes and decisions whose deployments the records may lack. */
   readonly models?: readonly ScenarioResource[] | undefined;
@@ -20,11 +20,14 @@ export interface ShadowRunSettings {
 
 export interface RecordedHierarchy {
   readonly rootKey: Key;
-  /** In log order. They have the sender of their command, if that was exported. Signals that it waited for are among them. */
+  /**
+   * The hierarchy's events in log order, including the signals that it waited for. Each has its command's sender if that was
+   * exported.
+   */
   readonly events: readonly AnyRecord[];
   /** ELEMENT_ACTIVATING of the root; undefined if the records begin later. */
   readonly start: RecordOf<'PROCESS_INSTANCE'> | undefined;
-  /** Then `events` has only the first ones. */
+  /** True if the hierarchy has too many events, so that `events` has only the first ones. */
   readonly isTooLarge: boolean;
 }
 
@@ -44,7 +47,10 @@ export class ShadowRun {
     return this.#tally.total;
   }
 
-  /** Takes every event of the source before the first `add`, and returns the part of it that a hierarchy needs. */
+  /**
+   * Reads one event of the source, and returns the part of it that a hierarchy needs. All events must be read before the first
+   * `add`.
+   */
   read(event: AnyRecord): AnyRecord | undefined {
     this.#definitions.add(event);
     this.#facts.add(event);
@@ -69,7 +75,7 @@ export class ShadowRun {
         facts: this.#facts,
       });
     } catch (error) {
-      // Records that no engine would write must not end a run of hours.
+      // Any error only marks this instance as not repeatable, so that malformed records cannot abort a run that takes hours.
       const reason =
         error instanceof NotRepeatable
           ? error.message

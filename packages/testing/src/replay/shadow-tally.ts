@@ -37,7 +37,7 @@ const noCounts = (): Counts => ({
 
 export class ShadowTally {
   readonly total = noCounts();
-  /** Where the examples are, by the keys of their definitions. */
+  /** The elements at which the report's examples differ, keyed by the key of their process definition. */
   readonly examplePlaces = new Map<Key, Place>();
   readonly #processes = new Map<string, ProcessTally>();
 

@@ -1,6 +1,6 @@
 /**
- * The engine of a replay that becomes a test (ADR 219). It takes each input of the replayer in a way that a test can, and notes
- * the line for it. Unlike the engine of a shadow run, it has real deployments, messages and timers, and is at rest after each line.
+ * The replay engine that generates a test (ADR 219). It performs each input as a test would, and records the line of code. Unlike
+ * the shadow run's engine, it has real deployments, messages and timers, and is idle after each line.
  */
 import type { EngineState } from '@grevy/engine';
 import {
@@ -38,9 +38,9 @@ import { draft, type Draft, type DraftOf, type ReplayEngine, type Start } from '
 
 export interface TestSource {
   readonly recording: Recording;
-  /** All of the instance's partition. */
+  /** All records of the instance's partition. */
   readonly records: readonly AnyRecord[];
-  /** Replace the recorded files. */
+  /** The files that replace the recorded files, if any. */
   readonly givenFiles: readonly ScenarioResource[] | undefined;
   pathOf(name: string): string;
 }
@@ -59,9 +59,11 @@ export class TestWriter implements ReplayEngine {
   readonly #trigger: AnyRecord | undefined;
   readonly #name: string;
   readonly #router: EventRouter;
-  /** The instance and those that it has called. Start events may start others beside them. */
+  /**
+   * The keys of the replayed instance and its called instances. Start events may start other instances, which are not included.
+   */
   readonly #instanceKeys = new Set<Key>();
-  /** How often the instance has received a message or a signal, less the recorded ones that have been replayed. */
+  /** For each message or signal, how often the instance has received it, minus the recorded receipts that have been replayed. */
   readonly #received = new Map<string, number>();
   readonly #listenerIds = new Set<string>();
   #rootKey = NO_KEY;
@@ -240,13 +242,13 @@ export class TestWriter implements ReplayEngine {
     this.#play({ kind: 'evaluateConditional', variables });
   }
 
-  /** Whether the engine has done this by itself, as with a signal that the instance has thrown. */
+  /** Whether the engine has already had this command's effect by itself, as with a signal that the instance has thrown. */
   #isNeedless(command: Draft): boolean {
     const { jobs, timers, elementInstances } = this.state;
     const { key, intent } = command;
     if (intent === 'CANCEL')
       return !jobs.has(key) && timers.get(key) === undefined && !elementInstances.has(key);
-    // A job whose error was not caught has kept its retries.
+    // A job with an uncaught error keeps its retries, so they need no update.
     if (kindOf(command) === 'JOB UPDATE_RETRIES') return jobs.get(key)?.state === 'ERROR_THROWN';
     return this.#countReceived(command, 0) > 0;
   }
@@ -267,7 +269,7 @@ export class TestWriter implements ReplayEngine {
     businessId = '',
   ): void {
     const { messageName: name, correlationKey, variables } = message;
-    // A buffered message would also reach the called processes that subscribe later.
+    // With called processes the message is not buffered, because it would also reach those that subscribe later.
     const timeToLiveMs = this.#source.recording.definitions.processCount > 1 ? 0 : USUAL_TTL_MS;
     this.#play({
       kind: 'publish',
@@ -279,7 +281,10 @@ export class TestWriter implements ReplayEngine {
     });
   }
 
-  /** `engine.migrate` maps equal ids, so the elements that the recorded plan has left unmapped are excluded by name. */
+  /**
+   * Adapts a recorded migration for `engine.migrate`. That method maps equal ids, so elements that the recorded plan left
+   * unmapped are excluded explicitly.
+   */
   #toLatestVersion(command: DraftOf<'PROCESS_INSTANCE_MIGRATION'>): Draft {
     const { key, value } = command;
     const { id, elementsById } = found(
@@ -324,14 +329,14 @@ export class TestWriter implements ReplayEngine {
     this.#submit(draft('TIMER', 'FIRE', key, found(this.state.timers.get(key)).value));
   }
 
-  /** Time passes as it did, in whole seconds, but never so far that a timer is due before its recorded event. */
+  /** Advances the clock to the recorded time in whole seconds, but never so far that a timer fires before its recorded event. */
   #followRecordedClock(): void {
     const dueMs = this.#nextDueMs();
     const toMs = Math.min(this.#recordedMs, this.#isChangedByFiles(dueMs) ? Infinity : dueMs - 1);
     this.#advanceTo(toMs - ((toMs - this.#engine.nowMs) % SECOND_MS));
   }
 
-  /** If given files have changed a timer, the clock must not hide that. */
+  /** Whether the given files have changed a timer's due date, which advancing the clock must not hide. */
   #isChangedByFiles(dueMs: number): boolean {
     return this.#source.givenFiles !== undefined && Math.abs(dueMs - this.#recordedMs) > MAX_TIMER_SHIFT_MS;
   }
@@ -360,7 +365,7 @@ export class TestWriter implements ReplayEngine {
     const as = !this.#namesActors ? undefined : sender?.kind === 'client' ? null : sender?.name;
     const instanceOf = (key: Key): string => found(pathTo(keyToText(key), this.instance, this.#name));
     this.lines.push(`${declaration}await ${commandLine(command, { state: this.state, as, instanceOf })};`);
-    // The replayer gives its commands only intents of commands.
+    // The cast is safe because the replayer's commands have only command intents.
     this.#engine.write(command as LogCommand, senderOf({ as }));
   }
 
@@ -370,7 +375,7 @@ export class TestWriter implements ReplayEngine {
   }
 }
 
-/** Such as `order.called[0]`. */
+/** Returns the test's expression for the instance with this key, such as `order.called[0]`. */
 function pathTo(key: string, instance: ProcessInstance, path: string): string | undefined {
   if (instance.key === key) return path;
   return instance.called.map((child, index) => pathTo(key, child, `${path}.called[${index}]`)).find(Boolean);

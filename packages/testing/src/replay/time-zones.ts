@@ -3,10 +3,10 @@ import { userTaskOfHeaders, type AnyRecord } from '@grevy/protocol';
 import { systemZone } from '@grevy/runtime';
 import { MAX_COMPARED_ZONE_INSTANTS } from '../limits.js';
 
-/** As FEEL writes the zone of `now()`: `…+09:00[Asia/Tokyo]` or `…@Asia/Tokyo`. */
+/** Matches the time zone in a FEEL date and time, such as `…+09:00[Asia/Tokyo]` or `…@Asia/Tokyo`. */
 const ZONE_IN_VALUE = /\d[[@]([A-Z][\w+-]*(?:\/[\w+-]+)+)/g;
 
-/** Tried before the rest of the database, so that a test names `Asia/Tokyo` rather than a research station with its offset. */
+/** The zones that are tried first, so that a test names `Asia/Tokyo` rather than an obscure zone with the same offset. */
 const COMMON_ZONES = [
   ...[
     'Europe/Berlin',
@@ -27,7 +27,10 @@ const COMMON_ZONES = [
   ...['Asia/Shanghai', 'Asia/Tokyo', 'Australia/Sydney', 'Pacific/Auckland'],
 ];
 
-/** The likely ones first. Of the others, one zone stands for all that have the same offsets during the instance. */
+/**
+ * Yields the time zones to try, most likely first. Among the rest, one zone represents all that have the same offsets during the
+ * instance.
+ */
 export function candidateZones(records: readonly AnyRecord[]): Generator<string> {
   return zonesFor(
     records.flatMap(({ valueType, value }) => (valueType === 'VARIABLE' ? [value.value] : [])),
@@ -36,7 +39,7 @@ export function candidateZones(records: readonly AnyRecord[]): Generator<string>
 }
 
 /**
- * @param values those of the instance's variables
+ * @param values the values of the instance's variables
  * @param allInstants when the instance began and ended, and when its timers were created and due
  */
 export function* zonesFor(values: readonly string[], allInstants: readonly number[]): Generator<string> {
@@ -54,7 +57,7 @@ export function* zonesFor(values: readonly string[], allInstants: readonly numbe
   }
 }
 
-/** Whether the time zone database has it. */
+/** Whether the time zone database contains this zone. */
 export function isTimeZone(zone: string): boolean {
   try {
     Intl.DateTimeFormat('en', { timeZone: zone });
@@ -78,13 +81,13 @@ function offsetsOf(timeZone: string, instants: readonly number[]): string {
   return instants.map((ms) => format.format(ms)).join();
 }
 
-/** How many of the recorded values the test has not computed, of those that a time zone can change. */
+/** Counts the recorded values that depend on the time zone and that the test has not reproduced. */
 export function countMissingValues(recorded: readonly AnyRecord[], replayed: readonly AnyRecord[]): number {
   const computed = new Set(replayed.map(zonedValueOf));
   return recorded.filter((event) => !computed.has(zonedValueOf(event))).length;
 }
 
-/** Without seconds, because the clock of a test follows that of the server only to the second. */
+/** Returns a record's zone-dependent value without seconds, because a test's clock follows the server's only to the second. */
 function zonedValueOf({ valueType, intent, value }: AnyRecord): string {
   const withoutSeconds = (text: string): string => text.replace(/(\d\d:\d\d):\d\d(\.\d+)?/g, '$1');
   if (intent !== 'CREATED' && intent !== 'UPDATED') return '';

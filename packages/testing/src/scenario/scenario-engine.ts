@@ -1,4 +1,4 @@
-/** An engine that takes one step after the other, without promises: each has had all its effects when `play` returns. */
+/** A synchronous engine that runs one step at a time. A step has had all its effects when `play` returns. */
 import { OpenJobStreams } from '@grevy/broker/core';
 import {
   DEFAULT_TENANT_ID,
@@ -36,7 +36,7 @@ export interface ScenarioResource {
 export interface ScenarioClusterVariable {
   readonly name: string;
   readonly value: unknown;
-  /** Undefined for a global one. */
+  /** The variable's tenant, or undefined for a global variable. */
   readonly tenantId: string | undefined;
 }
 
@@ -49,7 +49,7 @@ export interface ScenarioOptions {
   readonly runsUserTasksAsJobs?: boolean;
 }
 
-/** The engine has refused a step; the message is what a client would be told. */
+/** The engine has rejected a step. The message is the error that a client would get. */
 export class RefusedStep extends Error {
   override readonly name = 'RefusedStep';
 }
@@ -58,7 +58,7 @@ export class ScenarioEngine {
   readonly partition: MemoryPartition;
   readonly #clock: VirtualClock;
 
-  /** @param origin an engine with the deployments of this one */
+  /** @param origin an engine whose deployments are copied into this engine */
   constructor(
     private readonly options: ScenarioOptions,
     origin?: ScenarioEngine,
@@ -67,7 +67,7 @@ export class ScenarioEngine {
     this.#clock = new VirtualClock(startMs, zone);
     const partition = {
       now: () => this.#clock.now(),
-      // As a test engine has it by default, so that a test repeats what happens here.
+      // This is the same generator as a test engine's default, so that a generated test reproduces this run.
       random: seededRandom(seed),
       runsUserTasksAsJobs,
       version: VERSION,
@@ -82,7 +82,7 @@ export class ScenarioEngine {
     this.partition = new MemoryPartition(partition, origin?.partition);
   }
 
-  /** Another engine that is as this one was at its start, with what is deployed here. */
+  /** Returns a fresh engine with the same options and deployments. */
   copy(): ScenarioEngine {
     return new ScenarioEngine(this.options, this);
   }
@@ -96,7 +96,7 @@ export class ScenarioEngine {
     if (command !== undefined) this.#submit(requestOfCommand(command, [DEFAULT_TENANT_ID]));
   }
 
-  /** @throws RefusedStep with what is wrong in a model */
+  /** @throws RefusedStep with the validation errors of a model */
   deploy(resources: readonly ScenarioResource[]): void {
     const files = resources.map(({ name, content }) => ({
       resourceName: resourceNameOfFile(name, content),
@@ -107,8 +107,8 @@ export class ScenarioEngine {
   }
 
   /**
-   * @throws RefusedStep when the engine refuses it
-   * @throws EndlessProcess when it never comes to rest
+   * @throws RefusedStep if the engine rejects the step
+   * @throws EndlessProcess if the process never becomes idle
    */
   play(step: SimulatedStep): void {
     switch (step.kind) {

@@ -1,4 +1,4 @@
-/** Writes steps as a test for Vitest, as somebody would who begins with docs/guides/testing.md. */
+/** Generates a Vitest test from steps, in the style of docs/guides/testing.md. */
 import type { ProcessInstance } from '../process/process-instance.js';
 import type { AdHocDecision, SimulatedStep } from './step.js';
 import type { ScenarioClusterVariable } from './scenario-engine.js';
@@ -9,18 +9,18 @@ export interface Scenario {
   readonly processId: string;
   readonly startMs: number;
   readonly timeZone: string;
-  /** Of the files to deploy, from the test on. */
+  /** The paths of the files to deploy, relative to the test. */
   readonly paths: readonly string[];
-  /** They are set before the deployment. */
+  /** The cluster variables to set before the deployment. */
   readonly clusterVariables?: readonly ScenarioClusterVariable[];
   readonly steps: readonly SimulatedStep[];
   /** What the test expects of the instance: `toHaveCompleted()`. */
   readonly expectations: readonly string[];
-  /** What the test imports the test engine from; `@grevy/testing` by default. */
+  /** The module from which the test imports the test engine. The default is `@grevy/testing`. */
   readonly importFrom?: string | undefined;
 }
 
-/** As long as `engine.publish` lets messages wait. */
+/** The default time to live of `engine.publish`. */
 export const USUAL_TTL_MS = 60 * 60_000;
 const DAY_MS = 86_400_000;
 
@@ -145,7 +145,7 @@ function startArguments(step: Extract<SimulatedStep, { readonly kind: 'start' }>
   return `${text(processId)}, ${variablesOf(step) ?? '{}'}, { ${options.join(', ')} }`;
 }
 
-/** What is so now, as expectations. */
+/** Returns expectations that describe the instance's current state. */
 export function observed({ state, passed, incidents, definition }: ProcessInstance): readonly string[] {
   // After a migration, assertions accept only the ids of the new version.
   const ids = passed
@@ -182,7 +182,7 @@ function listed(first: string, second: string | undefined): string {
   return second === undefined ? first : `${first}, ${second}`;
 }
 
-/** `order-process` becomes `orderProcess`. */
+/** Converts a process id into a variable name, such as `orderProcess` for `order-process`. */
 export function variableName(processId: string): string {
   const words = processId.split(/[^A-Za-z0-9]+/).filter((word) => word !== '');
   const joined = words
@@ -194,7 +194,7 @@ export function variableName(processId: string): string {
   return /^[a-z]\w*$/.test(joined) && !TAKEN_NAMES.has(joined) ? joined : 'instance';
 }
 
-/** Names that the test has already, and words that are no names. */
+/** The names that a generated variable cannot have: the test's own identifiers, and reserved words. */
 const TAKEN_NAMES: ReadonlySet<string> = new Set(
   (
     'engine expect it await break case catch class const continue debugger default delete do else enum export extends false ' +
@@ -208,7 +208,7 @@ function relativeUrl(path: string): string {
   return /^\.{0,2}\//.test(path) ? url : `./${url}`;
 }
 
-/** `'P3DT4H'`; milliseconds if there are parts of a second. */
+/** Formats a duration as source code, such as `'P3DT4H'`, or as milliseconds if it has a fraction of a second. */
 function durationText(durationMs: number): string {
   if (durationMs % 1_000 !== 0) return String(durationMs);
   const days = Math.floor(durationMs / DAY_MS);

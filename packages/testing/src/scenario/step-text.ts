@@ -1,8 +1,8 @@
-/** Steps in words, for the story of a path. */
+/** Describes steps in words, for the trace of a path. */
 import type { ActorOption } from '../actor.js';
 import type { AdHocDecision, Step } from './step.js';
 
-/** Characters of variables in a story. */
+/** The maximum number of characters of variables in a trace. */
 const MAX_VARIABLES = 160;
 
 export function stepText(step: Step): string {
@@ -86,7 +86,7 @@ const UNITS = [
   [1_000, 'seconds'],
 ] as const;
 
-/** `3 days`, `90 minutes`, `1500 ms` */
+/** Formats a duration, such as `3 days`, `90 minutes` or `1500 ms`. */
 function formatDuration(durationMs: number): string {
   const unit = UNITS.find(([length]) => durationMs >= length && durationMs % length === 0);
   return unit === undefined ? `${durationMs} ms` : `${durationMs / unit[0]} ${unit[1]}`;

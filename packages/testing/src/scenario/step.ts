@@ -1,4 +1,4 @@
-/** What reaches a process from outside, one thing after the other: what a simulation does. */
+/** The steps of a scenario. Each is one external input to a process, such as a simulation produces. */
 import type { ActorOption } from '../actor.js';
 
 /** A JSON object as text: numbers keep their digits. */
@@ -13,7 +13,7 @@ export type Step =
       readonly at?: readonly string[];
       /** Elements after which the instance is terminated. */
       readonly until?: readonly string[];
-      /** Expressions can read it. */
+      /** The instance's business id, which expressions can read. */
       readonly businessId?: string;
     } & ActorOption)
   | ({
@@ -54,15 +54,15 @@ export type Step =
   | {
       readonly kind: 'advance';
       readonly durationMs: number;
-      /** Timer start events that are paused first, so that they start no instances from then on. */
+      /** The timer start events to pause before the clock advances, so that they start no more instances. */
       readonly pausedSchedules?: readonly { readonly bpmnProcessId: string; readonly elementId: string }[];
     }
   | ({ readonly kind: 'updateRetries'; readonly retries: number } & JobPlace)
-  /** Tries again what has failed at an element. */
+  /** Resolves the incident at an element, which retries the failed step. */
   | { readonly kind: 'resolveIncident'; readonly elementId: string }
   | {
       readonly kind: 'setVariables';
-      /** The process itself, or an element that is active. */
+      /** The id of the process itself, or of an active element. */
       readonly elementId: string;
       readonly isLocal: boolean;
       readonly variables: VariablesText;
@@ -70,7 +70,7 @@ export type Step =
   | ({ readonly kind: 'modify' } & Modification)
   | { readonly kind: 'cancel'; readonly skipListeners?: true };
 
-/** No simulation takes the other steps. They remain because `Step` and `stepText` are public. */
+/** The steps that a simulation takes. The other steps remain only because `Step` and `stepText` are public. */
 export type SimulatedStep = Exclude<
   Step,
   { readonly kind: 'deny' | 'assignBusinessId' | 'updateRetries' | 'resolveIncident' | 'modify' | 'cancel' }
@@ -83,16 +83,16 @@ export interface AdHocDecision {
   readonly isCancelRemainingInstances: boolean;
 }
 
-/** Which elements somebody activates and terminates by hand. */
+/** A process instance modification: the elements to activate and to terminate. */
 export interface Modification {
   readonly activate: readonly {
     readonly elementId: string;
-    /** The token that is moved there, if the element is a join: a join treats a move and an activation differently. */
+    /** The token that is moved to this element, if the element is a join. A join treats a move differently from an activation. */
     readonly movedFrom?: ElementPlace;
-    /** The active scope in which it is activated, if one was chosen. */
+    /** The active scope in which the element is activated, if one was chosen. */
     readonly ancestor: ElementPlace | undefined;
     readonly variables: readonly {
-      /** The process if it is empty. */
+      /** The id of the scope that gets the variables. An empty id means the process. */
       readonly scopeId: string;
       readonly variables: VariablesText;
     }[];
@@ -102,12 +102,12 @@ export interface Modification {
 
 export interface ElementPlace {
   readonly elementId: string;
-  /** Which one if several are active, in the order of their activation, from 1. */
+  /** Selects one of several active instances of the element, counted from 1 in the order of activation. */
   readonly number: number;
 }
 
 export interface JobPlace {
   readonly elementId: string;
-  /** Which one of the jobs that wait there, in the order of their creation, from 1. */
+  /** Selects one of the jobs that wait at the element, counted from 1 in the order of creation. */
   readonly number: number;
 }

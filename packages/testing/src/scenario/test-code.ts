@@ -1,12 +1,12 @@
 /** Values and calls as the source code of a test. */
 import { EXACT_JSON } from '@grevy/client';
 
-/** An expression among values, which is printed as it is. */
+/** A piece of source code that is printed verbatim instead of as a literal. */
 export class Code {
   constructor(readonly text: string) {}
 }
 
-/** Undefined arguments are left out at the end, and are empty objects elsewhere. */
+/** Generates a function call. Trailing undefined arguments are omitted, and other undefined arguments become empty objects. */
 export function call(callee: string, ...values: readonly unknown[]): string {
   const given = values.slice(0, values.findLastIndex((value) => value !== undefined) + 1);
   return `${callee}(${given.map((value) => literal(value ?? {})).join(', ')})`;
@@ -19,7 +19,7 @@ export function variablesCode(json: string): Code | undefined {
   return new Code(literal(EXACT_JSON.stringify(value) === json ? value : json));
 }
 
-/** Integers that a number cannot hold are bigints. Undefined properties are left out. */
+/** Generates a literal for a value. Large integers become bigints, and undefined properties are omitted. */
 export function literal(value: unknown): string {
   if (value instanceof Code) return value.text;
   if (typeof value === 'string') return text(value);
@@ -38,7 +38,7 @@ export function object(fields: readonly (string | undefined)[]): string {
   return given.length === 0 ? '{}' : `{ ${given.join(', ')} }`;
 }
 
-/** A string literal, whatever is in it: these texts come from models and data. */
+/** Generates a fully escaped string literal, because the text comes from models and data. */
 export function text(value: string): string {
   const quoted = JSON.stringify(value).replaceAll('\u2028', '\\u2028').replaceAll('\u2029', '\\u2029');
   if (value.includes("'")) return quoted;
@@ -46,7 +46,7 @@ export function text(value: string): string {
 }
 
 function propertyName(key: string): string {
-  // `__proto__` in a literal is no property.
+  // `__proto__` needs a computed key, because in an object literal it would otherwise set the prototype.
   if (key === '__proto__') return `[${text(key)}]`;
   return /^[A-Za-z_$][\w$]*$/.test(key) ? key : text(key);
 }

@@ -9,9 +9,8 @@ export function calledProcesses(process: ExecutableProcess): readonly string[] {
 }
 
 /**
- * The ids that a simulation makes up for a call activity whose process id is an expression. A process that leads to such a
- * call itself is left out, and so is one that a call cannot start: the endless loop or the incident would be the
- * simulation's own invention.
+ * Returns the process ids that a simulation may choose for a call activity whose target is an expression. It excludes processes
+ * that lead to such a call or cannot be called, because they would cause an artificial loop or incident.
  */
 export function dynamicCallTargets(processes: readonly ExecutableProcess[]): readonly string[] {
   const callers = new Set(

@@ -7,8 +7,8 @@ import { documentEntries, type JsonDocument, type Key } from '@grevy/protocol';
 import { MAX_CONDITION_GUESSES } from '../limits.js';
 
 /**
- * The first guess that makes the condition true; undefined if none does.
- * @param scopeKey what a guess lacks is looked up from there; undefined for a start event
+ * Returns the first guessed variables that make the condition true, or undefined if none do.
+ * @param scopeKey the scope in which other variables are looked up, or undefined for a start event
  */
 export function variablesThatMeet(
   { condition }: ConditionalEventDefinition,

@@ -6,7 +6,7 @@ export type FindingKind =
   | 'refused'
   /** Tokens wait for each other for ever. */
   | 'stuck'
-  /** A message has come while nobody waited for it, and the instance waits for it afterwards. */
+  /** A message arrived before the instance was waiting for it, and the instance waits for it afterwards. */
   | 'message-too-early'
   /** The simulation found no values that make the condition of a conditional event true. */
   | 'unmet-condition'
@@ -15,7 +15,7 @@ export type FindingKind =
   | 'no-flow'
   | 'incident'
   | 'endless'
-  /** Parallel paths meet without a join, and what follows is done for each. */
+  /** Parallel paths merge without a join, so the following elements run once for each path. */
   | 'done-twice'
   /** Two conditions of an exclusive gateway are true for the same values, so the order of the flows in the file decides. */
   | 'overlapping-conditions'
@@ -25,21 +25,24 @@ export type FindingKind =
 export interface Finding {
   readonly kind: FindingKind;
   readonly processId: string;
-  /** Where it shows. */
+  /** The elements at which the problem appears. */
   readonly elementIds: readonly string[];
-  /** What is wrong, and what helps. */
+  /** A description of the problem and how to fix it. */
   readonly message: string;
-  /** Repeats the path that shows it; undefined if it takes all paths to see it. */
+  /** The seed that reproduces the path with the problem, or undefined if the finding is based on all paths. */
   readonly seed: number | undefined;
-  /** What has happened on this path. */
+  /** The steps of the path that shows the problem. */
   readonly steps: readonly Step[];
 }
 
-/** An element that no path has come to, although other values or events may lead there. That is no fault of the model. */
+/**
+ * An element that no simulated path has reached, although other values or events may lead there. This is not an error in the
+ * model.
+ */
 export interface NotReached {
   readonly processId: string;
   readonly elementId: string;
-  /** Of its incoming flows. */
+  /** The conditions of the element's incoming flows. */
   readonly conditions: readonly string[];
 }
 

@@ -1,4 +1,4 @@
-/** `@grevy/testing/simulation`: tries the ways through a process. For `grevy simulate`, and for the samples of `grevy preview`. */
+/** `@grevy/testing/simulation`: explores the paths through a process, for `grevy simulate` and the samples of `grevy preview`. */
 export { loadContract, type LoadedContract } from '../contract/load-contract.js';
 export { DEFAULT_SIMULATED_PATHS, MAX_SIMULATED_PATHS } from '../limits.js';
 export { RefusedStep, type ScenarioResource } from '../scenario/scenario-engine.js';

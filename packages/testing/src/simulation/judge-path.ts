@@ -1,4 +1,4 @@
-/** What one path shows to be wrong. */
+/** Finds the problems that one simulated path reveals. */
 import type { AnyRecord, Key, ValueOf } from '@grevy/protocol';
 import { EndlessProcess } from '../partition/endless-process.js';
 import type { Finding, FindingKind } from './finding.js';
@@ -21,7 +21,10 @@ export function judgePath(path: SimulatedPath, model: SimulatedModel): readonly 
   }
 }
 
-/** Only those that keep the path from beginning or ending: a model may well make the others true by itself. */
+/**
+ * Reports only the unmet conditions that keep the path from starting or ending. The model may make the other conditions true by
+ * itself.
+ */
 function unmetConditions({ state, steps, unmetConditions: unmet }: SimulatedPath): readonly FoundOnPath[] {
   const waiting = [...state.conditionalSubscriptions.table.entries()]
     .filter(
@@ -47,7 +50,7 @@ function unmetConditions({ state, steps, unmetConditions: unmet }: SimulatedPath
 function incidents({ state, sent }: SimulatedPath, model: SimulatedModel): readonly FoundOnPath[] {
   return [...state.incidents.entries()].flatMap(([, { value }]): readonly FoundOnPath[] => {
     const { errorType, errorMessage, bpmnProcessId: processId } = value;
-    // The incident of an uncaught error names no element that the model has.
+    // The id is read from the element instance, because the incident of an uncaught error has an id that is not in the model.
     const elementId =
       state.elementInstances.get(value.elementInstanceKey)?.value.elementId ?? value.elementId;
     const found = (kind: FindingKind, message: string): readonly FoundOnPath[] => [
@@ -60,7 +63,8 @@ function incidents({ state, sent }: SimulatedPath, model: SimulatedModel): reado
       const advice = `'${elementId}' finds no flow to take: no condition is true, and there is no default flow.`;
       return found('no-flow', advice);
     }
-    // Nothing in the model says what such a variable is: the value is to blame, not the model.
+    // An incident about a variable that the simulation had to guess is not reported, because the guess is at fault and not the
+    // model.
     if (model.values.unknownNames.some((name) => !sent.isDeclared(name) && mentions(errorMessage, name)))
       return [];
     return found('incident', `'${elementId}' has an incident, ${errorType}: ${errorMessage}`);
@@ -90,11 +94,14 @@ function waitingForEver({ state }: SimulatedPath): readonly FoundOnPath[] {
   return [];
 }
 
-/** Elements at which an instance stays for hours or days, so that a message is bound to come meanwhile. */
+/** Whether an instance typically waits at the element for hours or days, so that a message is likely to arrive meanwhile. */
 const isLongWait = ({ bpmnElementType, bpmnEventType }: ValueOf<'PROCESS_INSTANCE'>) =>
   bpmnElementType === 'USER_TASK' || bpmnEventType === 'TIMER';
 
-/** A time limit is enough where the message can only overtake a worker, and the process waits for it once. */
+/**
+ * Finds the messages that were lost because they arrived too early. A time to live fixes that if the message can only overtake a
+ * worker and is awaited once.
+ */
 function lostMessages({ state, process, early, records, end }: SimulatedPath): readonly FoundOnPath[] {
   return early.flatMap(({ name, correlationKey, recordCount, during }) => {
     const isOwn = (value: ValueOf<'PROCESS_MESSAGE_SUBSCRIPTION'>) =>
@@ -141,7 +148,7 @@ function endless(
   return [{ kind: 'endless', processId: process.id, elementIds, message }];
 }
 
-/** What was passed most of the time, in a loop of the model. */
+/** Returns the elements of the loop in which an endless path has spent most of its time. */
 function circleOf(records: readonly AnyRecord[], model: SimulatedModel): readonly string[] {
   const passed = records.slice(Math.floor(records.length / 2)).flatMap(activated);
   const ids = passed.filter(({ bpmnProcessId, elementId }) => {
@@ -172,7 +179,7 @@ function doneTwice({ records }: SimulatedPath, model: SimulatedModel): readonly 
   )) {
     const process = model.process(processId);
     const element = process?.elementsById.get(elementId);
-    // The instances inside a multi-instance activity are many by intention.
+    // The inner instances of a multi-instance activity are skipped, because they are meant to run several times.
     if (process === undefined || element?.elementType !== bpmnElementType || !DOING.has(bpmnElementType))
       continue;
     const place = `${flowScopeKey} ${elementId}`;

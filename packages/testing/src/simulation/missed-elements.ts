@@ -1,4 +1,4 @@
-/** Tells the elements that no token can reach from those that a simulation has merely not reached. */
+/** Distinguishes the elements that no token can reach from those that a simulation has merely not reached. */
 import type { ExecutableProcess } from '@grevy/bpmn';
 import { conditionsBefore, isFirstBehind, reachabilityOf } from '@grevy/bpmn/data-flow';
 import type { Finding, NotReached } from './finding.js';
@@ -8,7 +8,7 @@ export interface MissedElements {
   readonly notReached: readonly NotReached[];
 }
 
-/** Only the elements at which the paths end: what lies behind them is not listed. */
+/** Returns the first missed element on each branch. The elements after it are not listed. */
 export function missedElements(
   process: ExecutableProcess,
   isReached: (id: string) => boolean,

@@ -9,7 +9,7 @@ import { Domain, pick, type Random, type ValueType } from './values/domain.js';
 import { ExpressionReader } from './values/expression-reader.js';
 import { declareFormTypes } from './values/form-types.js';
 
-/** Set by the engine in multi-instance activities and ad-hoc sub-processes. */
+/** The variables that the engine sets in multi-instance activities and ad-hoc sub-processes. */
 const OF_THE_ENGINE = ['loopCounter', 'adHocSubProcessElements'];
 
 const VALUE_TYPES: Readonly<Record<ModelText['expected'], ValueType | 'list' | undefined>> = {
@@ -35,14 +35,14 @@ const VALUE_TYPES: Readonly<Record<ModelText['expected'], ValueType | 'list' | u
 export class ModelValues {
   readonly #variables = new Domain();
   readonly #reader = new ExpressionReader(this.#variables);
-  /** Names that the model itself gives a value: workers do not. */
+  /** The variables that the model writes itself, so that simulated workers do not write them. */
   readonly #written = new Set<string>(OF_THE_ENGINE);
-  /** Names in correlation keys: who sends messages knows them, so they stay as they are. */
+  /** The variables in correlation keys. They stay constant, because the senders of messages rely on them. */
   readonly #constant = new Set<string>();
   readonly #examples = new Map<string, JsonObject>();
   /** The variables that the form of each user task submits. */
   readonly #forms = new Map<string, Fields>();
-  /** An expression that gives the version tag of a decision is tried with these. */
+  /** The version tags to try for an expression that selects a decision's version. */
   readonly #decisionTags: readonly string[];
 
   constructor({ processes, elements }: ModelData, files: readonly XmlElement[]) {
@@ -60,19 +60,19 @@ export class ModelValues {
     this.#reader.finish();
   }
 
-  /** Variables that nothing in the model tells anything about: what is said of them is a guess. */
+  /** The variables about which the model reveals nothing, so that their values are pure guesses. */
   get unknownNames(): readonly string[] {
     return this.#variables.fieldNames.filter(
       (name) => this.#variables.field(name).isUnknown && !this.#written.has(name) && !this.#isInExample(name),
     );
   }
 
-  /** What a process begins with, or a message brings to its start event. */
+  /** Generates the variables with which a process starts, directly or through a message start event. */
   startVariables(elementId: string | undefined, random: Random): JsonObject {
     return { ...this.#variables.objectFor(random), ...this.#example(elementId, random) };
   }
 
-  /** What a worker answers. */
+  /** Generates the variables with which a worker completes a job. */
   resultVariables(elementId: string, random: Random): JsonObject {
     const example = this.#example(elementId, random);
     const names = this.#variables.fieldNames.filter(
@@ -82,7 +82,10 @@ export class ModelValues {
     return { ...Object.fromEntries(values), ...this.#submitted(elementId, random), ...example };
   }
 
-  /** The result of a writer that the contract omits: a value for each variable that nobody else has written. */
+  /**
+   * Generates the result of a worker or sender that the contract omits: a value for each variable that neither the contract nor
+   * the model writes.
+   */
   variablesBesides(declared: ReadonlySet<string>, elementId: string, random: Random): JsonObject {
     const all = Object.entries(this.startVariables(elementId, random));
     return Object.fromEntries(all.filter(([name]) => !declared.has(name) && !this.#written.has(name)));
@@ -101,13 +104,16 @@ export class ModelValues {
     );
   }
 
-  /** A value that matters to the expressions which read this field; undefined if they say nothing about it. */
+  /** Returns a value that is relevant to the expressions which read this field, or undefined if they reveal nothing about it. */
   valueAt(path: readonly string[], random: Random): JsonValue | undefined {
     const domain = path.reduce<Domain | undefined>((outer, key) => outer?.partAt(key), this.#variables);
     return domain?.isUnknown === false ? domain.valueFor(random) : undefined;
   }
 
-  /** A person fills in the required fields of a form, also those that mappings write, and can only choose among its options. */
+  /**
+   * Generates what a person submits: all required fields of the form, even those that mappings write, with values from the form's
+   * options.
+   */
   #submitted(elementId: string, random: Random): JsonObject {
     const fields = [...(this.#forms.get(elementId) ?? [])].filter(
       ([name, { isOptional }]) =>
@@ -133,7 +139,9 @@ export class ModelValues {
     return Object.fromEntries(changeable.map((name) => [name, this.#variables.field(name).valueFor(random)]));
   }
 
-  /** An example as it is, or with other values where the model decides by them. */
+  /**
+   * Returns the element's example variables. Half of the time it omits those that affect the path, so that they get other values.
+   */
   #example(elementId: string | undefined, random: Random): JsonObject {
     const example = this.#examples.get(elementId ?? '') ?? {};
     if (random() < 0.5) return example;

@@ -1,4 +1,4 @@
-/** One path of a simulation again, as a test that fails until the process is fixed. */
+/** Repeats one simulated path as a test that fails until the process is fixed. */
 import type { LoadedContract } from '../contract/load-contract.js';
 import { SIMULATION_START_MS } from '../limits.js';
 import type { ScenarioResource } from '../scenario/scenario-engine.js';
@@ -14,16 +14,16 @@ export interface RepeatedPath {
   readonly processId: string;
   readonly findings: readonly Finding[];
   readonly steps: readonly Step[];
-  /** For Vitest. */
+  /** The source code of the Vitest test. */
   readonly test: string;
 }
 
 export interface RepeatOptions {
   readonly contract?: LoadedContract | undefined;
   readonly messageTtlMs?: number | undefined;
-  /** What the test calls a file of this name when it deploys it. */
+  /** Returns the path by which the test deploys the file with this name. */
   readonly pathOf?: ((name: string) => string) | undefined;
-  /** What the test imports the test engine from; `@grevy/testing` by default. */
+  /** The module from which the test imports the test engine. The default is `@grevy/testing`. */
   readonly importFrom?: string | undefined;
 }
 
@@ -54,7 +54,7 @@ export function repeatPath(
   return { processId: process.id, findings, steps, test };
 }
 
-/** What is expected once the process is fixed. */
+/** Returns the test's expectation, which is met once the process is fixed. */
 function wished({ kind, processId, elementIds: [elementId = ''] }: Finding, model: SimulatedModel): string {
   switch (kind) {
     case 'uncaught-error':

@@ -12,7 +12,9 @@ import type { Random } from './values/domain.js';
 
 /** The variables of one path, as JSON text. */
 export class SentVariables {
-  /** A writer that the contract omits must not replace these variables with guesses. */
+  /**
+   * The variables that the contract declares. Workers and senders that the contract omits must not overwrite them with guesses.
+   */
   readonly #declaredNames = new Set<string>();
 
   constructor(

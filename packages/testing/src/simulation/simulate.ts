@@ -1,4 +1,4 @@
-/** Runs processes over many ways that workers, messages and time may take, and reports what goes wrong on them. */
+/** Runs processes along many paths, with varying workers, messages and timing, and reports the problems that occur. */
 import type { LoadedContract } from '../contract/load-contract.js';
 import { DEFAULT_SIMULATED_PATHS, MAX_ENDLESS_PATHS } from '../limits.js';
 import { RefusedStep, type ScenarioResource } from '../scenario/scenario-engine.js';
@@ -10,23 +10,23 @@ import { SimulatedModel } from './simulated-model.js';
 import { SimulatedPath } from './simulated-path.js';
 
 export interface SimulationOptions {
-  /** How many ways to try; 1,000 by default. */
+  /** The number of paths to try. The default is 1,000. */
   readonly paths?: number;
-  /** Of the first path; the others have the seeds after it. 1 by default. */
+  /** The seed of the first path, 1 by default. Each further path uses the next seed. */
   readonly seed?: number;
-  /** How long messages wait for somebody who wants them, in ms. By default not at all. */
+  /** The time to live of messages, in ms. By default messages are not buffered. */
   readonly messageTtlMs?: number;
-  /** From `loadContract`. Variables and error codes are drawn from it. */
+  /** The contract from `loadContract`, from which variables and error codes are generated. */
   readonly contract?: LoadedContract | undefined;
 }
 
 export interface SimulationResult {
-  /** Each once, with the shortest path that shows it. */
+  /** The distinct findings, each with the shortest path that shows it. */
   readonly findings: readonly Finding[];
   readonly notReached: readonly NotReached[];
   readonly possibleOverlaps: readonly PossibleOverlap[];
   readonly processIds: readonly string[];
-  /** How many were tried: fewer than asked for when too many have no end. */
+  /** The number of paths that were tried, which is lower than requested if too many were endless. */
   readonly paths: number;
 }
 
@@ -52,7 +52,7 @@ export function simulate(
 class Simulation {
   readonly #findings = new Map<string, Finding>();
   readonly #passed = new Set<string>();
-  /** Where something is wrong, which is why no path goes on from there. */
+  /** The elements that have a finding, which explains why no path continues from them. */
   readonly #found = new Set<string>();
 
   constructor(
@@ -101,7 +101,7 @@ class Simulation {
   }
 }
 
-/** One path, with everything that happens on it. */
+/** Simulates the single path that the seed determines. */
 export function simulatedPath(model: SimulatedModel, seed: number, messageTtlMs = 0): SimulatedPath {
   const process = model.roots[seed % model.roots.length];
   if (process === undefined) throw new RefusedStep('These files have no process that can be executed.');

@@ -18,14 +18,14 @@ import { ThrownErrors } from './thrown-errors.js';
 
 export class SimulatedModel {
   readonly processes: readonly ExecutableProcess[];
-  /** Processes that somebody starts; the others are called by them. */
+  /** The processes that are started directly. The other processes are called by them. */
   readonly roots: readonly ExecutableProcess[];
   readonly clusterVariables: readonly ScenarioClusterVariable[];
   /** The BPMN, DMN and form files, as the data-flow analysis reads them. */
   readonly sources: readonly ModelSource[];
   readonly values: ModelValues;
   readonly errors: ThrownErrors;
-  /** Whether people have to be named. */
+  /** Whether the models read who has started or completed something, so that steps must name an actor. */
   readonly readsActors: boolean;
   readonly #engine = new ScenarioEngine({
     startMs: SIMULATION_START_MS,
@@ -83,7 +83,9 @@ export class SimulatedModel {
     return this.process(processId)?.elementsById.get(elementId);
   }
 
-  /** Elements that one instance may rightly pass several times: in loops, and behind events that do not interrupt. */
+  /**
+   * Returns the elements that one instance may legitimately pass several times: those in loops and after non-interrupting events.
+   */
   repeatedElements(process: ExecutableProcess): ReadonlySet<string> {
     const known = this.#repeated.get(process);
     if (known !== undefined) return known;

@@ -1,4 +1,4 @@
-/** One way through a process: what workers, senders of messages and the time do is decided by a seed. */
+/** One simulated path through a process. A seed decides the behaviour of workers, message senders and the clock. */
 import {
   USER_TASK_JOB_TYPE,
   type AdHocSubProcess,
@@ -29,12 +29,12 @@ import { pick, type Random } from './values/domain.js';
 type Arrival = 'in-time' | 'early' | 'twice' | 'never';
 const ARRIVALS: readonly Arrival[] = ['in-time', 'in-time', 'in-time', 'early', 'early', 'twice', 'never'];
 
-/** Without anything else to do, time may pass so often: repeating timers would go on for ever. */
+/** How often a path may advance the clock when nothing else can happen. Repeating timers would otherwise run forever. */
 const MAX_IDLE_ADVANCES = 5;
 /** How often a client tries to meet the condition of one subscription: a non-interrupting one could be met forever. */
 const MAX_CONDITION_CHANGES = 2;
 const MINUTE_MS = 60_000;
-/** The first one starts each instance. */
+/** The simulated users. The first of them starts each instance. */
 const PEOPLE = ['ann', 'bob', 'cy'];
 
 export interface SentMessage {
@@ -51,23 +51,23 @@ export interface EarlyMessage extends SentMessage {
 
 /** Why a path has ended. */
 export type PathEnd =
-  /** No instance is left, or all that is left waits for what never comes on this path. */
+  /** No instance is left, or the remaining instances wait for something that never comes on this path. */
   | 'over'
   /** Nothing can happen any more. */
   | 'at-rest'
   | 'incident'
-  /** More steps than any process with an end needs. */
+  /** The path has exceeded the step limit. */
   | 'endless';
 
 export class SimulatedPath {
   readonly steps: SimulatedStep[] = [];
-  /** Messages that nobody waited for when they came. */
+  /** The messages that arrived while no subscription was open for them. */
   readonly early: EarlyMessage[] = [];
   /** Conditional events for whose conditions no values were found. */
   readonly unmetConditions: { readonly processId: string; readonly elementId: string }[] = [];
   readonly sent: SentVariables;
   readonly end: PathEnd;
-  /** What the engine has thrown at the last step. */
+  /** The error that the engine threw in the last step, if any. */
   failure: Error | undefined;
   readonly #random: Random;
   readonly #arrivals = new Map<string, Arrival>();
@@ -164,7 +164,10 @@ export class SimulatedPath {
       });
   }
 
-  /** Earlier start timers are paused, because they could start thousands of instances until this one is due. */
+  /**
+   * Advances the clock to a start timer. Earlier start timers are paused, because they could start thousands of instances
+   * meanwhile.
+   */
   #advanceToStartTimer(startEventId: string): void {
     const { nowMs } = this.engine;
     const timers = [...this.state.timers.table.entries()]
@@ -199,7 +202,7 @@ export class SimulatedPath {
     return '';
   }
 
-  /** What workers and senders could do now. */
+  /** Returns the actions that workers and message senders could take now. */
   #possibleEvents(): readonly (() => void)[] {
     const { jobs, processMessageSubscriptions, signalSubscriptions } = this.state;
     const works = [...jobs.entries()]
@@ -217,7 +220,7 @@ export class SimulatedPath {
       .map(([, { value }]) => value)
       .filter(({ messageName: name }) => ['in-time', 'twice'].includes(this.#arrivalOf(name)))
       .map(({ messageName: name, correlationKey }) => () => {
-        // It comes again while somebody may still wait for it, or after that.
+        // A duplicate message is published right after the first, when a subscription may or may not still be open.
         const times = this.#arrivalOf(name) === 'twice' ? 2 : 1;
         for (let time = 0; time < times; time++) this.#publish({ name, correlationKey });
       });
@@ -230,7 +233,7 @@ export class SimulatedPath {
     return [...works, ...messages, ...signals, ...this.#possibleActivations(), ...this.#possibleChanges()];
   }
 
-  /** A client sets variables so that a condition becomes true. */
+  /** Returns the actions in which a client sets variables to make a condition true. */
   #possibleChanges(): readonly (() => void)[] {
     const { state } = this;
     return [...state.conditionalSubscriptions.table.entries()].flatMap(([, { key, value }]) => {
@@ -250,7 +253,7 @@ export class SimulatedPath {
     });
   }
 
-  /** A client activates something in an ad-hoc sub-process that would otherwise wait forever. */
+  /** Returns the actions in which a client activates an element of an ad-hoc sub-process that would otherwise wait forever. */
   #possibleActivations(): readonly (() => void)[] {
     return [...this.state.elementInstances.entries()].flatMap(
       ([, { key, value, state, childCount, jobKey }]) => {
@@ -320,8 +323,8 @@ export class SimulatedPath {
         subProcess.elementType === 'AD_HOC_SUB_PROCESS' ? { result: this.#decision(subProcess) } : {};
       this.#play({ kind: 'complete', variables: this.sent.ofJob(job), ...place, ...result });
     } else {
-      // A start listener's variables are local. Anywhere but at a gateway they would swallow results of the same name.
-      // A task listener may have none.
+      // A task listener may not return variables. A start listener returns none except at a gateway, because its local variables
+      // would shadow results of the same name.
       const isSilent =
         job.jobKind === 'TASK_LISTENER' ||
         (declared === undefined &&
@@ -338,7 +341,7 @@ export class SimulatedPath {
   }
 
   #arrivalOf(messageName: string): Arrival {
-    // Who waits for long enough gets what is missing: a loop that waits for a message has an end.
+    // On a long path every message arrives in time, so that a loop which waits for a message eventually ends.
     if (this.steps.length > MAX_SIMULATED_STEPS / 2) return 'in-time';
     const known = this.#arrivals.get(messageName);
     if (known !== undefined) return known;
@@ -352,7 +355,7 @@ export class SimulatedPath {
     this.#play({ kind: 'publish', ...message, variables, timeToLiveMs });
   }
 
-  /** Messages for which nobody waits yet, though their receivers may be known to the sender already. */
+  /** Publishes messages before their subscriptions are open, as a sender may do that already knows the correlation key. */
   #sendEarly(): void {
     const [instance] = [...this.state.elementInstances.entries()].sort(([a], [b]) => a - b);
     if (instance === undefined || this.steps.length > MAX_SIMULATED_STEPS / 2) return;
@@ -404,7 +407,7 @@ export class SimulatedPath {
     return String(evaluation.value);
   }
 
-  /** Start timers of other processes do not move this one. */
+  /** Returns the next due date that affects the instance. Start timers are ignored. */
   #nextDueMs(): number | undefined {
     const { timers, jobBackoffs } = this.state;
     const dates = [...timers.table.entries()]
@@ -424,7 +427,7 @@ function messageOf(element: FlowNode): MessageDefinition | undefined {
   return 'message' in element.event ? element.event.message : undefined;
 }
 
-/** Other names are not known before somebody waits. */
+/** Returns an expression's text if it is static. Other names are not known until the subscription opens. */
 function staticText(expression: Expression | undefined): string | undefined {
   return expression?.kind === 'static' ? expression.text : undefined;
 }

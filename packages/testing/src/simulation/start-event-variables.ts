@@ -6,7 +6,7 @@ import type { ScenarioClusterVariable } from '../scenario/scenario-engine.js';
 import { Domain } from './values/domain.js';
 import { ExpressionReader } from './values/expression-reader.js';
 
-/** The entries of `camunda.vars`, and whose variables they show. */
+/** The scopes below `camunda.vars`, each with the tenant whose variables it shows. */
 const SCOPES = [
   ['env', undefined],
   ['cluster', undefined],
@@ -27,7 +27,7 @@ export function startEventVariables(
       event.type === 'MESSAGE' ? event.message.name : event.type === 'SIGNAL' ? event.name : undefined;
     if (name?.kind !== 'feel') continue;
     reader.read(name.text, 'string');
-    // Two start events of a process need different names.
+    // The event's id is used as the value, because two start events of a process need different names.
     reader.place(name.text)?.add(id);
   }
   const vars = variables.field(CAMUNDA_VARIABLE).field('vars');

@@ -1,15 +1,17 @@
 /**
- * Which errors the workers of a process may throw. The model says so only by what it catches and declares: a worker throws
- * the errors that some task of its type catches, those that something around the task catches, and those that are declared
- * and that nothing throws or catches. Where every error is caught, it also throws the codes that conditions tell apart.
+ * Infers which errors the workers of a process may throw. A worker throws the errors that any task of its type catches, those
+ * that an enclosing scope catches, and those that are declared but unused. Under a catch-all event, it also throws the codes that
+ * conditions test for.
  */
 import type { Activity, ExecutableProcess, FlowNode, ProcessElement } from '@grevy/bpmn';
 import { callersByProcessId, caughtErrorCodes } from '@grevy/bpmn/data-flow';
 import type { XmlElement } from '@grevy/xml';
 
-/** Thrown where every error is caught. */
+/** The error code that is thrown at a catch-all error event. */
 const ANY_ERROR = 'ANY_ERROR';
-/** User tasks and connectors: tasks of one type do different things. */
+/**
+ * The prefix of the job types of user tasks and connectors. Tasks of one such type do different things, so they share no errors.
+ */
 const SHARED_TYPES = 'io.camunda';
 
 export class ThrownErrors {
@@ -31,7 +33,7 @@ export class ThrownErrors {
       )
         continue;
       const codes = this.#byType.get(type) ?? new Set();
-      // Catching everything says nothing about other tasks.
+      // A catch-all event reveals nothing about the errors of other tasks of this type.
       for (const code of caughtAt(element)) if (code !== ANY_ERROR) codes.add(code);
       this.#byType.set(type, codes);
     }
@@ -59,7 +61,10 @@ export class ThrownErrors {
   }
 }
 
-/** The strings in the mappings that call `caught error()`, and in the conditions that read the targets of those mappings. */
+/**
+ * Returns the error codes that a model may compare with: the strings in mappings that call `caught error()`, and in conditions
+ * that read those mappings' targets.
+ */
 function comparedCodesOf({ elements }: ExecutableProcess): readonly string[] {
   const targets = elements.flatMap((element) =>
     'outputMappings' in element && element.outputMappings?.readsCaughtError === true
@@ -84,7 +89,7 @@ function caughtAt({ boundaryEvents, flowScope }: Activity): readonly string[] {
   const codes = boundaryEvents.flatMap(({ event }) =>
     event.type === 'ERROR' ? [event.errorCode === '' ? ANY_ERROR : event.errorCode] : [],
   );
-  // The events of a multi-instance activity are at its body.
+  // The boundary events of a multi-instance activity are attached to its body.
   return flowScope.elementType === 'MULTI_INSTANCE_BODY' ? [...codes, ...caughtAt(flowScope)] : codes;
 }
 

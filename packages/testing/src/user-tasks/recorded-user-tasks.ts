@@ -1,4 +1,4 @@
-/** All user tasks that the records of a test engine tell of, as the REST API shows them (spec 31 §8). */
+/** Derives all user tasks from a test engine's records, in the form that the REST API returns (spec 31 §8). */
 import { USER_TASK_JOB_TYPE } from '@grevy/bpmn';
 import type { UserTaskRow } from '@grevy/gateway';
 import {
@@ -20,7 +20,10 @@ type State = UserTaskRow['state'];
 
 export interface RecordedUserTask {
   readonly row: UserTaskRow;
-  /** The values, as JSON text, that the task's own scope has under a name, or any current scope of its process instance. */
+  /**
+   * Returns the JSON values of the variables with this name, from the task's own scope if `isLocal`, and otherwise from all
+   * current scopes of its process instance.
+   */
   readonly variables: (name: string, isLocal: boolean) => readonly string[];
 }
 
@@ -30,7 +33,7 @@ interface Task {
   readonly endedMs: number | undefined;
 }
 
-/** The state after each event. Only an event that ends a change brings new attributes. */
+/** The task's state after each event. Its attributes change only with an event that ends a transition. */
 const STATES: Readonly<Record<EventIntentOf<'USER_TASK'>, State | undefined>> = {
   CREATING: 'CREATING',
   CREATED: 'CREATED',
@@ -96,7 +99,7 @@ class TaskHistory {
     const isUnderWay = state.endsWith('ING');
     // A change is shown when its listeners have ended, but a migration at once.
     const current = known === undefined || intent === 'MIGRATED' ? value : known.value;
-    // The assignee of the model gets the task only after it is created.
+    // The model's assignee is not shown yet, because the task is assigned only after it is created.
     const shown = isUnderWay ? { ...current, assignee: known?.value.assignee ?? '' } : value;
     const { creationTimestamp } = known?.value ?? value;
     this.#tasks.set(key, { value: { ...shown, creationTimestamp }, state, endedMs: endOf(state, timestamp) });
@@ -185,7 +188,10 @@ class TaskHistory {
     return parentKey === NO_KEY ? processInstanceKey : this.#rootOf(parentKey);
   }
 
-  /** By id. The executable model has no names. */
+  /**
+   * Returns the element names of a definition, keyed by id. They are read from the XML, because the executable model has no
+   * names.
+   */
   #namesIn(definitionKey: Key): ReadonlyMap<string | undefined, string | undefined> {
     let names = this.#names.get(definitionKey);
     if (names === undefined) {

@@ -5,7 +5,7 @@ import { GrpcError, StatusCode, type UserTaskRow } from '@grevy/gateway';
 import { hasAccessToTenant, type Access, type AnyRecord } from '@grevy/protocol';
 import { recordedUserTasks, type RecordedUserTask } from './recorded-user-tasks.js';
 
-/** Filters that look into a list, with the field that has the list. */
+/** Maps each filter that matches list items to the field that has the list. */
 const LISTS: Readonly<Partial<Record<string, 'candidateGroups' | 'candidateUsers' | 'tags'>>> = {
   candidateGroup: 'candidateGroups',
   candidateUser: 'candidateUsers',
@@ -31,7 +31,10 @@ export function searchUserTasks(
   };
 }
 
-/** A cursor is the key of a task. It is looked for among all tasks, because that task may no longer match the filter. */
+/**
+ * Returns one page of tasks. A cursor is a task's key, which is looked up among all tasks, because that task may no longer match
+ * the filter.
+ */
 function itemsOfPage(
   tasks: readonly RecordedUserTask[],
   page: PageRequest,
@@ -67,7 +70,7 @@ function matches(task: RecordedUserTask, filter: Filter): boolean {
   }
 }
 
-/** A negation applies to all items, any other comparison to at least one. */
+/** Whether a list satisfies a comparison. A negation must be true for all items, and any other comparison for at least one. */
 function holdsForList(items: readonly string[], comparison: Comparison): boolean {
   const { operator, value } = comparison;
   const isNegation = operator === '$neq' || operator === '$notIn' || (operator === '$exists' && !value);
@@ -76,7 +79,10 @@ function holdsForList(items: readonly string[], comparison: Comparison): boolean
     : items.some((item) => holds(item, comparison));
 }
 
-/** Tasks without a date come last in either order. The key decides between equal ones, in the direction of the last field. */
+/**
+ * Compares two tasks for sorting. Tasks without a date come last in either direction, and ties are broken by key in the last
+ * field's direction.
+ */
 function order(a: UserTaskRow, b: UserTaskRow, sort: readonly SortField[]): number {
   for (const { field, order: direction } of sort) {
     const [first, second] = [fieldOf(a, field), fieldOf(b, field)];

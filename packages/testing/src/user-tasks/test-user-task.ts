@@ -15,7 +15,9 @@ export interface TestUserTask {
   /** Id of the task in the model. */
   readonly elementId: string;
   readonly processInstanceKey: string;
-  /** Any other than `CREATED` means that a listener runs; the other fields do not have its change yet. */
+  /**
+   * The task's state. Any state but `CREATED` means that a listener is running, and the other fields do not show its change yet.
+   */
   readonly state: 'CREATING' | 'CREATED' | 'ASSIGNING' | 'UPDATING' | 'COMPLETING' | 'CANCELING';
   readonly assignee: string | null;
   readonly candidateGroups: readonly string[];
@@ -23,7 +25,7 @@ export interface TestUserTask {
   readonly priority: number;
   readonly dueDate: string | null;
   readonly followUpDate: string | null;
-  /** Of a linked form. */
+  /** The id of the task's linked form, if it has one. */
   readonly formId: string | null;
   readonly externalFormReference: string | null;
   readonly headers: Readonly<Record<string, string>>;

@@ -6,7 +6,7 @@ import { USER_TASK_JOB_TYPE } from '@grevy/bpmn';
 import { type EngineState, visibleVariables } from '@grevy/engine';
 import { listenerHeadersOf, VALUE_TYPES, type JobValue, type Key } from '@grevy/protocol';
 
-/** Those that wait for a person and not for a listener. */
+/** Returns the native user tasks that wait for a person, and not for a listener, as jobs. */
 export function userTasksAsJobs(
   state: EngineState,
 ): readonly { readonly key: Key; readonly value: JobValue }[] {

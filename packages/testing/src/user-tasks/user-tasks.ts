@@ -27,14 +27,16 @@ import { openUserTasks, type TestUserTask } from './test-user-task.js';
 export type UserTaskChanges = Omit<NonNullable<TaskListenerResult['corrections']>, 'assignee'>;
 
 export interface UserTaskOptions extends ActorOption {
-  /** Any word for what the person does. Task listeners get it. */
+  /** A free-form name for the user's action, which task listeners receive. */
   readonly action?: string;
 }
 
 /**
- * A task is named by the id of its element, which means the oldest open one there, or is one that `open` has given. Each
- * method resolves when the engine is at rest, and throws `CommandRefused` if the engine rejects or a listener denies the
- * change. If no worker has taken a listener's job by then, the change still waits for it.
+ * Acts on user tasks as a person would. A task is either one from `open`, or an element id, which means the oldest open task
+ * there.
+ *
+ * Each method resolves when the engine is idle, and throws `CommandRefused` if the engine rejects or a listener denies the
+ * change. If no worker has taken a listener's job by then, the change stays pending.
  */
 export class UserTasks {
   /** @internal */
@@ -60,7 +62,7 @@ export class UserTasks {
     );
   }
 
-  /** It is rejected if somebody else has the task. */
+  /** Assigns the task. The call is rejected if another user is already assigned. */
   claim(task: UserTaskId | TestUserTask, assignee: string, options: UserTaskOptions = {}): Promise<void> {
     return this.#send('CLAIM', task, { assignee }, options);
   }
@@ -73,7 +75,7 @@ export class UserTasks {
     return this.#send('ASSIGN', task, {}, options);
   }
 
-  /** @param options a string is the action */
+  /** @param options the options, or only the action as a string */
   update(
     task: UserTaskId | TestUserTask,
     changes: UserTaskChanges,
@@ -83,7 +85,7 @@ export class UserTasks {
     return this.#send('UPDATE', task, { ...attributes, changedAttributes: names }, options);
   }
 
-  /** @param options a string is the action */
+  /** @param options the options, or only the action as a string */
   complete<U extends UserTaskId = keyof Grevy.UserTasks>(
     task: IfTyped<U, string> | TestUserTask,
     ...[variables, options = {}]: VariableArguments<

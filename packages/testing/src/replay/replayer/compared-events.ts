@@ -1,14 +1,16 @@
-/** Which events of a replay are compared with those of the source, in which respects, and how a report words them. */
+/**
+ * Defines which events of a replay are compared with the recorded events, which fields count, and how a report describes them.
+ */
 import { elementsOf, membersOf, type AnyRecord, type Key } from '@grevy/protocol';
 import { DUE_DATE_TOLERANCE_MS, MAX_REPORTED_VALUE_LENGTH } from '../../limits.js';
 
-/** Two events correspond if they say the same about corresponding element instances. */
+/** The identity by which events are matched. Two events correspond if they say the same about corresponding element instances. */
 export interface Signature {
   readonly ownerKey: Key;
   readonly text: string;
 }
 
-/** Undefined for an event that is not compared. */
+/** Returns an event's signature, or undefined if the event is not compared. */
 export function signatureOf(event: AnyRecord): Signature | undefined {
   const { intent } = event;
   switch (event.valueType) {
@@ -58,7 +60,10 @@ const INTERMEDIATE: ReadonlySet<string> = new Set([
 ]);
 const LIFE_CYCLE: ReadonlySet<string> = new Set([...INTERMEDIATE, 'ELEMENT_COMPLETED', 'ELEMENT_TERMINATED']);
 
-/** Such an event keeps a replay in step. Some exporters leave it out, and another event always tells its outcome. */
+/**
+ * Whether the event is an intermediate step, which only keeps the replay in sync. Some exporters omit such events, and a later
+ * event always shows the outcome.
+ */
 export function isIntermediate({ intent }: AnyRecord): boolean {
   return INTERMEDIATE.has(intent);
 }
@@ -101,14 +106,16 @@ export function comparedValueOf({ valueType, value }: AnyRecord): string | undef
   return JSON.stringify({ messageName: value.messageName, correlationKey: value.correlationKey });
 }
 
-/** @param path of a field in the compared value */
+/** @param path the path of a field in the compared value */
 export function subjectOf({ valueType, value }: AnyRecord, path: string): string {
   return valueType === 'VARIABLE'
     ? `the variable '${clipped(value.name + path)}'`
     : `the ${path.slice(1)} of a ${valueType}`;
 }
 
-/** The order of names does not count, and `1.0` is `1`. Integers are compared with all their digits. */
+/**
+ * Whether two JSON texts are equal, ignoring the order of properties and treating `1.0` as `1`. Integers are compared exactly.
+ */
 export function isSameJson(one: string, other: string): boolean {
   if (one === other) return true;
   const type = jsonTypeOf(one);
@@ -136,7 +143,9 @@ export function jsonTypeOf(json: string): 'object' | 'list' | 'string' | 'number
   return /^[-\d]/.test(json) ? 'number' : 'null';
 }
 
-/** Completes "The source …" or "Grevy …". The details are left out where instances are grouped. */
+/**
+ * Describes an event, in words that complete "The source …" or "Grevy …". The details are omitted where instances are grouped.
+ */
 export function wordsOf(event: AnyRecord): { readonly action: string; readonly details: string } {
   const say = (action: string, details = '') => ({ action, details });
   switch (event.valueType) {
@@ -184,7 +193,7 @@ export function timeOf(epochMs: number): string {
   return new Date(epochMs).toJSON() ?? String(epochMs);
 }
 
-/** Two long values are shown from a little before the first character in which they differ. */
+/** Shortens a long value so that it starts shortly before its first difference from the other value. */
 function fromFirstDifference(value: string, other: string): string {
   if (value.length <= MAX_REPORTED_VALUE_LENGTH) return value;
   let same = 0;
@@ -203,7 +212,7 @@ export function sentence(event: AnyRecord): string {
   return action + details;
 }
 
-/** Words an event so that its mismatch with the other one shows. */
+/** Describes an event so that its difference from `other` is visible. */
 export function contrast(event: AnyRecord, other: AnyRecord): string {
   return event.valueType === 'VARIABLE' && other.valueType === 'VARIABLE'
     ? `sets it to ${clipped(fromFirstDifference(event.value.value, other.value.value))}`

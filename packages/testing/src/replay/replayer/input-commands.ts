@@ -1,4 +1,4 @@
-/** The command that has caused an input (see recorded-batches.ts), with the keys of the replay. */
+/** Reconstructs the command that caused an input event (see recorded-batches.ts), with the keys of the replay. */
 import {
   documentFromEntries,
   EMPTY_DOCUMENT,
@@ -18,12 +18,15 @@ import type { SourceFacts } from './source-facts.js';
 import type { UsedDefinitions } from './used-definitions.js';
 
 export interface InputContext {
-  /** All of the instance, in log order. */
+  /** All recorded events of the instance, in log order. */
   readonly events: readonly AnyRecord[];
   readonly engine: ReplayEngine;
   readonly definitions: UsedDefinitions;
   readonly facts: SourceFacts;
-  /** @throws NotRepeatable if the records do not have the event that has created the key */
+  /**
+   * Translates a recorded key into the replay's key.
+   * @throws NotRepeatable if the records lack the event that created the key
+   */
   ownKey(recordedKey: Key): Key;
 }
 
@@ -48,7 +51,7 @@ export function startOf(start: RecordOf<'PROCESS_INSTANCE'>, { events, definitio
     targetElementId !== undefined &&
     targetElementId !== model?.noneStartEvent?.id
   ) {
-    // The variables of a message, a signal or a condition are the first local ones of the start event.
+    // The variables of the triggering message, signal or condition are recovered from the start event's first local variables.
     const receiver = startEvent ?? start;
     const variables = documentOf(
       writesBehind(events, receiver).filter(({ scopeKey }) => scopeKey === receiver.key),
@@ -63,7 +66,7 @@ export function startOf(start: RecordOf<'PROCESS_INSTANCE'>, { events, definitio
     tags: value.tags,
     businessId: value.businessId,
   };
-  // A join that waits is listed with a sequence flow (spec 10 §3.3).
+  // A start instruction for a waiting join is recorded with the id of a sequence flow (spec 10 §3.3).
   const startInstructions = (creation?.value.startInstructions ?? []).map(({ elementId }) => {
     const element = model?.elementsById.get(elementId);
     return { elementId: element?.elementType === 'SEQUENCE_FLOW' ? element.target.id : elementId };
@@ -71,7 +74,9 @@ export function startOf(start: RecordOf<'PROCESS_INSTANCE'>, { events, definitio
   return { creation: { ...given, startInstructions }, sender: creation?.sender };
 }
 
-/** An instance can be migrated while its start listeners run, so its start event may have had another id. */
+/**
+ * Returns the id that the start event had at the start. It may differ if the instance was migrated while its start listeners ran.
+ */
 function idAtStart(
   { position, value: element }: RecordOf<'PROCESS_INSTANCE'>,
   events: readonly AnyRecord[],
@@ -86,7 +91,7 @@ function idAtStart(
     );
 }
 
-/** Undefined if the replay needs none. */
+/** Returns the command that reproduces an input, or undefined if the replay needs no command for it. */
 export function commandOf(input: AnyRecord, context: InputContext): Draft | undefined {
   const { ownKey, engine } = context;
   switch (input.valueType) {
@@ -128,7 +133,7 @@ export function commandOf(input: AnyRecord, context: InputContext): Draft | unde
       return draft(input.valueType, 'MIGRATE', key, { ...input.value, processInstanceKey: key });
     }
     case 'PROCESS_INSTANCE_SUSPENSION':
-      // Each called instance has an event of its own.
+      // The command need not include called instances, because each of them has its own recorded event.
       return draft(
         input.valueType,
         input.intent === 'SUSPENDED' ? 'SUSPEND' : 'RESUME',
@@ -143,7 +148,7 @@ export function commandOf(input: AnyRecord, context: InputContext): Draft | unde
         : draft(input.valueType, 'ASSIGN', key, { businessId });
     }
     case 'PROCESS_INSTANCE': {
-      // A runtime instruction terminates the root, too.
+      // A runtime instruction also terminates the root, so CANCEL is sent only if no termination is pending.
       const key = ownKey(input.key);
       return engine.isWaiting('TERMINATE_ELEMENT', key)
         ? undefined
@@ -170,13 +175,13 @@ function jobCommand(job: RecordOf<'JOB'>, context: InputContext): Draft | undefi
       result,
     });
   }
-  // Without its back-off the job is ready again whenever the records say that it was.
+  // The retry backoff is omitted, so that the job is available whenever the records show it being activated again.
   if (job.intent === 'FAILED') return draft('JOB', 'FAIL', key, { retries, errorMessage, variables });
   if (job.intent === 'ERROR_THROWN')
     return draft('JOB', 'THROW_ERROR', key, { errorCode, errorMessage, variables });
   if (job.intent === 'CANCELED' && job.value.jobKind === 'BPMN_ELEMENT')
     return draft('JOB', 'CANCEL', key, {});
-  // Only a second cancellation begins by canceling a job: that of a listener (ADR 221).
+  // A batch that begins by canceling a listener's job comes from a second cancellation of the instance (ADR 221).
   if (job.intent === 'CANCELED')
     return draft('PROCESS_INSTANCE', 'CANCEL', context.ownKey(job.value.processInstanceKey), {
       skipsListeners: hasSkippedListeners(job, context),
@@ -184,7 +189,10 @@ function jobCommand(job: RecordOf<'JOB'>, context: InputContext): Draft | undefi
   return retries > 0 ? draft('JOB', 'UPDATE_RETRIES', key, { retries }) : undefined;
 }
 
-/** Records do not show the option. Without it, a cancellation cancels only the jobs whose incidents it resolves, and then goes on. */
+/**
+ * Infers whether a cancellation had `skipListeners`, which records do not show. Without that option, a cancellation cancels only
+ * the jobs whose incidents it resolves, and the instance does not end yet.
+ */
 function hasSkippedListeners(job: RecordOf<'JOB'>, { events }: InputContext): boolean {
   const batch = events.filter((event) => event.sourceRecordPosition === job.sourceRecordPosition);
   const hadIncident = batch.some((event) => event.valueType === 'INCIDENT' && event.value.jobKey === job.key);
@@ -194,7 +202,7 @@ function hasSkippedListeners(job: RecordOf<'JOB'>, { events }: InputContext): bo
   );
 }
 
-/** The variables of a job whose record has none, out of the writes that its completion has caused. */
+/** Reconstructs a job's result from the variable writes that its completion caused, for records that omit the job's variables. */
 function resultOf(job: RecordOf<'JOB'>, { events, definitions, engine, ownKey }: InputContext): JsonDocument {
   const { elementInstanceKey, jobKind } = job.value;
   if (jobKind === 'TASK_LISTENER') return EMPTY_DOCUMENT;
@@ -225,7 +233,10 @@ function timerCommand(timer: RecordOf<'TIMER'>, { events, ownKey }: InputContext
   return isMoved ? draft('TIMER', 'RESCHEDULE', key, next.value) : draft('TIMER', 'CANCEL', key, value);
 }
 
-/** MODIFIED also lists what its moves stood for, behind the instructions of the command. */
+/**
+ * Reconstructs a modification command from its MODIFIED event. The event also lists the instructions that its moves expanded to,
+ * after the command's own.
+ */
 function modificationOf(
   modified: ValueOf<'PROCESS_INSTANCE_MODIFICATION'>,
   { ownKey, engine }: InputContext,
@@ -235,7 +246,8 @@ function modificationOf(
   const { elementInstances } = engine.state;
   const instance = elementInstances.get(processInstanceKey);
   const model = instance && engine.state.processModel(instance.value.processDefinitionKey);
-  // The record format 8.3 has no moves. Only one onto a join differs from a termination with an activation.
+  // Record format 8.3 has no move instructions. Only a move onto a join must be restored, because other moves equal a termination
+  // plus an activation.
   const movesOntoJoins = modified.activateInstructions.flatMap((instruction, index, { length }) => {
     const flow = model?.elementsById.get(instruction.elementId);
     const sourceElementInstanceKey = modified.terminateInstructions.at(index - length)?.elementInstanceKey;
@@ -280,7 +292,7 @@ function modificationOf(
   return VALUE_TYPES.PROCESS_INSTANCE_MODIFICATION.value.create({ processInstanceKey, ...instructions });
 }
 
-/** The variables that are written right behind an event, or behind the ELEMENT_ACTIVATED that follows it. */
+/** Returns the variable writes that directly follow an event, or the ELEMENT_ACTIVATED after it. */
 function writesBehind(events: readonly AnyRecord[], event: AnyRecord): readonly ValueOf<'VARIABLE'>[] {
   const writes: ValueOf<'VARIABLE'>[] = [];
   findBehind(events, event, (next) => {
@@ -306,7 +318,7 @@ function findBehind(
   return undefined;
 }
 
-/** The first value of each name. */
+/** Builds a variable document from the first value that was written for each name. */
 function documentOf(writes: readonly ValueOf<'VARIABLE'>[]): JsonDocument {
   const values = new Map<string, JsonText>();
   for (const { name, value } of writes) if (!values.has(name)) values.set(name, value);

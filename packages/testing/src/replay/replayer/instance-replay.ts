@@ -1,7 +1,7 @@
 /**
- * Repeats one instance in step with its records (ADR 219). Each input becomes a command. For each other event the engine runs
- * until it has written the corresponding one, in whatever order. Whenever the source was at rest, the engine must be at rest
- * too, and have written nothing more.
+ * Replays one instance in step with its records (ADR 219). Each input becomes a command. For every other event, the engine runs
+ * until it has written the corresponding event, in any order. Whenever the recorded engine was idle, this engine must be idle
+ * too, with no extra events.
  */
 import {
   NO_KEY,
@@ -35,13 +35,13 @@ import type { VolatileResult } from './volatile-results.js';
 
 export interface ReplayConditions {
   /**
-   * A follow-up command that was rejected, or wrote only further commands, leaves no event. If set, the replay assumes that
-   * such commands were waiting whenever two batches are close in time, and takes the order of commands from the events.
+   * If true, the replay assumes that follow-up commands were pending whenever two batches are close in time, and derives the
+   * order of commands from the events. Follow-up commands that were rejected, or wrote only commands, leave no event.
    */
   readonly assumesRaces: boolean;
   /**
-   * For a test, whose engine runs ahead of the records and computes its own values. Only events of these value types must
-   * correspond, and surplus ones count only at the end.
+   * Relaxes the comparison for a generated test, whose engine runs ahead and computes its own values. Only events of `valueTypes`
+   * must match, and extra events count only at the end.
    */
   readonly pathOnly?: { readonly valueTypes: readonly ValueType[]; readonly mayGoFurther: boolean };
 }
@@ -58,7 +58,7 @@ class Differs extends Error {
   }
 }
 
-/** Follow-up commands do not wait longer than this. */
+/** The longest time that a follow-up command is assumed to wait for processing. */
 const RACE_MS = 5_000;
 
 const RECORDS_MISSING =
@@ -72,10 +72,10 @@ export class InstanceReplay implements InputContext {
   readonly results = new Map<AnyRecord, VolatileResult>();
   readonly #recording: Recording;
   readonly #ownKeys = new Map<Key, Key>([[NO_KEY, NO_KEY]]);
-  /** Events of the engine that no recorded one has matched yet, in order, and by signature. */
+  /** The replay's events that no recorded event has matched yet, in order. `#bySignature` indexes the same events. */
   readonly #unmatched = new Set<Placed>();
   readonly #bySignature = new Map<string, Placed[]>();
-  /** Recorded variables whose scope is activated only after them, by its key. */
+  /** Recorded variables that were written before their scope was activated, keyed by the scope's key. */
   readonly #early = new Map<Key, Placed[]>();
   /** The last values of the variables, by scope and name. */
   readonly #recordedValues = new Map<string, JsonText>();
@@ -86,7 +86,7 @@ export class InstanceReplay implements InputContext {
   #current: Placed;
   #ownPlace: Place;
   #lastMatchedPosition = 0;
-  /** The first event of the current batch, while neither an input nor a follow-up command accounts for that batch. */
+  /** The first event of the current batch, if no input or follow-up command explains that batch yet. */
   #uncaused: AnyRecord | undefined;
 
   constructor(recording: Recording, engine: ReplayEngine, { assumesRaces, pathOnly }: ReplayConditions) {
@@ -135,7 +135,7 @@ export class InstanceReplay implements InputContext {
       const mayRace = this.#assumesRaces && events[0].timestamp - this.#current.event.timestamp < RACE_MS;
       if (index > 0 && beginsAtRest && !mayRace && this.#pathOnly === undefined) this.#comeToRest();
       checkMigration(batch);
-      // A modification begins by canceling the jobs and timers of the elements that it terminates.
+      // Cancellations alone do not explain a batch, because a modification also begins by canceling jobs and timers.
       this.#uncaused =
         index > 0 && [...inputs].every(({ intent }) => intent === 'CANCELED') ? events[0] : undefined;
       this.engine.beginBatch(index);
@@ -176,7 +176,7 @@ export class InstanceReplay implements InputContext {
     if (!isIntermediate(event) && this.#isRequired(event)) this.#unmatched.add(placed);
   }
 
-  /** The record of a long list has only the item that has changed (ADR 244). */
+  /** Restores a variable's whole value, because the record of a long list contains only the changed item (ADR 244). */
   #withWholeValue(event: RecordOf<'VARIABLE'>): AnyRecord {
     const whole =
       event.intent === 'ITEM_UPDATED' ? this.engine.state.variables.get(event.key)?.value : undefined;
@@ -198,7 +198,7 @@ export class InstanceReplay implements InputContext {
     if ((isReopened || !this.#isRequired(event)) && !this.#bySignature.has(id)) return;
     const volatile = this.definitions.volatileAt(place);
     const isVolatile = event.valueType === 'VARIABLE' && volatile?.variables.has(event.value.name) === true;
-    // By chance the replay may have computed the value that the variable had, and written nothing.
+    // The replay may have randomly computed the variable's existing value, in which case it has written no event.
     const unchanged = isVolatile && !this.#bySignature.has(id) ? this.#ownVariable(event) : undefined;
     if (unchanged !== undefined) return this.#compare(recorded, unchanged);
     const isCause = this.#assumesRaces
@@ -225,7 +225,10 @@ export class InstanceReplay implements InputContext {
     return own.event;
   }
 
-  /** At a volatile element the replay goes on with the recorded value, and volatile-results.ts judges the mismatch later. */
+  /**
+   * Compares a recorded event with the replay's. At a nondeterministic element the replay continues with the recorded value, and
+   * volatile-results.ts checks the mismatch later.
+   */
   #compare({ event, place }: Placed, own: AnyRecord): void {
     const mismatch = mismatchOf(event, own);
     const difference =
@@ -248,7 +251,7 @@ export class InstanceReplay implements InputContext {
     this.#ownValues.set(`${taken.scopeKey} ${taken.name}`, taken.value);
   }
 
-  /** A recorded variable as the state of the replay has it now. */
+  /** Returns the replay's current value of a recorded variable, as a record. */
   #ownVariable(event: AnyRecord): RecordOf<'VARIABLE'> | undefined {
     if (event.valueType !== 'VARIABLE') return undefined;
     const scopeKey = this.ownKey(event.value.scopeKey);
@@ -284,12 +287,15 @@ export class InstanceReplay implements InputContext {
     ) {
       throw new NotRepeatable('The records end in the middle of one of its steps.');
     }
-    // The source has stopped at the same element, perhaps with the same incident.
+    // The recorded instance may have stopped at the same element with the same incident, which was just not exported.
     requireRecords(this.facts, surplus.event, surplus.event.valueType);
     this.#reportSurplus(surplus);
   }
 
-  /** @throws NotRepeatable if the source does not export such events */
+  /**
+   * Returns the replay's first event that has no recorded counterpart.
+   * @throws NotRepeatable if the source does not export such events
+   */
   #firstSurplus(): Placed | undefined {
     const [surplus] = this.#unmatched;
     if (surplus !== undefined) checkSurplus(this.facts, surplus.event, surplus.place);
@@ -303,7 +309,7 @@ export class InstanceReplay implements InputContext {
 
   #reportMissing({ event, place }: Placed): never {
     const instead = this.#firstSurplus();
-    // A runtime instruction may have terminated the instance.
+    // A runtime instruction may have terminated the instance, and only the creation record would show that instruction.
     const { start } = this.#recording;
     if (event.key === start.key && event.intent === 'ELEMENT_TERMINATING')
       requireRecords(this.facts, start, 'PROCESS_INSTANCE_CREATION');
@@ -317,7 +323,8 @@ export class InstanceReplay implements InputContext {
       this.#reportSurplus(instead);
     const { action } = wordsOf(event);
     const recorded = { recorded: sentence(event), recordedNextId: enteredBy(event) };
-    // An event of another element belongs to a parallel branch, unless it is the first one behind the same step.
+    // An event at another element is treated as part of a parallel branch, unless it is an incident or the recorded event enters
+    // a next element.
     const isRelated =
       instead?.place.elementId === place.elementId ||
       instead?.event.valueType === 'INCIDENT' ||
@@ -347,7 +354,7 @@ export class InstanceReplay implements InputContext {
   }
 }
 
-/** A sequence flow is taken, and a variable is written, by the element before. */
+/** Returns the element that an event belongs to. A taken sequence flow or a written variable belongs to the preceding element. */
 function placeOf(event: AnyRecord, before: Place): Place {
   if (event.valueType === 'PROCESS_INSTANCE')
     return event.value.bpmnElementType === 'SEQUENCE_FLOW' ? before : event.value;
@@ -356,7 +363,10 @@ function placeOf(event: AnyRecord, before: Place): Place {
   return event.intent === 'ERROR_THROWN' ? before : { ...event.value, version, elementId };
 }
 
-/** @param ownerKey that of the event's signature, in the replay */
+/**
+ * Whether processing the command would write the recorded event.
+ * @param ownerKey the owner key of the event's signature, translated to the replay's keys
+ */
 function leadsTo(command: AnyRecord, event: AnyRecord, ownerKey: Key): boolean {
   if (command.valueType !== 'PROCESS_INSTANCE' || event.valueType !== 'PROCESS_INSTANCE') return false;
   if (event.intent === 'ELEMENT_COMPLETING')
@@ -370,7 +380,10 @@ function leadsTo(command: AnyRecord, event: AnyRecord, ownerKey: Key): boolean {
   return event.intent === 'ELEMENT_ACTIVATING' && command.intent === 'ACTIVATE_ELEMENT' && isThere;
 }
 
-/** Whether a variable gets the value that it has. One engine may write that where the other does not, for the order of its names. */
+/**
+ * Whether the event sets a variable to its current value. One engine may write such an event where the other does not, because
+ * property order differs.
+ */
 function isRewrite(event: AnyRecord, values: Map<string, JsonText>): boolean {
   if (event.valueType !== 'VARIABLE') return false;
   const { scopeKey, name, value } = event.value;

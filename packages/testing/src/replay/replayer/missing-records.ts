@@ -1,11 +1,14 @@
-/** Tells a missing record from a missing thing, so that incomplete records lead neither to "alike" nor to "different". */
+/**
+ * Distinguishes a record that was not exported from an event that never happened, so that incomplete records count as neither
+ * "alike" nor "different".
+ */
 import type { AnyRecord, ValueType } from '@grevy/protocol';
 import { NotRepeatable, type NotCompared, type Place } from './outcome.js';
 import { kindOf, type RecordedBatch } from './recorded-batches.js';
 import type { Recording } from './recording.js';
 import type { SourceFacts } from './source-facts.js';
 
-/** @throws NotRepeatable if the source lacks one of the value types on the day of the event */
+/** @throws NotRepeatable if the source has no record of one of the value types on the day of the event */
 export function requireRecords(
   facts: SourceFacts,
   { timestamp }: AnyRecord,
@@ -42,7 +45,10 @@ export function checkMigration({ events }: RecordedBatch): void {
     throw new NotRepeatable('It was migrated, and the record of PROCESS_INSTANCE_MIGRATION is missing.');
 }
 
-/** The inputs that can begin a batch with such an event, and that no other record of the instance reveals. */
+/**
+ * Returns the value types of the inputs that could have started a batch with this event, and that no other record of the instance
+ * would reveal.
+ */
 export function hiddenCausesOf({ valueType }: AnyRecord): readonly ValueType[] {
   return valueType === 'VARIABLE'
     ? ['VARIABLE_DOCUMENT']
@@ -62,7 +68,7 @@ export function checkBeginning(recording: Recording): void {
     requireRecords(facts, start, 'PROCESS_INSTANCE_CREATION');
 }
 
-/** @throws NotRepeatable */
+/** @throws NotRepeatable if the records lack the cluster variables that the replay needs */
 export function checkClusterVariables({ start, facts, definitions }: Recording): void {
   const unknown = definitions.clusterVariableNames.find((name) => !facts.hasClusterVariable(name, start));
   if (unknown !== undefined)
@@ -71,7 +77,7 @@ export function checkClusterVariables({ start, facts, definitions }: Recording):
     );
 }
 
-/** What the records do not show of an instance that is otherwise alike. */
+/** Returns the parts of a matching instance that could not be compared, because the records do not show them. */
 export function unseenParts({ start, events, facts }: Recording): readonly NotCompared[] {
   const hasLeftStart = events.some(
     (event) =>

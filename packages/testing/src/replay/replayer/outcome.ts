@@ -12,13 +12,13 @@ export interface Place {
 export interface Difference {
   readonly verdict: 'different';
   readonly place: Place;
-  /** Without values, so that instances with the same cause have the same one. */
+  /** A description of the difference without values, so that instances with the same cause have the same summary. */
   readonly summary: string;
   readonly recorded: string;
   readonly replayed: string;
   readonly recordedNextId?: string | undefined;
   readonly replayedNextId?: string | undefined;
-  /** Of the record at which the difference has shown. */
+  /** The position of the record at which the difference appeared. */
   readonly position: number;
   readonly timestamp: number;
 }
@@ -39,7 +39,10 @@ export type Outcome =
   | Difference
   | { readonly verdict: 'not-repeated'; readonly reason: string };
 
-/** The message is the reason. It names no key, so that instances with the same reason are counted together. */
+/**
+ * An instance cannot be replayed. The message gives the reason without keys, so that instances with the same reason are counted
+ * together.
+ */
 export class NotRepeatable extends Error {
   override readonly name = 'NotRepeatable';
 }

@@ -1,6 +1,6 @@
 /**
- * Divides the events of an instance into the batches that have written them, and finds the inputs: the events that tell what
- * has reached the instance from outside. Exporters usually leave commands out, so only events are used.
+ * Groups an instance's events into the batches in which they were written, and finds the inputs: the events that show what
+ * reached the instance from outside. Only events are used, because exporters usually omit commands.
  */
 import {
   type AnyRecord,
@@ -12,7 +12,7 @@ import {
 } from '@grevy/protocol';
 
 export interface RecordedBatch {
-  /** An input that is written behind its effects stands first here. */
+  /** The batch's events. An input that the engine writes after its effects is moved to the front. */
   readonly events: readonly [AnyRecord, ...AnyRecord[]];
   readonly inputs: ReadonlySet<AnyRecord>;
   /** Whether the source had processed all follow-up commands of the instance when this batch began. */
@@ -39,25 +39,25 @@ const REPLAYED: ReadonlySet<ValueType> = new Set([
   'AD_HOC_SUB_PROCESS_INSTRUCTION',
 ]);
 
-/** These are written in batches of their own, and change nothing that a replay could see. */
+/** The events that a replay ignores. They are written in separate batches, and change nothing that a replay can observe. */
 const WITHOUT_EFFECT: ReadonlySet<string> = new Set([
   ...['TIMED_OUT', 'TIMEOUT_UPDATED', 'PRIORITY_UPDATED', 'YIELDED', 'RECURRED_AFTER_BACKOFF'].map(
     (intent) => `JOB ${intent}`,
   ),
   ...['CREATED', 'DELETED'].map((intent) => `PROCESS_MESSAGE_SUBSCRIPTION ${intent}`),
-  // Exporters do not get this one either. The update before it has set the variable to the value that expressions see.
+  // Exporters do not get this event either. The preceding update has already set the value that expressions see.
   'VARIABLE DELETED',
 ]);
 
-/** A job gets these incidents when a worker activates it, which no worker does in a replay. */
+/** Whether the incident is raised when a worker activates a job, which never happens in a replay. */
 function isOfActivation({ errorType, jobKey }: ValueOf<'INCIDENT'>): boolean {
   return jobKey > 0 && (errorType === 'MESSAGE_SIZE_EXCEEDED' || isSecretIncident(errorType, true));
 }
 
-/** What a replay needs of an event of the source; undefined if nothing. */
+/** Returns the part of a recorded event that a replay needs, or undefined if it needs none of it. */
 export function neededForReplay(event: AnyRecord): AnyRecord | undefined {
   if (!REPLAYED.has(event.valueType) || WITHOUT_EFFECT.has(kindOf(event))) return undefined;
-  // A start timer belongs to the definition.
+  // A start timer is skipped, because it belongs to the definition and not to the instance.
   if (event.valueType === 'TIMER' && event.value.elementInstanceKey < 0) return undefined;
   if (event.valueType === 'INCIDENT' && isOfActivation(event.value)) return undefined;
   return event.valueType === 'DECISION_EVALUATION'
@@ -103,7 +103,7 @@ function isWrittenLast(event: AnyRecord, batch: readonly AnyRecord[]): boolean {
     case 'VARIABLE_DOCUMENT UPDATED':
       return true;
     case 'AD_HOC_SUB_PROCESS_INSTRUCTION ACTIVATED':
-      // What a worker has activated is part of the result of its job.
+      // If a job's completion has activated the elements, the job's result is the input and not this event.
       return !batch.some((other) => kindOf(other) === 'JOB COMPLETED');
     case 'SIGNAL BROADCASTED':
       return partitionOfKey(event.key) !== event.partitionId;
@@ -112,7 +112,7 @@ function isWrittenLast(event: AnyRecord, batch: readonly AnyRecord[]): boolean {
   }
 }
 
-/** Only a worker, a client or the clock causes these. */
+/** The events that are always inputs, because only a worker, a client or the clock causes them. */
 const ALWAYS_INPUTS: ReadonlySet<string> = new Set([
   ...['COMPLETED', 'FAILED', 'ERROR_THROWN', 'RETRIES_UPDATED', 'UPDATED'].map((intent) => `JOB ${intent}`),
   ...['USER_TASK COMPLETING', 'USER_TASK CLAIMING', 'VARIABLE_DOCUMENT UPDATING'],
@@ -122,7 +122,7 @@ const ALWAYS_INPUTS: ReadonlySet<string> = new Set([
   ...['PROCESS_MESSAGE_SUBSCRIPTION CORRELATED', 'SIGNAL BROADCASTED', 'TIMER TRIGGERED'],
 ]);
 
-/** The engine also writes these by itself, but never at the beginning of a batch. */
+/** The events that are inputs only at the start of a batch. The engine also writes them on its own, but never first. */
 const LEADING_INPUTS: ReadonlySet<string> = new Set([
   'USER_TASK ASSIGNING',
   'USER_TASK UPDATING',

@@ -1,4 +1,7 @@
-/** The processes and decisions of a source, read as a deployment would read them. Files stand in for those that the records lack. */
+/**
+ * The processes and decisions in the records, parsed as a deployment would parse them. Given files replace the definitions that
+ * the records lack.
+ */
 import type { ExecutableProcess } from '@grevy/bpmn';
 import { readEachResource, type DeployedResource, type ReadFile } from '@grevy/engine/deployment';
 import {
@@ -69,7 +72,7 @@ export class RecordedDefinitions {
     }
   }
 
-  /** Takes any event of the source. */
+  /** Adds the definition that an event creates, and ignores other events. */
   add(event: AnyRecord): void {
     if (event.intent !== 'CREATED') return;
     if (event.valueType === 'FORM') this.#formIds.set(event.value.formKey, event.value.formId);
@@ -159,7 +162,10 @@ export class RecordedDefinitions {
     return { ...given, deployment: FILE_DEPLOYMENT };
   }
 
-  /** Records of 8.3 have no deployment key, so the batch tells which definitions belong together. */
+  /**
+   * Returns a definition's deployment. Records of 8.3 have no deployment key, so definitions from the same batch count as one
+   * deployment.
+   */
   #deploymentOf({ partitionId, sourceRecordPosition }: AnyRecord, key: Key): Deployment {
     const batch = `${partitionId} ${sourceRecordPosition}`;
     if (batch !== this.#latest.batch) this.#latest = { batch, deployment: { highestKey: key } };
@@ -169,7 +175,10 @@ export class RecordedDefinitions {
   }
 }
 
-/** The engine finds the target of a `deployment` binding below the key of the deployment. */
+/**
+ * Returns a deployment key just above the keys of its definitions, because the engine looks for a `deployment` binding's target
+ * below that key.
+ */
 function keyOf({ highestKey }: Deployment): Key {
   return makeKey(1, counterOfKey(highestKey) + 1);
 }
@@ -180,7 +189,10 @@ function read({ name, content }: ModelFile, runsUserTasksAsJobs: boolean): ReadF
   return readEachResource([{ resourceName: name, resource: content }], options)[0];
 }
 
-/** A file that is bound to others is read alone here, so only a rejection of the file itself counts. */
+/**
+ * Returns the parsed resource, or throws if the file itself is rejected. Missing bound files are ignored, because each file is
+ * read alone here.
+ */
 function accepted(file: ReadFile | undefined, { name }: ModelFile): DeployedResource {
   if (file?.resource !== undefined) return file.resource;
   const problems = file?.rejection?.problems.map(({ elementId, message }) =>

@@ -1,6 +1,6 @@
 /**
- * Events name neither the time zone of their server, nor the random numbers that a condition has drawn, nor the commands that
- * were waiting. If a replay differs where these matter, it is tried again with others.
+ * Retries a differing replay under other assumptions. Events do not show the server's time zone, the random numbers that a
+ * condition drew, or the pending commands, so these have to be guessed.
  */
 import { seededRandom } from '@grevy/runtime';
 import { candidateZones } from '../time-zones.js';
@@ -12,16 +12,16 @@ import type { Recording } from './recording.js';
 import { ShadowEngine } from './shadow-engine.js';
 import { compareResults, REASONS, type Probe } from './volatile-results.js';
 
-/** A rare branch usually lies at one end of the range. */
+/** The random values to try first. The extremes are included, because a rare branch usually lies at one end of the range. */
 const EXTREMES = [undefined, 0, 1 - Number.EPSILON];
 
 export class ReplayAttempts {
-  /** The one that has fitted last. */
+  /** The time zone that most recently matched the records. */
   zone: string;
   /** The zones that instances have needed. */
   readonly foundZones = new Set<string>();
   readonly #isZoneGiven: boolean;
-  /** By the cause of the difference. */
+  /** The number of unsuccessful time zone searches for each cause of a difference. */
   readonly #failedZoneSearches = new Map<string, number>();
 
   constructor(zone: string | undefined) {
@@ -68,7 +68,7 @@ export class ReplayAttempts {
 }
 
 function withFittingDraws(recording: Recording, zone: string, assumesRaces = false): Outcome {
-  /** By the number of the command that draws. */
+  /** Counts the attempts for each command that draws a random number, keyed by the command's number. */
   const attempts = new Map<number, number>();
   for (let total = 0; ; total++) {
     const { outcome, results, draws } = replayed(recording, { zone, assumesRaces, attempts });
@@ -85,7 +85,7 @@ function withFittingDraws(recording: Recording, zone: string, assumesRaces = fal
     };
     if (outcome.verdict !== 'different') return compared();
     const { place } = outcome;
-    // A replay that has lost the recorded path runs on, and may draw again before it gives up.
+    // Only draws at the differing element count, because a replay that has left the recorded path may draw again before it stops.
     const atElement = draws.filter((draw) => draw.place.elementId === place.elementId);
     const command = (atElement.findLast(({ position }) => position < outcome.position) ?? atElement[0])
       ?.command;
@@ -104,7 +104,7 @@ function withFittingDraws(recording: Recording, zone: string, assumesRaces = fal
 interface Attempt {
   readonly zone: string;
   readonly assumesRaces: boolean;
-  /** The same attempts give the same random numbers. */
+  /** The attempt number for each command that draws. It determines the random numbers, so a replay is reproducible. */
   readonly attempts: ReadonlyMap<number, number>;
   readonly probe?: Probe;
 }

@@ -1,4 +1,4 @@
-/** The engine that a replay drives: that of the shadow run, or that of a printed test. */
+/** The interface of the engine that a replay drives, which is either the shadow run's engine or the test generator. */
 import type { EngineState } from '@grevy/engine';
 import {
   valueTypeDescription,
@@ -15,17 +15,17 @@ import {
 /** Every method that processes commands may throw `FailedCommand`. */
 export interface ReplayEngine {
   readonly state: EngineState;
-  /** The replay sets this, and gets every event of the instance. */
+  /** The callback that receives every event of the instance. The replay sets it. */
   onEvent: (event: AnyRecord) => void;
   /** Prepares the clock and the definitions for the recorded batch with this index. */
   beginBatch(index: number): void;
   start(start: Start): void;
   send(command: Draft, sender: Sender | undefined): void;
-  /** Takes over a recorded value: a cluster variable, a global listener or a volatile result. */
+  /** Applies a recorded value directly: a cluster variable, a global listener or a nondeterministic result. */
   apply(event: Draft): void;
   /**
    * Processes the next follow-up command, and returns whether there was one.
-   * @param isPreferred such a command overtakes the others
+   * @param isPreferred selects a command to process ahead of the others
    */
   step(isPreferred?: (command: AnyRecord) => boolean): boolean;
   isWaiting(intent: IntentOf<'PROCESS_INSTANCE'>, key: Key): boolean;
@@ -52,7 +52,7 @@ export function draft<V extends ValueType>(
     key,
     value: valueTypeDescription(valueType).value.create(value),
   };
-  // TypeScript does not follow a value type through the table.
+  // The cast is needed because TypeScript loses the link between a value type and its schema in the lookup.
   return made as Draft;
 }
 

@@ -1,7 +1,6 @@
 /**
- * An engine for one instance. It processes one command at a time and only when asked, so that a replay can repeat how the
- * source has interleaved follow-up commands with those of clients. Nothing leaves it: the messages and signals that the
- * instance sends are dropped, and those that it has received come from the records.
+ * An isolated engine for one instance. It processes one command at a time on request, so that a replay can reproduce the recorded
+ * order of follow-up and client commands. Outgoing messages and signals are dropped, and incoming ones come from the records.
  */
 import { DEFAULT_LIMITS, Engine, EngineState, NO_JOB_STREAMS } from '@grevy/engine';
 import {
@@ -22,13 +21,16 @@ import type { Probe } from './volatile-results.js';
 
 export interface ShadowEngineOptions {
   readonly zone: string;
-  /** Gets the number of the command that draws. */
+  /** Returns a random number for the command with the given number. */
   random(command: number): number;
-  /** Applies to the volatile elements that compute values, so that gateways keep their paths. */
+  /**
+   * A variation of the clock or the random numbers. It applies only to elements that compute values, so that gateways keep their
+   * paths.
+   */
   readonly probe: Probe | undefined;
 }
 
-/** The keys of the replay lie this far above that of its root, where no definition has the same key. */
+/** The replay's keys start this far above the root instance's key, so that they cannot collide with a definition's key. */
 const KEY_DISTANCE = 2 ** 32;
 
 const SENT_OUT: ReadonlySet<ValueType> = new Set(['MESSAGE', 'MESSAGE_SUBSCRIPTION', 'SIGNAL']);
@@ -36,17 +38,17 @@ const SENT_OUT: ReadonlySet<ValueType> = new Set(['MESSAGE', 'MESSAGE_SUBSCRIPTI
 export class ShadowEngine implements ReplayEngine {
   readonly state: EngineState;
   onEvent: (event: AnyRecord) => void = () => undefined;
-  /** Epoch milliseconds. */
+  /** The engine's current time, in epoch milliseconds. */
   #now = 0;
   #commandCount = 0;
   readonly #recording: Recording;
   readonly #engine: Engine;
   readonly #options: ShadowEngineOptions;
-  /** Follow-up commands of the current batch, and those that earlier batches have left on the log. */
+  /** The follow-up commands of the current batch. */
   readonly #inBatch = new Queue();
   readonly #onLog = new Queue();
   #position = 1;
-  /** Applies to the current command. */
+  /** The probe that applies to the current command, if any. */
   #probe: Probe | undefined;
 
   constructor(recording: Recording, options: ShadowEngineOptions) {
@@ -75,7 +77,7 @@ export class ShadowEngine implements ReplayEngine {
     this.state.keys.restore(counter);
   }
 
-  /** The root gets the key that it had, because expressions can read it. */
+  /** Starts the root instance with its recorded key, because expressions can read that key. */
   start(start: Start): void {
     const { key, value } = this.#recording.start;
     const { processDefinitionKey, tenantId } = value;
@@ -160,7 +162,7 @@ export class ShadowEngine implements ReplayEngine {
     return records;
   }
 
-  /** Responds as another partition would. */
+  /** Acknowledges a distributed command, as another partition would. */
   #acknowledge(record: AnyRecord): void {
     if (record.valueType === 'COMMAND_DISTRIBUTION' && record.intent === 'DISTRIBUTING') {
       this.#process(
@@ -190,7 +192,7 @@ export class ShadowEngine implements ReplayEngine {
       operationReference: undefined,
       sender: undefined,
     };
-    // `draft` has made the value by the schema of its value type.
+    // The cast is safe because `draft` has built the value with the schema of its value type.
     return record as AnyRecord;
   }
 }

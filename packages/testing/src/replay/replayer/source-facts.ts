@@ -3,15 +3,15 @@ import { EMPTY_DOCUMENT, type AnyRecord, type ValueType } from '@grevy/protocol'
 
 const DAY_MS = 24 * 60 * 60_000;
 
-/** A record that is at most this much older than the last one of its partition may belong to a step that was not exported whole. */
+/** A record within this time of its partition's last record may belong to a step that was exported only in part. */
 const LAST_STEP_MS = 5_000;
 
 export class SourceFacts {
-  /** Zeebe 8.10 leaves the variables of a completed job out, unless it is told otherwise. */
+  /** Whether the records of completed jobs have their variables. Zeebe 8.10 omits them by default. */
   hasJobVariables = false;
-  /** The record format 8.3 leaves out the jobs of listeners and of ad-hoc sub-processes. */
+  /** Whether the records have job kinds. Record format 8.3 omits the jobs of listeners and of ad-hoc sub-processes. */
   hasJobKinds = false;
-  /** The records that the monitor gives have none. */
+  /** Whether the records include sequence flows. A download from the monitor has none. */
   hasSequenceFlows = false;
   readonly #days = new Map<ValueType, Set<number>>();
   readonly #firstEvents = new Map<number, AnyRecord>();
@@ -19,7 +19,7 @@ export class SourceFacts {
   /** For each partition and each cluster variable or global listener, its changes in log order. */
   readonly #settings = new Map<number, Map<string, AnyRecord[]>>();
 
-  /** Takes any event of the source. */
+  /** Updates the facts with one event of the source. It accepts events of any type. */
   add(event: AnyRecord): void {
     const { valueType, partitionId, timestamp } = event;
     this.#days.set(

@@ -25,7 +25,7 @@ export class UsedDefinitions {
   readonly clusterVariableNames: readonly string[];
   readonly #definitions: RecordedDefinitions;
   readonly #processes = new Map<Key, ShadowProcess>();
-  /** By the key of the call activity's instance. */
+  /** The key of the called process definition for each call activity, keyed by the call activity's element instance key. */
   readonly #called = new Map<Key, Key>();
   readonly #decisionReads: readonly Volatility[];
   readonly #loaded = new WeakMap<ReplayEngine, Set<number | string>>();
@@ -75,7 +75,7 @@ export class UsedDefinitions {
     return this.#processes.get(processDefinitionKey)?.volatileElements(this.#decisionReads).get(elementId);
   }
 
-  /** Gives the engine what it needs to write this event. */
+  /** Loads the definitions that the engine needs to write this event. */
   loadFor(event: AnyRecord, engine: ReplayEngine): void {
     const loaded = this.#loaded.get(engine) ?? new Set();
     this.#loaded.set(engine, loaded);

@@ -14,11 +14,13 @@ const READS = {
 export type Volatility = keyof typeof READS;
 
 export interface VolatileElement {
-  /** What any of its expressions read. */
+  /** The nondeterministic sources that any of the element's expressions read. */
   readonly reads: ReadonlySet<Volatility>;
-  /** What the expressions read that decide its path: conditions, and the input collection. */
+  /**
+   * The nondeterministic sources read by the expressions that decide the element's path: its conditions and its input collection.
+   */
   readonly pathReads: ReadonlySet<Volatility>;
-  /** The variables that it writes with a volatile result. */
+  /** The variables that the element writes with a nondeterministic result. */
   readonly variables: ReadonlySet<string>;
 }
 
@@ -41,13 +43,13 @@ export function clusterVariablesIn(text: string): readonly string[] {
 const CLUSTER_VARIABLE = /\bcamunda\s*\.\s*vars\s*\.\s*\w+\s*\.\s*([\p{L}\p{N}_]+|`[^`]+`)/gu;
 
 export function volatilitiesOf(text: string): readonly Volatility[] {
-  // The keys of a table with known keys.
+  // The cast is safe because `READS` has exactly these keys.
   return (Object.keys(READS) as Volatility[]).filter((kind) => READS[kind].test(text));
 }
 
 /**
- * By the ids of elements; only those that have a volatile expression.
- * @param decisionReads what the decisions read that the instance has evaluated
+ * Returns the elements that have a nondeterministic expression, keyed by id.
+ * @param decisionReads the nondeterministic sources that the instance's decisions read
  */
 export function volatileElementsOf(
   bpmn: Uint8Array,
@@ -65,7 +67,10 @@ export function volatileElementsOf(
   return new Map(elements.filter(([, { reads }]) => reads.size > 0));
 }
 
-/** The condition of a sequence flow is evaluated by its source, and a boundary event subscribes with its activity. */
+/**
+ * Returns the id of the element that evaluates an expression. A flow's condition belongs to its source, and a boundary event to
+ * its activity.
+ */
 function ownerOf(node: XmlElement, isElement: (id: string) => boolean): string | undefined {
   for (let each: XmlElement | undefined = node; each !== undefined; each = each.parent) {
     if (each.localName === 'sequenceFlow') return each.attribute('sourceRef');
@@ -89,7 +94,7 @@ function volatileElement(
   const isVolatile = (expression: string): boolean =>
     volatilitiesOf(expression).length > 0 ||
     expression.split(/[^\p{L}\p{N}_]+/u).some((word) => variables.has(word));
-  // A mapping may read the result of another one, in whatever order the file has them.
+  // Repeat until no variable is added, because a mapping may read the result of another mapping that comes later in the file.
   for (let known = -1; known < variables.size;) {
     known = variables.size;
     for (const node of nodes) {
@@ -110,7 +115,7 @@ function volatileElement(
   };
 }
 
-/** The attribute with an expression, and that with the variable which gets its result. */
+/** Pairs of XML attributes: the first has an expression, and the second names the variable that gets its result. */
 const WRITES = [
   ['source', 'target'],
   ['expression', 'resultVariable'],

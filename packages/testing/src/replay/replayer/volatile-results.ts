@@ -18,14 +18,14 @@ export interface VolatileResult {
   readonly element: VolatileElement;
   /** The JSON that the replay has computed. */
   readonly own: string;
-  /** Applies unless the probes explain it. Undefined if the recorded value is the same. */
+  /** The difference to report unless the probes explain it, or undefined if the value matches the record. */
   readonly difference: Difference | undefined;
 }
 
-/** By the recorded event. */
+/** The replay's nondeterministic results, keyed by the recorded event. */
 export type VolatileResults = ReadonlyMap<AnyRecord, VolatileResult>;
 
-/** Not a whole number of seconds, so that the milliseconds change too. */
+/** How far a probe shifts the clock. It is not a whole number of seconds, so that the milliseconds change too. */
 const CLOCK_SHIFT_MS = DUE_DATE_TOLERANCE_MS - 623;
 const CLOCK_PROBES: readonly Probe[] = [{ clockShiftMs: -CLOCK_SHIFT_MS }, { clockShiftMs: CLOCK_SHIFT_MS }];
 const RANDOM_PROBES: readonly Probe[] = [0, 1 - Number.EPSILON, 0.25, 0.5, 0.75].map((random) => ({
@@ -99,7 +99,7 @@ type FieldVerdict = 'same' | 'different' | 'unknown' | keyof typeof REASONS;
 interface Field {
   readonly recorded: string;
   readonly own: string;
-  /** Undefined if the probe has left the recorded path before. */
+  /** Returns the field's value under a probe, or undefined if that replay left the recorded path earlier. */
   probed(probe: Probe): string | undefined;
 }
 
@@ -112,7 +112,8 @@ function verdictOf(field: Field, { reads }: VolatileElement, mayNamePerson: bool
   const values: (string | undefined)[] = [];
   for (const probe of reads.has('chance') ? RANDOM_PROBES : []) {
     const value = field.probed(probe);
-    // Another type is no matter of chance: the expression has failed in one of the engines.
+    // Randomness explains the difference only if the types match. A different type means that the expression failed in one of the
+    // engines.
     if (value !== undefined && value !== own && [value, own].map(jsonTypeOf).includes(jsonTypeOf(recorded)))
       return 'chance';
     values.push(value);
@@ -123,11 +124,14 @@ function verdictOf(field: Field, { reads }: VolatileElement, mayNamePerson: bool
   return values.includes(undefined) ? 'unknown' : 'different';
 }
 
-/** With its offset in a group of its own. The name of the zone may be spelled in several ways, and does not count. */
+/** Matches a date and time, and captures its offset separately. The zone's name is ignored, because its spelling varies. */
 const DATE_TIME =
   /(\d{4}-\d\d-\d\dT\d\d:\d\d(?::\d\d(?:\.\d+)?)?)(Z|[+-]\d\d:\d\d)?(?:\[[\w/+-]+\]|@[\w/+-]+)?/g;
 
-/** The source has read its clock a moment before it stamped the record, so its value lies between those of the two probes. */
+/**
+ * Judges a field that depends on the clock. The source read its clock shortly before it timestamped the record, so the recorded
+ * value must lie between those of the two probes.
+ */
 function verdictByClock({ recorded, own }: Field, early: string, late: string): FieldVerdict {
   if (isSameJson(recorded, early) || isSameJson(recorded, late)) return 'same';
   if (jsonTypeOf(recorded) !== jsonTypeOf(own)) return 'different';
@@ -153,7 +157,7 @@ function verdictByClock({ recorded, own }: Field, early: string, late: string): 
   return recorded.startsWith(own.slice(0, fixed)) ? 'clock' : 'different';
 }
 
-/** The values that have no members or items, by paths such as `.items[1].price`. */
+/** Flattens JSON into its leaf values, keyed by paths such as `.items[1].price`. */
 function fieldsOf(json: string, path = '', fields = new Map<string, string>()): ReadonlyMap<string, string> {
   const { size } = fields;
   if (jsonTypeOf(json) === 'list')

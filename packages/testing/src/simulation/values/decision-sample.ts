@@ -10,7 +10,7 @@ import { sampleOf } from './sample.js';
 
 const NUMBER_TYPES = ['number', 'integer', 'long', 'double'];
 
-/** The sample gives as many decisions as possible a result. A file that is XML but no valid DMN gets one too. */
+/** Returns sample inputs for which as many decisions as possible have a result. It also works for XML that is not valid DMN. */
 export function sampleOfDecisions(xml: string, runtime: FeelRuntime): JsonObject {
   const bytes = new TextEncoder().encode(xml);
   const parsed = parseXml(bytes);
@@ -19,7 +19,7 @@ export function sampleOfDecisions(xml: string, runtime: FeelRuntime): JsonObject
   const model = read.ok ? read.model : undefined;
   const variables = new Domain();
   const reader = new ExpressionReader(variables);
-  /** Results of decisions, entries of contexts, and parameters. */
+  /** The names that are not inputs: results of decisions, entries of contexts, and parameters. */
   const omittedNames = new Set<string>();
   for (const element of descendantsOf(parsed.document.root)) {
     const { localName, parent } = element;

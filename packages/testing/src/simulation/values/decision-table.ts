@@ -1,4 +1,4 @@
-/** Reads a decision table for the values of its inputs that its rules tell apart. */
+/** Reads a decision table to find the input values that its rules distinguish. */
 import { inputColumnsOf, textIn } from '@grevy/bpmn/data-flow';
 import type { XmlElement } from '@grevy/xml';
 import type { ExpressionReader } from './expression-reader.js';

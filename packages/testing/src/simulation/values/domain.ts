@@ -1,6 +1,6 @@
 /**
- * Which values a variable may have so that the expressions of a model come out in every way. Found by reading the expressions:
- * `total > 100` gives the total 99, 100 and 101.
+ * The candidate values of a variable, chosen so that a model's expressions take every outcome. They are derived from the
+ * expressions: `total > 100` gives `total` the values 99, 100 and 101.
  */
 import type { JsonObject, JsonValue } from '@grevy/client';
 
@@ -16,17 +16,20 @@ const TYPICAL: Readonly<Record<ValueType, readonly JsonValue[]>> = {
   string: ['a'],
   digits: ['1', '2'],
   duration: ['PT1H', 'P400D'],
-  // Long ago, and far away.
+  // One date is far in the past and one far in the future.
   date: ['1970-01-01', '2100-01-01'],
   'date and time': ['1970-01-01T00:00:00Z', '2100-01-01T00:00:00Z'],
   cycle: ['R2/PT1H'],
 };
 
-/** Lists have up to so many items, unless an expression counts further. */
+/** The list lengths to try, unless an expression compares the length with a higher number. */
 const USUAL_LENGTHS = [0, 1, 2];
-/** An expression that asks for longer lists does not make simulations slow. */
+/** The maximum length of a generated list, so that an expression that needs longer lists does not slow simulations down. */
 const MAX_LENGTH = 20;
-/** A model may describe a value by itself, as with the input element `node` of the collection `node.children`. */
+/**
+ * The maximum nesting depth of a value. A model may define a value recursively, as with the input element `node` of the
+ * collection `node.children`.
+ */
 const MAX_DEPTH = 8;
 
 export class Domain {
@@ -35,16 +38,16 @@ export class Domain {
   readonly #lengths = new Set(USUAL_LENGTHS);
   #item: Domain | undefined;
   #type: ValueType | undefined;
-  /** What a form says. It wins over what expressions suggest. */
+  /** The type that a form declares, which overrides the type that expressions suggest. */
   #declared: ValueType | 'object' | undefined;
   #range: readonly [min: number, max: number] = [-Infinity, Infinity];
   #mayBeAbsent = false;
-  /** A function such as `sum` takes the list, and gives null for an empty one. */
+  /** Whether a function such as `sum` takes the list, which would return null for an empty list. */
   #isAggregated = false;
-  /** An expression asks whether the list is empty. */
+  /** Whether an expression tests if the list is empty. */
   #mayBeEmpty = false;
 
-  /** An entry of a context; a variable is an entry of the outermost one. */
+  /** Returns the domain of a context's entry. Variables are the entries of the outermost context. */
   field(name: string): Domain {
     const known = this.#fields.get(name);
     if (known !== undefined) return known;
@@ -53,7 +56,10 @@ export class Domain {
     return field;
   }
 
-  /** The known field or item with this key or index. A path such as `items.amount` describes the items on the list itself. */
+  /**
+   * Returns the domain of the known field or item with this key or index. For a path such as `items.amount`, the list's own
+   * domain describes its items.
+   */
   partAt(key: string): Domain | undefined {
     return this.#fields.get(key) ?? (/^\d+$/.test(key) ? (this.#item ?? this) : undefined);
   }
@@ -62,7 +68,7 @@ export class Domain {
     return [...this.#fields.keys()];
   }
 
-  /** The value is a list; this is what its items are. */
+  /** The domain of the list's items. Reading it marks the value as a list. */
   get item(): Domain {
     return (this.#item ??= new Domain());
   }
@@ -79,7 +85,7 @@ export class Domain {
     this.#item ??= new Domain();
   }
 
-  /** The items of this list are also a variable of their own. */
+  /** Makes this list's items share the domain of another variable, such as an input element. */
   shareItem(item: Domain): void {
     if (this.#item !== undefined) item.absorb(this.#item);
     this.#item = item;
@@ -106,22 +112,22 @@ export class Domain {
     }
   }
 
-  /** An expression asks whether there is a value at all. */
+  /** Allows the value to be missing, because an expression tests whether it is defined. */
   allowAbsence(): void {
     this.#mayBeAbsent = true;
   }
 
-  /** Values on both sides of any other one. */
+  /** Adds typical values of the type, chosen to lie on both sides of any value that they are compared with. */
   addTypical(type: ValueType): void {
     this.add(...TYPICAL[type]);
   }
 
-  /** What kind of value is needed, for variables that nothing is compared with. The first one says so. */
+  /** Sets the expected type, for variables that are not compared with anything. The first call wins. */
   expect(type: ValueType): void {
     this.#type ??= type;
   }
 
-  /** The first declaration counts. */
+  /** Sets the type and range that a form declares. Only the first declaration counts. */
   declare(type: ValueType | 'object', min = -Infinity, max = Infinity): void {
     if (this.#declared !== undefined) return;
     this.#declared = type;
@@ -133,7 +139,7 @@ export class Domain {
     return [...this.#values.values()];
   }
 
-  /** Whatever is expected of the other value is expected of this one too. */
+  /** Merges everything that is known about another domain into this domain. */
   absorb(other: Domain, depth = 0): void {
     if (other === this || depth > MAX_DEPTH) return;
     this.add(...other.values);
@@ -159,7 +165,10 @@ export class Domain {
     }
   }
 
-  /** Where nothing else tells, the names do: `sum(items.amount)` has a list of objects, `sum(order.amounts)` has none. */
+  /**
+   * Whether the fields belong to the items of a list. Without other evidence, plural names decide: `sum(items.amount)` has a list
+   * of objects, and `sum(order.amounts)` does not.
+   */
   #isProjected(ownName: string): boolean {
     if (this.#declared !== undefined) return false;
     if (this.#item !== undefined) return true;
@@ -191,7 +200,7 @@ export class Domain {
     );
   }
 
-  /** Whether something comes out differently with other values. */
+  /** Whether the choice of value can change the outcome of an expression. */
   get isDecisive(): boolean {
     const parts = new Set<Domain>([this]);
     for (const part of parts) {
@@ -202,7 +211,7 @@ export class Domain {
     return false;
   }
 
-  /** Two that are compared with each other have the same values. */
+  /** Gives two variables that are compared with each other the same candidate values. */
   equate(other: Domain): void {
     if (this.#values.size === 0 && other.#values.size === 0) this.add(1, 2, 3);
     this.add(...other.#values.values());
@@ -215,7 +224,7 @@ export class Domain {
       return pick(this.#choicesOf(this.#declared), random) ?? null;
     }
     const choices = this.values;
-    // A null among them stands for a variable that is not set.
+    // A null among the choices means that the variable is not set.
     if (this.#fields.size > 0 && (choices.length === 0 || random() < 0.7))
       return this.objectFor(random, depth);
     if (this.#item !== undefined && (choices.length === 0 || random() < 0.7)) {

@@ -1,10 +1,10 @@
-/** Reads expressions for the values that decide how they come out, and keeps them in the domains of their variables. */
+/** Analyzes expressions for the values that decide their outcomes, and adds those values to the domains of their variables. */
 import { literalOf } from '@grevy/bpmn/data-flow';
 import { readExpression, readUnaryTests, type IteratorNode, type Node } from '@grevy/feel/syntax';
 import type { JsonValue } from '@grevy/client';
 import { Domain, type ValueType } from './domain.js';
 
-/** Functions of a list that tell of its length. */
+/** The functions that return the length of a list. */
 const COUNTING: ReadonlySet<string> = new Set(['count']);
 /** Functions of a list of numbers. */
 const OF_NUMBERS: ReadonlySet<string> = new Set(['sum', 'min', 'max', 'mean', 'median', 'product', 'stddev']);
@@ -55,12 +55,12 @@ const OF_TIMES: Readonly<Record<string, ValueType>> = {
   number: 'digits',
 };
 const OTHER_TEXT = 'other';
-/** For a number that is compared with a computed one: below, among and above the usual results. */
+/** The candidates for a number that is compared with a computed value. They lie below, among and above the usual results. */
 const FAR_APART = [0, 1, 2, 1_000_000];
-/** Through how many variables, each computed from the next, a comparison is followed back. */
+/** The maximum length of a chain of computed variables through which a comparison is traced back. */
 const MAX_DEFINITION_HOPS = 3;
 
-/** Names that expressions bind themselves: variables of `for`, `some`, `every`, and items of filters. */
+/** Resolves a name to its domain, including the names that `for`, `some`, `every` and filters bind. */
 type Scope = (name: string) => Domain;
 
 export class ExpressionReader {
@@ -69,7 +69,7 @@ export class ExpressionReader {
   /** @param variables the outermost context */
   constructor(private readonly variables: Domain) {}
 
-  /** @param expected what the place of the expression needs */
+  /** @param expected the type that the expression's context requires */
   read(text: string, expected?: ValueType | 'list'): void {
     const tree = readExpression(text);
     if (!tree.ok) return;
@@ -81,7 +81,10 @@ export class ExpressionReader {
     else if (expected !== undefined) place?.expect(expected);
   }
 
-  /** The model computes a variable, so what is expected of the variable concerns the operands. */
+  /**
+   * Records that the model computes a variable from an expression, so that expectations about the variable carry over to the
+   * operands.
+   */
   define(name: string, value: Node): void {
     this.#definitions.push([name, value]);
   }
@@ -90,7 +93,7 @@ export class ExpressionReader {
   finish(): void {
     const scope: Scope = (name) => this.variables.field(name);
     const definitions = this.#definitions.filter(([name]) => this.variables.fieldNames.includes(name));
-    // A variable that is computed from itself would widen its values with each hop.
+    // Each definition is followed only once, because a self-referencing variable would gain values with every hop.
     const followed = new Set<number>();
     for (let hop = 0; hop < MAX_DEFINITION_HOPS; hop++) {
       for (const [index, [name, value]] of definitions.entries()) {
@@ -105,13 +108,13 @@ export class ExpressionReader {
     this.variables.resolveProjections();
   }
 
-  /** The variable or entry that an expression is, if it is one. */
+  /** Returns the domain of the variable or entry that an expression refers to, if it is a plain reference. */
   place(text: string): Domain | undefined {
     const tree = readExpression(text);
     return tree.ok ? placeOf(tree.node, (name) => this.variables.field(name)) : undefined;
   }
 
-  /** The cells of a column of a decision table. */
+  /** Reads the cells of one input column of a decision table. */
   readColumn(input: string, cells: readonly string[]): void {
     this.read(input);
     const column = this.place(input);
@@ -124,7 +127,7 @@ export class ExpressionReader {
     }
   }
 
-  /** All expressions inside, for what they compare. */
+  /** Visits an expression and its subexpressions, and collects the values that they compare with. */
   #visit(node: Node, scope: Scope): void {
     const visit = (child: Node): void => this.#visit(child, scope);
     switch (node.kind) {
@@ -205,7 +208,7 @@ export class ExpressionReader {
     placeOf(node, scope)?.expect(type);
   }
 
-  /** An expression that has to be true or false. */
+  /** Reads an expression that is used as a boolean. */
   #decide(node: Node, scope: Scope): void {
     placeOf(node, scope)?.add(true, false);
     this.#visit(node, scope);
@@ -229,7 +232,7 @@ export class ExpressionReader {
       placeOf(first.result, iterationScope(first.iterators, scope))?.expect('number');
     }
     if (place === undefined) {
-      // `contains(lower case(name), "a")`
+      // Look through a nested string function, as in `contains(lower case(name), "a")`.
       if (OF_STRINGS.has(name)) this.#compareWith(first, wanted, scope);
     } else if (name === 'not') place.add(true, false);
     else if (name === 'is defined') place.allowAbsence();
@@ -264,7 +267,7 @@ export class ExpressionReader {
     if (literal === undefined) return;
     const place = placeOf(node, scope);
     if (place !== undefined) return addAround(place, literal);
-    // What a function makes true or false was found with its arguments.
+    // Other literals are skipped, because the values that make a function true or false were collected from its arguments.
     if (typeof literal !== 'number' && typeof literal !== 'string') return;
     if (node.kind === 'for')
       return this.#compareWith(node.result, literal, iterationScope(node.iterators, scope));
@@ -288,7 +291,8 @@ export class ExpressionReader {
     } else if (typeof literal === 'number' && name === 'string length') {
       for (const each of places) each.add(...near(literal).map(textOfLength));
     } else {
-      // `price * amount > 100`, `upper case(name) = "A"`: one of them alone can make it true.
+      // Compare each operand with the literal, because one operand alone can satisfy `price * amount > 100` or `upper case(name)
+      // = "A"`.
       for (const inner of inside) this.#compareWith(inner, literal, scope);
       if (typeof literal === 'number') for (const each of places) each.add(1);
     }
@@ -322,11 +326,11 @@ export class ExpressionReader {
 
 function itemScope(item: Domain | undefined, outer: Scope): Scope {
   if (item === undefined) return outer;
-  // Inside a filter, names are entries of the items first.
+  // Inside a filter, a name refers to an entry of the current item.
   return (name) => (name === 'item' ? item : item.field(name));
 }
 
-/** The variable or entry that a node is. */
+/** Returns the domain of the variable or entry that a node refers to, if it is a plain reference. */
 function placeOf(node: Node, scope: Scope): Domain | undefined {
   if (node.kind === 'variable') return scope(node.name);
   if (node.kind !== 'chain') return undefined;
@@ -344,7 +348,7 @@ function argumentsOf(node: Node): readonly Node[] {
   return given.kind === 'positional' ? given.values : given.values.map(({ value }) => value);
 }
 
-/** `items[1]` picks one item, while a condition keeps a list. */
+/** Whether a filter is an index, as in `items[1]`, which selects one item. A condition returns a list instead. */
 function isPosition(filter: Node): boolean {
   return (
     literalOf(filter) !== undefined ||
@@ -358,7 +362,7 @@ function isNumeric(node: Node): boolean {
   return node.kind === 'call' && [OF_NUMBERS, OF_A_NUMBER, COUNTING].some((names) => names.has(node.name));
 }
 
-/** `+` also joins strings. */
+/** Returns the type of an arithmetic expression's operands, which may be strings because `+` also concatenates. */
 function operandTypeOf(arithmetic: Node): ValueType {
   const isString = (node: Node): boolean =>
     typeof literalOf(node) === 'string' || (node.kind === 'call' && node.name === 'string');
@@ -380,7 +384,7 @@ function near(value: number): readonly number[] {
   return [value - 1, value, value + 1];
 }
 
-/** Longer texts would make every path slow. */
+/** The maximum length of a generated string, because longer strings would slow down every path. */
 const MAX_TEXT_LENGTH = 1_000;
 
 function textOfLength(length: number): string {

@@ -23,7 +23,7 @@ const TEMPLATE_TAG = /\{\{(#if\b|#loop\b|\/loop|\/if)?=?(.*?)\}\}/gs;
 const MAX_TEXT_LENGTH = 1_000;
 const OPTIONS = ['Option A', 'Option B'];
 
-/** The sample hides as few fields as possible. */
+/** Returns sample variables for a form, chosen so that as few fields as possible are hidden. */
 export function sampleOfForm(json: string, runtime: FeelRuntime): JsonObject {
   const today = new Date(runtime.nowMs).toISOString().slice(0, 10);
   const fields = [...fieldsOfForm(parseForm(json) ?? {})];
@@ -48,7 +48,7 @@ export function sampleOfForm(json: string, runtime: FeelRuntime): JsonObject {
 class FormReader {
   readonly variables = new Domain();
   readonly #expressions = new ExpressionReader(this.variables);
-  /** Where the fields of each group or list have their values. */
+  /** The domain that holds the values of the fields in each group or list. */
   readonly #scopes = new Map<FormField | undefined, Domain>();
   readonly #bound = new Map<FormField, Domain>();
   readonly #allowed = new Map<Domain, readonly JsonValue[]>();
@@ -70,7 +70,7 @@ class FormReader {
     this.#allow(this.#placeOf(field, 'readonly'), [false]);
     this.#allow(this.#optionsVariableOf(field), [OPTIONS]);
     const rows = this.#placeOf(field, 'dataSource');
-    // A made-up document could not be loaded.
+    // The data source stays empty, because an invented document could not be loaded.
     if (field.type !== 'table') return this.#allow(rows, [[]]);
     this.#expressions.read(expressionOf(field, 'dataSource') ?? '', 'list');
     const columns = propertyOf(field, 'columns');
@@ -80,7 +80,7 @@ class FormReader {
     }
   }
 
-  /** @returns the values that variables may have */
+  /** @returns the allowed values for each variable */
   finish(today: string): ReadonlyMap<Domain, readonly JsonValue[]> {
     this.#expressions.finish();
     for (const [field, domain] of this.#bound) {
@@ -103,7 +103,7 @@ class FormReader {
     return typeof key === 'string' ? this.variables.field(key) : this.#placeOf(field, 'valuesExpression');
   }
 
-  /** Inside a loop, names are entries of the list's items. */
+  /** Reads the expressions in a template. Inside a loop, names refer to entries of the list's items. */
   #readTemplate(template: unknown): void {
     if (typeof template !== 'string') return;
     if (template.startsWith('=')) return this.#expressions.read(template.slice(1));
@@ -124,7 +124,8 @@ function expressionOf(field: FormField, property: string): string | undefined {
 }
 
 /**
- * Empty for a field that has a default, computes its value, or needs a value that cannot be made up.
+ * Returns the valid values for a field. The list is empty if the field has a default, computes its value, or needs a value that
+ * cannot be invented.
  * @param compared the values that expressions compare the field with
  */
 function validValuesOf(

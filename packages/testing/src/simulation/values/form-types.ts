@@ -2,7 +2,7 @@
 import { hasRows, optionsOf, propertyOf, type FormField } from '@grevy/forms';
 import type { Domain } from './domain.js';
 
-/** @param fields those of one form, in document order */
+/** @param fields the fields of one form, in document order */
 export function declareFormTypes(variables: Domain, fields: readonly FormField[]): void {
   const scopes = new Map<FormField | undefined, Domain>();
   for (const field of fields) {

@@ -1,4 +1,4 @@
-/** Makes up variables for people to look at: one plausible value for each name that a form or a decision reads. */
+/** Generates sample variables for display, with one plausible value for each name that a form or a decision reads. */
 import type { JsonObject, JsonValue } from '@grevy/client';
 import { seededRandom } from '@grevy/runtime';
 import { pick, type Domain, type Random, type ValueType } from './domain.js';
@@ -8,13 +8,15 @@ const CANDIDATES = 60;
 const MAX_DEPTH = 8;
 
 export interface SampleRules {
-  /** As `2026-12-31`. */
+  /** Today's date, such as `2026-12-31`. */
   readonly today: string;
-  /** The values that these variables may have, whatever expressions suggest. Without any, the variable is left out. */
+  /**
+   * The allowed values for these variables, which override what expressions suggest. A variable with an empty list is omitted.
+   */
   readonly allowed: ReadonlyMap<Domain, readonly JsonValue[]>;
-  /** Names that are no variables. */
+  /** The names that are not variables, and so get no value. */
   readonly omittedNames: ReadonlySet<string>;
-  /** Of the candidates, the first with the highest score is taken. */
+  /** Rates a candidate set of variables. The first candidate with the highest score is used. */
   score(variables: JsonObject): number;
 }
 
@@ -28,7 +30,7 @@ export function sampleOf(variables: Domain, rules: SampleRules): JsonObject {
   return best.sample;
 }
 
-/** `customerName` gives `Sample customer name`. */
+/** Returns a sample string for a name, such as `Sample customer name` for `customerName`. */
 export function sampleText(name: string): string {
   const words = name.replace(/(\p{Ll})(\p{Lu})/gu, '$1 $2').replace(/[_-]+/g, ' ');
   return `Sample ${words.toLowerCase()}`;
