@@ -264,9 +264,10 @@ class CopyChanges {
     // A migration may have added the mapping.
     if (stored === undefined && !isComputedAnew) return;
     const current = once(() => (isComputedAnew ? textOf(scope, computed.before()) : stored));
-    const ofSources = influenceOn(copy.links, copy.isLoopItem ? this.around.reached : reached);
+    // Listing the rows of a loop takes time, so that is left out if the request reaches none of its variables.
+    const mayReachItem = copy.sources.some((source) => this.around.reached.has(source));
     const influence =
-      (copy.isLoopItem ? ofSources && item()?.influence : ofSources) ??
+      (copy.isLoopItem ? (mayReachItem ? item()?.influence : undefined) : influenceOn(copy.links, reached)) ??
       (request.isNamed(name, false) ? { parts: [WHOLE], isRepeated: false } : undefined);
     const follow = (inherited: Influence): ReachedVariable => {
       const followed = merged(scope, name, inherited, request, current(), () => {
