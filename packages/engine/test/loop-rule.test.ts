@@ -249,3 +249,21 @@ it('keeps the row of the last item when a list in another order is sent twice', 
   scene.correct({ items: [A, C, B] });
   expect(remainingItems(scene.retry({ items: [A, C, B] }))).toEqual([C]);
 });
+
+it('does not take a new row for an edited one because the two have one value in common', () => {
+  const scene = new Scene(task(LOOP), {
+    items: [
+      { ...A, amount: 5 },
+      { ...B, amount: 7 },
+    ],
+  });
+  expect(faultsIn(scene.edit({ 'items[2]': { ...C, amount: 7 } }))).toEqual(['REMOVED items[2]']);
+});
+
+it('refreshes an item whose rank a worker has changed in the list, although another edit changes nothing', () => {
+  const items = [A, { ...B, rank: 9 }, C];
+  const scene = new Scene(inSubProcess(SEQUENTIAL), { items: [A, B, C] }).finish({ items }).fail();
+  expect(scene.retry({ 'items[1]': A, 'items[2]': { ...FIXED, rank: 9 } }).inputs).toMatchObject([
+    { item: FIXED },
+  ]);
+});

@@ -6,7 +6,7 @@ import { JsonTree } from '@grevy/protocol/json-tree';
 export interface Successor {
   /** In the changed list, counted from 0. */
   readonly index: number;
-  /** Whether the row has lost all of several values that told it from the others, so that another row has taken its place. */
+  /** Whether the row has lost nearly all of several values that told it from the others, so that another row has taken its place. */
   readonly isReplaced?: boolean;
   /** Whether the row seems to have moved, although the row at its old position has kept one of its values. */
   readonly isUnclear?: boolean;
@@ -21,6 +21,9 @@ interface Options {
 
 /** Of two rows that share equally many values with a third, the one with more strings wins, because IDs and names are strings. */
 const WEIGHT_OF_STRING = 1.001;
+
+/** Another row may have this share of a row's own values by chance, such as the same amount. */
+const KEPT_BY_CHANCE = 0.25;
 
 /**
  * Pairs equal rows first, then the rows that share most of the values which only one old row has, and the rest by position.
@@ -60,11 +63,14 @@ export function successorsOf(
   return before.map((_, from) => {
     const index = pairs.get(from);
     if (index === undefined || unchanged.has(index)) return index === undefined ? undefined : { index };
-    const resembles = (to: number) => likeness.get(to)?.has(from) === true;
     // Each value is counted twice, with and without the name of its field.
-    const isReplaced = !resembles(index) && (ownValues.get(from)?.length ?? 0) > 2;
+    const [own, kept] = [
+      (ownValues.get(from)?.length ?? 0) / 2,
+      Math.round(likeness.get(index)?.get(from) ?? 0) / 2,
+    ];
+    const isReplaced = own > 1 && kept <= own * KEPT_BY_CHANCE;
     const hasMoved = index !== from && !known.has(from) && before.length === after.length;
-    return { index, isReplaced, isUnclear: hasMoved && resembles(from) };
+    return { index, isReplaced, isUnclear: hasMoved && likeness.get(from)?.has(from) === true };
   });
 }
 

@@ -10,7 +10,7 @@ import type { ElementContext } from '../../elements/element.js';
 import { variableOf } from '../../state/variable-scopes.js';
 import type { ChangedLoop } from './changed-loop.js';
 import { type Copy, inputCopiesOf, isOutdated, keepsSecrets, readsOuter, textOf } from '../copies.js';
-import { editedValue, type GivenVariable, valueAt } from '../edited-values.js';
+import { editedValue, type GivenVariable } from '../edited-values.js';
 import { mayUpdate, repeatsActivation } from '../failed-step.js';
 import { type Part, WHOLE } from '../links.js';
 import { CONFLICT, mergedCopy } from './merged-copy.js';
@@ -110,13 +110,12 @@ function reachedByEdits(
     const masked = maskedNames === undefined ? [] : overwrittenMasks(stored, own, path, maskedNames);
     return [{ path: path.slice(1) }, ...masked];
   });
-  const isRepeated = edits.some((edit) => edit.value === valueAt(given, edit.path));
   const parentKey = scope.processing.state.parentScopeOf(scope.key);
   const uncovered =
     value === undefined && parentKey !== undefined
       ? (around.reached.get(name)?.value ?? variableOf(scope.processing.state, parentKey, name))
       : undefined;
-  return { scope, name, previous, value, uncovered, parts, isRepeated, edits };
+  return { scope, name, previous, value, uncovered, parts, isRepeated: value === previous, edits };
 }
 
 /** The masked values that a value does not keep with a placeholder. A right guess counts too, or a dry run would confirm it. */

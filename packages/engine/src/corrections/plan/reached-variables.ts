@@ -11,7 +11,7 @@ import { parsed, parsedVariablesOf } from '../parsed-variables.js';
 
 export interface Influence {
   readonly parts: readonly Part[];
-  /** Whether an edit behind it gives the value that is stored already. */
+  /** Whether the request gives a variable behind it the value that this variable has already. */
   readonly isRepeated: boolean;
   /** Set if the variable, or one of its sources, cannot take the change. */
   readonly stale?: { readonly isRefreshable: boolean; readonly isMovedItem?: boolean } | undefined;
