@@ -3,14 +3,14 @@ export { ZEEBE_NAMESPACE } from './document/namespaces.js';
 export { evaluateConstant, readsClusterVariables } from './expression/evaluation-failure.js';
 export { feelTextOf } from './expression/feel-text.js';
 export { computesTimes, modelKindOf } from './model-text.js';
-export { SEMANTICS_LEVELS, type ModelFeature, type Semantics } from './document/semantics.js';
+export { SEMANTICS_LEVELS, type Semantics } from './document/semantics.js';
 export type { Binding } from './model/binding.js';
 export { businessIdViolation } from './model/business-id.js';
 export type { BpmnElementType, BpmnEventType } from './model/element-type.js';
 export { elementIn } from './model/element-in-scope.js';
 export type * from './model/elements.js';
 export type * from './model/event-definition.js';
-export type { CompiledExpression, Expression, StaticExpression } from './model/expression.js';
+export type { CompiledExpression, Expression } from './model/expression.js';
 export type {
   JobDefinition,
   LinkedResource,
@@ -34,17 +34,10 @@ export { isInterruptingHandler, whyErrorIsNotCaught } from './model/skipped-erro
 export type { TimerDefinition } from './model/timer-definition.js';
 export type { NativeUserTaskDefinition } from './model/user-task.js';
 export type { VariableMapping } from './model/variable-mapping.js';
-export {
-  readBpmn,
-  readDeployedBpmn,
-  type BpmnResource,
-  type ReadBpmnOptions,
-  type ReadBpmnResult,
-} from './read-bpmn.js';
+export { readBpmn, readDeployedBpmn, type ReadBpmnOptions } from './read-bpmn.js';
 export type { ReadMeter } from './read-meter.js';
 export { CYCLE_FUNCTION } from './timer/cycle-function.js';
 export { dateTimeText, parseDateTime } from './timer/date-time.js';
-export type { Amount, Interval } from './timer/interval.js';
 export { dueDateAfterPause, formatInZone, formatZone, zoneOfTimer } from './timer/schedule.js';
 export { firstOccurrence, nextOccurrence, timerOf, type Timer, type TimerOccurrence } from './timer/timer.js';
 export type { ModelProblem, ModelRejection } from './validation/report.js';

@@ -1,7 +1,7 @@
 /** `@grevy/broker/core`: the loop of a partition without log, disk and threads, for who drives it in memory. */
-export { PartitionCore, type CommandFailure, type CoreSettings, type Offer } from './core/partition-core.js';
-export { Replay, type ReplayedBatch, type ReplayStart } from './core/replay.js';
-export { DEFAULT_CHECKS, type CheckSettings } from './core/check-settings.js';
+export { PartitionCore } from './core/partition-core.js';
+export { Replay } from './core/replay.js';
+export { DEFAULT_CHECKS } from './core/check-settings.js';
 export type { Moment } from './core/moment.js';
 export type { TurnResult } from './core/turn.js';
 export { OpenJobStreams } from './open-job-streams.js';

@@ -9,29 +9,26 @@ export {
   positionsText,
   type PositionStore,
 } from './exporting/position-store.js';
-export type { OpenRecordSource } from './exporting/record-source.js';
 export { RefusedBacklog, type RefusedClaim, type RefusedLines } from './exporting/refused-backlog.js';
 export { followedRecords } from './exporting/followed-records.js';
 export { ExporterLoadError } from './exporting/load-exporter.js';
 export { validateExporters } from './exporting/validate-exporters.js';
 export { Broker, type BrokerOptions } from './broker.js';
-export type { PartitionCompanion, StartCompanion } from './hosting/partition-companion.js';
+export type { PartitionCompanion } from './hosting/partition-companion.js';
 export type { PartitionDirectories } from './data-directory/data-directory.js';
 export type { BrokerLogger } from './broker-logger.js';
-export { PartitionCore, type CommandFailure, type CoreSettings, type Offer } from './core/partition-core.js';
-export { Replay, type ReplayedBatch, type ReplayStart } from './core/replay.js';
+export { PartitionCore } from './core/partition-core.js';
+export { Replay, type ReplayedBatch } from './core/replay.js';
 export type { Moment } from './core/moment.js';
 export type { TurnResult } from './core/turn.js';
 export { type DiskSpace, type DiskWatermarks, freeBytesOf, nextWatermark } from './disk/disk-watermarks.js';
-export { InsufficientSpaceError, requireSpace, type SpaceRequest } from './disk/require-space.js';
+export { InsufficientSpaceError, requireSpace } from './disk/require-space.js';
 export { type ReportProgress, Transfers } from './transfers.js';
-export type { CheckSettings } from './core/check-settings.js';
 export type { FlowControlSettings } from './flow-control/flow-control-settings.js';
 export type { PartitionLinks } from './partition-links.js';
 export { partitionOptions } from './partition/partition-options.js';
 export type { CommonPartitionSettings, PartitionSettings } from './partition/partition-settings.js';
 export type { PartitionContext } from './partition/partition-context.js';
-export type { Respond } from './partition/waiting-requests.js';
 export type { BrokerCluster, ClusteredBroker } from './replicas/broker-cluster.js';
 export { loadCheckpoint, neededPosition } from './partition/recovery.js';
 export { Partition, type PartitionOptions } from './partition/partition.js';

@@ -3,11 +3,7 @@ export { authenticationModeOf, checksTenants, requiresCredentials } from './auth
 export { Configuration, type GivenValue } from './configuration.js';
 export { ConfigurationError } from './configuration-error.js';
 export { configuredDefaultBackoff, configuredJobPolicies, jobDurationNotices } from './job-policies.js';
-export {
-  readConfiguration,
-  type ConfigurationSources,
-  type ReadConfiguration,
-} from './read-configuration.js';
+export { readConfiguration, type ConfigurationSources } from './read-configuration.js';
 export { configurationSchema } from './report/configuration-schema.js';
 export { doubtfulPeriods } from './report/doubtful-periods.js';
 export { effectiveSettings, type EffectiveSetting } from './report/effective-settings.js';

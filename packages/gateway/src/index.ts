@@ -8,7 +8,6 @@ export {
   isApiProtected,
   NO_AUTHENTICATION,
   type OidcSettings,
-  type TenantSettings,
 } from './auth/authentication-settings.js';
 export type { PasswordSignIn } from './auth/basic-authentication.js';
 export { hasClaim, valuesInClaim } from './auth/claim-path.js';
@@ -44,8 +43,7 @@ export type { ClusterVariableTexts, ExpressionRequest } from './reader/evaluate-
 export { type GatewayCore, type GatewayCoreOptions, type GatewayLoad, openGateway } from './gateway-core.js';
 export { RemoteBus } from './remote-bus.js';
 export { gatewayMethods, type GatewayServices } from './gateway-service.js';
-export { type GivenKey, givenKey } from './given-key.js';
-export type { AcceptedConnections, Http2TransportOptions } from './grpc/accepting.js';
+export { givenKey } from './given-key.js';
 export { startHttp2Transport } from './grpc/lazy-http2-transport.js';
 export type { GuardedMethod, MethodHandler, ResponseStream } from './grpc/transport.js';
 export { isRefusal, noReadModel, PermanentError, RejectionError, UpgradeNotFinishedError } from './errors.js';
@@ -60,10 +58,9 @@ export { PeopleDirectory, type PersonType } from './people/people-directory.js';
 export { RefusalLog } from './refusal-log.js';
 export { reportedVersion, VERSION_8_9, VERSION_8_10 } from './reported-version.js';
 export { RPC_NAMES } from './rpc/rpc-tables.js';
-export type { GatewaySettings, LongPollingSettings } from './settings.js';
+export type { GatewaySettings } from './settings.js';
 export { contextOf, NO_TLS, type TlsKeys, type TlsSettings, readTlsKeys } from './tls.js';
 export { followTlsFiles } from './tls-reload.js';
-export type { IdentityDirectory } from './identity/identity-directory.js';
 export { CONTAINER_LISTS } from './identity/identity-data.js';
 export type * from './identity/identity-settings.js';
 export type { PasswordHashing } from './identity/passwords.js';
@@ -73,5 +70,5 @@ export { problemsOfInitialData } from './identity/initial-data.js';
 export { areUsersStored, isConfinedToOwnTenants, requireStoredUsers } from './identity/management-rules.js';
 export type { AwaitStep } from './step-waits.js';
 export { readBody, type DocumentCalls, type UserTaskRow, type UserTaskSearch } from './rest-calls.js';
-export type { SecretSettings, SecretSource } from './secrets/secret-source.js';
+export type { SecretSource } from './secrets/secret-source.js';
 export { requestMemoryExhausted, reserveRequestMemory } from './request-memory.js';

@@ -13,25 +13,12 @@ export type {
 } from './partition-log.js';
 export { LOG_START, logStartAt } from './chain-position.js';
 export type { EntryStream, PublishOutcome, StreamEntry } from './entry-stream.js';
-export { StreamLog, type StreamLogOptions } from './stream/stream-log.js';
-export {
-  LogError,
-  CorruptLogError,
-  isTrimmed,
-  systemErrorCode,
-  type CorruptionLocation,
-  type LogErrorCode,
-} from './log-error.js';
-export {
-  SegmentLog,
-  type SegmentLogOptions,
-  type SegmentLogSettings,
-  type LogObserver,
-} from './segment-log.js';
-export { VolatileLog, type VolatileLogOptions, type VolatileLogSettings } from './volatile-log.js';
+export { StreamLog } from './stream/stream-log.js';
+export { LogError, CorruptLogError, isTrimmed, systemErrorCode } from './log-error.js';
+export { SegmentLog, type SegmentLogSettings, type LogObserver } from './segment-log.js';
+export { VolatileLog, type VolatileLogSettings } from './volatile-log.js';
 export { LocalLog } from './local-log.js';
-export { LocalLogReader, type LocalLogReaderOptions } from './local-log-reader.js';
+export { LocalLogReader } from './local-log-reader.js';
 export { decodeRecords, encodeRecords } from './record-batch.js';
 export { crc32 } from './checksum.js';
 export { createDirectory, moveDurably, syncDirectory } from './directories.js';
-export type { OpenSegmentFile, SegmentAccess, SegmentFile } from './segment-file.js';

@@ -27,7 +27,7 @@ export {
 } from './exporting-status.js';
 export type { ClockChange, ManagedBroker, ManagedClock, ManagedPartition } from './managed-broker.js';
 export type { ExportingOperation, ManagedCluster } from './managed-cluster.js';
-export { managementEndpoints, type ManagedServer } from './management-endpoints.js';
+export { managementEndpoints } from './management-endpoints.js';
 export { ManagementServer, type ManagementOptions } from './management-server.js';
 export * from './metrics/buckets.js';
 export { CreatedSeries } from './metrics/created-series.js';

@@ -2,6 +2,6 @@
 export type * from './alerts/alert-source.js';
 export { MAX_RECIPIENTS } from './limits.js';
 export type * from './settings.js';
-export type { OverdueEvent, TaskEvent } from './tasks/task-event.js';
+export type { TaskEvent } from './tasks/task-event.js';
 export type * from './tasks/task-source.js';
 export { serveSource } from './source-link.js';

@@ -48,7 +48,6 @@ export const BPMN_EVENT_TYPES = [
   'TIMER',
   'COMPENSATION',
 ] as const;
-export type BpmnEventType = (typeof BPMN_EVENT_TYPES)[number];
 
 /** Kinds of incidents. */
 export const ERROR_TYPES = [
@@ -113,11 +112,9 @@ export const DECISION_TYPES = [
   'RELATION',
   'UNKNOWN',
 ] as const;
-export type DecisionType = (typeof DECISION_TYPES)[number];
 
 /** Where `SetVariables` writes: the scope that has the variable (`PROPAGATE`), or the given scope (`LOCAL`). */
 export const VARIABLE_UPDATE_SEMANTICS = ['PROPAGATE', 'LOCAL'] as const;
-export type VariableUpdateSemantics = (typeof VARIABLE_UPDATE_SEMANTICS)[number];
 
 /** The tenant of everything while multi-tenancy is off. */
 export const DEFAULT_TENANT_ID = '<default>';

@@ -22,31 +22,23 @@ export * from './compared-permissions.js';
 export * from './repair-permission.js';
 export * from './repeatable-upload.js';
 export * from './unstored-documents.js';
-export { BusClient, type BusNews } from './bus/bus-client.js';
-export { BusServer, type PushJob, type ServedPartitions } from './bus/bus-server.js';
+export { BusClient } from './bus/bus-client.js';
+export { BusServer, type ServedPartitions } from './bus/bus-server.js';
 export type { Channel } from './bus/channel.js';
-export { nextId } from './bus/ids.js';
 export { PassedRequests } from './bus/passed-requests.js';
 export { PassingValues } from './bus/passing-values.js';
 export type * from './gateway-calls.js';
 export type * from './runtime.js';
-export { canonicalJson, type CanonicalJsonResult, type JsonType } from './canonical-json.js';
+export { canonicalJson } from './canonical-json.js';
 export { javaDoubleText } from './java-double.js';
 export { isLongDecimal } from './long-decimal.js';
 export * from './clock-setting.js';
 export { BatchReader } from './codec/batch-reader.js';
 export { BatchWriter } from './codec/batch-writer.js';
-export { DecodeError } from './codec/decode-error.js';
 export { JsonBytes } from './codec/json-bytes.js';
 export { JsonPattern } from './codec/json-pattern.js';
 export { decodeUtf8, utf8Bytes } from './codec/text-encoding.js';
-export {
-  documentEntries,
-  type DocumentEntry,
-  documentFromEntries,
-  type ParsedDocument,
-  parseDocument,
-} from './documents.js';
+export { documentEntries, type DocumentEntry, documentFromEntries, parseDocument } from './documents.js';
 export * from './enums.js';
 export { JsonList } from './json-list.js';
 export {
@@ -56,7 +48,6 @@ export {
   UpdatedLists,
   type ListUpdate,
 } from './list-updates.js';
-export { endOfString } from './json-scanner.js';
 export { jsonString } from './json-string.js';
 export { JobVariableReader } from './job-variables/job-variable-reader.js';
 export { JobVariableWriter } from './job-variables/job-variable-writer.js';
@@ -86,7 +77,6 @@ export * from './record-traits.js';
 export * from './rejections.js';
 export * from './required-feature-level.js';
 export type * from './resource-history.js';
-export type { CommandIntent, EventIntent, IntentMap } from './schema/intents.js';
 export { NO_BYTES } from './schema/no-bytes.js';
 export {
   DEFAULT_RECORD_FORMAT,
@@ -96,7 +86,6 @@ export {
   parseRecordFormat,
   RECORD_FORMATS,
   type RecordFormat,
-  type Since,
 } from './schema/since.js';
 export { JsonDemand, StoredRecords } from './stored-records.js';
 export {

@@ -1,5 +1,5 @@
 /** `@grevy/read-model`: the record stream as tables that answer queries. */
-export type { Change, HistoryGap, Progress } from './progress.js';
+export type { Change, Progress } from './progress.js';
 export { type MissingHistory, missingHistoryOf } from './missing-history.js';
 export { dueTasksQuery } from './entities/user-tasks/due-tasks.js';
 export * from './query.js';
@@ -8,7 +8,6 @@ export {
   DEFAULT_RETENTION,
   READ_MODEL_FILE,
   startReadModel,
-  type ReadModelOptions,
   type StartedReadModel,
 } from './start-read-model.js';
 export { QueryThreadPool } from './thread/query-thread-pool.js';
@@ -32,7 +31,6 @@ export type { QueueFlow } from './queries/problems/queue-flows.js';
 export type { JobGroup } from './queries/problems/job-group.js';
 export type { RetriedJob, RetriedJobs } from './queries/problems/retried-jobs.js';
 export type { JobQueue } from './queries/problems/job-queues.js';
-export type { MissedDeadline } from './queries/problems/missed-deadlines.js';
 export {
   checksumOf,
   type DocumentReference,
@@ -74,7 +72,6 @@ export { assembleResult } from './result-size.js';
 export { openDatabase, ReadModelError, ReadModelUnavailableError } from './storage/open-database.js';
 export { MAX_LOGGED_MESSAGE_LENGTH } from './limits.js';
 export type { NewIncident, NewIncidents } from './entities/incidents/new-incidents.js';
-export type { Past } from './restoring/restore.js';
 export type * from './restoring/running-state.js';
 export type { Retention } from './retention/remove-expired.js';
 export type { Queries } from './queries/queries.js';
@@ -89,8 +86,7 @@ export type * from './queries/finished-instances.js';
 export type * from './queries/first-waiting-reasons.js';
 export type * from './queries/instance-outcomes.js';
 export type { NextStepResult } from './queries/next-step.js';
-export type { FoundRequest, RequestPlace, RequestsQuery } from './queries/requests.js';
-export type { CaseVariables, FoundStep } from './queries/request-details.js';
+export type { FoundRequest, RequestPlace } from './queries/requests.js';
 export type * from './queries/incident-groups.js';
 export type * from './queries/incident-statistics.js';
 export type * from './queries/incident-trend.js';
@@ -98,7 +94,6 @@ export type * from './queries/instance-at.js';
 export type * from './queries/instance-history.js';
 export type * from './queries/instance-records.js';
 export type { FoundVariable } from './queries/instance-events/event-variables.js';
-export type { InstanceEventsQuery } from './queries/instance-events/instance-events.js';
 export type * from './queries/instance-steps.js';
 export type * from './queries/job-activity.js';
 export type * from './queries/job-failures.js';
@@ -108,17 +103,11 @@ export type * from './queries/task-workload.js';
 export { joinShares } from './queries/task-workload.js';
 export { WORKABLE_STATES } from './entities/user-tasks/row.js';
 export type * from './queries/look-up.js';
-export {
-  countIn,
-  type Histogram,
-  meanOf,
-  percentileOf,
-  sumOfHistograms,
-} from './queries/performance/histogram.js';
+export { countIn, meanOf, percentileOf, sumOfHistograms } from './queries/performance/histogram.js';
 export type * from './queries/performance/element-times.js';
 export type * from './queries/performance/process-paths.js';
 export type * from './queries/performance/process-trend.js';
-export type { Period, VersionSelection } from './queries/performance/selection.js';
+export type { Period } from './queries/performance/selection.js';
 export type * from './queries/performance/slowest-instances.js';
 export { HOUR_MS } from './storage/column-values.js';
 export type * from './queries/sequence-flows.js';
@@ -128,7 +117,6 @@ export type * from './queries/variable-changes.js';
 export type * from './queries/variable-values.js';
 export type * from './queries/wait-states/wait-states.js';
 export type * from './queries/waiting-reasons.js';
-export { describeProcess } from './entities/process-definitions/model-description.js';
 export { clusterVariableId } from './entities/cluster-variables/fields.js';
 export { permissionToRead } from './entities/entities.js';
 export { seesEveryProcess } from './search/permissions.js';

@@ -1,5 +1,4 @@
 /** Checkpoints of the engine's tables: in LMDB, written by a thread that the stores share, or in memory. */
-export type { EntityChange } from './change-batch.js';
 export {
   CheckpointCorruptionError,
   CheckpointError,
@@ -7,7 +6,7 @@ export {
   CheckpointWriteError,
   type EntityKey,
 } from './checkpoint-error.js';
-export { CheckpointStore, type CheckpointStoreOptions } from './checkpoint-store.js';
+export { CheckpointStore } from './checkpoint-store.js';
 export { DATA_FILE } from './environment.js';
 export { verifyCopy } from './first-reading.js';
 export type { Checkpoints, NextCheckpoint } from './checkpoints.js';

@@ -81,7 +81,6 @@ export const connectorOverview = object({
 });
 
 export type ReportedListener = Read<typeof reportedListener>;
-export type ConnectorReportRequest = Read<typeof connectorReportRequest>;
 export type InboundEventEntry = Result<typeof inboundEventEntry>;
 export type InboundConnectorStatus = Result<typeof inboundConnector>;
 export type ConnectorOverview = Result<typeof connectorOverview>;

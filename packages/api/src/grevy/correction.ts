@@ -88,9 +88,6 @@ export const correctionResult = object({
 
 type AnyCorrectionResult = Result<typeof correctionResult>;
 
-/** The response to `reportChanges`. */
-export type CorrectionResult = Pick<AnyCorrectionResult, 'changes'>;
-
 /** The response to a dry run, and to `reportResult`. */
 export type CorrectionPreview = {
   readonly [Name in keyof AnyCorrectionResult]: NonNullable<AnyCorrectionResult[Name]>;

@@ -163,7 +163,6 @@ export const migrationDryRun = object({
 });
 
 export type MigrationRejection = Result<typeof migrationRejection>;
-export type ChangedEvent = Result<typeof changedEvent>;
 export type ChangedJob = Result<typeof changedJob>;
 export type KeptProperty = Result<typeof keptProperty>;
 export type TokenConflict = Result<typeof tokenConflict>;

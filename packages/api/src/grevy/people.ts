@@ -66,8 +66,6 @@ export const recipientsRequest = object(
   'refused',
 );
 
-export type RecipientsRequest = Read<typeof recipientsRequest>;
-
 const recipient = object({
   type: choice('USER', 'GROUP'),
   id: text,

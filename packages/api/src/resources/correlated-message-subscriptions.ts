@@ -7,7 +7,7 @@ import {
   textComparisons,
 } from '../schema/comparisons.js';
 import { date, integer, key, text } from '../schema/scalars.js';
-import { nullable, type Read } from '../schema/schema.js';
+import { nullable } from '../schema/schema.js';
 import { resource } from './resource.js';
 
 export const correlatedMessageSubscriptionResource = resource(
@@ -29,5 +29,3 @@ export const correlatedMessageSubscriptionResource = resource(
     businessId: { result: nullable(text), filter: textComparisons, sort: true },
   },
 );
-
-export type CorrelatedMessageSubscription = Read<typeof correlatedMessageSubscriptionResource.searchResult>;

@@ -19,7 +19,6 @@ import { type Schema, optional } from './schema.js';
 import { flag, text, timeZone, variablePath } from './scalars.js';
 
 export const EVERYTHING: Filter = { kind: 'all', filters: [] };
-export const NOTHING: Filter = { kind: 'any', filters: [] };
 
 /** A condition that is no comparison of a field; a class, so that a filter tells it from a value. */
 export class FilterCondition {

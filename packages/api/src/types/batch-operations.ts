@@ -1,6 +1,5 @@
 /** Operations on many entities, as the contract has them. */
 import { object } from '../schema/composites.js';
-import type { Result } from '../schema/result.js';
 import { choice, text } from '../schema/scalars.js';
 import { named } from '../schema/schema.js';
 import { BATCH_OPERATION_TYPES } from './enumerations.js';
@@ -14,5 +13,3 @@ export const batchOperationCreatedResult = named(
   'BatchOperationCreatedResult',
   object(batchOperationCreatedFields),
 );
-
-export type CreatedBatchOperation = Result<typeof batchOperationCreatedResult>;

@@ -17,6 +17,5 @@ export { modelTypesOf, type ByName, type Exchanged, type ModelTypes } from './mo
 export { isNullable } from './nulls.js';
 export { findMistakes, findOverlappingConditions } from './mistakes/find-mistakes.js';
 export { similarNames } from './mistakes/similar-names.js';
-export { referencedSchema } from './contract.js';
-export type { Contract, JobContract, JsonSchema, Payload, SchemaObject, SchemaType } from './contract.js';
+export type { Contract, JobContract, JsonSchema, Payload, SchemaObject } from './contract.js';
 export { draftContract, type ContractDraft } from './contract-draft.js';

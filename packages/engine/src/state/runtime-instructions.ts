@@ -1,5 +1,5 @@
 /** The runtime instructions of a process instance, by its key; most instances have none (spec 30 §7.3). */
-import { object, type Infer } from '@grevy/protocol/schema';
+import { object } from '@grevy/protocol/schema';
 
 export const runtimeInstructions = object((field) => ({
   /** The instance is terminated when one of these elements ends. */
@@ -7,4 +7,3 @@ export const runtimeInstructions = object((field) => ({
   /** One has ended, and the termination is on its way. */
   isInterrupted: field.boolean(false),
 }));
-export type RuntimeInstructions = Infer<typeof runtimeInstructions>;

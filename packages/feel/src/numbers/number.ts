@@ -131,11 +131,6 @@ export function withScale(value: FeelNumber, scale: number, mode: RoundingMode):
   return normalize(toDecimal(value).withScale(scale, mode));
 }
 
-/** The whole part as a double, for positions and counts: exact up to 2^53, ±Infinity far beyond. */
-export function truncate(value: FeelNumber): number {
-  return typeof value === 'number' ? value : Math.trunc(value.toDouble()) + 0;
-}
-
 /** All digits of the whole part; undefined if they are more than a variable may have. */
 export function integerText(value: FeelNumber): string | undefined {
   if (typeof value === 'number') return String(value);

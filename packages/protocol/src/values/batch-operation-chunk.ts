@@ -27,7 +27,6 @@ export const batchOperationChunk = object((field) => ({
   /** In CREATED, only those of the record's partition. */
   items: field.listOf(batchOperationItem),
 }));
-export type BatchOperationChunkValue = Infer<typeof batchOperationChunk>;
 
 export const batchOperationChunkIntents = {
   CREATE: command(0),

@@ -1,6 +1,5 @@
 /** BATCH_OPERATION_EXECUTION (spec 20 §11, ADR 124): a partition executes the next item of a batch operation. */
 import { NO_KEY } from '../key.js';
-import type { Infer } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
 
@@ -12,7 +11,6 @@ export const batchOperationExecution = object((field) => ({
   /** Only in FAILED. */
   errorMessage: field.string(''),
 }));
-export type BatchOperationExecutionValue = Infer<typeof batchOperationExecution>;
 
 export const batchOperationExecutionIntents = {
   EXECUTE: command(0),

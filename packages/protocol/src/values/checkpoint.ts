@@ -1,5 +1,4 @@
 /** CHECKPOINT (spec 03 §8.31): a point of the log that a backup refers to. */
-import type { Infer } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
 
@@ -9,7 +8,6 @@ export const checkpoint = object((field) => ({
   /** Log position of the checkpoint command, in events. */
   checkpointPosition: field.long(-1),
 }));
-export type CheckpointValue = Infer<typeof checkpoint>;
 
 export const checkpointIntents = {
   CREATE: command(0),

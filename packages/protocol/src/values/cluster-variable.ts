@@ -1,6 +1,5 @@
 /** CLUSTER_VARIABLE (spec 30 §10): a named JSON value that the expressions of all processes, or of one tenant's, can read. */
 import { EMPTY_DOCUMENT, JSON_NULL } from '../json-text.js';
-import type { Infer } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
 import { SINCE_8_10, STORED_ONLY_SINCE_8_10, STORED_ONLY_SINCE_1_1 } from '../schema/since.js';
@@ -25,7 +24,6 @@ export const clusterVariable = object((field) => ({
   /** In UPDATE: the value names a secret that the sender may not use. Only the partition knows whether the kind makes that matter. */
   namesForbiddenSecret: field.boolean(false, STORED_ONLY_SINCE_1_1),
 }));
-export type ClusterVariableValue = Infer<typeof clusterVariable>;
 
 export const clusterVariableIntents = {
   CREATE: command(0),

@@ -1,7 +1,6 @@
 /** CONDITIONAL_SUBSCRIPTION (spec 30 §3.2): an event that waits for a condition to be true. */
 import { DEFAULT_TENANT_ID } from '../enums.js';
 import { NO_KEY } from '../key.js';
-import type { Infer } from '../schema/description.js';
 import { banningCommand, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
 import { SINCE_8_9, STORED_ONLY_SINCE_8_9 } from '../schema/since.js';
@@ -26,7 +25,6 @@ export const conditionalSubscription = object((field) => ({
   /** In TRIGGER_BATCH. */
   subscriptionKeys: field.keys(STORED_ONLY_SINCE_8_9),
 }));
-export type ConditionalSubscriptionValue = Infer<typeof conditionalSubscription>;
 
 export const conditionalSubscriptionIntents = {
   CREATED: event(0, SINCE_8_9),

@@ -1,5 +1,4 @@
 /** DEPLOYMENT_DISTRIBUTION (spec 03 §8.8): legacy, on logs written before 8.3. */
-import type { Infer } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
 
@@ -7,7 +6,6 @@ export const deploymentDistribution = object((field) => ({
   /** Receiving partition. */
   partitionId: field.int(),
 }));
-export type DeploymentDistributionValue = Infer<typeof deploymentDistribution>;
 
 export const deploymentDistributionIntents = {
   DISTRIBUTING: event(0),

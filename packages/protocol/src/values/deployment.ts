@@ -13,7 +13,6 @@ export const deploymentResource = object((field) => ({
   resource: field.bytes(),
   resourceName: field.string('resource'),
 }));
-export type DeploymentResource = Infer<typeof deploymentResource>;
 
 /** An executable process of a deployment. */
 export const processMetadata = object((field) => ({

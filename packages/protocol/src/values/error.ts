@@ -1,6 +1,5 @@
 /** ERROR (spec 03 §8.30): an unexpected failure, which bans a process instance. */
 import { NO_KEY } from '../key.js';
-import type { Infer } from '../schema/description.js';
 import { event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
 
@@ -12,7 +11,6 @@ export const error = object((field) => ({
   /** Banned instance, if the failure belongs to one. */
   processInstanceKey: field.key(NO_KEY),
 }));
-export type ErrorValue = Infer<typeof error>;
 
 export const errorIntents = {
   CREATED: event(0),

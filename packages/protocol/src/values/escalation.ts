@@ -1,7 +1,6 @@
 /** ESCALATION (spec 03 §8.28): an escalation was thrown. */
 import { DEFAULT_TENANT_JSON } from '../enums.js';
 import { NO_KEY } from '../key.js';
-import type { Infer } from '../schema/description.js';
 import { event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
 
@@ -16,7 +15,6 @@ export const escalation = object(
   }),
   { tenantId: DEFAULT_TENANT_JSON },
 );
-export type EscalationValue = Infer<typeof escalation>;
 
 export const escalationIntents = {
   ESCALATED: event(0),

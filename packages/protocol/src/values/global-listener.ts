@@ -33,7 +33,6 @@ export const globalListenerIntents = {
 
 /** All listeners of the configuration; they replace those that it had before. */
 export const globalListenerBatch = object((field) => ({ listeners: field.listOf(globalListener) }));
-export type GlobalListenerBatchValue = Infer<typeof globalListenerBatch>;
 
 export const globalListenerBatchIntents = {
   CONFIGURE: command(0),

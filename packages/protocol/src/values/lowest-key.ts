@@ -1,5 +1,4 @@
 /** LOWEST_KEY (ADR 76): a partition issues only keys above a counter from now on. The value type is Grevy's own. */
-import type { Infer } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
 import { STORED_ONLY_SINCE_1_1 } from '../schema/since.js';
@@ -10,7 +9,6 @@ export const lowestKey = object((field) => ({
   /** Of SKIPPED: the counter of the last key before the skip. */
   previousCounter: field.long(0, STORED_ONLY_SINCE_1_1),
 }));
-export type LowestKeyValue = Infer<typeof lowestKey>;
 
 export const lowestKeyIntents = {
   RAISE: command(0),

@@ -2,7 +2,6 @@
 import { DEFAULT_TENANT_ID } from '../enums.js';
 import { EMPTY_DOCUMENT } from '../json-text.js';
 import { NO_KEY } from '../key.js';
-import type { Infer } from '../schema/description.js';
 import { event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
 import { SINCE_8_10 } from '../schema/since.js';
@@ -21,7 +20,6 @@ export const messageStartEventSubscription = object((field) => ({
   /** In CORRELATED: that of the message and of the created instance. */
   businessId: field.identifier('', SINCE_8_10),
 }));
-export type MessageStartEventSubscriptionValue = Infer<typeof messageStartEventSubscription>;
 
 export const messageStartEventSubscriptionIntents = {
   CREATED: event(0),

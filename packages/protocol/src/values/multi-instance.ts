@@ -1,6 +1,5 @@
 /** MULTI_INSTANCE (spec 30 §14): the input collection of a multi-instance body. The key of the record is that of the body. */
 import { DEFAULT_TENANT_ID } from '../enums.js';
-import type { Infer } from '../schema/description.js';
 import { event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
 import { STORED_ONLY_SINCE_8_9 } from '../schema/since.js';
@@ -14,7 +13,6 @@ export const multiInstance = object((field) => ({
   isTooLarge: field.boolean(false, STORED_ONLY_SINCE_8_9),
   sourceVariables: field.identifiers(STORED_ONLY_SINCE_8_9),
 }));
-export type MultiInstanceValue = Infer<typeof multiInstance>;
 
 export const multiInstanceIntents = {
   INPUT_COLLECTION_EVALUATED: event(0),

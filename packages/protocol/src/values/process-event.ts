@@ -2,7 +2,6 @@
 import { DEFAULT_TENANT_ID } from '../enums.js';
 import { EMPTY_DOCUMENT } from '../json-text.js';
 import { NO_KEY } from '../key.js';
-import type { Infer } from '../schema/description.js';
 import { event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
 import { STORED_ONLY_SINCE_1_4 } from '../schema/since.js';
@@ -20,7 +19,6 @@ export const processEvent = object((field) => ({
   /** The value of `caught error()`, if the element that reacts calls that function; empty in TRIGGERED. */
   caughtError: field.document(EMPTY_DOCUMENT, STORED_ONLY_SINCE_1_4),
 }));
-export type ProcessEventValue = Infer<typeof processEvent>;
 
 export const processEventIntents = {
   TRIGGERING: event(0),

@@ -1,6 +1,5 @@
 /** PROCESS_INSTANCE_BATCH (spec 03 §8.11): many children are activated or terminated step by step. */
 import { DEFAULT_TENANT_JSON } from '../enums.js';
-import type { Infer } from '../schema/description.js';
 import { banningCommand } from '../schema/intents.js';
 import { object } from '../schema/object.js';
 import { STORED_ONLY_SINCE_1_1, STORED_ONLY_SINCE_HARDENING } from '../schema/since.js';
@@ -19,7 +18,6 @@ export const processInstanceBatch = object(
   }),
   { tenantId: DEFAULT_TENANT_JSON },
 );
-export type ProcessInstanceBatchValue = Infer<typeof processInstanceBatch>;
 
 export const processInstanceBatchIntents = {
   TERMINATE: banningCommand(0),

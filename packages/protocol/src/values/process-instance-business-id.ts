@@ -1,7 +1,6 @@
 /** PROCESS_INSTANCE_BUSINESS_ID (spec 36 §6): a running process instance gets a business id. The command has the instance's key. */
 import { DEFAULT_TENANT_ID } from '../enums.js';
 import { NO_KEY } from '../key.js';
-import type { Infer } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
 
@@ -13,7 +12,6 @@ export const processInstanceBusinessId = object((field) => ({
   processDefinitionKey: field.key(NO_KEY),
   tenantId: field.identifier(DEFAULT_TENANT_ID),
 }));
-export type ProcessInstanceBusinessIdValue = Infer<typeof processInstanceBusinessId>;
 
 export const processInstanceBusinessIdIntents = {
   ASSIGN: command(0),

@@ -38,7 +38,6 @@ export const changedEvent = object((field) => ({
   kept: field.string(''),
   target: field.string(''),
 }));
-export type ChangedEventValue = Infer<typeof changedEvent>;
 
 /** A job keeps another type than the new definition gives it. The fields are those of a changed event. */
 export const changedJob = object((field) => ({
@@ -46,7 +45,6 @@ export const changedJob = object((field) => ({
   kept: field.string(''),
   target: field.string(''),
 }));
-export type ChangedJobValue = Infer<typeof changedJob>;
 
 /** The properties that an active element may keep from its old definition. The order is stored, so only append to this list. */
 export const KEPT_PROPERTIES = [
@@ -148,7 +146,6 @@ export const formerProcess = object((field) => ({
   processId: field.identifier(''),
   leftMs: field.long(0),
 }));
-export type FormerProcess = Infer<typeof formerProcess>;
 
 /** The end of the rejection of a migration whose `fingerprint` is outdated. */
 export const MOVED_SINCE_DRY_RUN = 'it has moved on since its dry run.';

@@ -60,7 +60,6 @@ export const processInstanceModification = object(
   }),
   { tenantId: DEFAULT_TENANT_JSON },
 );
-export type ProcessInstanceModificationValue = Infer<typeof processInstanceModification>;
 
 export const processInstanceModificationIntents = {
   MODIFY: banningCommand(0),

@@ -2,7 +2,6 @@
 import { DEFAULT_TENANT_ID } from '../enums.js';
 import { EMPTY_DOCUMENT } from '../json-text.js';
 import { NO_KEY } from '../key.js';
-import type { Infer } from '../schema/description.js';
 import { event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
 import { SINCE_8_9 } from '../schema/since.js';
@@ -18,7 +17,6 @@ export const processInstanceResult = object((field) => ({
   tags: field.identifiers(SINCE_8_9),
   businessId: field.identifier('', SINCE_8_9),
 }));
-export type ProcessInstanceResultValue = Infer<typeof processInstanceResult>;
 
 export const processInstanceResultIntents = {
   COMPLETED: event(0),

@@ -2,7 +2,6 @@
 import { DEFAULT_TENANT_ID } from '../enums.js';
 import { EMPTY_DOCUMENT } from '../json-text.js';
 import { NO_KEY } from '../key.js';
-import type { Infer } from '../schema/description.js';
 import { banningCommand, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
 import {
@@ -38,7 +37,6 @@ export const processMessageSubscription = object((field) => ({
   /** In CORRELATE and REOPEN: when the message was published, if it is buffered (ADR 106). */
   publishedMs: field.long(0, UNCOUNTED_SINCE_1_1),
 }));
-export type ProcessMessageSubscriptionValue = Infer<typeof processMessageSubscription>;
 
 export const processMessageSubscriptionIntents = {
   CREATING: event(0),

@@ -1,7 +1,6 @@
 /** RESOURCE_DELETION (spec 03 §8.6): deletion of a process definition or a decision requirements graph. */
 import { DEFAULT_TENANT_JSON } from '../enums.js';
 import { NO_KEY } from '../key.js';
-import type { Infer } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
 import { STORED_ONLY_SINCE_1_1, STORED_ONLY_SINCE_8_10 } from '../schema/since.js';
@@ -19,7 +18,6 @@ export const resourceDeletion = object(
   }),
   { tenantId: DEFAULT_TENANT_JSON },
 );
-export type ResourceDeletionValue = Infer<typeof resourceDeletion>;
 
 export const resourceDeletionIntents = {
   DELETE: command(0),

@@ -1,6 +1,5 @@
 /** RUNTIME_INSTRUCTION (spec 30 §7.3): an instruction that a process instance was created with has taken effect. */
 import { DEFAULT_TENANT_ID } from '../enums.js';
-import type { Infer } from '../schema/description.js';
 import { event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
 import { SINCE_8_9 } from '../schema/since.js';
@@ -11,7 +10,6 @@ export const runtimeInstruction = object((field) => ({
   elementId: field.identifier(),
   tenantId: field.identifier(DEFAULT_TENANT_ID),
 }));
-export type RuntimeInstructionValue = Infer<typeof runtimeInstruction>;
 
 export const runtimeInstructionIntents = {
   INTERRUPTED: event(0, SINCE_8_9),

@@ -1,7 +1,6 @@
 /** SIGNAL_SUBSCRIPTION (spec 03 §8.27): an event that waits for a signal. */
 import { DEFAULT_TENANT_ID } from '../enums.js';
 import { NO_KEY } from '../key.js';
-import type { Infer } from '../schema/description.js';
 import { event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
 import { SINCE_8_9, type Since } from '../schema/since.js';
@@ -19,7 +18,6 @@ export const signalSubscription = object((field) => ({
   catchEventInstanceKey: field.key(NO_KEY),
   tenantId: field.identifier(DEFAULT_TENANT_ID, SHOWN_SINCE_8_3),
 }));
-export type SignalSubscriptionValue = Infer<typeof signalSubscription>;
 
 export const signalSubscriptionIntents = {
   CREATED: event(0),

@@ -2,7 +2,6 @@
 import { DEFAULT_TENANT_ID } from '../enums.js';
 import { EMPTY_DOCUMENT } from '../json-text.js';
 import { NO_KEY } from '../key.js';
-import type { Infer } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
 import { STORED_ONLY_SINCE_8_9 } from '../schema/since.js';
@@ -18,7 +17,6 @@ export const signal = object((field) => ({
   firstSubscriptionKey: field.key(NO_KEY, STORED_ONLY_SINCE_8_9),
   lastSubscriptionKey: field.key(NO_KEY, STORED_ONLY_SINCE_8_9),
 }));
-export type SignalValue = Infer<typeof signal>;
 
 export const signalIntents = {
   BROADCAST: command(0),

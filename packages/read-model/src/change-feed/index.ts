@@ -5,7 +5,7 @@ import type { Database } from '../storage/sqlite.js';
 
 export { valueErasure } from '../entities/audit-logs/value-erasure.js';
 export type { Database } from '../storage/sqlite.js';
-export { ChangeFeed, type FeedState, type FeedStep, type InstanceStart } from './change-feed.js';
+export { ChangeFeed, type FeedState } from './change-feed.js';
 export {
   type CopyCursor,
   ExportReader,
@@ -21,7 +21,7 @@ export {
   type ExportedTable,
 } from './exported-tables.js';
 export type { FeedDeletion } from './row.js';
-export type { ExportedRow, ExportedValue } from './table-export.js';
+export type { ExportedRow } from './table-export.js';
 
 /** Opens the file of a read model that has been started. It must be closed before the read model is. */
 export function openFeedFile(file: string): Database {
