@@ -11,6 +11,7 @@ import {
 import { useState } from 'preact/hooks';
 import { go } from '../address.js';
 import { ActionFoot } from '../dialogs/action-foot.js';
+import { Checkbox } from '../parts/checkbox.js';
 import { Dialog } from '../parts/dialog.js';
 import { Field } from '../parts/field.js';
 import { usePasswordProblem } from '../sign-in/pages.js';
@@ -90,14 +91,9 @@ export function EditDialog({ type, item }: { type: StoredType; item?: IdentityIt
         </>
       )}
       {isUser && isNew && (
-        <label class="check">
-          <input
-            type="checkbox"
-            checked={isSamePerson}
-            onChange={({ currentTarget }) => setSamePerson(currentTarget.checked)}
-          />
+        <Checkbox isChecked={isSamePerson} onChange={setSamePerson}>
           The same person as a deleted user, who gets their tasks and requests back
-        </label>
+        </Checkbox>
       )}
     </Dialog>
   );

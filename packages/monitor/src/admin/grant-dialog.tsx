@@ -15,6 +15,7 @@ import {
 } from '@grevy/api/identity';
 import { useState } from 'preact/hooks';
 import { ActionFoot } from '../dialogs/action-foot.js';
+import { Checkbox } from '../parts/checkbox.js';
 import { Dialog } from '../parts/dialog.js';
 import { get } from '../server/request.js';
 import { Choice, IdentityChoice, trimmed } from './identity-choice.js';
@@ -130,16 +131,16 @@ function Permissions({ resourceType, chosen, onChange }: PermissionsProps) {
     <fieldset class="permissions">
       <legend>May</legend>
       {Object.entries(all).map(([name, words]) => (
-        <label key={name} class="check" title={name}>
-          <input
-            type="checkbox"
-            checked={chosen.includes(name)}
-            onChange={({ currentTarget }) =>
-              onChange(currentTarget.checked ? [...chosen, name] : chosen.filter((each) => each !== name))
-            }
-          />
+        <Checkbox
+          key={name}
+          title={name}
+          isChecked={chosen.includes(name)}
+          onChange={(isChecked) =>
+            onChange(isChecked ? [...chosen, name] : chosen.filter((each) => each !== name))
+          }
+        >
           {capitalized(words)}
-        </label>
+        </Checkbox>
       ))}
       <button
         type="button"

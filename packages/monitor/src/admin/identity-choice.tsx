@@ -8,34 +8,15 @@ import {
   searchPathOf,
 } from '@grevy/api/identity';
 import { containsWords } from '@grevy/api/search';
+import { SelectField, type SelectFieldProps } from '../parts/select.js';
 import { searchAll, useIdentityData, useSecurity } from './identity-data.js';
 import { capitalized, isExternal } from './words.js';
 
 const SUGGESTIONS = 50;
 
-interface ChoiceProps<Value extends string> {
-  readonly label: string;
-  readonly options: readonly (readonly [value: Value, text: string])[];
-  readonly value: Value;
-  readonly onChange: (value: Value) => void;
-}
-
-export function Choice<Value extends string>({ label, options, value, onChange }: ChoiceProps<Value>) {
-  return (
-    <label class="field">
-      <span>{label}</span>
-      <select
-        value={value}
-        onChange={({ currentTarget }) => onChange(options[currentTarget.selectedIndex]?.[0] ?? value)}
-      >
-        {options.map(([each, text]) => (
-          <option key={each} value={each}>
-            {capitalized(text)}
-          </option>
-        ))}
-      </select>
-    </label>
-  );
+/** The words for kinds and scopes are in lower case, because sentences use them too. */
+export function Choice<Value extends string>({ options, ...field }: SelectFieldProps<Value>) {
+  return <SelectField {...field} options={options.map(([value, text]) => [value, capitalized(text)])} />;
 }
 
 interface IdentityChoiceProps<Type extends IdentityType> {

@@ -1,6 +1,7 @@
 /** The IDs of deployed processes and decisions, and the fields that offer them. An ID that is not deployed yet can still be typed. */
 import { containsWords } from '@grevy/api/search';
 import { useState } from 'preact/hooks';
+import { Checkbox } from '../parts/checkbox.js';
 import { searchAll, useIdentityData } from './identity-data.js';
 
 const MAX_OFFERED = 50;
@@ -120,16 +121,15 @@ export function IdChecklist({ legend, placeholder, resourceType, chosen, onChang
           const name = known?.get(id);
           const remark = name === undefined ? known && 'not deployed' : name !== '' && name !== id && id;
           return (
-            <label key={id} class="check">
-              <input
-                type="checkbox"
-                checked={chosen.includes(id)}
-                onChange={({ currentTarget }) => toggle(id, currentTarget.checked)}
-              />
+            <Checkbox
+              key={id}
+              isChecked={chosen.includes(id)}
+              onChange={(isChecked) => toggle(id, isChecked)}
+            >
               <span>
                 <bdi>{name || id}</bdi> <bdi class="soft">{remark}</bdi>
               </span>
-            </label>
+            </Checkbox>
           );
         })}
         {found.length > MAX_OFFERED && (

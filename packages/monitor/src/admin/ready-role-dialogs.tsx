@@ -19,6 +19,7 @@ import {
 } from '@grevy/api/identity';
 import { useState } from 'preact/hooks';
 import { ActionFoot } from '../dialogs/action-foot.js';
+import { Checkbox } from '../parts/checkbox.js';
 import { Dialog } from '../parts/dialog.js';
 import type { Needs } from '../sign-in/permissions.js';
 import { Choice, IdentityChoice, trimmed } from './identity-choice.js';
@@ -134,18 +135,15 @@ export function RevokeRoleDialog({ held }: { held: HeldReadyRole }) {
         <fieldset class="permissions">
           <legend>Revoke it for</legend>
           {scopes.map((scope) => (
-            <label key={`${scope.kind} ${scope.id}`} class="check">
-              <input
-                type="checkbox"
-                checked={revoked.includes(scope)}
-                onChange={({ currentTarget }) =>
-                  setRevoked(
-                    currentTarget.checked ? [...revoked, scope] : revoked.filter((each) => each !== scope),
-                  )
-                }
-              />
+            <Checkbox
+              key={`${scope.kind} ${scope.id}`}
+              isChecked={revoked.includes(scope)}
+              onChange={(isChecked) =>
+                setRevoked(isChecked ? [...revoked, scope] : revoked.filter((each) => each !== scope))
+              }
+            >
               {capitalized(formatScopes([scope]))}
-            </label>
+            </Checkbox>
           ))}
         </fieldset>
       )}

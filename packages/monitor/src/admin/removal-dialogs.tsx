@@ -11,6 +11,7 @@ import {
 import { useState } from 'preact/hooks';
 import { go } from '../address.js';
 import { ActionFoot } from '../dialogs/action-foot.js';
+import { Checkbox } from '../parts/checkbox.js';
 import { Dialog } from '../parts/dialog.js';
 import type { Notice } from '../parts/stage.js';
 import { toList } from './address.js';
@@ -86,14 +87,9 @@ function RemovalDialog({ title, text, action, removal, security, send }: Removal
           <p class="message" role="alert">
             {OWN_ADMIN_WARNING}.
           </p>
-          <label class="check">
-            <input
-              type="checkbox"
-              checked={isAccepted}
-              onChange={({ currentTarget }) => setAccepted(currentTarget.checked)}
-            />
+          <Checkbox isChecked={isAccepted} onChange={setAccepted}>
             I want to give up the role
-          </label>
+          </Checkbox>
         </div>
       )}
     </Dialog>

@@ -4,6 +4,7 @@ import { FIRST_SEARCH_DEPTHS } from '@grevy/api/search';
 import { useState } from 'preact/hooks';
 import { DEFAULT_TENANT, setQuery, toDecision, toInstance } from '../address.js';
 import { CaseName, CaseNames } from '../parts/case-names.js';
+import { Checkbox } from '../parts/checkbox.js';
 import { State } from '../parts/icon.js';
 import { LoadingOf } from '../parts/loading.js';
 import { Permitted } from '../parts/permitted.js';
@@ -75,14 +76,12 @@ export function Decisions({ query }: { query: URLSearchParams }) {
             version {version} only
           </button>
         )}
-        <label class="check">
-          <input
-            type="checkbox"
-            checked={query.get('failed') === 'true'}
-            onChange={({ currentTarget }) => setQuery({ failed: currentTarget.checked ? 'true' : '' })}
-          />
+        <Checkbox
+          isChecked={query.get('failed') === 'true'}
+          onChange={(isChecked) => setQuery({ failed: isChecked ? 'true' : '' })}
+        >
           Failed only
-        </label>
+        </Checkbox>
         <p class="counts num">
           {value !== undefined && mayRead && (
             <span>

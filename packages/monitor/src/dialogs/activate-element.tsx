@@ -5,6 +5,7 @@ import { callText } from '../format/commands.js';
 import { validationErrorOfVariables } from '../format/json.js';
 import { SameAs } from '../parts/copy.js';
 import { Dialog } from '../parts/dialog.js';
+import { SelectField } from '../parts/select.js';
 import { JsonText, jsonOf } from '../server/json-text.js';
 import { post } from '../server/request.js';
 import { ActionFoot } from './action-foot.js';
@@ -38,16 +39,12 @@ export function ActivateElement({ model, subProcessId, subProcessKey }: Activate
         />
       }
     >
-      <label class="field">
-        <span>Element</span>
-        <select value={elementId} onChange={({ currentTarget }) => setElementId(currentTarget.value)}>
-          {elementIds.map((id) => (
-            <option key={id} value={id}>
-              {nameIn(model, id)}
-            </option>
-          ))}
-        </select>
-      </label>
+      <SelectField
+        label="Element"
+        options={elementIds.map((id) => [id, nameIn(model, id)])}
+        value={elementId}
+        onChange={setElementId}
+      />
       <VariablesField text={variables} onChange={setVariables} />
       <SameAs command={undefined} call={callText('POST', path, jsonOf(body))} />
     </Dialog>

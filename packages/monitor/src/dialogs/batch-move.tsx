@@ -8,6 +8,7 @@ import { DefinitionChoice, definitionsOf, type ProcessScope } from '../migration
 import { startBatchOperation } from '../operations/start-batch-operation.js';
 import { SameAs } from '../parts/copy.js';
 import { Dialog } from '../parts/dialog.js';
+import { type Option, Select } from '../parts/select.js';
 import { useTokens } from '../process/use-tokens.js';
 import { jsonOf } from '../server/json-text.js';
 import { post } from '../server/request.js';
@@ -71,32 +72,24 @@ export function MoveInstances({ scope, selection }: { scope: ProcessScope; selec
         <>
           <label class="field">
             <span>From</span>
-            <select
-              aria-label="From"
+            <Select
+              label="From"
+              options={sourceIds.map((id) => [
+                id,
+                `${nameIn(model, id)} (${numberText(tokens.get(id) ?? 0)})`,
+              ])}
               value={fromId}
-              onChange={({ currentTarget }) => setFromId(currentTarget.value)}
-            >
-              {sourceIds.map((id) => (
-                <option key={id} value={id}>
-                  {nameIn(model, id)} ({numberText(tokens.get(id) ?? 0)})
-                </option>
-              ))}
-            </select>
+              onChange={setFromId}
+            />
           </label>
           <label class="field">
             <span>To</span>
-            <select
-              aria-label="To"
+            <Select
+              label="To"
+              options={[['', 'Choose…'], ...targets.map(({ id, name }): Option => [id, name])]}
               value={toId ?? ''}
-              onChange={({ currentTarget }) => setToId(currentTarget.value)}
-            >
-              <option value="">Choose…</option>
-              {targets.map(({ id, name }) => (
-                <option key={id} value={id}>
-                  {name}
-                </option>
-              ))}
-            </select>
+              onChange={setToId}
+            />
           </label>
           <SameAs command={undefined} call={callText('POST', PATH, jsonOf(body, 2))} />
         </>

@@ -2,6 +2,7 @@
 import type { Term } from '@grevy/api/search';
 import { useState } from 'preact/hooks';
 import { startBatchOperation } from '../operations/start-batch-operation.js';
+import { Checkbox } from '../parts/checkbox.js';
 import { SameAs } from '../parts/copy.js';
 import { Dialog } from '../parts/dialog.js';
 import { jsonOf } from '../server/json-text.js';
@@ -125,14 +126,9 @@ function useSkipListeners() {
     option: isChecked ? { skipListeners: true } : undefined,
     flag: isChecked ? ' --skip-listeners' : '',
     checkbox: (
-      <label class="check">
-        <input
-          type="checkbox"
-          checked={isChecked}
-          onChange={({ currentTarget }) => setChecked(currentTarget.checked)}
-        />
+      <Checkbox isChecked={isChecked} onChange={setChecked}>
         Skip listeners, and any clean-up that they would do
-      </label>
+      </Checkbox>
     ),
   };
 }

@@ -7,6 +7,7 @@ import { toInstance } from '../address.js';
 import { callText } from '../format/commands.js';
 import { counted } from '../format/numbers.js';
 import { formatRejection } from '../format/rejections.js';
+import { Checkbox } from '../parts/checkbox.js';
 import { SameAs } from '../parts/copy.js';
 import { Dialog } from '../parts/dialog.js';
 import { jsonOf } from '../server/json-text.js';
@@ -56,14 +57,9 @@ export function EraseCases({ filter, onErased }: { filter: object; onErased?: ()
         </p>
       ))}
       {(includeWaitingMessages || (preview?.kept.waitingMessages ?? 0) > 0) && (
-        <label class="check">
-          <input
-            type="checkbox"
-            checked={includeWaitingMessages}
-            onChange={({ currentTarget }) => setIncludeWaitingMessages(currentTarget.checked)}
-          />
+        <Checkbox isChecked={includeWaitingMessages} onChange={setIncludeWaitingMessages}>
           Also erase waiting messages
-        </label>
+        </Checkbox>
       )}
       <SameAs
         command={undefined}

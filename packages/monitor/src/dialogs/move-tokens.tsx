@@ -4,6 +4,7 @@ import { useState } from 'preact/hooks';
 import type { Model } from '../diagram/model.js';
 import { SameAs } from '../parts/copy.js';
 import { Dialog } from '../parts/dialog.js';
+import { SelectField } from '../parts/select.js';
 import { jsonOf } from '../server/json-text.js';
 import { post } from '../server/request.js';
 import { callText, commandLine } from '../format/commands.js';
@@ -79,26 +80,18 @@ export function MoveTokens({ processInstanceKey, running, model, fromId, toId }:
         />
       }
     >
-      <label class="field">
-        <span>From</span>
-        <select value={from} onChange={({ currentTarget }) => setFrom(currentTarget.value)}>
-          {sources.map(({ value, text }) => (
-            <option key={value} value={value}>
-              {text}
-            </option>
-          ))}
-        </select>
-      </label>
-      <label class="field">
-        <span>To</span>
-        <select value={to} onChange={({ currentTarget }) => setTo(currentTarget.value)}>
-          {targets.map(({ id, name }) => (
-            <option key={id} value={id}>
-              {name}
-            </option>
-          ))}
-        </select>
-      </label>
+      <SelectField
+        label="From"
+        options={sources.map(({ value, text }) => [value, text])}
+        value={from}
+        onChange={setFrom}
+      />
+      <SelectField
+        label="To"
+        options={targets.map(({ id, name }) => [id, name])}
+        value={to}
+        onChange={setTo}
+      />
       <SameAs
         command={commandLine('move', processInstanceKey, from, to)}
         call={callText('POST', path, jsonOf(body, 2))}

@@ -11,6 +11,7 @@ import { go, toInstance } from '../address.js';
 import { type Model, nameIn } from '../diagram/model.js';
 import { callText, commandLine } from '../format/commands.js';
 import { formatRejection } from '../format/rejections.js';
+import { Checkbox } from '../parts/checkbox.js';
 import { SameAs } from '../parts/copy.js';
 import { Dialog } from '../parts/dialog.js';
 import { jsonOf } from '../server/json-text.js';
@@ -85,22 +86,20 @@ export function RestartInstance({ processInstanceKey, isCanceled, model }: Resta
           </p>
         ))}
         {[...new Set([...partlyDone, ...rerunElementIds])].sort().map((id) => (
-          <label key={id} class="check">
-            <input
-              type="checkbox"
-              checked={accepted.includes(id)}
-              onChange={({ currentTarget: { checked } }) =>
-                setAccepted(checked ? [...accepted, id] : accepted.filter((each) => each !== id))
-              }
-            />
+          <Checkbox
+            key={id}
+            isChecked={accepted.includes(id)}
+            onChange={(isChecked) =>
+              setAccepted(isChecked ? [...accepted, id] : accepted.filter((each) => each !== id))
+            }
+          >
             Run {nameOf(id)} again as a whole
-          </label>
+          </Checkbox>
         ))}
         {(acceptLostCompensation || refusals.some(({ kind }) => kind === 'COMPENSATION_LOST')) && (
-          <label class="check">
-            <input type="checkbox" checked={isLossChecked} onChange={() => setLossChecked(!isLossChecked)} />
+          <Checkbox isChecked={isLossChecked} onChange={setLossChecked}>
             Accept the loss of these compensations
-          </label>
+          </Checkbox>
         )}
         {elementIds.length > 0 && (
           <p>

@@ -4,6 +4,7 @@ import { useState } from 'preact/hooks';
 import { callText, commandLine, searchCommand } from '../format/commands.js';
 import { counted, numberText } from '../format/numbers.js';
 import { startBatchOperation } from '../operations/start-batch-operation.js';
+import { Checkbox } from '../parts/checkbox.js';
 import { SameAs } from '../parts/copy.js';
 import { Dialog } from '../parts/dialog.js';
 import { jsonOf } from '../server/json-text.js';
@@ -117,14 +118,9 @@ interface WithCalledProps {
 
 function WithCalled({ change, isChecked, onChange }: WithCalledProps) {
   return (
-    <label class="check">
-      <input
-        type="checkbox"
-        checked={isChecked}
-        onChange={({ currentTarget }) => onChange(currentTarget.checked)}
-      />
+    <Checkbox isChecked={isChecked} onChange={onChange}>
       Also {change} called instances
-    </label>
+    </Checkbox>
   );
 }
 

@@ -7,6 +7,7 @@ import { FirstStart } from '../first-start/first-start.js';
 import { formatRejection } from '../format/rejections.js';
 import { STATE_WORDS } from '../format/states.js';
 import { SUSPENDED_FILTER, useSuspendedCount } from '../instances/suspended-count.js';
+import { Checkbox } from '../parts/checkbox.js';
 import { State } from '../parts/icon.js';
 import { get, post } from '../server/request.js';
 import { useProblems } from '../server/use-problems.js';
@@ -212,14 +213,9 @@ function Processes({ list, definitions }: ProcessesProps) {
           placeholder="Find a process"
           aria-label="Find a process"
         />
-        <label class="check">
-          <input
-            type="checkbox"
-            checked={isRunningOnly}
-            onChange={({ currentTarget }) => setRunningOnly(currentTarget.checked)}
-          />
+        <Checkbox isChecked={isRunningOnly} onChange={setRunningOnly}>
           Active only
-        </label>
+        </Checkbox>
       </div>
       <table class="list">
         <thead>

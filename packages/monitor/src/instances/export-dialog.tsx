@@ -15,6 +15,7 @@ import { SameAs } from '../parts/copy.js';
 import { Dialog } from '../parts/dialog.js';
 import { Field } from '../parts/field.js';
 import { saveBlob } from '../parts/save-file.js';
+import { SelectField } from '../parts/select.js';
 import { jsonOf } from '../server/json-text.js';
 import { download } from '../server/request.js';
 import { NEEDS } from '../sign-in/needs.js';
@@ -109,20 +110,8 @@ interface ChoiceProps<Value extends string> {
 }
 
 function Choice<Value extends string>({ label, values, texts, value, onChange }: ChoiceProps<Value>) {
+  const options = values.map((each) => [each, texts[each][0]] as const);
   return (
-    <label class="field">
-      <span>{label}</span>
-      <select
-        value={value}
-        onChange={({ currentTarget }) => onChange(values[currentTarget.selectedIndex] ?? value)}
-      >
-        {values.map((each) => (
-          <option key={each} value={each}>
-            {texts[each][0]}
-          </option>
-        ))}
-      </select>
-      <em>{texts[value][1]}</em>
-    </label>
+    <SelectField label={label} options={options} value={value} onChange={onChange} hint={texts[value][1]} />
   );
 }

@@ -5,6 +5,7 @@ import { setQuery, useAddress } from '../address.js';
 import { TextField } from '../dialogs/variables-field.js';
 import { STATE_WORDS } from '../format/states.js';
 import { Dialog } from '../parts/dialog.js';
+import { Select, SelectField } from '../parts/select.js';
 import { closeDialog, openDialog } from '../parts/stage.js';
 import { DEFAULT_FILTER, filterTextOf, parsedFilter, queryOf, valueOfTerm, withoutTerms } from './filter.js';
 
@@ -22,19 +23,12 @@ export function FilterControls({ text = DEFAULT_FILTER }: { text: string | undef
   const state = valueOfTerm(text, 'state') ?? 'any';
   return (
     <>
-      <select
-        aria-label="State"
+      <Select
+        label="State"
+        options={Object.entries({ ...STATES, [state]: STATES[state] ?? state })}
         value={state}
-        onChange={({ currentTarget }) =>
-          setQuery({ q: queryOf(`state:${currentTarget.value} ${withoutTerms(text, 'state')}`) })
-        }
-      >
-        {Object.entries({ ...STATES, [state]: STATES[state] ?? state }).map(([value, name]) => (
-          <option key={value} value={value}>
-            {name}
-          </option>
-        ))}
-      </select>
+        onChange={(chosen) => setQuery({ q: queryOf(`state:${chosen} ${withoutTerms(text, 'state')}`) })}
+      />
       <button type="button" onClick={() => openDialog(<AddFilter />)}>
         Add filter…
       </button>
@@ -91,7 +85,7 @@ function AddFilter() {
         </button>
       }
     >
-      <Choice
+      <SelectField
         label="Filter by"
         value={name}
         options={Object.entries(FIELDS).map(([each, { label }]) => [each, label])}
@@ -104,7 +98,7 @@ function AddFilter() {
       {field === VARIABLE && (
         <TextField name="Name, such as total or customer.city" value={variable} onChange={setVariable} />
       )}
-      <Choice
+      <SelectField
         label="Comparison"
         value={comparison}
         options={Object.entries(field.comparisons)}
@@ -134,26 +128,4 @@ function termOf(name: string, variable: string, comparison: string, typed: strin
     operator: isOperator ? (before as Operator) : '=',
     value: isOperator ? text : before + text + after,
   };
-}
-
-interface ChoiceProps {
-  readonly label: string;
-  readonly value: string;
-  readonly options: readonly (readonly [value: string, name: string])[];
-  readonly onChange: (value: string) => void;
-}
-
-function Choice({ label, value, options, onChange }: ChoiceProps) {
-  return (
-    <label class="field">
-      <span>{label}</span>
-      <select value={value} onChange={({ currentTarget }) => onChange(currentTarget.value)}>
-        {options.map(([each, name]) => (
-          <option key={each} value={each}>
-            {name}
-          </option>
-        ))}
-      </select>
-    </label>
-  );
 }

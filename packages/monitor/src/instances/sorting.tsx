@@ -7,6 +7,7 @@ import {
   SearchError,
 } from '@grevy/api/search';
 import { setQuery } from '../address.js';
+import { Select } from '../parts/select.js';
 
 /** Undefined if the address names no order, or an unknown one. */
 export function chosenOrder(query: URLSearchParams): InstanceOrder | undefined {
@@ -53,17 +54,12 @@ const ORDERS: Readonly<Record<string, string>> = {
 export function SortChoice({ query }: { query: URLSearchParams }) {
   const sort = query.get('sort') ?? '';
   return (
-    <select
+    <Select
       class="narrow-sort"
-      aria-label="Sort"
+      label="Sort"
+      options={Object.entries(ORDERS)}
       value={Object.hasOwn(ORDERS, sort) ? sort : ''}
-      onChange={({ currentTarget }) => setQuery({ sort: currentTarget.value })}
-    >
-      {Object.entries(ORDERS).map(([value, name]) => (
-        <option key={value} value={value}>
-          {name}
-        </option>
-      ))}
-    </select>
+      onChange={(chosen) => setQuery({ sort: chosen })}
+    />
   );
 }

@@ -8,6 +8,7 @@ import {
   type RemedyOption,
 } from '@grevy/api/migration-words';
 import { counted } from '../format/numbers.js';
+import { Checkbox } from '../parts/checkbox.js';
 
 /** A remedy for one element of the target. */
 export interface Choice {
@@ -54,16 +55,12 @@ export function KeptProperties({ properties, offered, chosen, onChange }: KeptPr
                 </p>
               ))}
             {isOption(remedy) && (
-              <label class="check">
-                <input
-                  type="checkbox"
-                  checked={others.length < chosen.length}
-                  onChange={({ currentTarget }) =>
-                    onChange(currentTarget.checked ? [...others, { remedy, elementId }] : others)
-                  }
-                />
+              <Checkbox
+                isChecked={others.length < chosen.length}
+                onChange={(isChecked) => onChange(isChecked ? [...others, { remedy, elementId }] : others)}
+              >
                 {OFFERS[remedy]} '{elementId}'
-              </label>
+              </Checkbox>
             )}
             <p class="soft">
               {remedy === 'RESTART' &&

@@ -2,6 +2,7 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { setQuery, useAddress } from '../address.js';
 import { fieldValueOf } from '../format/times.js';
+import { Select } from '../parts/select.js';
 import { useNames } from '../people/names.js';
 
 const FIELDS = ['actorId', 'processDefinitionId', 'from', 'to'] as const;
@@ -46,17 +47,12 @@ export function AuditFilter({ filter, actors, processNames }: AuditFilterProps) 
       </label>
       <label class="check">
         <span>Process</span>
-        <select
-          aria-label="Process"
+        <Select
+          label="Process"
+          options={[...processes]}
           value={processId}
-          onChange={({ currentTarget }) => setQuery({ processDefinitionId: currentTarget.value })}
-        >
-          {[...processes].map(([id, name]) => (
-            <option key={id} value={id}>
-              {name}
-            </option>
-          ))}
-        </select>
+          onChange={(processDefinitionId) => setQuery({ processDefinitionId })}
+        />
       </label>
       <TimeLimit label="From" name="from" filter={filter} />
       <TimeLimit label="To" name="to" filter={filter} />

@@ -5,6 +5,7 @@ import { labelOf } from '@grevy/api/unknown-kind';
 import { toInstance } from '../address.js';
 import { numberText } from '../format/numbers.js';
 import { STATE_WORDS } from '../format/states.js';
+import { Checkbox } from '../parts/checkbox.js';
 import { Key } from '../parts/key.js';
 import { LoadingOf } from '../parts/loading.js';
 import { Time } from '../parts/time.js';
@@ -68,17 +69,15 @@ function Items({ operation }: { operation: BatchOperation }) {
       <div class="head">
         <h2>Items</h2>
         {operationsFailedCount > 0 && (
-          <label class="check">
-            <input
-              type="checkbox"
-              checked={isFailedOnly}
-              onChange={({ currentTarget }) => {
-                setFailedOnly(currentTarget.checked);
-                setFrom(0);
-              }}
-            />
+          <Checkbox
+            isChecked={isFailedOnly}
+            onChange={(isChecked) => {
+              setFailedOnly(isChecked);
+              setFrom(0);
+            }}
+          >
             Failed only
-          </label>
+          </Checkbox>
         )}
       </div>
       <table class="list items">

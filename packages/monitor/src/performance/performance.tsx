@@ -3,6 +3,7 @@ import type { CommonPaths, ProcessDefinition, ProcessPerformance, SlowestInstanc
 import { setQuery, toProcess } from '../address.js';
 import { fullTime } from '../format/times.js';
 import { Loading } from '../parts/loading.js';
+import { Select } from '../parts/select.js';
 import { VersionChoice } from '../process/version-choice.js';
 import { ofOneTenant, versionsOf } from '../process/versions.js';
 import { get } from '../server/request.js';
@@ -58,17 +59,12 @@ export function Performance({ query }: { query: URLSearchParams }) {
           chosen={chosen.length > 1 ? 'all' : String(newest.version)}
           text={undefined}
         />
-        <select
-          aria-label="Period"
+        <Select
+          label="Period"
+          options={PERIODS.map(({ id, name }) => [id, name])}
           value={period.id}
-          onChange={({ currentTarget }) => setQuery({ period: currentTarget.value })}
-        >
-          {PERIODS.map(({ id, name }) => (
-            <option key={id} value={id}>
-              {name}
-            </option>
-          ))}
-        </select>
+          onChange={(id) => setQuery({ period: id })}
+        />
       </div>
       <Report
         definition={newest}

@@ -1,5 +1,6 @@
 /** The choices of the heat map, its scale, and how exact it is. */
 import { setQuery } from '../address.js';
+import { type Option, Select } from '../parts/select.js';
 import { type Period, PERIODS } from '../performance/periods.js';
 import { type Colouring, COLOURINGS, type Heat } from './heat.js';
 
@@ -14,27 +15,22 @@ export function HeatLegend({ colouring, period, heat }: HeatLegendProps) {
     <>
       <label>
         Color by{' '}
-        <select value={colouring.id} onChange={({ currentTarget }) => setQuery({ by: currentTarget.value })}>
-          {COLOURINGS.map(({ id, name }) => (
-            <option key={id} value={id}>
-              {name}
-            </option>
-          ))}
-        </select>
+        <Select
+          options={COLOURINGS.map(({ id, name }) => [id, name])}
+          value={colouring.id}
+          onChange={(by) => setQuery({ by })}
+        />
       </label>
       <label>
         Started{' '}
-        <select
+        <Select
+          options={[
+            ['', 'at any time'],
+            ...PERIODS.map(({ id, name }): Option => [id, `in the ${name.toLowerCase()}`]),
+          ]}
           value={period?.id ?? ''}
-          onChange={({ currentTarget }) => setQuery({ period: currentTarget.value })}
-        >
-          <option value="">at any time</option>
-          {PERIODS.map(({ id, name }) => (
-            <option key={id} value={id}>
-              in the {name.toLowerCase()}
-            </option>
-          ))}
-        </select>
+          onChange={(id) => setQuery({ period: id })}
+        />
       </label>
       <ol>
         {heat?.labels.map((text, index) => (

@@ -3,6 +3,7 @@ import { parseVariablePath } from '@grevy/protocol/variable-path';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { TextField } from '../dialogs/variables-field.js';
 import { compactJson, validationErrorOfNewValue } from '../format/json.js';
+import { SelectField } from '../parts/select.js';
 import { JsonText } from '../server/json-text.js';
 import { type Edit, type Field, idOf } from './value-edits.js';
 
@@ -113,19 +114,15 @@ function NewVariableFields({ variable, nameError, scopes, onChange }: NewVariabl
         onChange={(value) => onChange({ ...variable, value })}
       />
       {scopes.size > 1 && (
-        <label class="field">
-          <span>Scope</span>
-          <select
-            value={variable.scopeKey}
-            onChange={({ currentTarget }) => onChange({ ...variable, scopeKey: currentTarget.value })}
-          >
-            {[...scopes].map(([key, name], index) => (
-              <option key={key} value={key}>
-                {index === 0 ? 'Process instance' : `Local to ${name}`}
-              </option>
-            ))}
-          </select>
-        </label>
+        <SelectField
+          label="Scope"
+          options={[...scopes].map(([key, name], index) => [
+            key,
+            index === 0 ? 'Process instance' : `Local to ${name}`,
+          ])}
+          value={variable.scopeKey}
+          onChange={(scopeKey) => onChange({ ...variable, scopeKey })}
+        />
       )}
     </fieldset>
   );

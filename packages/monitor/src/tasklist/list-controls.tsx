@@ -3,6 +3,7 @@ import type { Inbox, InboxCount } from '@grevy/api';
 import { useState } from 'preact/hooks';
 import { go } from '../address.js';
 import { SavedViewsDialog, useSavedViews } from '../parts/saved-views.js';
+import { Select } from '../parts/select.js';
 import { openDialog } from '../parts/stage.js';
 import { savedFiltersKey } from '../sign-in/personal-storage.js';
 import { texts } from '../texts/texts.js';
@@ -81,16 +82,11 @@ function SortChoice({ list, onChange }: { list: ListState; onChange: (sort: List
   return (
     <label>
       <span class="soft">{texts.filters.sortBy}</span>
-      <select
+      <Select
+        options={([usual, ...others] as const).map((each) => [each, sorts[each]])}
         value={sort ?? usual}
-        onChange={({ currentTarget }) => onChange(others.find((each) => each === currentTarget.value))}
-      >
-        {([usual, ...others] as const).map((each) => (
-          <option key={each} value={each}>
-            {sorts[each]}
-          </option>
-        ))}
-      </select>
+        onChange={(chosen) => onChange(others.find((each) => each === chosen))}
+      />
     </label>
   );
 }
