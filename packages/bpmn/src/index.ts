@@ -1,6 +1,6 @@
 /** @grevy/bpmn: from a BPMN file to the model that the engine executes. */
 export { ZEEBE_NAMESPACE } from './document/namespaces.js';
-export { evaluateConstant, readsClusterVariables } from './expression/evaluation-failure.js';
+export { evaluateConstant, readsClusterVariables, withWarnings } from './expression/evaluation-failure.js';
 export { feelTextOf } from './expression/feel-text.js';
 export { computesTimes, modelKindOf } from './model-text.js';
 export { SEMANTICS_LEVELS, type Semantics } from './document/semantics.js';

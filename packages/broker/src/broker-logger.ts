@@ -9,3 +9,13 @@ export interface BrokerLogger {
 
 /** Begins a line that is the only copy of a record which an exporter's target has refused. No rate limit may drop it. */
 export const REFUSED_RECORD_PREFIX = 'Refused record: ';
+
+/** Prepares the fields of a log line for another thread or process. An error loses its class on the way, so its text is sent. */
+export function cloneable(fields: object): object {
+  return Object.fromEntries(
+    Object.entries(fields).map(([name, value]) => [
+      name,
+      value instanceof Error ? (value.stack ?? value.message) : value,
+    ]),
+  );
+}

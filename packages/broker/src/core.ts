@@ -5,3 +5,4 @@ export { DEFAULT_CHECKS } from './core/check-settings.js';
 export type { Moment } from './core/moment.js';
 export type { TurnResult } from './core/turn.js';
 export { OpenJobStreams } from './open-job-streams.js';
+export { outcomeOf } from './partition/waiting-requests.js';

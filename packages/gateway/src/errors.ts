@@ -274,7 +274,7 @@ export function tenantsNotProvided(): GrpcError {
   return unauthenticated('Expected Identity to provide authorized tenants, see cause for details');
 }
 
-function unauthenticated(message: string): GrpcError {
+export function unauthenticated(message: string): GrpcError {
   return new GrpcError(StatusCode.UNAUTHENTICATED, message, [], 'plain');
 }
 

@@ -1,6 +1,7 @@
 /** The variables that a decision reads, and the shape of its result. */
 import type { XmlElement } from '@grevy/xml';
 import type { Budget } from './budget.js';
+import { childrenOf } from './decision-tables/table.js';
 import { Inference } from './inference.js';
 import { withNullsOf, withUnprovenNull } from './nulls.js';
 import { EMPTY_SCOPE, withNames, type OnRead, type Scope } from './scope.js';
@@ -235,8 +236,4 @@ function orDeclared(inferred: Shape, declaration: XmlElement | undefined): Shape
 
 function variableOf(xml: XmlElement): string | undefined {
   return childrenOf(xml, 'variable')[0]?.attribute('name');
-}
-
-function childrenOf(xml: XmlElement, name: string): readonly XmlElement[] {
-  return xml.children.filter(({ localName }) => localName === name);
 }

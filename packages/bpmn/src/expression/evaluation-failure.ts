@@ -46,6 +46,7 @@ export function evaluateConstant(
   return evaluation;
 }
 
+/** Appends the warnings of an evaluation to a failure message (spec 10 §5.6). */
 export function withWarnings(message: string, warnings: readonly Warning[]): string {
   if (warnings.length === 0) return message;
   const lines = warnings.map((warning) => `[${warning.type}] ${warning.message}`);

@@ -31,7 +31,7 @@ export class WaitingRequests {
   }
 }
 
-function outcomeOf(response: EngineResponse, position: number): CommandOutcome {
+export function outcomeOf(response: EngineResponse, position: number): CommandOutcome {
   if (response.kind === 'accepted') return { kind: 'accepted', record: response.record, position };
   const { rejectionType, reason, intent } = response;
   return { kind: 'rejected', rejectionType, reason, intent };

@@ -3,7 +3,7 @@ import { resourceLimits, type MessagePort } from 'node:worker_threads';
 import { BusServer } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
 import { afterAligned, SYSTEM_RUNTIME } from '@grevy/runtime';
-import type { BrokerLogger } from '../broker-logger.js';
+import { type BrokerLogger, cloneable } from '../broker-logger.js';
 import { ExporterThread } from '../exporting/exporter-thread.js';
 import { STATUS_PERIOD_MS } from '../limits.js';
 import { OpenJobStreams } from '../open-job-streams.js';
@@ -150,14 +150,4 @@ export class ServingThread {
   #post(message: FromPartitionThread): void {
     this.port.postMessage(message);
   }
-}
-
-/** Errors lose their class on the way; their text must not. */
-function cloneable(fields: object): object {
-  return Object.fromEntries(
-    Object.entries(fields).map(([name, value]) => [
-      name,
-      value instanceof Error ? (value.stack ?? value.message) : value,
-    ]),
-  );
 }

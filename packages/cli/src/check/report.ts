@@ -2,6 +2,7 @@
 import { HOW_TO_START_CONNECTORS } from '@grevy/api/connector-types';
 import type { CheckReport, ReportedFinding } from '@grevy/gateway/model-check/report';
 import { MAX_FINDING_LENGTH } from '../limits.js';
+import { counted } from '../terminal/counted.js';
 import { formatName, joinLines } from '../terminal/format-text.js';
 
 /** Notes come first and errors last, where a terminal still shows them. Workers and built-in connectors are only summed up. */
@@ -68,8 +69,4 @@ function abridged(message: string): string {
   const line = message.replace(/[\r\n][\r\n\t ]*/g, ' ').trim();
   const half = MAX_FINDING_LENGTH / 2;
   return line.length > MAX_FINDING_LENGTH ? `${line.slice(0, half)} … ${line.slice(-half)}` : line;
-}
-
-function counted(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? '' : 's'}`;
 }

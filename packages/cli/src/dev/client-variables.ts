@@ -2,8 +2,8 @@
  * The variables that lead each supported client to the server of `grevy dev`. All of them are set, because an application that loads
  * `.env` itself would fill a gap with the address of a shared server, and its unfinished workers would take real jobs.
  */
+import { formatEndpoint } from '@grevy/runtime/outgoing/host-pattern';
 import type { Server } from '@grevy/server';
-import { formatAddress } from '../commands/server/start.js';
 
 interface ServerAddresses {
   readonly gatewayAddress: Server['gatewayAddress'];
@@ -21,7 +21,7 @@ export function clientVariables(server: ServerAddresses, environment: NodeJS.Pro
 }
 
 function addressVariables({ gatewayAddress, hasGatewayTls, restUrl }: ServerAddresses): NodeJS.ProcessEnv {
-  const address = formatAddress(gatewayAddress);
+  const address = formatEndpoint(gatewayAddress);
   const grpcUrl = `${hasGatewayTls ? 'https' : 'http'}://${address}`;
   return {
     // Several clients share these. @camunda8/sdk accepts only the schemes grpc and grpcs.

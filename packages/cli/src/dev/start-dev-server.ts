@@ -1,8 +1,9 @@
 /** Starts the server of `grevy dev`, and tells people and the application how to reach it. */
 import type { Log, RunningConnectors } from '@grevy/connectors';
+import { formatEndpoint } from '@grevy/runtime/outgoing/host-pattern';
 import { openToOthers, serverLog, type Server, type ServerOptions } from '@grevy/server';
 import { DevelopmentServer } from '@grevy/server/development';
-import { formatAddress, openedAddress, startFailure } from '../commands/server/start.js';
+import { openedAddress, startFailure } from '../commands/server/start.js';
 import { clientVariables } from './client-variables.js';
 import { printLine } from './dev-output.js';
 import type { DevSettings } from './dev-settings.js';
@@ -39,12 +40,12 @@ export async function startDevServer(
   });
   const { gatewayAddress, restAddress = gatewayAddress } = server.running;
   const { tls, contextPath = '' } = options.rest ?? {};
-  const restUrl = `${tls === undefined ? 'http' : 'https'}://${formatAddress(openedAddress(restAddress))}${contextPath}`;
+  const restUrl = `${tls === undefined ? 'http' : 'https'}://${formatEndpoint(openedAddress(restAddress))}${contextPath}`;
   const hasGatewayTls = options.gateway?.tls !== undefined;
   const lines = [
     ...notices,
     openToOthers(options) ?? [],
-    `Gateway (gRPC): ${formatAddress(gatewayAddress)}`,
+    `Gateway (gRPC): ${formatEndpoint(gatewayAddress)}`,
     `Monitor: ${restUrl}/operate`,
     `Task list: ${restUrl}/tasklist`,
     ...signInHints,

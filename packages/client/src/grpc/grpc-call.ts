@@ -4,6 +4,7 @@
  * `sink.end` is called once, after the last message. A request is resent on a new connection only if the gateway refused it
  * unprocessed (REFUSED_STREAM, or a connection that the gateway is closing).
  */
+import type { StreamEnd } from '@grevy/http2';
 import { messageOf } from '@grevy/protocol/message-of';
 import { GatewayError } from '../gateway-error.js';
 import { MAX_REFUSALS, MAX_TIMER_MS } from '../limits.js';
@@ -16,7 +17,6 @@ import {
   type Http2Stream,
   type ResponseHeaders,
   type ResponseReceiver,
-  type StreamEnd,
 } from './http2-connection.js';
 import type { LiveConnection } from './live-connection.js';
 import { MessageReader, MessageTooLargeError } from './message-frame.js';

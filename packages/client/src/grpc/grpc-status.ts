@@ -1,7 +1,8 @@
 /** The status with which a call of gRPC ends: its code, its description and its details (gRPC over HTTP/2, "Responses"). */
+import type { StreamEnd } from '@grevy/http2';
 import protobuf from 'protobufjs';
 import { GatewayError, statusName, type StatusDetail, type StatusName } from '../gateway-error.js';
-import { Http2ErrorCode, type ResponseHeaders, type StreamEnd } from './http2-connection.js';
+import { Http2ErrorCode, type ResponseHeaders } from './http2-connection.js';
 
 const { root } = protobuf.parse(
   `syntax = "proto3";

@@ -3,6 +3,7 @@
  * provides an `Http2Framing`.
  */
 import type { Socket } from 'node:net';
+import type { StreamEnd } from '@grevy/http2';
 
 /** Header fields, keyed by their lower-case names. The client reads no field that can have several values. */
 export type RequestHeaders = Readonly<Record<string, string>>;
@@ -16,14 +17,6 @@ export const Http2ErrorCode = {
   ENHANCE_YOUR_CALM: 11,
   INADEQUATE_SECURITY: 12,
 } as const;
-
-export interface StreamEnd {
-  /** The error code of the stream's reset, or 0 if it ended without a reset. */
-  readonly errorCode: number;
-  readonly error?: Error;
-  /** Whether the stream ended because its connection did. */
-  readonly isConnectionLost: boolean;
-}
 
 /** Receives the parts of a response. Its methods are called in the order in which they are declared. */
 export interface ResponseReceiver {

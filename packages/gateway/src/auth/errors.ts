@@ -1,4 +1,5 @@
 /** The errors of authentication with passwords, signing keys, sessions and stored identity data (spec 32 §2). */
+import { unauthenticated } from '../errors.js';
 import { GrpcError, StatusCode } from '../grpc/status.js';
 
 export function credentialsMissing(): GrpcError {
@@ -75,8 +76,4 @@ export function accessExtended(): GrpcError {
     StatusCode.UNAVAILABLE,
     'The permissions of the caller have changed. Please call again.',
   );
-}
-
-function unauthenticated(message: string): GrpcError {
-  return new GrpcError(StatusCode.UNAUTHENTICATED, message, [], 'plain');
 }

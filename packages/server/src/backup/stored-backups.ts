@@ -1,5 +1,6 @@
 /** The backups in a store, as the schedule, the retention and the metrics need them. */
 import type { BackupState } from '@grevy/management';
+import { groupBy } from '@grevy/protocol/group-by';
 import { backupInfos, type Manifest } from './manifest.js';
 
 export interface StoredBackup {
@@ -18,8 +19,7 @@ export function storedBackups(
   all: readonly Manifest[],
   isBrokerUp: (brokerId: number) => boolean,
 ): readonly StoredBackup[] {
-  const byId = new Map<number, Manifest[]>();
-  for (const manifest of all) byId.set(manifest.backupId, [...(byId.get(manifest.backupId) ?? []), manifest]);
+  const byId = groupBy(all, ({ backupId }) => backupId);
   return [...byId.values()]
     .flatMap((manifests) =>
       backupInfos(manifests).map(({ backupId, state }) => ({

@@ -3,6 +3,7 @@
  * through the server's bus. It ends with the server.
  */
 import { Socket } from 'node:net';
+import { cloneable } from '@grevy/broker/broker-logger';
 import { RemoteBus, startGateway, type GatewayHandle, type Logger } from '@grevy/gateway';
 import { createReaderThread } from '@grevy/gateway/reader-thread';
 import { FULL_ACCESS } from '@grevy/protocol';
@@ -134,16 +135,6 @@ class GatewayProcessMain {
 function tell(message: FromGateway): void {
   // A server that has just been killed is no error: `disconnect` follows.
   if (process.connected) process.send?.(message, () => undefined);
-}
-
-/** Errors lose their class on the way; their text must not. */
-function cloneable(fields: object): object {
-  return Object.fromEntries(
-    Object.entries(fields).map(([name, value]) => [
-      name,
-      value instanceof Error ? (value.stack ?? value.message) : value,
-    ]),
-  );
 }
 
 const main = new GatewayProcessMain();

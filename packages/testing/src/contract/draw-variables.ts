@@ -4,12 +4,13 @@
  */
 import type { SchemaObject } from '@grevy/bpmn/data-flow';
 import type { JsonObject, JsonValue } from '@grevy/client';
+import { pathOfPointer } from '@grevy/forms';
 import { messageOf } from '@grevy/protocol/message-of';
 import type { GenerateSyncOptions, JsonSchema } from 'json-schema-faker';
 import { MAX_DRAW_ATTEMPTS, MAX_DRAWN_DEPTH } from '../limits.js';
 import { pick, type Random } from '../simulation/values/domain.js';
 import { generateSync } from './schema-libraries.js';
-import { pathOf, violationOf } from './validation.js';
+import { violationOf } from './validation.js';
 
 /**
  * The keywords with which a schema defines its own choices or parts. Such a schema does not take a suggested value, which would
@@ -49,7 +50,7 @@ function drawOnce(schema: SchemaObject, random: Random, suggest: Suggest): unkno
     outputTransform: (drawn, given, pointer) => {
       if (pointer === '' || pointer === '/') return drawn;
       const field = { ...(typeof given === 'object' && given), $defs: schema.$defs ?? {} } as SchemaObject;
-      for (const candidate of candidates(field, drawn, suggest(pathOf(pointer)), random))
+      for (const candidate of candidates(field, drawn, suggest(pathOfPointer(pointer)), random))
         if (candidate !== undefined && violationOf(field, candidate) === undefined) return candidate;
       return drawn;
     },

@@ -1,5 +1,6 @@
 /** Validates a value against a schema of the contract. */
 import type { SchemaObject } from '@grevy/bpmn/data-flow';
+import { pathOfPointer } from '@grevy/forms';
 import type { ErrorObject, ValidateFunction } from 'ajv';
 import { MAX_NAMED_VIOLATIONS, MAX_SHOWN_VALUE_LENGTH } from '../limits.js';
 import { addFormats, Ajv2020 } from './schema-libraries.js';
@@ -30,19 +31,11 @@ export function violationOf(schema: SchemaObject, value: unknown): string | unde
   return [...new Set(validate.errors?.slice(0, MAX_NAMED_VIOLATIONS).map(formatError))].join('; ');
 }
 
-/** The keys and indexes of a JSON pointer (RFC 6901). */
-export function pathOf(pointer: string): readonly string[] {
-  return pointer
-    .split('/')
-    .slice(1)
-    .map((key) => key.replaceAll('~1', '/').replaceAll('~0', '~'));
-}
-
 function formatError({ instancePath, keyword, params, message, schema, data }: ErrorObject): string {
   const { missingProperty, additionalProperty, unevaluatedProperty }: Partial<Record<string, string>> =
     params;
   const property = missingProperty ?? additionalProperty ?? unevaluatedProperty;
-  const path = [pathOf(instancePath), property ?? []].flat();
+  const path = [pathOfPointer(instancePath), property ?? []].flat();
   const field = path.length === 0 ? 'the variables' : `'${path.join('.')}'`;
   if (property !== undefined)
     return `${field} is ${missingProperty === undefined ? 'not declared' : 'missing'}`;

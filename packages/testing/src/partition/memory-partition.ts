@@ -6,6 +6,7 @@
  */
 import {
   DEFAULT_CHECKS,
+  outcomeOf,
   Replay,
   type Moment,
   type OpenJobStreams,
@@ -299,12 +300,6 @@ export class MemoryPartition implements CommandTarget {
         break;
     }
   }
-}
-
-function outcomeOf(response: EngineResponse, position: number): CommandOutcome {
-  if (response.kind === 'accepted') return { kind: 'accepted', record: response.record, position };
-  const { rejectionType, reason, intent } = response;
-  return { kind: 'rejected', rejectionType, reason, intent };
 }
 
 function stopped(error: Error): CommandOutcome {

@@ -1,6 +1,7 @@
 /** `grevy start` and `grevy gateway`: run the server, or a gateway without a broker, until Ctrl-C. */
 import { ConfigurationError } from '@grevy/configuration';
 import { restrictUmask, tuneGarbageCollection } from '@grevy/runtime';
+import { formatEndpoint } from '@grevy/runtime/outgoing/host-pattern';
 import { CommandFailure, ExitCode, reportOf, UsageFailure } from '../../terminal/failure.js';
 import { MAX_STOP_MS } from '../../limits.js';
 import { openToOthers, serverLog, startServer, startStandaloneGateway, type Server } from '@grevy/server';
@@ -82,24 +83,24 @@ function tellReady(
   { server: settings, standaloneGateway }: LoadedConfiguration,
 ): void {
   if (standaloneGateway === undefined) log.info(whereDataIs(settings.dataDirectory));
-  log.info(`Gateway (gRPC): ${formatAddress(server.gatewayAddress)}`);
+  log.info(`Gateway (gRPC): ${formatEndpoint(server.gatewayAddress)}`);
   const { restAddress } = server;
   const hasTls = settings.rest?.tls !== undefined;
   const contextPath = settings.rest?.contextPath ?? '';
   if (restAddress !== undefined) {
-    log.info(`API /v2 (${hasTls ? 'HTTPS' : 'HTTP'}): ${formatAddress(restAddress)}${contextPath}`);
+    log.info(`API /v2 (${hasTls ? 'HTTPS' : 'HTTP'}): ${formatEndpoint(restAddress)}${contextPath}`);
   }
   if (restAddress !== undefined && settings.rest?.pagesDirectory !== undefined) {
-    const origin = `${hasTls ? 'https' : 'http'}://${formatAddress(openedAddress(restAddress))}`;
+    const origin = `${hasTls ? 'https' : 'http'}://${formatEndpoint(openedAddress(restAddress))}`;
     log.info(`Monitor: ${origin}${contextPath}/operate`);
     log.info(`Task list: ${origin}${contextPath}/tasklist`);
   }
   if (restAddress !== undefined && settings.rest?.hasMcp === true) {
     log.info(
-      `MCP server: ${hasTls ? 'https' : 'http'}://${formatAddress(openedAddress(restAddress))}${contextPath}/mcp/cluster`,
+      `MCP server: ${hasTls ? 'https' : 'http'}://${formatEndpoint(openedAddress(restAddress))}${contextPath}/mcp/cluster`,
     );
   }
-  log.info(`Management (HTTP): ${formatAddress(server.managementAddress)}`);
+  log.info(`Management (HTTP): ${formatEndpoint(server.managementAddress)}`);
   const warning = openToOthers(settings);
   if (warning !== undefined) log.warn(warning);
   log.info(standaloneGateway === undefined ? 'Broker is ready!' : 'The gateway is waiting for the brokers');
@@ -138,10 +139,6 @@ export function limitStop(log: { error(text: string): void }): void {
 /** Browsers open no address that stands for all. */
 export function openedAddress({ host, port }: Server['gatewayAddress']): Server['gatewayAddress'] {
   return { host: ['0.0.0.0', '::', '127.0.0.1'].includes(host) ? 'localhost' : host, port };
-}
-
-export function formatAddress({ host, port }: Server['gatewayAddress']): string {
-  return host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`;
 }
 
 export function startFailure(error: unknown, settings: LoadedConfiguration['server']): CommandFailure {

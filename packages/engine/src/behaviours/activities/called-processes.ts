@@ -1,5 +1,5 @@
 /** The way from a call activity to the process that it calls, and back (spec 11 §11.9). */
-import { businessIdViolation, type CallActivity } from '@grevy/bpmn';
+import { businessIdViolation, type CallActivity, withWarnings } from '@grevy/bpmn';
 import { EMPTY_DOCUMENT, VALUE_TYPES, type JsonDocument, type Key, type ValueOf } from '@grevy/protocol';
 import type { ElementContext } from '../../elements/element.js';
 import {
@@ -16,7 +16,7 @@ import { canTerminate, isTerminating } from '../../state/element-instance.js';
 import { localDocument, visibleVariables } from '../../state/variable-scopes.js';
 import { resolveBinding } from './bindings.js';
 import { terminateOrActivateBoundaryEvent } from '../events/boundary-events.js';
-import { evaluateString, evaluateTo, withWarnings } from '../variables/expressions.js';
+import { evaluateString, evaluateTo } from '../variables/expressions.js';
 import { mergeLocal } from '../variables/variables.js';
 
 export interface Call {

@@ -1,12 +1,12 @@
 /** Opens and closes the message subscriptions of an element, on the side of its process instance (spec 11 §11.3). */
-import type { CatchEvent, Expression, MessageDefinition } from '@grevy/bpmn';
+import { type CatchEvent, type Expression, type MessageDefinition, withWarnings } from '@grevy/bpmn';
 import { integerText, isNumber, resultType } from '@grevy/feel';
 import { EMPTY_DOCUMENT, NO_KEY, subscriptionPartition, type Key } from '@grevy/protocol';
 import type { ElementContext } from '../../elements/element.js';
 import { Failure, invariant, isFailure } from '../../failure.js';
 import type { Processing } from '../../kernel/processing.js';
 import type { ProcessMessageSubscription } from '../../state/process-message-subscriptions.js';
-import { evaluate, evaluateString, withWarnings } from '../variables/expressions.js';
+import { evaluate, evaluateString } from '../variables/expressions.js';
 import { distribute } from '../partitions/command-distribution.js';
 import { fingerprintOf } from './inbound-events.js';
 import { closeCommand, migrateCommand, openCommand, send } from './message-protocol.js';

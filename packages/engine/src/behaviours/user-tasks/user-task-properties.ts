@@ -7,6 +7,7 @@ import {
   type NativeUserTaskDefinition,
   type UserTaskDefinition,
   type UserTaskForm,
+  withWarnings,
 } from '@grevy/bpmn';
 import { FeelDateTime, FeelLocalDateTime, isList, parseZone, type FeelValue } from '@grevy/feel';
 import {
@@ -26,7 +27,6 @@ import { resolveGroupNames } from './candidate-groups.js';
 import {
   evaluateString,
   evaluateTo,
-  withWarnings,
   type Evaluated,
   type EvaluationContext,
 } from '../variables/expressions.js';

@@ -1,5 +1,5 @@
 /** Evaluates the expressions of a model in a variable scope, and checks the type of the result (spec 10 §5.6). */
-import type { Expression } from '@grevy/bpmn';
+import { type Expression, withWarnings } from '@grevy/bpmn';
 import {
   CAMUNDA_VARIABLE,
   isList,
@@ -67,13 +67,6 @@ function runtimeOf({ state, feelRuntime, expressionBudget: budget }: Evaluator, 
 
 export function evaluateFeel(processing: Processing, expression: FeelExpression, scopeKey: Key): Evaluation {
   return expression.evaluate(variablesOf(processing, scopeKey), runtimeOf(processing, scopeKey));
-}
-
-/** Appends the warnings of an evaluation to a failure message (spec 10 §5.6). */
-export function withWarnings(message: string, warnings: readonly Warning[]): string {
-  if (warnings.length === 0) return message;
-  const lines = warnings.map((warning) => `[${warning.type}] ${warning.message}`);
-  return `${message} The evaluation reported the following warnings:\n${lines.join('\n')}`;
 }
 
 /** A result, with the details that an error message about it needs. */

@@ -8,11 +8,11 @@ import {
   type Key,
   type SecretPlace,
 } from '@grevy/protocol';
-import type { FlowNode, VariableMapping } from '@grevy/bpmn';
+import { type FlowNode, type VariableMapping, withWarnings } from '@grevy/bpmn';
 import type { ElementContext } from '../../elements/element.js';
 import { Failure, isFailure } from '../../failure.js';
 import { ownEventTrigger } from '../../state/stored-triggers.js';
-import { evaluateFeel, type EvaluationContext, evaluationContextOf, withWarnings } from './expressions.js';
+import { evaluateFeel, type EvaluationContext, evaluationContextOf } from './expressions.js';
 import { withoutOutputCollections } from '../activities/loop-output.js';
 import { resultText } from './result-text.js';
 import { localDocument } from '../../state/variable-scopes.js';

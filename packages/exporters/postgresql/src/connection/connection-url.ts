@@ -72,10 +72,6 @@ export function parseConnectionUrl(url: string): ConnectionSettings {
   return settingsOf((name) => given.get(name) || undefined);
 }
 
-export function formatEndpoint({ host, port }: Endpoint): string {
-  return `${host.includes(':') ? `[${host}]` : host}:${port}`;
-}
-
 function settingsOf(given: (name: string) => string | undefined): ConnectionSettings {
   const user = given('user');
   if (user === undefined) throw invalid('The URL names no user, as in postgresql://user@host/database.');

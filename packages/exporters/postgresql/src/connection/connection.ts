@@ -9,6 +9,7 @@ import { checkServerIdentity, type ConnectionOptions } from 'node:tls';
 import { messageOf } from '@grevy/protocol/message-of';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { connectWithChannelBinding } from '@grevy/runtime/channel-binding';
+import { formatEndpoint } from '@grevy/runtime/outgoing/host-pattern';
 import { catchParserErrors } from '@grevy/runtime/postgres-parser-errors';
 import pg from 'pg';
 import { ExportProblem } from '../errors.js';
@@ -18,7 +19,7 @@ import {
   RESPONSE_TIMEOUT_MS,
   STATEMENT_TIMEOUT_MS,
 } from '../limits.js';
-import { type ConnectionSettings, type Endpoint, formatEndpoint } from './connection-url.js';
+import type { ConnectionSettings, Endpoint } from './connection-url.js';
 import { problemOf, sqlStateOf, UNREACHABLE } from './problems.js';
 
 /**

@@ -28,6 +28,7 @@ import {
   RESOURCE_PERMISSIONS,
   subjectOfAuthorization,
 } from '@grevy/protocol';
+import { groupBy } from '@grevy/protocol/group-by';
 import type { TransportRequest } from '../transport.js';
 import { type Addition, noteIfAny, type SharedDataPlan } from './shared-data.js';
 
@@ -236,11 +237,9 @@ function formatGrant(value: AuthorizationValue, permissions: readonly string[]):
  * scopes.
  */
 function grantsOf(assignments: readonly RoleAssignment[]): readonly Addition[] {
-  const requests = new Map<string, readonly RoleAssignment[]>();
-  for (const each of assignments) {
-    const id = JSON.stringify([each.ownerType, each.ownerId, each.role, each.scope.kind === 'all']);
-    requests.set(id, [...(requests.get(id) ?? []), each]);
-  }
+  const requests = groupBy(assignments, (each) =>
+    JSON.stringify([each.ownerType, each.ownerId, each.role, each.scope.kind === 'all']),
+  );
   return [...requests.values()].flatMap((group) => {
     const [first] = group;
     if (first === undefined) return [];

@@ -5,6 +5,7 @@
 import type { Actor } from '@grevy/api';
 import { describeNearMiss, nearMisses, type SentMessage, type Subscription } from '@grevy/api/near-misses';
 import type { Access } from '@grevy/protocol';
+import { groupBy } from '@grevy/protocol/group-by';
 import { receiversIn } from '../../entities/messages/projection.js';
 import type { MessageRow } from '../../entities/messages/row.js';
 import { senderIn } from '../../entities/messages/senders.js';
@@ -76,11 +77,9 @@ export function missedMessagesQuery(
 }
 
 export function missedMessages(database: Database, query: MissedMessagesQuery): readonly MissedMessage[] {
-  const byAddress = new Map<string, Subscription[]>();
-  for (const each of query.subscriptions) {
-    const address = JSON.stringify([each.correlationKey, each.messageName, each.tenantId]);
-    byAddress.set(address, [...(byAddress.get(address) ?? []), each]);
-  }
+  const byAddress = groupBy(query.subscriptions, (each) =>
+    JSON.stringify([each.correlationKey, each.messageName, each.tenantId]),
+  );
   const messages = database.prepare<MessageRow & { businessId: string | null }>(MESSAGES);
   const period = [query.startedMs, query.endedMs ?? Number.MAX_SAFE_INTEGER];
   return newestMisses(

@@ -2,6 +2,7 @@
  * Finds the pairs of nodes that can have tokens at the same time. A fork makes its flows concurrent, and a pair stays concurrent
  * when one of its tokens moves on (Kovalyov and Esparza, 1996). That is exact for a model in which every fork has its join.
  */
+import { memoized } from '@grevy/forms';
 import { closure, forkedFlowsOf, type Spend, type TokenNode } from './token-node.js';
 
 /**
@@ -26,13 +27,13 @@ export function addConcurrency(
     for (const one of flows) for (const other of spend(0) ? flows : []) if (one !== other) add(one, other);
 
   const pathsOf = (edges: 'later' | 'earlier') =>
-    memoized((node) => {
+    memoized((node: TokenNode) => {
       const paths = closure([node], edges);
       spend(paths.size);
       return paths;
     });
   const [sidePathOf, upstreamOf] = [pathsOf('later'), pathsOf('earlier')];
-  const concurrentFlowsOf = memoized(() => new Map<TokenNode, number>());
+  const concurrentFlowsOf = memoized<TokenNode, Map<TokenNode, number>>(() => new Map());
   /** Called once for each way into the node that is concurrent with the other token. */
   const entersBeside = (node: TokenNode, other: TokenNode): boolean => {
     if (sideEvents.has(node)) return !sidePathOf(node).has(other);
@@ -45,13 +46,4 @@ export function addConcurrency(
   };
   for (const [moving, other] of pairs)
     for (const next of spend(0) ? moving.next : []) if (entersBeside(next, other)) add(next, other);
-}
-
-function memoized<Value>(compute: (node: TokenNode) => Value): (node: TokenNode) => Value {
-  const values = new Map<TokenNode, Value>();
-  return (node) => {
-    const value = values.get(node) ?? compute(node);
-    values.set(node, value);
-    return value;
-  };
 }
