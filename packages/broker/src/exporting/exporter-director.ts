@@ -185,21 +185,6 @@ export class ExporterDirector {
     return this.#changePhase(PHASE_AFTER[kind]);
   }
 
-  /** Stops reading records. The pause survives a restart. */
-  pause(): Promise<void> {
-    return this.#changePhase('PAUSED');
-  }
-
-  /** Goes on exporting, but keeps the stored positions as they are; survives a restart. */
-  softPause(): Promise<void> {
-    return this.#changePhase('SOFT_PAUSED');
-  }
-
-  /** Ends a pause. Positions that were acknowledged during a soft pause are now stored. */
-  resume(): Promise<void> {
-    return this.#changePhase('EXPORTING');
-  }
-
   /** See `PartitionExporting.resolveRefused`. */
   async resolveRefused(operation: RefusedRecordsOperation): Promise<void> {
     if (this.#host === undefined || this.#status.failure !== undefined)

@@ -70,10 +70,6 @@ export class BrokerMetrics {
     );
   }
 
-  get contentType(): string {
-    return this.registry.contentType;
-  }
-
   #raftGauge(name: string, help: string, read: (status: PartitionStatus) => number): void {
     const { partitions, registry } = this;
     new Gauge({

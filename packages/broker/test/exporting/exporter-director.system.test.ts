@@ -431,7 +431,7 @@ describe('pausing', () => {
     await appendRecords(partition.log, 3);
     const director = await partition.start([partition.exporter('a')]);
     await untilStatus(director, storedAt(3));
-    await director.softPause();
+    await director.operate('soft-pause-exporting');
     await untilStatus(director, ({ phase }) => phase === 'SOFT_PAUSED');
 
     await appendRecords(partition.log, 3);
@@ -440,7 +440,7 @@ describe('pausing', () => {
     expect(director.status().exporters[0]).toMatchObject({ acknowledgedPosition: 3, storedPosition: 3 });
     expect(await readFile(join(partition.directory, '.exporterPaused'), 'utf8')).toBe('SOFT_PAUSED');
 
-    await director.resume();
+    await director.operate('resume-exporting');
     await untilStatus(director, storedAt(6));
     expect(await partition.notes('a')).toEqual(['open -1', ...positions(1, 6)]);
   });

@@ -35,7 +35,7 @@ test.each([
       false,
     ]);
 
-    await director.pause();
+    await director.operate('pause-exporting');
 
     expect([director.status().phase, director.historyPosition()]).toEqual(['PAUSED', undefined]);
   },
@@ -45,13 +45,13 @@ test('given a lag that stops commands, then they go on when the exporter has cau
   const { director, commit } = await directorOf({}, { lag: { maxRecords: 4, then: 'stop-commands' } });
   const [early, late] = [[], []];
   director.onCommandsStopped((isStopped) => early.push(isStopped));
-  await director.pause();
+  await director.operate('pause-exporting');
   await commit(3);
   expect([director.stopsCommands, director.status().exporters[0].lagShare]).toEqual([false, 0.75]);
   await commit(1);
   director.onCommandsStopped((isStopped) => late.push(isStopped));
 
-  await director.resume();
+  await director.operate('resume-exporting');
   await untilStatus(director, storedAt(4));
 
   expect([early, late, director.stopsCommands]).toEqual([[true], [true, false], false]);
@@ -62,12 +62,12 @@ test(
   { tags: 'long' },
   async () => {
     const { director, commit } = await directorOf();
-    await director.softPause();
+    await director.operate('soft-pause-exporting');
     await commit(3);
     await untilStatus(director, ({ exporters }) => exporters[0].exportedPosition === 3);
     expect([director.status().phase, director.lowestPosition()]).toEqual(['SOFT_PAUSED', -1]);
 
-    await director.resume();
+    await director.operate('resume-exporting');
     await untilStatus(director, storedAt(3));
 
     expect(director.lowestPosition()).toBe(3);
@@ -76,7 +76,7 @@ test(
 
 test('given a lag that gives the exporter up, then it no longer holds the log', async () => {
   const { director, commit } = await directorOf({}, { lag: { maxRecords: 4, then: 'give-up-exporter' } });
-  await director.pause();
+  await director.operate('pause-exporting');
 
   await commit(5);
 
@@ -95,7 +95,7 @@ test.each([
   const { director } = await directorOf(args);
   await stopped(director);
 
-  await director.pause();
+  await director.operate('pause-exporting');
 
   await expect(director.resolveRefused({ exporterId: 'a' })).rejects.toThrow('The exporter has stopped.');
 });

@@ -9,6 +9,7 @@ import {
 } from '@grevy/client';
 import type { CorrectionReason } from '@grevy/protocol/correction-reason';
 import { isProxyFailure } from '@grevy/protocol/proxy-failure';
+import { tryParseJson } from '@grevy/protocol/try-parse-json';
 import { isTransient, longPoll, type PollTimes } from '@grevy/runtime/long-poll';
 import { SYSTEM_RUNTIME } from '@grevy/runtime/system-runtime';
 import { OUTAGE_DIAGNOSIS_TIMEOUT_MS } from '../limits.js';
@@ -67,7 +68,7 @@ export class RestClient {
     const serverMs = Date.parse(response.date ?? '');
     if (!Number.isNaN(serverMs)) this.clockAheadMs = serverMs - Date.now();
     const text = new TextDecoder().decode(response.body);
-    const answer = parsed(text);
+    const answer = tryParseJson(text);
     if (response.error === undefined && (answer !== undefined || text === '')) return answer as Answer;
     throw failureOfResponse(this.transport.root, response.status, answer);
   }
@@ -95,9 +96,9 @@ export class RestClient {
         },
       });
       const text = new TextDecoder().decode(response.body);
-      if (response.error === undefined && parsed(text) !== undefined) return text;
+      if (response.error === undefined && tryParseJson(text) !== undefined) return text;
       if (response.error !== undefined && isTransient(response.error) && holdMs() > 0) throw response.error;
-      throw failureOfResponse(transport.root, response.status, parsed(text));
+      throw failureOfResponse(transport.root, response.status, tryParseJson(text));
     };
     const shouldRetry = (error: unknown): boolean => {
       if (!(error instanceof GatewayError) || !isTransient(error)) return false;
@@ -121,7 +122,7 @@ export class RestClient {
       return response.stream;
     // An unread response would keep the process alive.
     if (response.stream !== undefined) for await (const _ of response.stream) break;
-    const answer = parsed(new TextDecoder().decode(response.body));
+    const answer = tryParseJson(new TextDecoder().decode(response.body));
     throw failureOfResponse(this.transport.root, response.status, answer);
   }
 
@@ -181,15 +182,6 @@ export function failureOfResponse(root: string, status: number, answer: unknown)
 
 const ADDRESS_ADVICE =
   'Start a server with "grevy start"; its log shows the address of the REST API. Pass it with --rest-address (or ZEEBE_REST_ADDRESS).';
-
-/** Undefined for a text that is not JSON. */
-export function parsed(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
-}
 
 /** RFC 9457. */
 function problemOf(answer: unknown): {

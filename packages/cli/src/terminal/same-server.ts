@@ -1,8 +1,9 @@
 /** Keeps a command from reaching another server than the one that its flags name. */
 import { GrevyClient, type TopologyResponse } from '@grevy/client';
 import { messageOf } from '@grevy/protocol/message-of';
+import { tryParseJson } from '@grevy/protocol/try-parse-json';
 import { type RestFlags, restTransportOf } from '../rest/rest-address.js';
-import { failureOfResponse, failureWithoutResponse, parsed } from '../rest/rest-client.js';
+import { failureOfResponse, failureWithoutResponse } from '../rest/rest-client.js';
 import { isGatewayError, UsageFailure } from './failure.js';
 
 export type Protocol = 'gRPC' | 'REST';
@@ -96,7 +97,7 @@ async function restIdentity(
     .catch((cause: unknown) => {
       throw isGatewayError(cause) ? failureWithoutResponse(transport.root, cause) : cause;
     });
-  const topology = parsed(new TextDecoder().decode(body)) as Partial<Identity> | null | undefined;
+  const topology = tryParseJson(new TextDecoder().decode(body)) as Partial<Identity> | null | undefined;
   if (error !== undefined || topology?.brokers === undefined)
     throw failureOfResponse(transport.root, status, topology);
   return { ...topology, brokers: topology.brokers, installationId };

@@ -34,10 +34,6 @@ export class ReplicaState {
     return this.#isMissing;
   }
 
-  get disk(): ReplicaDisk {
-    return this.options.disk;
-  }
-
   /** The current checkpoints. A snapshot replaces the object. */
   get checkpoints(): Checkpoints {
     return this.options.disk.checkpoints;

@@ -1,6 +1,7 @@
 /** The heartbeat that each broker publishes periodically and at each change. It says who leads which partition. */
 import type { DiskSpace } from '@grevy/broker';
 import type { TransferProgress } from '@grevy/protocol';
+import { tryParseJson } from '@grevy/protocol/try-parse-json';
 import { isClusterLayout, type AnnouncedCluster } from '../configuration/cluster-layout.js';
 import { isObject } from '../jetstream/jetstream-api.js';
 import { isClusterDimensions } from '@grevy/scaling';
@@ -97,18 +98,10 @@ const decoded = new WeakMap<Uint8Array, { readonly heartbeat: NodeHeartbeat | un
 export function decodeHeartbeat(bytes: Uint8Array): NodeHeartbeat | undefined {
   const known = decoded.get(bytes);
   if (known !== undefined) return known.heartbeat;
-  const parsed = parse(bytes);
+  const parsed = tryParseJson(decoder.decode(bytes));
   const heartbeat = isHeartbeat(parsed) ? parsed : undefined;
   decoded.set(bytes, { heartbeat });
   return heartbeat;
-}
-
-function parse(bytes: Uint8Array): unknown {
-  try {
-    return JSON.parse(decoder.decode(bytes));
-  } catch {
-    return undefined;
-  }
 }
 
 function isHeartbeat(value: unknown): value is NodeHeartbeat {

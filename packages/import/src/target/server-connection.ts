@@ -1,6 +1,7 @@
 /** Sends the requests of an import. All of them are idempotent, so each is repeated through back-pressure, failovers and restarts. */
 import type { SearchPage } from '@grevy/api';
 import { backoffMs } from '@grevy/protocol/backoff';
+import { tryParseJson } from '@grevy/protocol/try-parse-json';
 import { requestedPauseMs } from '@grevy/runtime/outgoing';
 import { isObject } from '../bundle/json-fields.js';
 import { FIRST_RETRY_PAUSE_MS, MAX_RETRY_MS, MAX_RETRY_PAUSE_MS, SEARCH_PAGE_ITEMS } from '../limits.js';
@@ -74,7 +75,7 @@ export class ServerConnection {
   ): Promise<Result> {
     const text = typeof body === 'object' ? JSON.stringify(body) : body;
     const response = await this.send({ method, path, body: text });
-    const json = parsed(response);
+    const json = tryParseJson(new TextDecoder().decode(response));
     if (json === undefined && response.length > 0) throw notOfTheApi(200);
     return json as Result;
   }
@@ -102,7 +103,7 @@ export class ServerConnection {
 }
 
 function errorOf(status: number, body: Uint8Array): ServerError {
-  const problem = parsed(body);
+  const problem = tryParseJson(new TextDecoder().decode(body));
   const { title, detail } = isObject(problem) ? problem : {};
   const isProblem = typeof title === 'string' && typeof detail === 'string';
   return isProblem ? new ServerError(detail, status, title) : notOfTheApi(status);
@@ -114,12 +115,4 @@ function notOfTheApi(status: number): ServerError {
     status,
     undefined,
   );
-}
-
-function parsed(body: Uint8Array): unknown {
-  try {
-    return JSON.parse(new TextDecoder().decode(body));
-  } catch {
-    return undefined;
-  }
 }

@@ -1,4 +1,5 @@
 /** The initial entry of a leader is the first batch of its epoch, and says who leads. It has no records; its payload is JSON. */
+import { tryParseJson } from '@grevy/protocol/try-parse-json';
 import { MAX_STREAM_APPENDS_IN_FLIGHT } from '../limits.js';
 import { LogError } from '../log-error.js';
 import type { LeaderInfo } from '../partition-log.js';
@@ -18,7 +19,7 @@ export function encodeInitialEntry({ nodeId, member, version }: LeaderInfo, atte
  */
 export function decodeInitialEntry(payload: Uint8Array): LeaderInfo | undefined {
   if (payload.length === 0) return undefined;
-  const initialEntry = parse(payload);
+  const initialEntry = tryParseJson(new TextDecoder().decode(payload));
   if (typeof initialEntry !== 'object' || initialEntry === null) return undefined;
   if (!(
     'node' in initialEntry &&
@@ -36,12 +37,4 @@ export function decodeInitialEntry(payload: Uint8Array): LeaderInfo | undefined 
     );
   }
   return { nodeId: node, member, version };
-}
-
-function parse(payload: Uint8Array): unknown {
-  try {
-    return JSON.parse(new TextDecoder().decode(payload));
-  } catch {
-    return undefined;
-  }
 }

@@ -1,4 +1,5 @@
 /** A cursor is the place of a row in a sorted list. It consists of the row's sort values and its key, as opaque text. */
+import { tryParseJson } from '@grevy/protocol/try-parse-json';
 import { QueryError } from '../query.js';
 import type { SqlValue } from '../storage/sqlite.js';
 import type { Condition } from './searchable.js';
@@ -27,7 +28,7 @@ export function cursorText(values: readonly SqlValue[]): string {
  * @throws {QueryError} for an invalid cursor
  */
 export function cursorValues(cursor: string, count: number | undefined): readonly SqlValue[] {
-  const values = parsed(Buffer.from(cursor, 'base64').toString());
+  const values = tryParseJson(Buffer.from(cursor, 'base64').toString());
   if (
     !Array.isArray(values) ||
     (count !== undefined && values.length !== count) ||
@@ -36,14 +37,6 @@ export function cursorValues(cursor: string, count: number | undefined): readonl
     throw new QueryError('The cursor does not belong to this search.');
   }
   return values;
-}
-
-function parsed(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
 }
 
 function isSqlValue(value: unknown): value is SqlValue {

@@ -1,20 +1,21 @@
 /** Reads the variables of the selected instances: which types a path has there, and which instances have a variable. */
 import type { SearchPage, Variable } from '@grevy/api';
 import { HIDDEN } from '@grevy/api/search';
+import { tryParseJson } from '@grevy/protocol/try-parse-json';
 import type { VariablePath } from '@grevy/protocol/variable-path';
 import { INSTANCES_PER_VARIABLE_SEARCH } from '../../limits.js';
-import { parsed, type RestClient } from '../../rest/rest-client.js';
+import type { RestClient } from '../../rest/rest-client.js';
 
 export type JsonType = 'string' | 'number' | 'boolean' | 'null' | 'list' | 'object';
 
 /** Null is no type that a field could keep. */
 export type StoredType = Exclude<JsonType, 'null'> | 'masked';
 
-const PLACEHOLDER = parsed(HIDDEN);
+const PLACEHOLDER = tryParseJson(HIDDEN);
 
 /** Undefined for a text that is not JSON. */
 export function typeOfJson(text: string): JsonType | undefined {
-  return typeOf(parsed(text));
+  return typeOf(tryParseJson(text));
 }
 
 /** The variables of every scope count, because only the engine knows which of them an edit refers to. */
@@ -26,7 +27,7 @@ export async function storedTypesAt(
   const types = new Set<StoredType>();
   for await (const variable of variablesNamed(name, processInstanceKeys, steps.length > 0, rest)) {
     // The beginning of a truncated value tells its type.
-    let value = parsed(variable.isTruncated ? emptyLike(variable.value) : variable.value);
+    let value = tryParseJson(variable.isTruncated ? emptyLike(variable.value) : variable.value);
     for (const step of steps) if (value !== PLACEHOLDER) value = childOf(value, step);
     const type = value === PLACEHOLDER ? 'masked' : typeOf(value);
     if (type !== undefined && type !== 'null') types.add(type);

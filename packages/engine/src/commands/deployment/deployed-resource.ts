@@ -22,8 +22,6 @@ export interface BpmnResource extends ResourceFile {
   readonly kind: 'bpmn';
   /** The executable ones, in document order. */
   readonly processes: readonly ExecutableProcess[];
-  /** Ids of all processes of the file, executable or not. */
-  readonly allProcessIds: readonly string[];
   readonly semantics: Semantics;
   readonly computesTimes: boolean;
 }

@@ -29,7 +29,6 @@ export function readBpmnResource(file: ResourceFile, context: ReadContext): Bpmn
     kind: 'bpmn',
     ...file,
     processes,
-    allProcessIds,
     semantics,
     computesTimes: computesTimes(file.resource),
   };
