@@ -1,7 +1,6 @@
 /** The variables that a decision reads, and the shape of its result. */
 import type { XmlElement } from '@grevy/xml';
 import type { Budget } from './budget.js';
-import { childrenOf } from './decision-tables/table.js';
 import { Inference } from './inference.js';
 import { withNullsOf, withUnprovenNull } from './nulls.js';
 import { EMPTY_SCOPE, withNames, type OnRead, type Scope } from './scope.js';
@@ -236,4 +235,8 @@ function orDeclared(inferred: Shape, declaration: XmlElement | undefined): Shape
 
 function variableOf(xml: XmlElement): string | undefined {
   return childrenOf(xml, 'variable')[0]?.attribute('name');
+}
+
+export function childrenOf(xml: XmlElement, name: string): readonly XmlElement[] {
+  return xml.children.filter(({ localName }) => localName === name);
 }

@@ -3,10 +3,11 @@ import { compile, same, textOf, type FeelValue } from '@grevy/feel';
 import { DATA_FLOW_LIMITS } from '../../limits.js';
 import type { Budget } from '../budget.js';
 import { groupBy } from '../../group-by.js';
+import { childrenOf } from '../decision-variables.js';
 import { Axis } from './axis.js';
 import { EVERYTHING, intersectionOf, unionOf, type Intervals } from './intervals.js';
 import { commonRegion, coverOf, RuleIndex, type Region, type RuleRegion } from './regions.js';
-import { childrenOf, constantOf, type Column, type Table, type TableProblem } from './table.js';
+import { constantOf, type Column, type Table, type TableProblem } from './table.js';
 
 const SINGLE_HIT_POLICIES = ['UNIQUE', 'ANY', 'FIRST', 'PRIORITY'];
 const PATH = /^[\p{L}\p{N}_.]+$/u;

@@ -2,7 +2,7 @@
 import { compile, isNumber, isTemporal, type CompileResult, type FeelValue } from '@grevy/feel';
 import { readExpression, readUnaryTests, type Node } from '@grevy/feel/syntax';
 import type { XmlElement } from '@grevy/xml';
-import { textIn } from '../decision-variables.js';
+import { childrenOf, textIn } from '../decision-variables.js';
 import { groupBy } from '../../group-by.js';
 
 /** A probable mistake in a decision table that is valid enough to deploy. */
@@ -135,8 +135,4 @@ export function typeOf(value: FeelValue): string {
 
 export function commonestType(values: readonly FeelValue[]): string | undefined {
   return [...groupBy(values, typeOf)].sort(([, a], [, b]) => b.length - a.length)[0]?.[0];
-}
-
-export function childrenOf(xml: XmlElement, name: string): readonly XmlElement[] {
-  return xml.children.filter(({ localName }) => localName === name);
 }

@@ -5,7 +5,6 @@ import type { DataFlow } from '../data-flow.js';
 import { cellProblems, wordsOf, type IsVariable } from '../decision-tables/cell-problems.js';
 import { RuleProblems } from '../decision-tables/rule-problems.js';
 import {
-  childrenOf,
   constantsOf,
   readTable,
   typeOf,
@@ -14,6 +13,7 @@ import {
   type TableProblem,
 } from '../decision-tables/table.js';
 import { groupBy } from '../../group-by.js';
+import { childrenOf } from '../decision-variables.js';
 import { Inference } from '../inference.js';
 import { kindOf } from '../shape.js';
 import { expectedOptions, misspeltOutputs } from './misspelt-outputs.js';
