@@ -59,7 +59,7 @@ export { RefusalLog } from './refusal-log.js';
 export { reportedVersion, VERSION_8_9, VERSION_8_10 } from './reported-version.js';
 export { RPC_NAMES } from './rpc/rpc-tables.js';
 export type { GatewaySettings } from './settings.js';
-export { contextOf, NO_TLS, type TlsKeys, type TlsSettings, readTlsKeys } from './tls.js';
+export { contextOf, type TlsKeys, type TlsSettings, readTlsKeys } from './tls.js';
 export { followTlsFiles } from './tls-reload.js';
 export { CONTAINER_LISTS } from './identity/identity-data.js';
 export type * from './identity/identity-settings.js';

@@ -15,13 +15,6 @@ export interface TlsSettings {
   readonly clientCaPath: string | undefined;
 }
 
-export const NO_TLS: TlsSettings = {
-  enabled: false,
-  certificateChainPath: undefined,
-  privateKeyPath: undefined,
-  clientCaPath: undefined,
-};
-
 /** PEM texts of a server with TLS; with `clientCa`, clients must present a certificate signed by it. */
 export interface TlsKeys {
   readonly certificateChain: Uint8Array;

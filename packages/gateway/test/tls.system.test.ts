@@ -8,7 +8,7 @@ import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { Client, type ServiceError, credentials, status } from '@grpc/grpc-js';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { DEFAULT_CONNECTION_SETTINGS } from '../src/default-settings.js';
-import { NO_TLS, type TlsKeys, type TlsSettings, readTlsKeys } from '../src/index.js';
+import { type TlsKeys, type TlsSettings, readTlsKeys } from '../src/index.js';
 import { SILENT } from '../src/logger.js';
 import { followTlsFiles } from '../src/tls-reload.js';
 import { givenGateway } from '@grevy/test-support/gateway/gateway-client';
@@ -195,6 +195,7 @@ describe.skipIf(!hasOpenssl)('with TLS', () => {
   });
 
   test('without TLS no file is read', () => {
-    expect(readTlsKeys({ ...NO_TLS, certificateChainPath: 'missing' })).toBeUndefined();
+    const files = { certificateChainPath: 'missing', privateKeyPath: undefined, clientCaPath: undefined };
+    expect(readTlsKeys({ enabled: false, ...files })).toBeUndefined();
   });
 });

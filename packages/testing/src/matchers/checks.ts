@@ -6,6 +6,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { ElementId, JsonValue } from '@grevy/client';
 import type { ProcessIncident } from '../process/open-incidents.js';
 import type { ProcessInstance } from '../process/process-instance.js';
+import { quotedList } from '../quoted-list.js';
 import type { TestUserTask } from '../user-tasks/test-user-task.js';
 import { requireElementOrCalled, requireElements, requireProcess } from './known-ids.js';
 
@@ -42,7 +43,7 @@ export const CHECKS = {
     const isThere = missing !== undefined && instance.trail.includes(missing);
     return {
       isTrue: missing === undefined,
-      expectation: `have passed ${list(elementIds)}${elementIds.length > 1 ? ' in this order' : ''}`,
+      expectation: `have passed ${quotedList(elementIds)}${elementIds.length > 1 ? ' in this order' : ''}`,
       truth:
         missing === undefined
           ? 'it has'
@@ -71,8 +72,8 @@ export const CHECKS = {
     const missing = elementIds.filter((id) => !waiting.has(id));
     return {
       isTrue: missing.length === 0,
-      expectation: `wait at ${list(elementIds)}`,
-      truth: missing.length === 0 ? 'it does' : `it does not wait at ${list(missing)}`,
+      expectation: `wait at ${quotedList(elementIds)}`,
+      truth: missing.length === 0 ? 'it does' : `it does not wait at ${quotedList(missing)}`,
     };
   },
 
@@ -137,7 +138,7 @@ export const CHECKS = {
     return {
       isTrue: called.includes(processId),
       expectation: `have called the process '${processId}'`,
-      truth: called.length === 0 ? 'it has called none' : `it has called ${list(called)}`,
+      truth: called.length === 0 ? 'it has called none' : `it has called ${quotedList(called)}`,
     };
   },
 } as const;
@@ -178,10 +179,6 @@ function isLike(incident: ProcessIncident, { errorType, errorMessage }: Expected
 function incidentText({ errorType, errorMessage, elementId, calledProcessId }: ProcessIncident): string {
   const process = calledProcessId === undefined ? '' : ` in the called process '${calledProcessId}'`;
   return `${errorType} at '${elementId}'${process}: ${errorMessage}`;
-}
-
-function list(ids: readonly string[]): string {
-  return ids.map((id) => `'${id}'`).join(', ');
 }
 
 function timesText(count: number): string {

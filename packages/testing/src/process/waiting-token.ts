@@ -2,6 +2,7 @@
 import type { EngineState } from '@grevy/engine';
 import type { Key } from '@grevy/protocol';
 import { formatListenerEvent } from '@grevy/api/plain-words';
+import { quotedList } from '../quoted-list.js';
 
 type ElementInstance = ReturnType<EngineState['instanceOf']>;
 
@@ -30,7 +31,7 @@ function tokensIn(state: EngineState, scope: ElementInstance): readonly WaitingT
   }
   const atJoins = [...joins].map(([elementId, flowIds]) => ({
     elementId,
-    reason: `for its other incoming flows; ${list(flowIds)} ${flowIds.length === 1 ? 'has' : 'have'} been taken`,
+    reason: `for its other incoming flows; ${quotedList(flowIds)} ${flowIds.length === 1 ? 'has' : 'have'} been taken`,
   }));
   const inside = children.flatMap((child) => {
     const own = reasonsOf(state, child);
@@ -123,8 +124,4 @@ function dateText(epochMs: number): string {
 
 function isoText(epochMs: number): string {
   return new Date(epochMs).toISOString();
-}
-
-function list(ids: readonly string[]): string {
-  return ids.map((id) => `'${id}'`).join(', ');
 }

@@ -1,6 +1,7 @@
 /** Finds the problems that one simulated path reveals. */
 import type { AnyRecord, Key, ValueOf } from '@grevy/protocol';
 import { EndlessProcess } from '../partition/endless-process.js';
+import { quotedList } from '../quoted-list.js';
 import type { Finding, FindingKind } from './finding.js';
 import type { SimulatedModel } from './simulated-model.js';
 import type { SimulatedPath } from './simulated-path.js';
@@ -88,7 +89,7 @@ function waitingForEver({ state }: SimulatedPath): readonly FoundOnPath[] {
   const [join] = joins;
   if (others.length === 0 && join !== undefined) {
     const elementIds = [...new Set(joins.map(({ gatewayId }) => gatewayId))];
-    const message = `The instance never ends: ${quoted(elementIds)} waits for a flow that nobody takes any more.`;
+    const message = `The instance never ends: ${quotedList(elementIds)} waits for a flow that nobody takes any more.`;
     return [{ kind: 'stuck', processId: join.processId, elementIds, message }];
   }
   return [];
@@ -124,7 +125,7 @@ function lostMessages({ state, process, early, records, end }: SimulatedPath): r
     const key = later.find(({ intent }) => intent === 'PUBLISHED')?.key;
     const wasReceived = subscriptionsIn(later, 'CORRELATED').some(({ messageKey }) => messageKey === key);
     if (!isStuck && (!isLikely || wasReceived)) return [];
-    const window = quoted([...new Set(during.map((each) => each.elementId))]);
+    const window = quotedList([...new Set(during.map((each) => each.elementId))]);
     const message =
       `The message '${name}' may come before '${elementId}' waits for it, while the instance is at ${window}. ` +
       `Then it is lost, and the instance ${isStuck ? 'waits forever' : 'goes on as if it had never come'}. ` +
@@ -144,7 +145,7 @@ function endless(
   const elementIds =
     failure instanceof EndlessProcess ? [...failure.elementIds].sort() : circleOf(records, model);
   if (elementIds.length === 0) return [];
-  const message = `There is no way out of the loop through ${quoted(elementIds)}.`;
+  const message = `There is no way out of the loop through ${quotedList(elementIds)}.`;
   return [{ kind: 'endless', processId: process.id, elementIds, message }];
 }
 
@@ -195,8 +196,4 @@ export function activated(record: AnyRecord): readonly ValueOf<'PROCESS_INSTANCE
   return record.valueType === 'PROCESS_INSTANCE' && record.intent === 'ELEMENT_ACTIVATED'
     ? [record.value]
     : [];
-}
-
-function quoted(ids: readonly string[]): string {
-  return ids.map((id) => `'${id}'`).join(', ');
 }
