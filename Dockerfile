@@ -1,7 +1,8 @@
 # Grevy's server and command line, built from this folder: docker build --tag grevy .
 # The engine for tests in Java (docs/guides/testing.md): docker build --target test-engine --tag grevy-test-engine .
 #
-# It has the directories of both Zeebe's and Camunda's image, so that volumes and mounted settings made for either fit.
+# The server's image has the directories of both Zeebe's and Camunda's images, so that volumes and configuration files
+# can be mounted at the same paths as in either of them.
 
 ARG NODE_IMAGE=docker.io/library/node:24-bookworm-slim
 ARG NATS_IMAGE=docker.io/library/nats:2.15.3
@@ -9,9 +10,9 @@ ARG NATS_IMAGE=docker.io/library/nats:2.15.3
 FROM ${NATS_IMAGE} AS nats
 
 FROM ${NODE_IMAGE} AS package
-# An archive of grevy in this folder, which a release passes. Without one, the sources are built.
+# The file name of a packed npm archive of grevy in this folder. If it is given, it is installed instead of building the sources.
 ARG ARCHIVE
-# The commit of the sources, for `grevy --version`: the folder .git is not copied.
+# The commit that `grevy --version` prints. The build cannot find it out, because the folder .git is not copied.
 ARG COMMIT
 WORKDIR /source
 COPY . .
@@ -19,7 +20,8 @@ RUN if [ -n "$ARCHIVE" ]; then cp "$ARCHIVE" /tmp/grevy-release.tgz; else \
       GREVY_COMMIT=$COMMIT npm ci --no-audit --no-fund && npm pack --workspace packages/grevy --pack-destination /tmp; \
     fi \
  && npm install --global --prefix /usr/local/zeebe --ignore-scripts --no-audit --no-fund /tmp/grevy-*.tgz
-# Only a Node.js without a recent SQLite of its own loads this package, which is a third of the installation.
+# The SQLite package of @photostructure is a third of the installation. It is removed if Node.js has a recent SQLite built in,
+# because Grevy then never loads it.
 RUN if node -e "require('node:sqlite'); assert(process.versions.sqlite.localeCompare('3.53.0', 'en', { numeric: true }) >= 0)"; \
     then rm -r /usr/local/zeebe/lib/node_modules/grevy/node_modules/@photostructure; fi
 
@@ -44,24 +46,25 @@ LABEL org.opencontainers.image.title=Grevy \
       org.opencontainers.image.base.name=$NODE_IMAGE
 COPY --from=package /usr/local/zeebe /usr/local/zeebe
 COPY LICENSE NOTICE /usr/share/doc/grevy/
-# Brokers of a cluster share their logs through it. Its official image has no copy of its licence.
+# The brokers of a cluster replicate their logs through nats-server. Its official image has no licence file, so one is added here.
 COPY --from=nats /nats-server /usr/local/bin/nats-server
 COPY container/nats-server.LICENSE /usr/share/doc/nats-server/LICENSE
 COPY container/broker container/gateway container/restore /usr/local/zeebe/bin/
 COPY container/camunda container/restore /usr/local/camunda/bin/
 COPY container/startup.sh /usr/local/bin/startup.sh
-# Unless a setting names another directory, data is on the volume. Only the data directories and /tmp are written to,
-# and any user may do so: Camunda's charts run as 1001, and volumes of earlier images belong to 1000.
+# The link grevy-data puts the default data directory on the volume. The server writes only to the data directories and /tmp.
+# Every user may write there, because Camunda's charts run as user 1001, and the volumes of earlier images belong to user 1000.
 RUN mkdir -p /usr/local/zeebe/data /usr/local/zeebe/config /usr/local/camunda/data /usr/local/camunda/config \
  && ln -s data /usr/local/zeebe/grevy-data \
  && chmod 1777 /usr/local/zeebe/data /usr/local/camunda/data
 RUN useradd --uid 1001 --user-group --no-create-home --home-dir /usr/local/camunda camunda
-# The start scripts of charts 11 and 12 fail if ZEEBE_RESTORE is not defined.
+# The start scripts of Camunda's Helm charts 11 and 12 fail if ZEEBE_RESTORE is not defined.
 ENV PATH=/usr/local/camunda/bin:/usr/local/zeebe/bin:$PATH ZEEBE_RESTORE=false container=oci
-# By default, glibc raises both thresholds whenever a large buffer is freed, and then each of its arenas keeps tens of megabytes.
+# Fixed thresholds make glibc return freed memory to the system. By default, it raises both whenever a large buffer is freed,
+# and then each of its arenas keeps tens of megabytes.
 ENV MALLOC_MMAP_THRESHOLD_=1048576 MALLOC_TRIM_THRESHOLD_=2097152
 WORKDIR /usr/local/zeebe
-# A number, so that Kubernetes can check runAsNonRoot.
+# The user is given as a number, because Kubernetes cannot check runAsNonRoot for a name.
 USER 1000
 VOLUME /usr/local/zeebe/data
 EXPOSE 26500 26502 9600 8080 8086

@@ -1,9 +1,10 @@
 # Three brokers, two gateways and the connectors: GREVY_CLUSTER_SECRET=… docker compose -f compose.cluster.yaml up --build
 #
-# On one machine it is for trying out; docs/guides/cluster.md says how to spread it over several. Ports are open to this machine
-# only, because nobody is asked for a password. docs/guides/security.md says how to change both.
-x-secret: &secret # Whoever knows it can join. Keep it: every later start needs the same one.
-  GREVY_CLUSTER_SECRET: ${GREVY_CLUSTER_SECRET:?Set it to a text of at least 16 characters, such as that of openssl rand -hex 16}
+# This file runs the whole cluster on one machine, for trying it out. docs/guides/cluster.md says how to use several machines.
+# Authentication is off, so the ports are published to this machine only. docs/guides/security.md says how to turn it on.
+x-secret:
+  &secret # Anyone who knows this secret can join the cluster. Save it, because every later start needs the same secret.
+  GREVY_CLUSTER_SECRET: ${GREVY_CLUSTER_SECRET:?Set it to a string of at least 16 characters, such as the output of openssl rand -hex 16}
 
 x-broker: &broker
   build: .
@@ -17,7 +18,8 @@ x-broker-settings: &broker-settings
   ZEEBE_BROKER_CLUSTER_REPLICATIONFACTOR: 3
   ZEEBE_BROKER_CLUSTER_INITIALCONTACTPOINTS: broker-0:26502,broker-1:26502,broker-2:26502
   ZEEBE_BROKER_GATEWAY_ENABLE: 'false'
-  # The image of a volume is often small; the default of 2 GB is for production.
+  # By default, a broker rejects commands when less than 2 GB of its disk is free. Docker's virtual disk on a laptop
+  # often has little free space, so these two thresholds are lowered. Remove both lines in production.
   ZEEBE_BROKER_DATA_DISK_FREESPACE_PROCESSING: 512MB
   ZEEBE_BROKER_DATA_DISK_FREESPACE_REPLICATION: 256MB
 
@@ -28,7 +30,7 @@ x-gateway: &gateway
     <<: *secret
     ZEEBE_STANDALONE_GATEWAY: 'true'
     ZEEBE_GATEWAY_CLUSTER_INITIALCONTACTPOINTS: broker-0:26502,broker-1:26502,broker-2:26502
-    # Inside of its container the gateway must listen on all addresses to be reached from outside of it.
+    # The REST API listens on 127.0.0.1 by default, where nothing outside the container could reach it.
     GREVY_REST_HOST: 0.0.0.0
 
 services:
@@ -51,7 +53,7 @@ services:
     <<: *gateway
     ports:
       - 127.0.0.1:26500:26500 # clients (gRPC)
-      - 127.0.0.1:8080:8080 # API /v2 and the monitor
+      - 127.0.0.1:8080:8080 # REST API and web pages
   gateway-1:
     <<: *gateway
     ports:
@@ -60,13 +62,13 @@ services:
   connectors:
     image: grevy
     entrypoint: [grevy, connectors]
-    # The image's health check calls the management port.
+    # The image's health check calls port 9600, so the connectors have to open their management port there.
     command: [--webhook-host=0.0.0.0, --management-port=9600]
     depends_on: [gateway-0]
     environment:
       ZEEBE_ADDRESS: gateway-0:26500
       ZEEBE_INSECURE_CONNECTION: 'true'
-      # Add a variable SECRET_NAME for each secret that models name.
+      # For each {{secrets.NAME}} in your models, add a variable SECRET_NAME with the secret's value.
     ports:
       - 127.0.0.1:8086:8086 # webhooks
     stop_grace_period: 15s

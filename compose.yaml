@@ -1,17 +1,19 @@
 # One broker and the connectors on this machine: docker compose up --build
 #
-# Ports are open to this machine only, because nobody is asked for a password. docs/guides/security.md says how to change both.
+# Authentication is off, so the ports are published to this machine only. docs/guides/security.md says how to turn
+# authentication on before you publish them to other machines.
 services:
   grevy:
     build: .
     ports:
       - 127.0.0.1:26500:26500 # clients (gRPC)
-      - 127.0.0.1:8080:8080 # API /v2
+      - 127.0.0.1:8080:8080 # REST API and web pages
       - 127.0.0.1:9600:9600 # probes and metrics
     environment:
-      # Inside of its container the server must listen on all addresses to be reached from outside of it.
+      # The REST API listens on 127.0.0.1 by default, where nothing outside the container could reach it.
       GREVY_REST_HOST: 0.0.0.0
-      # The image of a volume is often small; the default of 2 GB is for production.
+      # By default, the broker rejects commands when less than 2 GB of its disk is free. Docker's virtual disk on a laptop
+      # often has little free space, so these two thresholds are lowered. Remove both lines in production.
       ZEEBE_BROKER_DATA_DISK_FREESPACE_PROCESSING: 512MB
       ZEEBE_BROKER_DATA_DISK_FREESPACE_REPLICATION: 256MB
     volumes:
@@ -21,13 +23,13 @@ services:
   connectors:
     build: .
     entrypoint: [grevy, connectors]
-    # The image's health check calls the management port.
+    # The image's health check calls port 9600, so the connectors have to open their management port there.
     command: [--webhook-host=0.0.0.0, --management-port=9600]
     depends_on: [grevy]
     environment:
       ZEEBE_ADDRESS: grevy:26500
       ZEEBE_INSECURE_CONNECTION: 'true'
-      # Add a variable SECRET_NAME for each secret that models name.
+      # For each {{secrets.NAME}} in your models, add a variable SECRET_NAME with the secret's value.
     ports:
       - 127.0.0.1:8086:8086 # webhooks
     stop_grace_period: 15s

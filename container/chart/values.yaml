@@ -7,34 +7,35 @@ image:
   pullSecrets: []
 
 # The name of a Secret with the keys `cluster-secret` (at least 16 characters) and `admin-password`.
-# Add the key `management-token` (at least 16 characters), or every pod can use the management port.
+# Also add the key `management-token` (at least 16 characters). Without it, every pod can call the management port.
 # The optional key `next-cluster-secret` rotates the cluster secret (docs/guides/cluster.md).
 existingSecret: ''
 
-# The name of a Secret whose key `ca.crt` has your private CA, as cert-manager writes it. Brokers trust it on the cluster port, and the
-# connectors when they call the brokers. `settings` has to turn TLS on (docs/guides/kubernetes.md). A renewal needs no restart.
+# The name of a Secret whose key `ca.crt` has your private CA, as cert-manager writes it. Brokers trust this CA on the cluster port,
+# and the connectors trust it when they call the brokers. A renewed CA file is loaded without a restart.
+# This value does not turn TLS on: do that in `settings` (docs/guides/kubernetes.md).
 caSecret: ''
 
-# This user is created at the first start, with the role admin and the password of the Secret.
+# This user is created at the first start, with the role admin. Its password is the key `admin-password` of existingSecret.
 adminUser: admin
 
-# These three decide the first start. An upgrade that changes them is rejected until you have scaled the cluster
+# The cluster is created with these three values. To change them later, scale the running cluster first, or `helm upgrade` is rejected
 # (docs/guides/kubernetes.md).
 clusterSize: 3
 partitionCount: 3
 replicationFactor: 3
 
-# Kubernetes rejects a change of these. docs/guides/kubernetes.md says how to enlarge the volumes.
+# The volume of each broker. Kubernetes rejects a later change of these values; docs/guides/kubernetes.md says how to enlarge the volumes.
 storage:
   size: 32Gi
-  # Empty for the default class.
+  # Leave this empty to use the default storage class.
   className: ''
 
 resources:
   requests: { cpu: 500m, memory: 1Gi }
   limits: { memory: 2Gi }
 
-# Further settings, as in application.yaml. They override those of the chart.
+# Further settings of Grevy, written as in application.yaml. They override the settings that the chart generates.
 settings: {}
 
 # Further environment variables, as in a container's `env`.
@@ -47,14 +48,14 @@ extraVolumeMounts: []
 podAnnotations: {}
 podLabels: {}
 
-# Replaces the default, which prefers a node of its own for each broker.
+# The affinity of the brokers. It replaces the default, which prefers to put each broker on a different node.
 affinity: {}
 
-# A constraint without a labelSelector gets that of the brokers.
+# If a constraint has no labelSelector, the chart adds one that selects the brokers.
 topologySpreadConstraints:
   - { topologyKey: topology.kubernetes.io/zone, maxSkew: 1, whenUnsatisfiable: ScheduleAnyway }
 
-# Restarts a broker that does not respond at all. A broker that waits for the others keeps running.
+# This probe restarts a broker that does not respond at all. It does not restart a broker that only waits for the other brokers.
 livenessProbe:
   enabled: true
   periodSeconds: 20
@@ -62,32 +63,34 @@ livenessProbe:
   failureThreshold: 15
 
 restore:
-  # The backup that a new release restores into its empty volumes. Clear the value afterwards.
+  # The ID of a backup that a newly installed Helm release restores into its empty volumes. Clear the value after the restore,
+  # or a broker that gets a new volume later tries to restore the backup again.
   backupId: ''
-  # For a drill: the restored cluster changes nothing outside its volumes.
+  # Set this to rehearse a restore. The restored cluster then runs no exporters, connectors, notifications or backups.
   copy: false
 
-# Before an upgrade or a rollback changes anything, a Job tries the image and the settings, and compares the values with the cluster.
+# Before an upgrade or a rollback changes anything, a Job loads the new settings in the new image. It also checks that clusterSize,
+# partitionCount and replicationFactor match the running cluster.
 upgradeCheck:
   enabled: true
   timeoutSeconds: 240
   resources:
     requests: { cpu: 50m, memory: 128Mi }
     limits: { cpu: 1, memory: 512Mi }
-  # Added to podAnnotations. A sidecar that keeps running would keep the Job from completing.
+  # The Job's pod gets these in addition to podAnnotations. They turn off sidecars, which would keep the Job from completing.
   podAnnotations: { sidecar.istio.io/inject: 'false', linkerd.io/inject: disabled }
 
-# The Service of the clients, with the ports of gRPC and REST.
+# The Service to which clients connect. It has the gRPC port and the REST port.
 service:
   type: ClusterIP
   annotations: {}
 
-# If you give it annotations, gRPC gets a second Service, NAME-grpc, to which ingress.grpc then leads. Traefik needs that, because it
+# If you set these annotations, the chart creates a second Service, NAME-grpc, as the backend of ingress.grpc. Traefik needs that, because it
 # takes the protocol of a backend from the annotations of its Service (docs/guides/kubernetes.md).
 grpcService:
   annotations: {}
 
-# Each of these becomes an Ingress if it has a host. tlsSecret names a Secret with the certificate of that host.
+# The chart creates an Ingress for each entry that has a host. tlsSecret names a Secret with the certificate of that host.
 ingress:
   # The REST API and the web pages.
   http: { host: '', className: '', tlsSecret: '', annotations: {} }
@@ -95,19 +98,19 @@ ingress:
   # The webhooks of the connectors.
   webhooks: { host: '', className: '', tlsSecret: '', annotations: {} }
 
-# Limits incoming connections. The lists take peers as in a NetworkPolicy's `from`.
+# A NetworkPolicy that limits incoming connections. Both lists take peers as in a NetworkPolicy's `from`.
 networkPolicy:
   enabled: false
-  # Who may reach gRPC, REST and the webhooks. Empty for everybody.
+  # Who may reach gRPC, REST and the webhooks. An empty list allows everybody.
   clients: []
-  # Who may reach the management ports, such as Prometheus. Empty for nobody outside of the release.
+  # Who may reach the management ports, such as Prometheus. An empty list allows only the pods of this Helm release.
   management: []
 
 connectors:
-  # They sign in as the user `connectors`, whose password is the key `connectors-password` of existingSecret.
+  # The connectors sign in as the user `connectors`, whose password is the key `connectors-password` of existingSecret.
   enabled: false
   replicas: 1
-  # The name of a Secret whose keys are the secrets that models name.
+  # The name of a Secret with one key NAME for each {{secrets.NAME}} in your models.
   existingSecret: ''
   # Further flags of `grevy connectors`, such as --allow=erp.internal or --webhook-url=https://hooks.example.com.
   args: []
@@ -117,25 +120,25 @@ connectors:
   extraVolumeMounts: []
   podAnnotations: {}
   podLabels: {}
-  # An existing service account. The connectors do not share that of the brokers, which may have access to the backups.
+  # The name of an existing service account. The connectors do not use the brokers' account, because that may have access to the backups.
   serviceAccountName: ''
   resources:
     requests: { cpu: 100m, memory: 256Mi }
     limits: { memory: 1Gi }
 
 monitoring:
-  # These two need the Prometheus Operator.
+  # A PodMonitor that scrapes the metrics, and a PrometheusRule with the alerts. Both need the Prometheus Operator.
   podMonitor: false
   rules: false
   # A ConfigMap for the dashboard sidecar of Grafana.
   dashboard: false
-  # Further labels on all three.
+  # Further labels on the PodMonitor, the PrometheusRule and the ConfigMap.
   labels: {}
 
 # The service account of the brokers.
 serviceAccount:
   create: false
-  # Defaults to the name of the release with `create`, and otherwise to the namespace's default account.
+  # If `create` is true, the name defaults to that of the Helm release. Otherwise it defaults to the namespace's default account.
   name: ''
   annotations: {}
 
@@ -156,8 +159,8 @@ securityContext:
   allowPrivilegeEscalation: false
   capabilities: { drop: [ALL] }
 
-# A pod keeps serving for so long after it is deleted, until Services and load balancers send it no new connections.
+# How long a deleted pod keeps serving, so that Services and load balancers have time to stop sending it new connections.
 shutdownDelaySeconds: 5
 
-# Do not set this. It tells the chart whether `--reuse-values` has brought the defaults of an older chart.
+# Do not set this value. The chart uses it to notice that `--reuse-values` has kept the defaults of an older chart, and adds the newer ones.
 defaultsVersion: 2
