@@ -2,8 +2,9 @@
 #
 # This file runs the whole cluster on one machine, for trying it out. docs/guides/cluster.md says how to use several machines.
 # Authentication is off, so the ports are published to this machine only. docs/guides/security.md says how to turn it on.
-x-secret:
-  &secret # Anyone who knows this secret can join the cluster. Save it, because every later start needs the same secret.
+
+# Anyone who knows this secret can join the cluster. Save it, because every later start needs the same secret.
+x-secret: &secret
   GREVY_CLUSTER_SECRET: ${GREVY_CLUSTER_SECRET:?Set it to a string of at least 16 characters, such as the output of openssl rand -hex 16}
 
 x-broker: &broker
