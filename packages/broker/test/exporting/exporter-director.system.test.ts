@@ -411,7 +411,7 @@ describe('pausing', () => {
     await appendRecords(partition.log, 3);
     const first = await partition.start([partition.exporter('a')]);
     await untilStatus(first, storedAt(3));
-    await first.pause();
+    await first.operate('pause-exporting');
     await untilStatus(first, ({ phase }) => phase === 'PAUSED');
     await appendRecords(partition.log, 3);
     first.notifyCommitted(6);
@@ -421,7 +421,7 @@ describe('pausing', () => {
     expect(second.status().phase).toBe('PAUSED');
     expect(await partition.notes('a')).toEqual(['open -1', '1', '2', '3', 'close', 'open 3 after 3']);
 
-    await second.resume();
+    await second.operate('resume-exporting');
     await untilStatus(second, storedAt(6));
     expect(second.status().phase).toBe('EXPORTING');
   });
