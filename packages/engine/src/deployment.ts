@@ -1,4 +1,4 @@
-/** @grevy/engine/deployment: how a deployment reads its files, for those who have no engine (ADR 185). */
+/** @grevy/engine/deployment: reads and checks the files of a deployment without an engine (ADR 185). */
 export { ResourceOverBudget, type DeployedResource } from './commands/deployment/deployed-resource.js';
 export { targetsIn } from './commands/deployment/deployment-bindings.js';
 export type { ReadLimits } from './commands/deployment/read-budget.js';

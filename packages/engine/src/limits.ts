@@ -1,4 +1,4 @@
-/** Every bound of the engine, in one place. Each names what happens when it is reached. */
+/** All limits of the engine. Each comment says what happens when the limit is reached. */
 
 export interface EngineLimits {
   /**
@@ -20,8 +20,8 @@ export interface EngineLimits {
   /** Steps after which a chain is large: its repetitions are counted, and other commands may overtake it. */
   readonly largeChainSteps?: number;
   /**
-   * Triggers of conditional events of one process instance that may be queued before those of a new variable change. Beyond
-   * it they multiply faster than they are processed, and the instance gets an incident (ADR 129).
+   * The number of conditional triggers of one process instance that may be queued ahead of those of a new variable change. Beyond
+   * it, triggers multiply faster than they are processed, and the instance gets an incident (ADR 129).
    */
   readonly maxQueuedTriggers?: number;
   /** The budget of all expressions and decisions of one command. It is counted in steps, and no clock is read (ADR 20). */
@@ -47,13 +47,13 @@ export const READ_BUDGET = {
   feelTokens: 300_000,
   /** The steps for evaluating the expressions and timers of start events. */
   evaluationSteps: 500_000,
-  /** Parts of a file that rules look at, counted each time. */
+  /** The number of times that validation rules look up a part of a file. */
   lookups: 10_000_000,
   /** The characters in the text of the rejection. */
   errorCharacters: 2_000_000,
 };
 
-/** The default message size. Where a larger one lets more bytes in, `READ_BUDGET` grows in proportion to them. */
+/** The default maximum message size. `READ_BUDGET` grows in proportion for deployments that are larger than this. */
 export const BYTES_PER_READ_BUDGET = 4 * 1024 * 1024;
 
 /** Characters of a FEEL text that count as one more token, so that long words and blanks are not free. */
@@ -71,21 +71,21 @@ export const MAX_QUOTED_COMMAND_CHARACTERS = 1_024;
 /** Longest text, in characters, that a rejected command keeps when it is too large to be written whole. */
 export const MAX_KEPT_CHARACTERS = 256;
 
-/** Bytes that a batch must have left besides an entry itself, for jobs and termination batches (spec 13 §4.3). */
+/** The bytes that must stay free in a batch after an entry, when jobs are activated or children are terminated (spec 13 §4.3). */
 export const BATCH_RESERVE_BYTES = 8 * 1024;
 
 /**
- * Bytes that the attachment of a batch may take beyond the limit of the batch; the log has a margin for them. What a larger
- * attachment exceeds them by counts as part of the batch.
+ * The bytes by which an attachment may exceed the batch limit; the log has a margin for them. Any further bytes of the attachment
+ * count as part of the batch.
  */
 export const ATTACHMENT_RESERVE_BYTES = 256 * 1024;
 
-/** Bytes of a job in the gateway's answer besides its texts, at the most: tags, lengths, keys and numbers. */
+/** An upper bound on the bytes of a job in the gateway's response, apart from its texts: tags, lengths, keys and numbers. */
 export const ANSWERED_JOB_BYTES = 256;
 
 /**
- * Children that one PROCESS_INSTANCE_BATCH command activates or terminates. The rest is left to another one, which waits
- * behind the commands of other instances: a scope with many children does not keep them from going on.
+ * The maximum number of children that one PROCESS_INSTANCE_BATCH command activates or terminates. A further command handles the
+ * rest after the commands of other instances, so that a scope with many children does not starve them.
  */
 export const MAX_CHILDREN_PER_BATCH_COMMAND = 200;
 
@@ -102,8 +102,8 @@ export const MAX_AD_HOC_ACTIVATIONS = 2_000;
 export const MAX_AD_HOC_OUTPUT_ITEMS = 10_000;
 
 /**
- * Levels of called processes that one command ends, the innermost first. Each ends inside the one before, so the
- * stack bounds them; a further command ends the rest (spec 11 §11.7).
+ * The maximum number of nested called processes that one command ends, innermost first. They end recursively, so the stack limits
+ * their number; a further command ends the rest (spec 11 §11.7).
  */
 export const MAX_TERMINATED_CALL_DEPTH = 1_000;
 
@@ -116,7 +116,7 @@ export const DEFAULT_MAX_CALL_DEPTH = 1_000;
  */
 export const MAX_ELEMENT_PATH_LENGTH = 64;
 
-/** A smaller depth of calls is counted anew instead of being remembered (state/call-depth.ts). */
+/** The smallest call depth that is cached. Smaller depths are recomputed (state/call-depth.ts). */
 export const MIN_REMEMBERED_CALL_DEPTH = 8;
 
 /** The defaults of `maxLoopSteps`, `maxLoopBytes` and `largeChainSteps`. */
@@ -124,43 +124,58 @@ export const DEFAULT_MAX_LOOP_STEPS = 150_000;
 export const DEFAULT_MAX_LOOP_BYTES = 2 * 1024 ** 3;
 export const DEFAULT_LARGE_CHAIN_STEPS = 2_000;
 
-/** A chain is large at once if one batch leaves so many commands on the log, and more than this share of its activations are repeated. */
+/**
+ * A chain becomes large at once if one batch leaves `leftCommands` commands on the log, and over `repeatedShare` of its
+ * activations repeat.
+ */
 export const MULTIPLYING_BATCH = { leftCommands: 4, repeatedShare: 1 / 2 };
 
-/** A follow-up command is one step of a chain, and other work is converted. The bytes of a text are estimated as three per character. */
+/**
+ * Converts other work into chain steps, where one follow-up command is one step. Texts are estimated at three bytes per
+ * character.
+ */
 export const STEP_COSTS = { bytesPerStep: 4096, stepsPerExpressionMs: 25, stepsPerDelivery: 50 };
 
 /** The steps that an element takes from the budget of a loop: for the command that activates it, and for the activation. */
 export const LOOP_STEPS = { command: 0.5, activation: 2 };
 
-/** A hierarchy takes so many steps before its repetitions count. A chain remembers so many hierarchies; a forgotten one begins anew. */
+/**
+ * The steps that a hierarchy takes before its repetitions count, and the number of hierarchies that a chain tracks. A hierarchy
+ * that is evicted starts from zero.
+ */
 export const UNOBSERVED_HIERARCHY_STEPS = 25;
 export const MAX_OBSERVED_HIERARCHIES = 200_000;
 
-/** Called instances whose root a chain remembers. */
+/** The number of called instances whose root a chain caches. */
 export const MAX_REMEMBERED_ROOTS = 2_000;
 
-/** Pairs of definitions that a chain remembers, of which one starts the other. Beyond it, all its starts share one budget. */
+/**
+ * The maximum number of edges (one definition starts another) in a chain's start graph. Beyond it, all starts of the chain share
+ * one budget.
+ */
 export const MAX_START_EDGES = 200;
 
-/** A loop with so many more waiting commands than finite steps has multiplied its tokens. */
+/** A loop counts as multiplying its tokens if its waiting commands exceed its finite steps by this number. */
 export const MULTIPLYING_LOOP_COMMANDS = 200;
 
-/** Each step of finite work adds so many steps to the budget of its loop. */
+/** The number of steps that each step of finite work adds to the budget of its loop. */
 export const REPEATED_STEPS_PER_FINITE_STEP = 20;
 
-/** Once the expressions of a batch have cost about so many milliseconds, its other commands start batches of their own. */
+/** Once the expressions of a batch have cost about this many milliseconds, its remaining commands start batches of their own. */
 export const MAX_BATCH_EXPRESSION_MS = 50;
 
-/** A chain remembers so many of a hierarchy's oldest scopes, and of its newest. Any other scope begins anew to count repetitions. */
+/**
+ * The number of oldest scopes, and of newest scopes, that a chain tracks per hierarchy. Other scopes restart their count of
+ * repetitions.
+ */
 export const MAX_OBSERVED_SCOPES = 2_000;
 
-/** Chains that a leader finds again by their id, a timer or an incident. A forgotten chain gets a new budget. */
+/** The number of chains that a leader can look up by id, by timer and by incident. An evicted chain gets a new budget. */
 export const MAX_REMEMBERED_CHAINS = 2_000;
 export const MAX_REMEMBERED_DUE_TIMERS = 200_000;
 export const MAX_REMEMBERED_STOPS = 20;
 
-/** Processes that the incident of a loop names, and elements of each. The others are counted. */
+/** The maximum number of processes, and of elements per process, that a loop's incident names. The others are only counted. */
 export const MAX_NAMED_LOOP_ELEMENTS = 8;
 
 /** The default of `maxQueuedTriggers`. */
@@ -182,7 +197,7 @@ export const MAX_COMPACT_BATCH_EXPANSION = 16;
 /** An estimate of what a record without long values takes in a compact batch, on the safe side. */
 export const COMPACT_RECORD_BYTES = 64;
 
-/** Elements or instructions in one part of a large migration or modification. The number is halved until a part fits. */
+/** The number of elements or instructions in one part of a large migration or modification. It is halved until a part fits. */
 export const REPAIR_PART_SIZE = 1_000;
 
 /**
@@ -194,13 +209,16 @@ export const MAX_PUBLISHED_MESSAGE_SHARE = 0.2;
 /** A longer time to live of `zeebe:publishMessage` is cut to this, so that the deadline stays an exact number. */
 export const MAX_TIME_TO_LIVE_MS = 2 ** 52;
 
-/** Different tags of a process instance, and the characters of one; a creation with more is rejected (spec 30 §7.1). */
+/**
+ * The maximum number of distinct tags of an instance, and the maximum length of a tag. A creation beyond them is rejected (spec
+ * 30 §7.1).
+ */
 export const MAX_TAGS = 10;
 export const MAX_TAG_CHARACTERS = 100;
 
 /**
- * The part of a batch that the items of an input collection may fill. Of a larger one, the variables that it is made of are
- * stored instead (ADR 271).
+ * The share of a batch that the items of an input collection may fill. For a larger collection, the variables that it is computed
+ * from are stored instead (ADR 271).
  */
 export const MAX_INPUT_COLLECTION_SHARE = 0.25;
 
@@ -210,25 +228,28 @@ export const MIN_ITEMWISE_LIST_LENGTH = 512;
 /** Lists of fewer items are evaluated anew instead of being remembered (kernel/loop-caches.ts). */
 export const MIN_REMEMBERED_ITEMS = 32;
 
-/** A remembered list recognizes a longer variable by its identity instead of its text. */
+/** The list cache compares variables up to this length by their text, and longer variables by identity. */
 export const MAX_COMPARED_VARIABLE_LENGTH = 16_384;
 
 /**
- * Input collections that the engine remembers, and the items of them all; beyond either the
- * least recently used is forgotten.
+ * The maximum number of cached input collections, and of their items in total. Beyond either, the least recently used list is
+ * evicted.
  */
 export const MAX_REMEMBERED_LISTS = 32;
 export const MAX_REMEMBERED_ITEMS = 1_000_000;
 
-/** Places among buffered messages of which the engine remembers up to where they have expired (state/messages-by-address.ts). */
+/**
+ * The number of message lookups for which the engine caches how far the buffered messages have expired
+ * (state/messages-by-address.ts).
+ */
 export const MAX_PASSED_PLACES = 1_000;
 
 /** Message subscriptions that have ended and that the engine remembers; beyond it the older half is forgotten (state/ended-subscriptions.ts). */
 export const MAX_REMEMBERED_SUBSCRIPTIONS = 10_000;
 
 /**
- * Checks for unanswered commands that also find a subscription that had ended before it was opened; its opening is
- * acknowledged again in those that repeat commands, in case one gets lost.
+ * The number of scheduled checks that report a doubted subscription, which is one that had ended before it was opened. Each check
+ * that resends commands acknowledges its opening again, in case an acknowledgement is lost.
  */
 export const MAX_CHECKS_OF_DOUBTED = 12;
 
@@ -238,7 +259,10 @@ export const MAX_CHECKS_OF_DOUBTED = 12;
  */
 export const MAX_REMEMBERED_HISTORY_DELETIONS = 100_000;
 
-/** Earlier deletions of resources that one deletion can make a partition forget. An applier uses it, so it must not change. */
+/**
+ * The maximum number of earlier resource deletions that one deletion examines and may forget. An applier uses it, so it must not
+ * change.
+ */
 export const MAX_CHECKED_DELETED_RESOURCES = 100;
 
 /** Returns the limits, or throws when a setting makes no sense (spec 10 §1.2.1). */
@@ -249,10 +273,15 @@ export function checkedLimits(limits: EngineLimits): EngineLimits {
   return limits;
 }
 
-/** Global task listeners. Every change of a user task stores those that it has to run (spec 31 §6). */
+/**
+ * The maximum number of global task listeners. Every change of a user task stores the listeners that it has to run (spec 31 §6).
+ */
 export const MAX_GLOBAL_LISTENERS = 100;
 
-/** Users, groups, roles, tenants, mapping rules, memberships and authorizations together. Every gateway holds all in memory. */
+/**
+ * The maximum total of users, groups, roles, tenants, mapping rules, memberships and authorizations. Every gateway holds them in
+ * memory.
+ */
 export const MAX_IDENTITY_ENTRIES = 250_000;
 
 /** A gateway gets the identity data in pages of about this size. */
@@ -268,20 +297,22 @@ export const MAX_EXPIRED_PEOPLE_PER_COMMAND = 1_000;
 export const MAX_EXPIRED_SIGN_OUTS_PER_COMMAND = 100;
 
 /**
- * A page of the copy to new partitions covers at most so many keys, and fills at most this share of a batch unless one
- * resource is larger. One page is in flight at a time (ADR 165).
+ * A page of the copy to new partitions covers at most this many keys, and fills at most this share of a batch unless one resource
+ * is larger. One page is in flight at a time (ADR 165).
  */
 export const COPY_PAGE_KEYS = 500;
 export const COPY_PAGE_BATCH_SHARE = 1 / 4;
 
 /**
- * After an upgrade, the names of groups are distributed, and resolved in open tasks, in pages. A page covers at most so many
+ * After an upgrade, the names of groups are distributed, and resolved in open tasks, in pages. A page covers at most this many
  * groups or keys, and ends when it has filled this share of a batch.
  */
 export const GROUP_NAMES_PAGE_KEYS = 1_000;
 export const GROUP_NAMES_PAGE_BATCH_SHARE = 1 / 4;
 
-/** Leased jobs that one poll without leases counts as skipped. Counting all would make it slow behind many of them. */
+/**
+ * The maximum number of leased jobs that a poll without leases counts as skipped. Counting all of them could make the poll slow.
+ */
 export const MAX_COUNTED_SKIPPED_JOBS = 100;
 
 /** Parts of one imported hierarchy; a hierarchy with more is rejected. Clients send parts of about a megabyte. */
@@ -299,20 +330,25 @@ export const MAX_IMPORTED_TOKENS = 1_000_000;
  */
 export const IMPORT_PAGE_BATCH_SHARE = 1 / 8;
 
-/** Subscriptions or hierarchies in such a page, however small they are. */
+/** The maximum number of subscriptions or hierarchies in one page of an import or export, however small they are. */
 export const IMPORT_PAGE_ITEMS = 1_000;
 
 /** Parsed decision requirements graphs that a partition caches. Any other graph is parsed again from its stored resource. */
 export const DEFAULT_CACHED_DECISION_MODELS = 1000;
 
-/** The engine reports its progress after so many reads of the state. */
+/** The number of state reads after which the engine reports its progress. */
 export const READS_PER_PROGRESS_REPORT = 2_000;
 
-/** Job policies of one tenant, and of one of its job types. An activation compares each job with all policies of its type. */
+/**
+ * The maximum number of job policies per tenant, and per job type. An activation compares each job with all policies of its type.
+ */
 export const MAX_JOB_POLICIES_PER_TENANT = 5_000;
 export const MAX_JOB_POLICIES_PER_TYPE = 250;
 
-/** Job policies of one process. The operator of a process must not be able to use up those of a tenant or of a shared job type. */
+/**
+ * The maximum number of job policies per process, so that one process's operator cannot use up the limit of a tenant or a shared
+ * job type.
+ */
 export const MAX_JOB_POLICIES_PER_PROCESS = 100;
 
 /** Jobs that one command examines while it fills a new job queue. */
@@ -321,10 +357,16 @@ export const JOB_QUEUE_PAGE_KEYS = 500;
 /** Jobs that one step of a retry or a release examines, and how many of them it changes. */
 export const JOB_RECOVERY_STEP = { examinedJobs: 2_000, changedJobs: 500 } as const;
 
-/** Unused permits of one policy that a partition holds, and so the most jobs that one poll gets from it under a limit. */
+/**
+ * The maximum number of unused permits that a partition holds per policy. It also caps the limited jobs that one poll gets from a
+ * partition.
+ */
 export const MAX_UNUSED_PERMITS = 256;
 
-/** Once a rate remembers so many reports, it merges those within this fraction of its period. Their permits return with the last. */
+/**
+ * Once a rate limit stores this many reports, reports within 1/`RATE_BUCKETS` of its period are merged, and expire with the
+ * newest of them.
+ */
 export const RATE_BUCKETS = 32;
 
 /** Activations under a rate that a leader remembers. An older one that turns out to be undelivered still counts for the rate. */
@@ -333,48 +375,66 @@ export const MAX_REFUNDABLE_ACTIVATIONS = 10_000;
 /** How long a poll counts as a worker that waits for permits. A gateway repeats a long poll every 10 s. */
 export const POLL_MEMORY_MS = 20_000;
 
-/** A query of schedules ends its page with the process that reaches this number, so that commands get their turn. */
+/**
+ * A page of a schedule query ends with the process at which it reaches this many schedules, so that the query does not block
+ * commands.
+ */
 export const SCHEDULES_PER_PAGE = 100;
 
-/** The next runs that are shown of a schedule. */
+/** The number of upcoming runs that are listed for a schedule. */
 export const LISTED_RUNS = 3;
 
-/** A correction or an edit searches so many element instances for the copies of its variables. */
+/** The maximum number of element instances that a correction or an edit searches for copies of its variables. */
 export const MAX_VISITED_CORRECTION_SCOPES = 20_000;
 
-/** If all versions of a decision are larger together, a correction reports that its result may come from any variable. */
+/**
+ * The maximum total size of a decision's versions that a correction searches. Beyond it, the result is reported as depending on
+ * any variable.
+ */
 export const MAX_SEARCHED_DECISION_BYTES = 4_000_000;
 
-/** A correction refreshes such steps only up to this share of a batch, so that they never make it too large. */
+/**
+ * The share of a batch that a correction may use to refresh failed steps that it has not selected, so that they never make it too
+ * large.
+ */
 export const MAX_UNSELECTED_CORRECTION_SHARE = 0.25;
 
-/** A migration reports so many kept properties, and so many characters of each text, so that its response fits into a batch. */
+/**
+ * The maximum number of kept properties in a migration's report, and of characters per text, so that the response fits into a
+ * batch.
+ */
 export const KEPT_PROPERTY_REPORT = { properties: 500, characters: 160 } as const;
 
-/** A migration reports so many conflicts of tokens, and for unjoined tokens so many steps that would run twice. */
+/** The maximum number of token conflicts in a migration's report, and of repeated steps that it lists for unjoined tokens. */
 export const TOKEN_CONFLICT_REPORT = { conflicts: 100, repeatedSteps: 5 } as const;
 
 /**
- * The tokens of a migration are checked if the analysis of each process needs at most so many entries, such as pairs of nodes that can
- * be active together. That is about 230 parallel branches of one task each. A definition is analysed once.
+ * A migration's tokens are checked only if the analysis of each process needs at most this many entries, such as pairs of
+ * concurrent nodes. That is about 230 parallel branches of one task each. A definition is analysed once.
  */
 export const MAX_TOKEN_GRAPH_ENTRIES = 500_000;
 
-/** A rejection or a warning of a correction names so many rows of a loop, and counts the others. */
+/** The maximum number of loop rows that a correction's rejection or warning names. The other rows are only counted. */
 export const MAX_NAMED_ROWS = 10;
 
-/** The response to a correction names so many changed variables, and for each so many fields that it has lost. */
+/** The maximum number of changed variables in the response to a correction, and of lost fields for each variable. */
 export const MAX_REPORTED_CHANGES = 1_000;
 export const MAX_REPORTED_LOST_FIELDS = 50;
 
-/** The report on a correction has so many steps, so many inputs, fields and copies of each, and this share of a batch in characters. */
+/**
+ * The limits of a correction's report: its steps, the inputs, fields and copies per step, and its characters as a share of a
+ * batch.
+ */
 export const CORRECTION_REPORT = { steps: 100, partsOfStep: 500, share: 0.25 } as const;
 
-/** Tracing one input back to the variables of its case ends after so many paths. */
+/** The maximum number of paths that are followed to trace one input back to the variables of its case. */
 export const MAX_TRACED_PATHS = 10_000;
 
 /** How long an idempotency key stays taken after its start, unless a setting says otherwise (ADR 120). */
 export const DEFAULT_IDEMPOTENCY_KEY_RETENTION_MS = 24 * 3_600_000;
 
-/** Requests that wait for the result of one instance. A partition does not learn that a client has left, so the oldest gives way. */
+/**
+ * The maximum number of requests that wait for one instance's result. A partition cannot see that a client has left, so the
+ * oldest is rejected.
+ */
 export const MAX_WAITS_FOR_RESULT = 32;

@@ -1,7 +1,10 @@
 /** Random text for lease tokens and markers. */
 import type { Processing } from '../kernel/processing.js';
 
-/** @param words each gives 32 random bits as 8 digits */
+/**
+ * Returns a random hexadecimal string.
+ * @param words the number of 32-bit words, each of which gives 8 digits
+ */
 export function randomHex({ environment }: Processing, words: number): string {
   let text = '';
   for (let word = 0; word < words; word += 1)

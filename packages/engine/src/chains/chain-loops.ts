@@ -1,6 +1,6 @@
 /**
- * Charges each repetition in a chain to its owner (ADR 266). Every call hierarchy has a budget of its own. Only the instances of
- * processes that start each other in a cycle share one, because each of them may be short.
+ * Charges each repetition in a chain to a loop budget (ADR 266). Every call hierarchy has its own budget. Instances of processes
+ * that start each other in a cycle share one budget, because each instance may be short.
  */
 import {
   type AnyRecord,
@@ -36,12 +36,15 @@ interface StartSubscription {
 type StartsTrace = Pick<ChainTrace, 'finiteSteps' | 'repeatedSteps' | 'starts'>;
 
 export class ChainLoops {
-  /** By root process instance. A hierarchy is only the number of its steps at first, since a signal can move very many a little. */
+  /**
+   * The call hierarchies by root instance. An entry starts as a plain step count, because one signal can move very many
+   * hierarchies.
+   */
   readonly #hierarchies = new RecentMap<Key, Hierarchy | number>(MAX_OBSERVED_HIERARCHIES);
   readonly #roots = new RootInstances();
   readonly #starts = new StartGraph();
   readonly #budgetOfStarts: LoopBudget;
-  /** Keys ascend, so the chain has not started any instance with a lower key. */
+  /** The lowest key of the instances that this chain has started. Keys ascend, so any lower key predates the chain. */
   #firstStartedKey = Infinity;
   /** The budget of the newest activation, if that was a repetition. It pays for the bytes and deliveries that follow. */
   #repeating: LoopBudget | undefined;
@@ -65,7 +68,7 @@ export class ChainLoops {
     };
   }
 
-  /** Counts only grow, so the higher one is the newer one. */
+  /** Merges the trace that has arrived from another partition. Step counts only grow, so the higher count is the newer one. */
   arrived({ finiteSteps, repeatedSteps, starts = [] }: StartsTrace): void {
     const budget = this.#budgetOfStarts;
     const deliverySteps = this.#repeating === budget ? STEP_COSTS.stepsPerDelivery : 0;
@@ -75,7 +78,7 @@ export class ChainLoops {
     for (const edge of starts) this.#starts.add(edge);
   }
 
-  /** A process instance throws a message or a signal for which these start events are subscribed. */
+  /** Records in the start graph that a process instance throws a message or signal to which these start events subscribe. */
   starts(processInstanceKey: Key, subscriptions: readonly StartSubscription[], state: EngineState): void {
     const root = this.#roots.of(processInstanceKey, state);
     if (root === undefined || root.processInstanceKey < this.#firstStartedKey) return;
@@ -89,7 +92,10 @@ export class ChainLoops {
     return this.#isStartedByCycle(root) ? this.#budgetOfStarts : this.#observed(root)?.budget;
   }
 
-  /** Adds a batch that has been applied to the state. @param messagesRenew whether all messages have come from outside the chain */
+  /**
+   * Charges a batch that has been applied to the state.
+   * @param messagesRenew whether correlated messages renew the budget, because all of them have come from outside the chain
+   */
   charge(records: readonly AnyRecord[], state: EngineState, messagesRenew: boolean): void {
     const roots = this.#roots.inBatch(records, state);
     for (const record of records) {
@@ -109,7 +115,7 @@ export class ChainLoops {
     }
   }
 
-  /** The command counts before it is processed, because a wide recursion writes many commands for each activation. */
+  /** Charges an activation command before it is processed, because a wide recursion writes many commands for each activation. */
   #commanded(root: RootInstance, element: ProcessInstanceValue, state: EngineState): void {
     if (this.#isStartedByCycle(root)) return this.#repeat(this.#budgetOfStarts, element, LOOP_STEPS.command);
     const hierarchy = this.#advance(root, LOOP_STEPS.command);
@@ -142,7 +148,7 @@ export class ChainLoops {
     this.#loopSteps += steps;
   }
 
-  /** Returns the hierarchy once it has taken enough steps to be observed. */
+  /** Adds steps to a call hierarchy, and returns the hierarchy once it has taken enough steps to be tracked in detail. */
   #advance({ processInstanceKey }: RootInstance, steps: number): Hierarchy | undefined {
     let hierarchy = this.#hierarchies.get(processInstanceKey) ?? 0;
     if (typeof hierarchy === 'number') {

@@ -1,4 +1,7 @@
-/** The work that one command from outside causes without waiting, measured in steps (ADR 266). Only the leader knows it. */
+/**
+ * A chain is all the work that one external command causes without waiting, measured in steps (ADR 266). Only the leader tracks
+ * chains.
+ */
 import type { AnyRecord, ChainTrace } from '@grevy/protocol';
 import {
   DEFAULT_LARGE_CHAIN_STEPS,
@@ -16,16 +19,19 @@ export class Chain {
   publishesMessages = false;
   /** Whether the chain takes turns with other work. */
   isLarge = false;
-  /** Whether the chain loops or has costly expressions. None of its element commands keeps its place then. */
+  /** Whether the chain loops or has costly expressions. If so, the scheduler may postpone any of its element commands. */
   isDemanding = false;
-  /** Undefined until the chain is large or has filled a batch, so that ordinary work pays nothing for it. */
+  /**
+   * The chain's loop tracking. It is created only when the chain is large or has filled a batch, so that ordinary work stays
+   * cheap.
+   */
   loops: ChainLoops | undefined;
   #steps = 0;
 
   constructor(
     private readonly id: number,
     private readonly limits: EngineLimits,
-    /** Whether the chain stops other work. */
+    /** Whether the chain cancels or suspends a process instance. */
     readonly isRemedy = false,
   ) {}
 
@@ -34,7 +40,7 @@ export class Chain {
     return { id, publishesMessages, finiteSteps: 0, repeatedSteps: 0, ...this.loops?.trace };
   }
 
-  /** The chain goes on here with a command of another partition. */
+  /** Continues the chain on this partition, with the trace from another partition's command. */
   arrived(trace: ChainTrace): void {
     this.#steps += STEP_COSTS.stepsPerDelivery;
     this.publishesMessages ||= trace.publishesMessages;
@@ -58,7 +64,10 @@ export class Chain {
   }
 }
 
-/** Each command that such a batch leaves on the log fills a batch of its own, and all of them would stand in front of the next request. */
+/**
+ * Whether a batch repeats elements and leaves many commands on the log. Each of those commands would fill a batch of its own, and
+ * all of them would delay the next request.
+ */
 function multipliesInLoop(records: readonly AnyRecord[], state: EngineState): boolean {
   const left = records.filter(
     ({ recordType, processedInBatch }) => recordType === 'COMMAND' && !processedInBatch,

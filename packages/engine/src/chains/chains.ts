@@ -1,4 +1,6 @@
-/** Begins chains, and finds them again where no follow-up command links their work (ADR 266). */
+/**
+ * Creates chains, and looks them up where no follow-up command links their work, as with timers and other partitions (ADR 266).
+ */
 import type { AnyRecord, ChainTrace, Key } from '@grevy/protocol';
 import type { EngineEnvironment } from '../kernel/environment.js';
 import { MAX_REMEMBERED_CHAINS, MAX_REMEMBERED_DUE_TIMERS, MAX_REMEMBERED_STOPS } from '../limits.js';
@@ -6,7 +8,7 @@ import { Chain } from './chain.js';
 import { isRemedy } from './command-kinds.js';
 import { RecentMap } from './recent-map.js';
 
-/** An id has the partition in its low bits, and as much of a position as an exact number holds. */
+/** A chain id has the partition in its low bits, and as many bits of a log position as fit into a safe integer. */
 const PARTITION_RANGE = 2 ** 13;
 const POSITION_RANGE = 2 ** 40;
 
@@ -17,7 +19,7 @@ export class Chains {
 
   constructor(private readonly environment: Pick<EngineEnvironment, 'partitionId' | 'limits'>) {}
 
-  /** For a command of a client, or of the scheduled checks. */
+  /** Returns the chain for a command from a client or from a scheduled check. */
   of(command: AnyRecord): Chain {
     const ofTimer = command.valueType === 'TIMER' ? this.#byDueTimer.take(command.key) : undefined;
     return ofTimer ?? this.begin(command.position, isRemedy(command));
@@ -28,7 +30,7 @@ export class Chains {
     return new Chain((position % POSITION_RANGE) * PARTITION_RANGE + partitionId, limits, isOfRemedy);
   }
 
-  /** For a command of another partition. */
+  /** Returns the chain for a command from another partition. */
   arrived(trace: ChainTrace): Chain {
     const chain = this.#byId.get(trace.id) ?? new Chain(trace.id, this.environment.limits);
     this.#byId.set(trace.id, chain);
@@ -36,12 +38,15 @@ export class Chains {
     return chain;
   }
 
-  /** A timer that is due when it is created is no wait. */
+  /** Lets a timer continue the chain that created it. A timer that is due at its creation does not count as waiting. */
   continueAtTimer(timerKey: Key, chain: Chain): void {
     this.#byDueTimer.set(timerKey, chain);
   }
 
-  /** The incidents of one stop have the same message. They share one new budget, or resolving them all would multiply the loop. */
+  /**
+   * Returns the chain in which a stopped loop resumes. All incidents of one stop have the same message and share one new budget,
+   * because resolving them all would otherwise multiply the loop.
+   */
   resumed(errorMessage: string, position: number): Chain {
     const chain = this.#byStop.get(errorMessage) ?? this.begin(position);
     this.#byStop.set(errorMessage, chain);

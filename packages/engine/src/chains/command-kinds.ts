@@ -1,7 +1,10 @@
 /** The commands that the scheduler treats differently (ADR 266). */
 import type { AnyRecord } from '@grevy/protocol';
 
-/** A follow-up command that moves tokens within one process instance. Replays rely on this list, so a change needs a feature level. */
+/**
+ * Whether this is a follow-up command that moves tokens within one instance. Replay relies on this list, so a change needs a
+ * feature level.
+ */
 export function isElementCommand({ valueType, sourceRecordPosition }: AnyRecord): boolean {
   return (
     sourceRecordPosition >= 0 &&

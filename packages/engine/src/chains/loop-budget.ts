@@ -1,4 +1,4 @@
-/** How much a loop may repeat without waiting (ADR 266). Neither variables nor expressions change the number of its steps. */
+/** Limits how much a loop may repeat without waiting (ADR 266). The step count does not depend on variables or expressions. */
 import type { Key, ProcessInstanceValue } from '@grevy/protocol';
 import {
   DEFAULT_LARGE_CHAIN_STEPS,
@@ -9,10 +9,10 @@ import {
   REPEATED_STEPS_PER_FINITE_STEP,
 } from '../limits.js';
 
-/** How a loop that has used up its budget is being stopped. */
+/** The incidents that stop a loop which has used up its budget. */
 interface LoopStop {
   readonly errorMessage: string;
-  /** By root process instance: the element instance that has got the incident. */
+  /** Maps each root process instance to the element instance that has the incident. */
   readonly stoppedElements: Map<Key, Key>;
 }
 
@@ -43,20 +43,28 @@ export class LoopBudget {
     this.#isUsedUp ||= this.#loopSteps > (this.limits.maxLoopSteps ?? DEFAULT_MAX_LOOP_STEPS);
   }
 
-  /** An endless loop with large variables could fill the disk before it has taken all its steps. */
+  /**
+   * Charges written bytes to the loop. An endless loop with large variables could fill the disk before it reaches its step limit.
+   */
   write(bytes: number): void {
     const { maxLoopBytes = DEFAULT_MAX_LOOP_BYTES, maxLoopSteps = DEFAULT_MAX_LOOP_STEPS } = this.limits;
     this.#bytes += bytes;
     this.#isUsedUp ||= this.#bytes > maxLoopBytes * Math.max(1, maxLoopSteps / DEFAULT_MAX_LOOP_STEPS);
   }
 
-  /** A loop that takes buffered messages would have waited for them, had they come later. */
+  /**
+   * Renews the budget when the loop consumes a buffered message. That counts as waiting, because the message could have come
+   * later.
+   */
   renew(): void {
     this.finiteSteps = Math.max(this.finiteSteps, this.repeatedSteps / REPEATED_STEPS_PER_FINITE_STEP);
     this.#bytes = 0;
   }
 
-  /** For a partition that has too many commands in memory. The items of a multi-instance activity are no multiplication. */
+  /**
+   * Stops the loop if its postponed commands multiply. It is called when the partition has too many commands in memory. The items
+   * of a multi-instance activity do not count as multiplication.
+   */
   stopIfMultiplying(): void {
     this.#isUsedUp ||=
       this.postponedCommands > MULTIPLYING_LOOP_COMMANDS + this.finiteSteps &&

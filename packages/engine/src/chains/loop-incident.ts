@@ -5,7 +5,7 @@ import { MAX_NAMED_LOOP_ELEMENTS } from '../limits.js';
 
 const BEGINNING = 'Stopped a loop that ran without waiting';
 
-/** The partition and the position make the message of each stop distinct. */
+/** Formats the incident message for a stopped loop. The partition and the position make the message of each stop unique. */
 export function loopMessage(
   elementIds: ReadonlyMap<string, ReadonlySet<string>>,
   partitionId: number,
@@ -27,7 +27,7 @@ function firstOf(names: readonly string[]): string {
   return names.slice(0, MAX_NAMED_LOOP_ELEMENTS).join(', ') + (omitted > 0 ? ` and ${omitted} more` : '');
 }
 
-/** Clients and exporters of every version know this error type. */
+/** Creates the failure for a stopped loop. Its type is UNKNOWN, which clients and exporters of every version understand. */
 export function loopFailure(errorMessage: string): Failure {
   return new Failure('UNKNOWN', errorMessage);
 }

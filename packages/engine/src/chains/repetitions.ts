@@ -1,5 +1,5 @@
 /**
- * Tells the activations that a chain repeats from those that it makes for the first time (ADR 266).
+ * Distinguishes a chain's repeated activations from its first activations (ADR 266).
  *
  * Invariant: a chain has finitely many first activations, because a model and the items of a multi-instance activity are finite.
  */
@@ -11,7 +11,10 @@ import { RecentMap } from './recent-map.js';
 interface FiniteScope {
   /** The scope's process, and those that have called it. */
   readonly processIds: readonly string[];
-  /** Undefined for a multi-instance body, which activates its activity once for each item. */
+  /**
+   * The ids of the elements that were activated in the scope. It is undefined for a multi-instance body, which activates its
+   * activity once for each item.
+   */
   readonly activatedIds: Set<string> | undefined;
 }
 
@@ -26,7 +29,7 @@ export function parentKeyOf(value: ProcessInstanceValue): Key {
 }
 
 export class Repetitions {
-  /** The scope of root instances. */
+  /** The virtual scope that contains all root instances. */
   readonly #top: FiniteScope = { processIds: [], activatedIds: new Set() };
   /** The oldest scopes are never forgotten, because a loop around a very large activity lies in one of them. */
   readonly #oldestScopes = new Map<Key, Scope>();
@@ -41,7 +44,7 @@ export class Repetitions {
     if (!this.#oldestScopes.delete(key)) this.#recentScopes.take(key);
   }
 
-  /** Returns whether the activation is a repetition. */
+  /** Records an activation, and returns whether it is a repetition. */
   activate(key: Key, value: ProcessInstanceValue, state: EngineState): boolean {
     const parent = this.#scopeOf(parentKeyOf(value), state);
     const isRepeated = repeatsIn(parent, value);
@@ -51,7 +54,7 @@ export class Repetitions {
     return isRepeated;
   }
 
-  /** A scope that began before the chain was observed, or was forgotten, is derived from the scopes around it. */
+  /** Returns a tracked scope. A scope that predates the tracking, or was evicted, is derived from its enclosing scopes. */
   #scopeOf(scopeKey: Key, { elementInstances }: EngineState): Scope {
     const unknown: (readonly [Key, ProcessInstanceValue])[] = [];
     let key = scopeKey;

@@ -6,11 +6,13 @@ import { RecentMap } from './recent-map.js';
 
 export type RootInstance = Pick<ProcessInstanceValue, 'processInstanceKey' | 'processDefinitionKey'>;
 
-/** Gives an element of a process instance. Every element names the definition and the parent of its instance. */
+/** Returns any element of a process instance. Every element names the definition and the parent of its instance. */
 type ElementOf = (processInstanceKey: Key) => ProcessInstanceValue | undefined;
 
 export class RootInstances {
-  /** Only of committed batches, because a rollback gives the key to another instance. */
+  /**
+   * Caches the root of each instance. Only committed batches are cached, because a rollback gives the key to another instance.
+   */
   readonly #known = new RecentMap<Key, RootInstance>(MAX_REMEMBERED_ROOTS);
 
   of(processInstanceKey: Key, { elementInstances }: EngineState): RootInstance | undefined {
@@ -19,7 +21,7 @@ export class RootInstances {
     return element && this.#above(element, elementOf);
   }
 
-  /** By process instance, for a committed batch. Some of its instances may have ended. */
+  /** Returns the root of each process instance in a committed batch, including instances that have ended in it. */
   inBatch(records: readonly AnyRecord[], { elementInstances }: EngineState): ReadonlyMap<Key, RootInstance> {
     const elements = new Map<Key, ProcessInstanceValue>();
     for (const { valueType, value } of records)

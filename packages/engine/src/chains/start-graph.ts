@@ -10,7 +10,10 @@ export class StartGraph {
     return this.#edges;
   }
 
-  /** Whether the definition lies on a cycle or behind one. A full graph may have missed a cycle, so it assumes one. */
+  /**
+   * Whether the definition lies on a cycle or is started from one. A graph at its size limit may have missed a cycle, so it
+   * assumes one.
+   */
   isFedByCycle(definitionKey: Key): boolean {
     return this.#isFull || this.#fedByCycle.has(definitionKey);
   }

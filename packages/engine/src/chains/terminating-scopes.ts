@@ -1,4 +1,7 @@
-/** A termination descends one level at a time, and a tree can grow faster. So a large chain looks at all scopes around its work (ADR 266). */
+/**
+ * Detects work that a termination is about to reach (ADR 266). A termination descends one level at a time, and a tree of scopes
+ * can grow faster than that, so a large chain checks all enclosing scopes of each command.
+ */
 import type { AnyRecord, Key } from '@grevy/protocol';
 import { isTerminating } from '../state/element-instance.js';
 import type { EngineState } from '../state/engine-state.js';
@@ -12,7 +15,10 @@ export function awaitsTermination({ elementInstances }: EngineState, command: An
   return scope !== undefined;
 }
 
-/** A called process is no such element: it has its variables already, and must begin in order to end. */
+/**
+ * Whether the command activates elements. Activating a called process does not count: it already has variables, so it must begin
+ * before it can be terminated.
+ */
 export function activatesElements({ valueType, intent, value }: AnyRecord): boolean {
   if (valueType === 'PROCESS_INSTANCE_BATCH') return intent === 'ACTIVATE';
   return (

@@ -1,4 +1,4 @@
-/** What batch operations need next: steps for those that run, an end for those whose selection never arrives (ADR 124). */
+/** Finds the due work of batch operations: steps for running operations, and a timeout if a selection never arrives (ADR 124). */
 import { VALUE_TYPES, type Key } from '@grevy/protocol';
 import type { EngineState } from '../state/engine-state.js';
 import type { DueCommand } from './due-command.js';
@@ -17,7 +17,8 @@ export function batchOperationSteps({ batchOperations }: EngineState, limit: num
       key: batchOperationKey,
       value: VALUE_TYPES.BATCH_OPERATION_EXECUTION.value.create({ batchOperationKey }),
     };
-    // The step that finds no item completes the partition's part. It comes alone, behind what the last items have caused.
+    // The step that finds no item left completes this partition's share. It is written alone, after the effects of the last
+    // items.
     return Array.from({ length: Math.max(1, Math.min(share, openItems)) }, () => step);
   });
 }

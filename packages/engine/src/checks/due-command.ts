@@ -14,15 +14,14 @@ export interface DueCommandOf<V extends ValueType> {
 
 export type DueCommand = { [V in ValueType]: DueCommandOf<V> }[ValueType];
 
-/** One run of a check; `more` tells that the limit ended it and it should go on when these are processed. */
+/** The result of one run of a check. `more` means that the run hit its limit, and should be repeated after these commands. */
 export interface DueCommands {
   readonly commands: readonly DueCommand[];
   readonly more: boolean;
 }
 
 /**
- * Looks for what is due at a time (epoch ms), up to a limit, leaving out those whose command is in the log already and
- * not yet processed.
+ * Finds up to `limit` commands that are due at `now` (epoch ms). It skips keys whose command is in the log but not yet processed.
  */
 export type DueCheck = (
   state: EngineState,
@@ -31,7 +30,7 @@ export type DueCheck = (
   isScheduled: (key: number) => boolean,
 ) => DueCommands;
 
-/** The keys of the due things that a command is about. */
+/** Returns the keys of the timers, jobs, messages or idempotency keys that a due command refers to. */
 export function dueKeysOf(command: DueCommand | AnyRecord): readonly Key[] {
   if (command.valueType === 'IDEMPOTENCY_KEY') return command.value.expiredKeys;
   return command.valueType === 'MESSAGE_BATCH' ? command.value.messageKeys : [command.key];
@@ -52,7 +51,7 @@ export function takeDueKeys(
   return { keys, more: false };
 }
 
-/** The same, as commands of one each. */
+/** Like `takeDueKeys`, but builds one command for each key. */
 export function takeDue(
   dueKeys: Iterable<number>,
   limit: number,

@@ -1,10 +1,10 @@
-/** Whether a partition has the global task listeners of its broker's configuration (spec 31 §6). */
+/** Checks that a partition stores the global task listeners of its broker's configuration (spec 31 §6). */
 import { NO_KEY, VALUE_TYPES, type InputOf } from '@grevy/protocol';
 import type { EngineState } from '../state/engine-state.js';
 import { inRunningOrder } from '../state/global-listeners.js';
 import type { DueCommand } from './due-command.js';
 
-/** The command that gives them to it; undefined if it has them. */
+/** Returns the command that stores the configured listeners, or undefined if the stored listeners already match. */
 export function dueListenerConfiguration(
   state: EngineState,
   configured: readonly InputOf<'GLOBAL_LISTENER'>[],

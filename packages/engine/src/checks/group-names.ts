@@ -1,10 +1,10 @@
-/** Whether partition 1 has groups that the partitions do not know yet, because an older version has stored them (ADR 137). */
+/** Checks whether partition 1 has groups that an older version stored without distributing their names (ADR 137). */
 import { NO_KEY, VALUE_TYPES } from '@grevy/protocol';
 import { unpublishedGroups } from '../commands/group-names/named-groups.js';
 import type { EngineState } from '../state/engine-state.js';
 import type { DueCommand } from './due-command.js';
 
-/** The command that distributes them; undefined if there are none. */
+/** Returns the command that distributes the unpublished groups, or undefined if there are none. */
 export function dueGroupNames(state: EngineState): DueCommand | undefined {
   const [first] = unpublishedGroups(state, NO_KEY);
   if (first === undefined) return undefined;

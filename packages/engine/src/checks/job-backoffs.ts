@@ -3,7 +3,9 @@ import { isKey } from '@grevy/protocol';
 import type { EngineState } from '../state/engine-state.js';
 import { takeDue, type DueCommands } from './due-command.js';
 
-/** Strictly before `now`: at the very millisecond the command would be rejected (spec 13 §3.6). */
+/**
+ * Finds the backoffs that ended strictly before `now`. In the exact millisecond, the command would be rejected (spec 13 §3.6).
+ */
 export function dueJobBackoffs(
   state: EngineState,
   now: number,

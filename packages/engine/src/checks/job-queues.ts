@@ -1,11 +1,11 @@
-/** When a job queue needs JOB_QUEUE DISPATCH (spec 38 §3). */
+/** Determines when a job queue needs a JOB_QUEUE DISPATCH command (spec 38 §3). */
 import { EMPTY_PERMIT_LEDGER } from '@grevy/protocol';
 import { nextAllocationMs } from '../job-policies/ledger.js';
 import { QueueView } from '../job-policies/queue-view.js';
 import type { EngineState } from '../state/engine-state.js';
 import { queueIdOf, type JobQueue } from '../state/job-policies.js';
 
-/** A time in the future is that of the next check, and infinite if only a change needs one. */
+/** Returns the time at which the queue next needs a dispatch, or Infinity if it needs none until something changes. */
 export function jobQueueDueDate(state: EngineState, queue: JobQueue, nowMs: number): number {
   const view = new QueueView(state, queue, nowMs);
   const { limits } = view;

@@ -3,7 +3,7 @@ import { isKey } from '@grevy/protocol';
 import type { EngineState } from '../state/engine-state.js';
 import { takeDue, type DueCommands } from './due-command.js';
 
-/** Deadlines strictly before `now`, earliest first. */
+/** Finds the jobs whose deadlines lie strictly before `now`, earliest first. */
 export function dueJobTimeouts(
   state: EngineState,
   now: number,

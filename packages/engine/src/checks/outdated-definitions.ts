@@ -1,6 +1,6 @@
 /**
- * The definitions that an older release deployed with something that it ignored, and that therefore stays ignored (ADR 119).
- * Only latest versions count: deploying a file again replaces those.
+ * Finds definitions with features that an older release ignored when it deployed them, and that therefore stay ignored (ADR 119).
+ * Only latest versions are reported, because deploying a file again replaces them.
  */
 import { readDeployedBpmn } from '@grevy/bpmn';
 import { readDmn } from '@grevy/dmn';
@@ -15,7 +15,7 @@ export interface OutdatedDefinition {
   readonly version: number;
   readonly tenantId: string;
   readonly resourceName: string;
-  /** In the plural: 'execution listeners'. */
+  /** The names of the ignored features, in the plural, such as 'execution listeners'. */
   readonly ignoredFeatures: readonly string[];
 }
 
@@ -38,7 +38,7 @@ function latestKeys(versions: {
 
 function outdatedProcess(state: EngineState, key: Key): readonly OutdatedDefinition[] {
   const definition = state.processDefinitions.get(key)?.value;
-  // Whatever has a deployment key was deployed with all of its meaning.
+  // A definition with a deployment key comes from a release that ignored none of its features.
   if (definition?.deploymentKey !== NO_KEY) return [];
   const { bpmnProcessId: id, version, tenantId, resourceName, resource, semanticsLevel } = definition;
   const read = readDeployedBpmn({ name: resourceName, bytes: resource }, semanticsLevel);

@@ -1,16 +1,16 @@
-/** Distributed commands that were not acknowledged: sent again in ever longer intervals (spec 12 §12.12.2). */
+/** Resends unacknowledged distributed commands at growing intervals (spec 12 §12.12.2). */
 import { isKey, type CommandRequest } from '@grevy/protocol';
 import { distributedRequest } from '../behaviours/partitions/command-distribution.js';
 import type { EngineState } from '../state/engine-state.js';
 
-/** Cycles after which a command is sent again; from the last on, in every multiple of it. */
+/** The cycles in which a command is resent. After these, it is resent at every multiple of `LONGEST_INTERVAL_CYCLES`. */
 const RESEND_CYCLES: ReadonlySet<number> = new Set([1, 2, 4, 8, 16]);
 const LONGEST_INTERVAL_CYCLES = 30;
 
 /** How many cycles each pending distribution has been seen in; kept in memory, from 0 after a restart. */
 export type DistributionCycles = Map<string, number>;
 
-/** One cycle: what is to be sent again. Counters of distributions that are no longer pending are dropped. */
+/** Runs one cycle, and returns the commands to resend. It drops the counters of distributions that are no longer pending. */
 export function distributionsToResend(
   state: EngineState,
   cycles: DistributionCycles,

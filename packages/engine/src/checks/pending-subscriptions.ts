@@ -1,6 +1,6 @@
 /**
- * Message subscriptions that wait for the partition on the other side (spec 12 §12.6). What was sent may have got lost,
- * so it is sent again, as long as there is no answer.
+ * Finds the message subscriptions that wait for a reply from their other partition (spec 12 §12.6). Their commands may have been
+ * lost, so they are resent until the reply arrives.
  */
 import { NO_KEY, type Key } from '@grevy/protocol';
 import { pendingClaimCommands } from '../behaviours/instances/business-id-claims.js';
@@ -16,17 +16,17 @@ import type { AddressedCommand } from '../delivery/addressed-command.js';
 import type { EngineState } from '../state/engine-state.js';
 import type { DueCommand } from './due-command.js';
 
-/** A subscription without an answer, and the command to repeat. */
+/** A subscription that still waits for a reply, and the command to resend. */
 export interface PendingSubscription {
   readonly subscriptionKey: Key;
-  /** The partition that has to process the command; it may be the own one. */
+  /** The partition that has to process the command, which may be this partition. */
   readonly partitionId: number;
   readonly command: DueCommand;
 }
 
 /**
- * Subscriptions that are opening or closing, then those that correlate, then those whose opening is doubted. Queued messages,
- * catch-ups and claims on business ids wait for answers too (ADR 106). The state may change between two steps.
+ * Yields the commands to resend: for opening or closing subscriptions, then correlating ones, then ones whose opening is in
+ * doubt. Message queues, catch-ups and claims on business ids follow (ADR 106). The state may change between two yields.
  */
 export function* pendingSubscriptions(state: EngineState): Generator<PendingSubscription, void, undefined> {
   for (const { key, state: subscriptionState, value } of state.processMessageSubscriptions.pending()) {

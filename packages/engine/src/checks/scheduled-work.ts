@@ -1,4 +1,4 @@
-/** The kinds of work that fall due, and whether the command for one piece of it could take effect (ADR 266). */
+/** Lists the kinds of scheduled work, and determines whether the command for a piece of work could take effect (ADR 266). */
 import { NO_KEY, type Key } from '@grevy/protocol';
 import { waitsForEvent } from '../behaviours/events/event-triggers.js';
 import type { EngineState } from '../state/engine-state.js';
@@ -13,19 +13,19 @@ import { dueTimers } from './timers.js';
 export interface ScheduledWork {
   /** The first time at which the check finds the work, in epoch milliseconds. */
   readonly dueDate: number;
-  /** NO_KEY for a message, an idempotency key or a start timer. */
+  /** The instance that the work belongs to, or NO_KEY for a message, an idempotency key or a start timer. */
   readonly processInstanceKey: Key;
-  /** The command would be rejected or dropped, and only an event of the process instance can change that. */
+  /** Whether the command would be rejected or dropped. Only an event of the process instance can change that. */
   readonly isBlocked: boolean;
 }
 
 export interface ScheduledKind {
   readonly findDue: DueCheck;
-  /** Undefined if nothing of this kind is scheduled for the key. */
+  /** Returns the work for a key, or undefined if no work of this kind is scheduled for it. */
   readonly workOf: (state: EngineState, key: Key) => ScheduledWork | undefined;
 }
 
-/** By the intent of their commands. */
+/** The kinds of scheduled work, keyed by the intent of their commands. */
 export const SCHEDULED_KINDS = {
   TIME_OUT: {
     findDue: dueJobTimeouts,

@@ -2,7 +2,7 @@
 import { isKey } from '@grevy/protocol';
 import { takeDue, type DueCheck } from './due-command.js';
 
-/** Earliest first; at the same date those of older elements first. */
+/** Finds the due timers, earliest first. Timers with the same due date are ordered by the age of their elements, oldest first. */
 export const dueTimers: DueCheck = (state, now, limit, isScheduled) =>
   takeDue(state.timers.dueDates.dueKeys(now), limit, isScheduled, (key) => {
     const timer = isKey(key) ? state.timers.get(key) : undefined;

@@ -6,12 +6,12 @@ import type { AnyRecord, RecordOf, ValueType } from '@grevy/protocol';
 import type { Processing } from '../kernel/processing.js';
 
 export interface CommandHandler<V extends ValueType> {
-  /** A command that carries permissions is refused unless its handler says that it compares them, as `guarded` does. */
+  /** Whether the handler checks permissions, as `guarded` does. Otherwise a command that carries permissions is rejected. */
   readonly comparesPermissions?: true;
   process(processing: Processing, command: RecordOf<V>): void;
   /**
-   * Answers an error of the batch that the command began, where that error is an expected one (spec 10 §1.5.2).
-   * Returns false to leave it to the default: a rejection, and for banning intents an ERROR record.
+   * Handles an expected error in the batch that this command began (spec 10 §1.5.2). Returns false for the default handling: a
+   * rejection, and an ERROR record if the intent bans its instance.
    */
   onError?(processing: Processing, command: RecordOf<V>, error: unknown): boolean;
   /**
@@ -21,7 +21,7 @@ export interface CommandHandler<V extends ValueType> {
   onTooLarge?(processing: Processing, command: RecordOf<V>): boolean;
 }
 
-/** A handler as the kernel sees it: the table in handlers.ts gives it no other commands than its own. */
+/** A handler with its value type erased, for the kernel. The table in handlers.ts ensures that it gets only its own commands. */
 export interface AnyCommandHandler {
   readonly comparesPermissions?: true;
   process(processing: Processing, command: AnyRecord): void;

@@ -171,7 +171,7 @@ const HANDLERS: { readonly [V in WithCommands]: HandlersByIntent<V> } = {
     DELETE: changeJobPolicy('DELETE'),
     CONFIGURE: configureJobPolicy,
   },
-  // The partition answers QUERY without a record.
+  // The partition responds to QUERY without writing a record.
   JOB_QUEUE: { DISPATCH: dispatchJobQueue, QUERY: SKIPPED },
   JOB_PERMIT: { REPORT: reportPermits, GRANT: grantPermits },
   CLOCK: {
@@ -207,9 +207,9 @@ const HANDLERS: { readonly [V in WithCommands]: HandlersByIntent<V> } = {
   PASSWORD: { CHANGE: changePassword },
   READY_ROLE: { GRANT: grantReadyRole, REVOKE: revokeReadyRole, UPGRADE: upgradeReadyRoles },
   IDENTITY_SETUP: { INITIALIZE: initializeIdentities, APPLY: initializeIdentities },
-  // The partition answers it without a record: see identity/query.ts.
+  // The partition responds to this query without writing a record; see identity/query.ts.
   IDENTITY_QUERY: { QUERY: SKIPPED },
-  // The partition answers QUERY without a record.
+  // The partition responds to QUERY without writing a record.
   PURGE: {
     PURGE: startPurge,
     CLEAR: clearPartition,
@@ -231,7 +231,7 @@ const HANDLERS: { readonly [V in WithCommands]: HandlersByIntent<V> } = {
     HOLD: holdForExport,
     LIFT: liftHold,
   },
-  // The partition answers it without a record: see import/query.ts.
+  // The partition responds to this query without writing a record; see import/query.ts.
   IMPORT_QUERY: { QUERY: SKIPPED },
   WEBHOOK_CLAIM: { CLAIM: claimWebhook, MOVE: claimWebhook },
   PERSON: {
@@ -333,7 +333,7 @@ const HANDLERS: { readonly [V in WithCommands]: HandlersByIntent<V> } = {
     COMPLETE_TASK_LISTENER: completeTaskListener,
     DENY_TASK_LISTENER: denyTaskListener,
   },
-  // The partition answers QUERY without a record.
+  // The partition responds to QUERY without writing a record.
   VARIABLE_DOCUMENT: { UPDATE: updateVariables, CORRECT: correctVariables, QUERY: SKIPPED },
 };
 

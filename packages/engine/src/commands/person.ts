@@ -22,7 +22,7 @@ export const rememberPerson: CommandHandler<'PERSON'> = {
   },
 };
 
-/** A stored member of a group can get mail without ever having signed in, so the person needs no entry yet. */
+/** Marks a person as having left, even without an entry, because a stored group member can get mail without ever signing in. */
 export const markAsLeft: CommandHandler<'PERSON'> = {
   process(processing, { value }) {
     const { people } = processing.state;
@@ -70,7 +70,10 @@ export const deleteExpiredPeople: CommandHandler<'PERSON'> = {
   },
 };
 
-/** @param leadership differs between all leaders, since another log may give the same keys to other changes */
+/**
+ * Returns the next page of changed people.
+ * @param leadership unique to each leader, because another leader's log may use the same keys for other changes
+ */
 export function queryPeople(
   { people }: EngineState,
   leadership: string,

@@ -4,7 +4,10 @@ import { MAX_EXPIRED_SIGN_OUTS_PER_COMMAND } from '../limits.js';
 import type { EngineState } from '../state/engine-state.js';
 import type { CommandHandler } from './handler.js';
 
-/** A gateway that retries may store a session twice, which does no harm. Each sign-out removes expired ones, so the table needs no scheduled check. */
+/**
+ * Stores a sign-out; a duplicate from a gateway's retry does no harm. It also removes expired sign-outs, so no scheduled check is
+ * needed.
+ */
 export const createSignOut: CommandHandler<'SIGN_OUT'> = {
   process(processing, { value }) {
     let count = 0;

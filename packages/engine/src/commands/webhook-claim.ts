@@ -1,4 +1,6 @@
-/** WEBHOOK_CLAIM: responds with the tenant that owns a webhook ID for a connector runtime, and remembers the first one (ADR 160). */
+/**
+ * WEBHOOK_CLAIM: stores the first tenant that claims a webhook ID for a connector runtime, and responds with the owner (ADR 160).
+ */
 import type { CommandHandler } from './handler.js';
 
 export const claimWebhook: CommandHandler<'WEBHOOK_CLAIM'> = {

@@ -19,7 +19,10 @@ export type AddressedCommand<Type extends AddressedType = AddressedType> = {
   };
 }[Type];
 
-/** The command is processed after this batch and behind those that were sent before it, whichever partition gets it (ADR 106). */
+/**
+ * Sends a command to any partition, including this one. It is processed after this batch and after all earlier sent commands (ADR
+ * 106).
+ */
 export function sendAfterBatch(processing: Processing, command: AddressedCommand): void {
   if (command.partitionId === processing.environment.partitionId)
     return processing.followUpInNextBatch(command.valueType, command.intent, NO_KEY, command.value);

@@ -13,15 +13,15 @@ const receipt = object((field) => ({ partitionId: field.int(), sequence: field.l
 const truncation = object((field) => ({ partitionId: field.int(), firstIndex: field.long() }));
 
 const attachment = object((field) => ({
-  /** The level from here on; 0 leaves it as it is. */
+  /** The feature level from this record on; 0 leaves the level unchanged. */
   featureLevel: field.int(0),
-  /** The record is this command of another partition. At most one. */
+  /** The receipt of the other partition's command that this record contains. The list has at most one entry. */
   received: field.listOf(receipt),
-  /** What the batch that ends with the record sends to other partitions. */
+  /** The commands that the batch ending with this record sends to other partitions. */
   sent: field.listOf(outboxEntry),
   /** Sent commands that need not be kept any longer. */
   truncated: field.listOf(truncation),
-  /** The batch that begins with the record overtakes postponed commands, the oldest of which has this position (ADR 266). */
+  /** The position of the oldest postponed command that the batch beginning with this record overtakes (ADR 266). */
   overtakenPosition: field.long(0, STORED_ONLY_SINCE_1_1),
 }));
 export type Attachment = Infer<typeof attachment>;

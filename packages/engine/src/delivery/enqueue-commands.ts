@@ -7,15 +7,15 @@ import { applyAttachment, ATTACHMENT_CODEC, EMPTY_ATTACHMENT } from './attachmen
 import { entriesOf } from './sent-commands.js';
 
 export interface EnqueuedCommands {
-  /** The tasks that are left. */
+  /** The post-commit tasks that remain after the commands have been removed. */
   readonly postCommitTasks: readonly PostCommitTask[];
-  /** For the last record of the batch. */
+  /** The encoded attachment for the last record of the batch. */
   readonly attachment: Uint8Array;
 }
 
 /**
- * Undefined if the tasks stay as they are. That is also so for a batch without records: it has changed nothing, and only
- * repeats an acknowledgement.
+ * Moves the batch's outgoing commands into the outbox. It returns undefined if the tasks stay unchanged, which includes a batch
+ * without records, because that only repeats an acknowledgement.
  * @throws BatchSizeExceededError if the log has no capacity for the batch with its attachment
  */
 export function enqueueCommands(processing: Processing): EnqueuedCommands | undefined {

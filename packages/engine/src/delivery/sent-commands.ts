@@ -17,8 +17,8 @@ const OMITTED: Content = { type: 'OMITTED', value: {} };
 const SEQUENCES_PER_MS = 1000;
 
 /**
- * Sequence numbers follow the clock. A partition that has lost the end of its log therefore does not use a number again,
- * which its receivers would take for a duplicate.
+ * Builds the outbox entries for commands. Their sequence numbers follow the clock, so that a partition that has lost the end of
+ * its log never reuses a number, which receivers would treat as a duplicate.
  */
 export function entriesOf(
   state: EngineState,

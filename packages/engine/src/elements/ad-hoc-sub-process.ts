@@ -42,7 +42,7 @@ export const adHocSubProcess: ContainerProcessor<AdHocSubProcess, Step, Step> = 
   subscribes: 'onActivation',
 
   evaluate(context) {
-    // The expressions may read these variables.
+    // Create the local variables first, because the expressions below may read them.
     createAdHocVariables(context);
     const { element } = context;
     if (element.implementation === 'job') return askWorker(evaluateJob(context, element.job));
@@ -108,7 +108,7 @@ function takeStep(context: Context, step: Step): void {
       activateElements(context, step.elements);
       break;
     case 'askWorker':
-      // A worker that holds the earlier job decides on variables that are out of date.
+      // Cancel the earlier job, because its worker would decide on outdated variables.
       cancelJobOf(context);
       createJob(context, step.job, 'AD_HOC_SUB_PROCESS');
       break;

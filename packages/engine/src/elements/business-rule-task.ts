@@ -1,6 +1,6 @@
 /**
- * Business rule task with a called decision: evaluated at activation with all variables that the task sees; the result
- * reaches the scopes at completion (spec 10 §4.2 and S11, spec 14 §8.3). One with a task definition is a job task.
+ * Business rule task with a called decision (spec 10 §4.2 and S11, spec 14 §8.3). The decision is evaluated on activation with
+ * all visible variables, and its result is propagated on completion. A task with a task definition is a job task instead.
  */
 import type { Binding, DecisionTask } from '@grevy/bpmn';
 import { documentFromEntries } from '@grevy/protocol';

@@ -15,7 +15,7 @@ export const callActivity: ElementProcessor<CallActivity, Call> = {
     return 'wait';
   },
 
-  /** The called process goes first; its end continues this termination (behaviours/activities/called-processes.ts). */
+  /** Terminates the called process first. Its end continues this termination (behaviours/activities/called-processes.ts). */
   terminate(context) {
     const { state } = context.processing;
     const called = state.elementInstances.get(state.instanceOf(context.key).calledChildInstanceKey);

@@ -13,8 +13,8 @@ type ScopeHooks<E extends ExecutableElement> = Pick<
 >;
 
 /**
- * How a scope terminates, and how it takes what its children do.
- * @param finishTermination ends the scope itself: called when it is terminating and has no child left
+ * Returns the hooks with which a scope terminates and reacts to its children.
+ * @param finishTermination ends the scope itself; it is called when the scope is terminating and has no child left
  */
 export function scopeHooks<E extends ExecutableElement>(
   finishTermination: (context: ElementContext<E>) => void,
@@ -37,7 +37,7 @@ export function scopeHooks<E extends ExecutableElement>(
   };
 }
 
-/** A child was terminated directly, but has waited for its task listeners until now (spec 31 §3). */
+/** Continues a scope after a directly terminated child has ended, which had been waiting for its task listeners (spec 31 §3). */
 function continueWithoutChild(scope: ElementContext): void {
   const { processing, key, value } = scope;
   if (isInterruptedByInstruction(processing.state, value.processInstanceKey)) return;
@@ -69,8 +69,8 @@ export function requestTerminationOfChildren(scope: ElementContext): boolean {
 }
 
 /**
- * An interrupted scope has lost its last child: it completes (terminate end event) or goes on with the event
- * sub-process that interrupted it. Returns whether the scope was such a scope.
+ * Continues an interrupted scope that has lost its last child, and returns whether it did. After a terminate end event the scope
+ * completes; otherwise the interrupting event sub-process is activated.
  */
 function continueInterruptedScope(scope: ElementContext): boolean {
   const instance = scope.processing.state.instanceOf(scope.key);

@@ -25,27 +25,27 @@ export interface ElementContext<E extends ExecutableElement = ExecutableElement>
   /** The record value; all events of one element instance share it. */
   readonly value: ProcessInstanceValue;
   readonly elements: ElementRegistry;
-  /** Only while a restart lets the element go on: what its predecessor in the source had evaluated. */
+  /** The values that the element had evaluated in the source instance. It is set only while a restart continues the element. */
   readonly restored?: RestoredElement;
 }
 
 /** The way in which an element continues once it is activated. */
 export type Continuation =
-  /** Something else will complete or terminate it: a job, an event, its children. */
+  /** Wait until a job, an event or the element's children complete or terminate it. */
   | 'wait'
   /** Complete by a command, which comes after those that are already waiting. */
   | 'complete'
   /** Complete in the step of the activation. */
   | 'completeAtOnce'
-  /** The same, but take only these of the outgoing flows. */
+  /** Complete in the step of the activation, but take only these outgoing flows. */
   | { readonly flows: readonly SequenceFlow[] };
 
 /** The step that follows ELEMENT_COMPLETED in place of taking the outgoing flows or ending the path. */
 export type Departure = () => void;
 
 /**
- * The hooks are listed in the order in which they are called.
- * @typeParam Evaluated what `evaluate` hands to the other hooks of the activation
+ * The hooks of one kind of element, listed in the order in which they are called. @typeParam Evaluated the result of `evaluate`,
+ * which is passed to the other hooks of the activation
  */
 export interface ElementProcessor<E extends ExecutableElement = ExecutableElement, Evaluated = unknown> {
   /** Evaluates the element's own expressions. It is the only hook of the activation that can fail. */
@@ -54,7 +54,7 @@ export interface ElementProcessor<E extends ExecutableElement = ExecutableElemen
   readonly subscribes?: 'onActivation' | 'byStartEvent';
   /** Writes what comes between the subscriptions and ELEMENT_ACTIVATED. */
   beforeActivated?(context: ElementContext<E>, evaluated: Evaluated): void;
-  /** The value of ELEMENT_ACTIVATED, where it says more than those of the other events. */
+  /** Returns the value of ELEMENT_ACTIVATED, if it has more fields than the value of the element's other events. */
   activatedValue?(context: ElementContext<E>, evaluated: Evaluated): ProcessInstanceValue;
   afterActivated(context: ElementContext<E>, evaluated: Evaluated): Continuation;
 
@@ -65,7 +65,7 @@ export interface ElementProcessor<E extends ExecutableElement = ExecutableElemen
 
   /** The element's incident is resolved after ELEMENT_TERMINATED instead of before it (spec 10 §3.5.2). */
   readonly resolvesIncidentLast?: boolean;
-  /** Ends what runs inside of it, and sees to it that ELEMENT_TERMINATED follows. */
+  /** Terminates the element's contents, and ensures that ELEMENT_TERMINATED follows. */
   terminate?(context: ElementContext<E>): void;
 }
 
@@ -74,7 +74,7 @@ export interface ElementProcessor<E extends ExecutableElement = ExecutableElemen
  * last element, so that a failure still finds that element.
  */
 export type PathEnd =
-  /** Complete, unless something else is active in it. */
+  /** Complete the scope, unless something else is active in it. */
   | 'completeWhenIdle'
   /** Activate the next inner instance of a sequential multi-instance activity. */
   | 'activateNext'
@@ -90,19 +90,19 @@ export interface ContainerProcessor<
   Evaluated = unknown,
   End = PathEnd,
 > extends ElementProcessor<E, Evaluated> {
-  /** A child is about to be activated: its ELEMENT_ACTIVATING has been written. */
+  /** Called after a child's ELEMENT_ACTIVATING has been written, before its activation continues. */
   beforeChildActivates(context: ElementContext<E>, child: ElementContext): Failure | undefined;
-  /** The last element of a path is about to write ELEMENT_COMPLETED: a multi-instance body collects its output. */
+  /** Called before the last element of a path writes ELEMENT_COMPLETED. A multi-instance body collects its output here. */
   beforePathCompletes(context: ElementContext<E>, child: ElementContext): End | Failure;
-  /** That element has completed. */
+  /** Called after the last element of a path has completed. */
   afterPathCompleted(context: ElementContext<E>, end: End): void;
-  /** A child has terminated. */
+  /** Called after a child has terminated. */
   afterChildTerminated(context: ElementContext<E>, child: ElementContext): void;
 }
 
 export type AnyContainerProcessor = ContainerProcessor<ExecutableElement, unknown, unknown>;
 
-/** How elements reach each other's processors without importing them. */
+/** Lets elements look up each other's processors without importing them. */
 export interface ElementRegistry {
   processorOf(element: ExecutableElement): ElementProcessor;
   containerProcessorOf(element: ExecutableElement): AnyContainerProcessor;

@@ -1,5 +1,6 @@
 /**
- * Event-based gateway: waits for the first of its events and goes on there; no sequence flow is taken (spec 11 §11.10).
+ * Event-based gateway: waits for the first of its events, and continues at that event without taking a sequence flow (spec 11
+ * §11.10).
  */
 import type { EventBasedGateway } from '@grevy/bpmn';
 import { activateTriggeredEvent } from '../behaviours/events/event-triggers.js';

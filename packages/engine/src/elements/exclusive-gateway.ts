@@ -12,7 +12,7 @@ export const exclusiveGateway: ElementProcessor<ExclusiveGateway, readonly Seque
   afterActivated: (_context, flows) => ({ flows }),
 };
 
-/** The one flow to take; none ends the path at a gateway without outgoing flows. */
+/** Returns the one flow to take, or an empty list if the gateway has no outgoing flows, which ends the path. */
 function chooseFlow(context: ElementContext<ExclusiveGateway>): readonly SequenceFlow[] | Failure {
   const { element, processing, key } = context;
   const [first] = element.outgoing;

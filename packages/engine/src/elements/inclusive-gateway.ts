@@ -13,7 +13,7 @@ export const inclusiveGateway: ElementProcessor<InclusiveGateway, readonly Seque
   afterActivated: (_context, flows) => ({ flows }),
 };
 
-/** All conditions are evaluated before anything is written, so the first failure leaves nothing half taken. */
+/** Returns the flows to take. All conditions are evaluated before anything is written, so a failure leaves no flow taken. */
 function chooseFlows(context: ElementContext<InclusiveGateway>): readonly SequenceFlow[] | Failure {
   const { element, processing, key } = context;
   const [first] = element.outgoing;

@@ -6,8 +6,8 @@ const waiting: ElementProcessor = { subscribes: 'onActivation', afterActivated: 
 const passing: ElementProcessor = { afterActivated: () => 'complete' };
 
 /**
- * Two kinds have nothing to wait for: the token of a link throw event just arrives (spec 11 §11.13), and behind an
- * event-based gateway it is the gateway that has waited.
+ * Returns the processor of a catch event. A link event (spec 11 §11.13) and an event behind an event-based gateway complete
+ * without waiting; for the latter, the gateway has already waited.
  */
 export function intermediateCatchEvent(element: IntermediateCatchEvent): ElementProcessor {
   return element.event.type === 'LINK' || isReachedOnlyByGateway(element) ? passing : waiting;

@@ -21,7 +21,7 @@ const BY_EVENT_TYPE: Readonly<Record<IntermediateThrowEvent['event']['type'], El
   COMPENSATION: withDefinition(throwCompensation),
   ESCALATION: withDefinition(throwEscalation),
   LINK: withDefinition(throwLink),
-  // Only end events can throw these two; 8.3 deploys them and lets the token pass through.
+  // Only end events can throw these two types. Zeebe 8.3 accepts them on intermediate events, and lets the token pass through.
   ERROR: none,
   TERMINATE: none,
 };

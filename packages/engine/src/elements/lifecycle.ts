@@ -39,7 +39,7 @@ import {
   writeTerminated,
 } from './transitions.js';
 
-/** Everything of an activation after ELEMENT_ACTIVATING. */
+/** Runs the steps of an activation that follow ELEMENT_ACTIVATING. */
 export function continueActivation(context: ElementContext): void {
   if (isAbandoned(context)) {
     context.processing.event('PROCESS_INSTANCE', 'ELEMENT_TERMINATING', context.key, context.value);
@@ -49,12 +49,12 @@ export function continueActivation(context: ElementContext): void {
   raiseIfFailed(context, beginActivation(context) ?? finishActivation(context));
 }
 
-/** Everything of a completion after ELEMENT_COMPLETING. */
+/** Runs the steps of a completion that follow ELEMENT_COMPLETING. */
 export function continueCompletion(context: ElementContext, resolvedError?: ErrorType): void {
   raiseIfFailed(context, complete(context, processorOf(context), resolvedError));
 }
 
-/** The next listener, or after the last one the rest of the activation, completion or termination. */
+/** Starts the next listener or, after the last listener, finishes the activation, completion or termination. */
 export function continueAfterListener(context: ElementContext): void {
   const { state } = context.processing.state.instanceOf(context.key);
   if (state === 'ELEMENT_TERMINATING') return processorOf(context).terminate?.(context);
@@ -63,7 +63,7 @@ export function continueAfterListener(context: ElementContext): void {
   raiseIfFailed(context, failure);
 }
 
-/** Everything of a termination after ELEMENT_TERMINATING; it cannot fail. */
+/** Runs the steps of a termination that follow ELEMENT_TERMINATING. They cannot fail. */
 export function continueTermination(context: ElementContext): void {
   const { processing, key } = context;
   const processor = processorOf(context);
@@ -80,7 +80,7 @@ export function continueTermination(context: ElementContext): void {
   else processor.terminate(context);
 }
 
-/** Gives the element its local variables: a multi-instance body has loop variables for it. */
+/** Creates the element's local variables: the loop variables from a multi-instance body, and then the input mappings. */
 function beginActivation(context: ElementContext): Failure | undefined {
   if (!isFlowNode(context)) return undefined;
   const scope = contextOfInstance(context, flowScopeOf(context));
@@ -121,7 +121,7 @@ function complete(
   const failure = isFlowNode(context) ? applyOutputMappings(context, resolvedError) : undefined;
   if (failure !== undefined) return failure;
   unsubscribeFromEvents(context);
-  // Suspended conditions and oversized events leave an incident on a process that goes on.
+  // A running process may have an incident from suspended conditions or an oversized command, which is closed when it completes.
   if (!isFlowNode(context)) resolveElementIncident(context.processing, context.key);
   return finishCompletion(context, processor);
 }
@@ -135,7 +135,7 @@ function finishCompletion(context: ElementContext, processor: ElementProcessor):
   return undefined;
 }
 
-/** ELEMENT_COMPLETED and the flows. Without any, a path ends here and the scope may complete. */
+/** Writes ELEMENT_COMPLETED and takes the flows. If there are none, the path ends here and the scope may complete. */
 function completeAndLeave(context: ElementContext, flows: readonly SequenceFlow[]): Failure | undefined {
   if (flows.length > 0) {
     if (writeCompleted(context)) for (const flow of flows) takeSequenceFlow(context, flow);
@@ -143,7 +143,7 @@ function completeAndLeave(context: ElementContext, flows: readonly SequenceFlow[
   }
   const compensated = context.processing.state.compensationSubscriptions.ofHandler(context.key);
   if (compensated !== undefined) {
-    // A handler ends no path: its throw event holds the token.
+    // A compensation handler does not end a path, because its throw event holds the token.
     if (writeCompleted(context)) releaseThrowEvent(context.processing, compensated, 'COMPLETED');
     return undefined;
   }
@@ -157,7 +157,10 @@ function completeAndLeave(context: ElementContext, flows: readonly SequenceFlow[
   return undefined;
 }
 
-/** Returns whether the token goes on: a runtime instruction may end the process instance here. */
+/**
+ * Writes ELEMENT_COMPLETED, and returns whether the token continues. A runtime instruction may terminate the process instance
+ * here.
+ */
 function writeCompleted(context: ElementContext): boolean {
   recordCompletion(context);
   context.processing.event('PROCESS_INSTANCE', 'ELEMENT_COMPLETED', context.key, context.value);

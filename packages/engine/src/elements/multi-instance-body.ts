@@ -89,7 +89,10 @@ function activateNext(body: ElementContext<MultiInstanceBody>): void {
   processing.followUp('PROCESS_INSTANCE', 'ACTIVATE_ELEMENT', processing.newKey(), inner);
 }
 
-/** A batch command activates as many as fit, and is followed by another for the rest. */
+/**
+ * Requests the activation of all inner instances. Each batch command activates as many as fit, and writes another command for the
+ * rest.
+ */
 function activateAll({ processing, key, value }: ElementContext<MultiInstanceBody>, count: number): void {
   processing.followUp('PROCESS_INSTANCE_BATCH', 'ACTIVATE', processing.newKey(), {
     processInstanceKey: value.processInstanceKey,

@@ -53,7 +53,7 @@ export const process: ContainerProcessor<ExecutableProcess> = {
   }),
 };
 
-/** The process has no child left, and its `cancel` listeners are done or skipped. */
+/** Ends a terminating process that has no child left, and whose `cancel` listeners are done or skipped. */
 export function endTerminatingProcess(context: ElementContext): void {
   const lock = messageLockOf(context);
   resolveElementIncident(context.processing, context.key);
@@ -62,7 +62,7 @@ export function endTerminatingProcess(context: ElementContext): void {
   startWaitingInstances(context, lock);
 }
 
-/** The correlation key and the business id of an instance that has ended are free for buffered messages. */
+/** Lets buffered messages start instances with the correlation key and the business id that an ended instance has freed. */
 function startWaitingInstances(context: ElementContext, lock: MessageStartLock | undefined): void {
   if (lock !== undefined) startByBufferedMessage(context, lock);
   startByBufferedMessageWithId(context.processing, context.value);

@@ -1,4 +1,7 @@
-/** Finds the processor of an element by its BPMN type. The position of an event chooses among its event definitions. */
+/**
+ * Finds the processor of an element by its BPMN type. For an event, the module of its type (such as end-event.ts) selects by
+ * event definition.
+ */
 import type { DecisionTask, FeelScriptTask, JobTask, NativeUserTask, PublishMessageTask } from '@grevy/bpmn';
 import { InvariantError } from '../failure.js';
 import { adHocInnerInstance, adHocSubProcess } from './ad-hoc-sub-process.js';

@@ -1,6 +1,6 @@
 /**
- * Script task with a FEEL script: evaluated at activation; the result reaches the scopes at completion
- * (spec 10 §4.2, S10). A script task with a task definition is a job task.
+ * Script task with a FEEL script, which is evaluated on activation; the result is propagated on completion (spec 10 §4.2, S10). A
+ * script task with a task definition is a job task.
  */
 import type { FeelScriptTask } from '@grevy/bpmn';
 import { documentFromEntries, type JsonText } from '@grevy/protocol';

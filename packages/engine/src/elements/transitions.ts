@@ -1,4 +1,7 @@
-/** What the life cycle, elements and behaviours do to element instances: contexts, record values, requests (spec 10 §2). */
+/**
+ * Helpers that the life cycle, elements and behaviours use to build contexts and record values, and to request transitions (spec
+ * 10 §2).
+ */
 import type { FlowNode, SequenceFlow } from '@grevy/bpmn';
 import { NO_KEY, VALUE_TYPES, type Key, type ValueOf } from '@grevy/protocol';
 import { EMPTY_LIST } from '@grevy/protocol/schema';
@@ -40,7 +43,7 @@ export function flowScopeOf(context: ElementContext): ElementInstance {
   throw new InvariantError(`Expected flow scope ${flowScopeKey} of '${elementId}' to exist`);
 }
 
-/** A record value for another element beside or inside this one. */
+/** Returns the record value for another element of the same process instance, in the given flow scope. */
 export function valueFor(
   value: ProcessInstanceValue,
   element: ExecutableElement,
@@ -113,7 +116,7 @@ export function requestTermination(processing: Processing, instance: ElementInst
   processing.followUp('PROCESS_INSTANCE', 'TERMINATE_ELEMENT', instance.key, instance.value);
 }
 
-/** Activates a child without a prepared key: the start event of a scope, an event sub-process. */
+/** Requests the activation of a child without reserving a key, for the start event of a scope or for an event sub-process. */
 export function activateChild(scope: ElementContext, child: ExecutableElement): void {
   const value = valueFor(scope.value, child, scope.key);
   scope.processing.followUp('PROCESS_INSTANCE', 'ACTIVATE_ELEMENT', NO_KEY, value);
@@ -133,8 +136,8 @@ export function takeSequenceFlow(context: ElementContext, flow: SequenceFlow): v
 }
 
 /**
- * ELEMENT_TERMINATED alone; the caller decides what follows. A client that waits for the result of the process is not
- * answered any more (spec 10 §3.2).
+ * Writes ELEMENT_TERMINATED, and leaves the next step to the caller. A client that waits for the result of a terminated process
+ * gets no response (spec 10 §3.2).
  */
 export function writeTerminated(context: ElementContext): void {
   const { processing, key, value } = context;

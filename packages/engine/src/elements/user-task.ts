@@ -1,4 +1,7 @@
-/** A user task with `zeebe:userTask` (spec 31 §3). The element waits for its task; one without is a job task. */
+/**
+ * A user task with `zeebe:userTask`, whose element waits until the task ends (spec 31 §3). A user task without that extension is
+ * a job task.
+ */
 import type { NativeUserTask } from '@grevy/bpmn';
 import { terminateOrActivateBoundaryEvent } from '../behaviours/events/boundary-events.js';
 import { cancelUserTask, createUserTask } from '../behaviours/user-tasks/user-task-lifecycle.js';

@@ -10,8 +10,8 @@ interface ApplierMethods<V extends ValueType> {
 /** Applies one event. It must depend on nothing but the state and the record. */
 export type Applier<V extends ValueType> = ApplierMethods<V>['apply'];
 
-/** An applier as the kernel sees it: the table in appliers.ts gives it no other events than its own. */
+/** An applier with its value type erased, for the kernel. The table in appliers.ts ensures that it gets only its own events. */
 export type AnyApplier = ApplierMethods<ValueType>['applyAny'];
 
-/** An event that changes nothing by itself: it tells consumers of the log. */
+/** The applier of events that only inform consumers of the log, and do not change the state. */
 export const noChange = (): void => undefined;

@@ -186,7 +186,7 @@ import {
 import { changeRequested, completionsMigrated, taskCompletedBy } from './user-task-actor.js';
 import { itemUpdated, listUpdated, variableDeleted, variableSet } from './variable.js';
 
-/** The appliers of one intent: index 0 is version 1. Undefined: a version that this engine never wrote. */
+/** The appliers of one intent, where index 0 is version 1. An undefined entry is a version that this engine never wrote. */
 type Versions<V extends ValueType> = readonly (Applier<V> | undefined)[];
 
 type WithEvents = { [V in ValueType]: [EventIntentOf<V>] extends [never] ? never : V }[ValueType];

@@ -24,7 +24,7 @@ export function latestEventVersion<V extends ValueType>(valueType: V, intent: Ev
 
 /**
  * Applies an event to the state.
- * @param versions of the event, for who has looked them up already
+ * @param versions the event's appliers, if the caller has already looked them up
  * @throws UnknownEventError when no applier of its version exists
  */
 export function applyEvent(

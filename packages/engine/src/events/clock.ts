@@ -5,7 +5,7 @@ export const clockPinned: Applier<'CLOCK'> = (state, key, { time }) => {
   state.clock.set({ key, isPinned: true, valueMs: time });
 };
 
-/** OFFSET_SET and RESETTED, whose offset is zero. */
+/** Applies OFFSET_SET, and also RESETTED, whose offset is zero. */
 export const clockOffsetSet: Applier<'CLOCK'> = (state, key, { offset }) => {
   state.clock.set({ key, isPinned: false, valueMs: offset });
 };

@@ -3,7 +3,7 @@ import { NO_KEY, type Key } from '@grevy/protocol';
 import { copyOf } from '../state/element-instance.js';
 import type { Applier } from './applier.js';
 
-/** CREATED and MIGRATED. */
+/** Applies CREATED and MIGRATED, which both store the whole subscription. */
 export const conditionalSubscriptionSet: Applier<'CONDITIONAL_SUBSCRIPTION'> = (state, key, value) => {
   const scopeKeys: Key[] = [];
   let scopeKey = value.scopeKey === NO_KEY ? undefined : value.scopeKey;

@@ -10,7 +10,7 @@ export const decisionRequirementsCreated: Applier<'DECISION_REQUIREMENTS'> = (st
   state.decisionRequirementsVersions.put(id, withVersion(state.decisionRequirementsVersions.get(id), key));
 };
 
-/** The tenant is that of the stored graph: the record has none (spec 03 §8.3). */
+/** Removes a deleted graph. The tenant is read from the stored graph, because the record does not have it (spec 03 §8.3). */
 export const decisionRequirementsDeleted: Applier<'DECISION_REQUIREMENTS'> = (state, _key, value) => {
   const key = value.decisionRequirementsKey;
   const graph = state.decisionRequirements.delete(key);

@@ -10,7 +10,9 @@ export const decisionCreated: Applier<'DECISION'> = (state, _key, value) => {
   state.decisionVersions.put(id, withVersion(state.decisionVersions.get(id), value.decisionKey));
 };
 
-/** The tenant is that of the stored decision: the record has none (spec 03 §8.4). */
+/**
+ * Removes a deleted decision. The tenant is read from the stored decision, because the record does not have it (spec 03 §8.4).
+ */
 export const decisionDeleted: Applier<'DECISION'> = (state, _key, { decisionKey }) => {
   const decision = state.decisions.delete(decisionKey);
   if (decision === undefined) return;

@@ -10,7 +10,10 @@ export const groupNamesCopied: Applier<'GROUP_NAMES'> = (state, _key, { groups }
   state.groupNames.put(groups);
 };
 
-/** The task has the IDs afterwards, whether its listeners allow the change that is under way or deny it. */
+/**
+ * Replaces group names by IDs in both the task and its pending change, so that the IDs stay whether listeners allow or deny the
+ * change.
+ */
 export const changingTaskResolved: Applier<'GROUP_NAMES'> = ({ userTasks }, key, { groups }) => {
   const task = userTasks.native.getOrThrow(key);
   const change = { ...task.change, value: withIds(task.change.value, groups) };

@@ -5,7 +5,10 @@ export const historyDeleted: Applier<'HISTORY_DELETION'> = (state, _key, value) 
   state.historyDeletions.add(value);
 };
 
-/** Users see only process instances as the items of an erasure, so a message gets no BATCH_OPERATION_EXECUTION event. */
+/**
+ * Records an erased message and advances its batch operation. A message gets no BATCH_OPERATION_EXECUTION event, because users
+ * see only process instances as the items of an erasure.
+ */
 export const messageHistoryDeleted: Applier<'HISTORY_DELETION'> = (state, _key, value) => {
   state.historyDeletions.add(value);
   state.batchOperations.removeNextItem(value.batchOperationKey);

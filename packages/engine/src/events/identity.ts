@@ -16,7 +16,7 @@ export const initialEntriesRemembered: Applier<'IDENTITY_SETUP'> = (state, _key,
   state.initialEntries.remember(rememberedIds);
 };
 
-/** The event has one scope, because an entry is stored under the key of its event. */
+/** Stores a role assignment. Each event has exactly one scope, because the entry is stored under the event's key. */
 export const readyRoleAssigned: Applier<'READY_ROLE'> = (state, key, { scopes: [scope], ...value }) => {
   if (scope !== undefined) state.identities.put(key, entityOfAssignment({ ...value, scope }));
 };

@@ -43,7 +43,10 @@ function keepReceipt({ imports }: EngineState, key: Key, hash: string): void {
   if (key !== NO_KEY) imports.receipts.put(key, { hashes: [hash], partCount: 1 });
 }
 
-/** The handler has checked that the version is higher than any other. */
+/**
+ * Raises the highest version number of an id to that of a deleted version. The handler has checked that it is higher than any
+ * other.
+ */
 function raiseVersion(
   state: EngineState,
   { resourceType, id, tenantId, version }: EntryOf<'DELETED_VERSION'>,
@@ -120,7 +123,7 @@ export const importPreparing: Applier<'IMPORT'> = ({ imports }, lastStepKey) => 
   imports.update({ hold: 'RELEASING', lastStepKey, incompleteHierarchies: 0 });
 };
 
-/** The subscriptions have consecutive keys, of which the event has the last. */
+/** Creates a page of subscriptions. They have consecutive keys, and the event's key is the last of these. */
 export const subscriptionsOpened: Applier<'IMPORT'> = (state, lastKey, { subscriptions }, timestampMs) => {
   subscriptions.forEach((value, index) => {
     const key = lastKey - (subscriptions.length - 1 - index);
@@ -130,7 +133,7 @@ export const subscriptionsOpened: Applier<'IMPORT'> = (state, lastKey, { subscri
 
 export const importPrepared: Applier<'IMPORT'> = ({ imports }) => imports.update({ isPrepared: true });
 
-/** RELEASED and LIFTED. */
+/** Applies RELEASED and LIFTED, which both end the hold. */
 export const holdEnded: Applier<'IMPORT'> = ({ imports }, lastStepKey) =>
   imports.update({ hold: 'NONE', lastStepKey });
 

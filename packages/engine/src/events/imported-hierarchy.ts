@@ -109,7 +109,10 @@ function change(state: EngineState, key: Key, changeCopy: (instance: ChangedInst
   state.elementInstances.put(key, changed);
 }
 
-/** The lower count of a source stays, because the scope completes by it. A process with an inclusive join always counts anew. */
+/**
+ * Sets the number of active sequence flows of an imported scope. A lower count from the source is kept, because the scope's
+ * completion depends on it. A process with an inclusive join always gets a fresh count.
+ */
 function countActiveFlows(
   state: EngineState,
   { key, value, activeSequenceFlows, interruptingElementId }: ImportedElementInstance,
@@ -127,7 +130,7 @@ function writeEntry<T extends InstanceEntry['type']>(target: Target, type: T, en
 }
 
 const WRITERS: { readonly [T in InstanceEntry['type']]: (target: Target, entry: EntryOf<T>) => void } = {
-  // They are written before all other entries.
+  // Element instances are written separately, before all other entries.
   ELEMENT_INSTANCE: () => undefined,
 
   WAITING_TOKENS({ state }, { scopeKey, sequenceFlowId, count }) {
@@ -152,7 +155,8 @@ const WRITERS: { readonly [T in InstanceEntry['type']]: (target: Target, entry: 
     const hasIncident = jobsWithIncident.has(key);
     const waitingState = hasIncident ? 'FAILED' : waitingStateOf(state, value);
     state.jobs.insert(key, {
-      // Zeebe leaves a job activatable that has an incident because it is too large to be handed out.
+      // An activatable job with an incident is stored as FAILED. Zeebe leaves a job activatable if it is too large to be
+      // activated.
       state: given === 'ACTIVATABLE' ? waitingState : given,
       backingOff: given === 'FAILED' && !hasIncident,
       value: VALUE_TYPES.JOB.value.with(value, { variables: EMPTY_DOCUMENT }),
@@ -193,7 +197,7 @@ const WRITERS: { readonly [T in InstanceEntry['type']]: (target: Target, entry: 
 
   TIMER: ({ state }, { key, value, createdMs }) => timerCreated(state, key, value, createdMs),
 
-  /** The release opens the side of the message. */
+  /** The subscription on the message partition is opened later, when the import is released. */
   MESSAGE_SUBSCRIPTION({ state, routingPartitionCount }, { key, value, createdMs }) {
     const subscriptionPartitionId = subscriptionPartition(value.correlationKey, routingPartitionCount);
     processMessageSubscriptionCreated(state, key, { ...value, subscriptionPartitionId }, createdMs);
@@ -202,7 +206,10 @@ const WRITERS: { readonly [T in InstanceEntry['type']]: (target: Target, entry: 
   SIGNAL_SUBSCRIPTION: ({ state }, { key, value, createdMs }) =>
     signalSubscriptionCreated(state, key, value, createdMs),
 
-  /** The names decide which writes have the condition evaluated, and a source need not report them. */
+  /**
+   * The variable names decide which writes trigger an evaluation. A source need not report them, so they default to the
+   * condition's names.
+   */
   CONDITIONAL_SUBSCRIPTION({ state }, { key, value, createdMs }) {
     const event = state.processModel(value.processDefinitionKey).elementsById.get(value.catchEventId);
     const names =
@@ -224,7 +231,7 @@ const WRITERS: { readonly [T in InstanceEntry['type']]: (target: Target, entry: 
     if (element.elementType === 'PROCESS' && element.startEvents.some(({ id }) => id === targetElementId))
       return state.processStartTriggers.table.insert(key, { processDefinitionKey, trigger });
 
-    // The entry of the scope says whether an event sub-process has interrupted it. The trigger may be older than a migration.
+    // The scope's own entry says whether an event sub-process has interrupted it, because the trigger may predate a migration.
     const isDecidedByScope =
       state.featureLevel.has('GREVY_1_1') &&
       'eventSubProcesses' in element &&

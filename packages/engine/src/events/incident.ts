@@ -11,7 +11,8 @@ export const incidentCreated: Applier<'INCIDENT'> = (state, key, logged, created
   const value = withoutElementPaths(VALUE_TYPES.INCIDENT.value, logged);
   state.incidents.insert(key, { value, createdMs });
   const job = state.jobs.get(value.jobKey);
-  // A job that is too large to be handed out waits for its incident; the others are in their state already.
+  // A job that is too large to be activated is still ACTIVATABLE, and must wait for its incident. Other jobs already have the
+  // right state.
   if (job?.state === 'ACTIVATABLE') state.jobs.put(value.jobKey, { ...job, state: 'FAILED' });
 };
 
@@ -38,7 +39,7 @@ export const incidentMigrated: Applier<'INCIDENT'> = (state, key, logged) => {
   state.incidents.put(key, { ...state.incidents.getOrThrow(key), value });
 };
 
-/** The failed activation or completion is repeated from its beginning, with all its listeners (spec 30 §5.2). */
+/** Resets the listener counts, so that a failed activation or completion is repeated with all its listeners (spec 30 §5.2). */
 function restartListeners(state: EngineState, elementInstanceKey: Key): void {
   restartTaskListeners(state, elementInstanceKey);
   const instance = state.elementInstances.get(elementInstanceKey);

@@ -92,7 +92,10 @@ export function usePermits({ jobPolicies }: EngineState, job: JobValue): void {
   }
 }
 
-/** For the next row of a job. A job joins the queue of its type whenever it changes while the type is restricted. */
+/**
+ * Computes the policy state for a job's next stored row. A job joins the queue of its type whenever it changes while the type is
+ * restricted.
+ */
 export function nextPolicyState(
   { jobs, jobPolicies }: EngineState,
   key: Key,

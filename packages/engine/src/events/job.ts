@@ -37,7 +37,7 @@ export const jobBatchActivated: Applier<'JOB_BATCH'> = (state, _key, { jobKeys, 
   });
 };
 
-/** COMPLETED and CANCELED. */
+/** Applies COMPLETED and CANCELED, which both remove the job. */
 export const jobRemoved: Applier<'JOB'> = (state, key, value) => {
   state.jobs.delete(key);
   if (state.userTasks.jobAttributes.size > 0) state.userTasks.jobAttributes.delete(key);
@@ -85,7 +85,7 @@ export const jobErrorThrown: Applier<'JOB'> = (state, key, value, timestampMs) =
   }
 };
 
-/** A job's variables travel in records only; they are collected anew whenever it is handed out. */
+/** Stores a job without its variables, which appear only in records and are collected again for each activation. */
 function put(
   state: EngineState,
   key: Key,

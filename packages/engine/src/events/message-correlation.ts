@@ -5,7 +5,7 @@ export const messageCorrelating: Applier<'MESSAGE_CORRELATION'> = (state, key, v
   state.messageCorrelations.put(key, value);
 };
 
-/** CORRELATED and NOT_CORRELATED. */
+/** Applies CORRELATED and NOT_CORRELATED, which both remove the correlation. */
 export const messageCorrelationEnded: Applier<'MESSAGE_CORRELATION'> = (state, key) => {
   state.messageCorrelations.delete(key);
 };

@@ -1,7 +1,9 @@
 /** MESSAGE_START_EVENT_SUBSCRIPTION events: messages that start processes (spec 12 §12.7). */
 import type { Applier } from './applier.js';
 
-/** A definition has one subscription per message name; a repeated one takes its place. */
+/**
+ * Stores a subscription. A definition has one subscription per message name, so a repeated subscription replaces the earlier one.
+ */
 export const messageStartEventSubscriptionCreated: Applier<'MESSAGE_START_EVENT_SUBSCRIPTION'> = (
   state,
   key,
@@ -13,7 +15,7 @@ export const messageStartEventSubscriptionCreated: Applier<'MESSAGE_START_EVENT_
   subscriptions.table.put(key, { key, value });
 };
 
-/** The process has got the message; the instance holds its correlation key and its business id until it ends. */
+/** Marks the message as received by the process. The new instance holds its correlation key and its business id until it ends. */
 export const messageStartEventSubscriptionCorrelated: Applier<'MESSAGE_START_EVENT_SUBSCRIPTION'> = (
   state,
   _key,

@@ -1,4 +1,4 @@
-/** MESSAGE_SUBSCRIPTION events: the side of a subscription where the messages are (the automaton of spec 12 §12.3). */
+/** Applies MESSAGE_SUBSCRIPTION events, which change a subscription on the message partition (the automaton of spec 12 §12.3). */
 import type { Key, ValueOf } from '@grevy/protocol';
 import type { EngineState } from '../state/engine-state.js';
 import type { Applier } from './applier.js';
@@ -18,7 +18,10 @@ export const messageSubscriptionCorrelated: Applier<'MESSAGE_SUBSCRIPTION'> = (s
   else state.messageSubscriptions.table.put(key, { key, correlating: false, value, isSkipped: false });
 };
 
-/** The element could not take the message: another instance of its process may have it. The record has no key. */
+/**
+ * Ends a rejected subscription, and frees its message for another instance of the process. The record has no key, so it is found
+ * by element and name.
+ */
 export const messageSubscriptionRejected: Applier<'MESSAGE_SUBSCRIPTION'> = (state, _key, value) => {
   state.messages.unmark(value.messageKey, value.bpmnProcessId);
   const subscription = state.messageSubscriptions.find(value.elementInstanceKey, value.messageName);
@@ -29,7 +32,7 @@ export const messageSubscriptionDeleted: Applier<'MESSAGE_SUBSCRIPTION'> = (stat
   end(state, key, value);
 };
 
-/** The element waits in another process definition; what it has not answered yet stays unanswered. */
+/** Moves a subscription to another process definition. A correlation that is still unacknowledged stays pending. */
 export const messageSubscriptionMigrated: Applier<'MESSAGE_SUBSCRIPTION'> = (state, key, value) => {
   const subscription = state.messageSubscriptions.table.get(key);
   if (subscription !== undefined) state.messageSubscriptions.table.put(key, { ...subscription, value });

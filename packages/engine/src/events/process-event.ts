@@ -1,6 +1,6 @@
 /**
- * PROCESS_EVENT events: triggers come and go on the event scopes of element instances, and for process definitions that
- * an event starts (spec 11 §11.2).
+ * Applies PROCESS_EVENT events, which add and remove the triggers of element instances and of process definitions (spec 11
+ * §11.2).
  */
 import type { EngineState } from '../state/engine-state.js';
 import { copyOf, type ElementInstance } from '../state/element-instance.js';
@@ -56,7 +56,10 @@ function eventScopeAfter(state: EngineState, instance: ElementInstance, trigger:
   };
 }
 
-/** An interrupting start event marks its scope as interrupted by its event sub-process, stored or not. */
+/**
+ * Returns the scope's interrupting element after a trigger. An interrupting start event sets it even if the trigger is not
+ * stored.
+ */
 function interruptingElementAfter(
   state: EngineState,
   instance: ElementInstance,

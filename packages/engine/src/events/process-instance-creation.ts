@@ -1,6 +1,6 @@
 /**
- * PROCESS_INSTANCE_CREATION CREATED: the instance holds its business id (spec 30 §7.2), and each start instruction puts a
- * token on its way (spec 10 §3.3).
+ * PROCESS_INSTANCE_CREATION CREATED: reserves the instance's business id (spec 30 §7.2), and counts a token for each start
+ * instruction (spec 10 §3.3).
  */
 import type { Key } from '@grevy/protocol';
 import type { ElementInstance } from '../state/element-instance.js';

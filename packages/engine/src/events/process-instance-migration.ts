@@ -2,7 +2,7 @@
 import type { Applier } from './applier.js';
 import { messageStartsOf } from '../state/latest-versions.js';
 
-/** The ids of other elements that the element instance with this key holds. An event whose new id is empty is dropped. */
+/** Renames the ids of other elements that an element instance stores. A trigger whose new id is empty is dropped. */
 export const referencesMigrated: Applier<'PROCESS_INSTANCE_MIGRATION'> = (state, key, value) => {
   const targetIds = new Map(
     value.mappingInstructions.map((each) => [each.sourceElementId, each.targetElementId]),
@@ -36,7 +36,10 @@ export const referencesMigrated: Applier<'PROCESS_INSTANCE_MIGRATION'> = (state,
   }
 };
 
-/** The start messages that the instance may have received are not to reach it, or start its new process, once more. */
+/**
+ * Moves a start lock to the new process. Start messages that the old process has received are marked as received by the new
+ * process too, so that they neither reach the instance again nor start another one.
+ */
 export const startLockMigrated: Applier<'PROCESS_INSTANCE_MIGRATION'> = (state, key) => {
   const { bpmnProcessId, tenantId } = state.instanceOf(key).value;
   const { locks } = state.messageStartEventSubscriptions;

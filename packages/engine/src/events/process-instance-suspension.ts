@@ -7,7 +7,10 @@ import { nextPolicyState } from './job-policy.js';
 
 type SuspensionApplier = Applier<'PROCESS_INSTANCE_SUSPENSION'>;
 
-/** Jobs and timers leave the indexes that polls and checks read. One record does that for an instance of any size. */
+/**
+ * Suspends an instance, which takes its jobs and timers out of the indexes that polls and checks read. One record covers any
+ * instance size.
+ */
 export const instanceSuspended: SuspensionApplier = (state, key, value, suspendedMs) => {
   const { actor, includesCalledInstances } = value;
   state.suspensions.table.put(key, { suspendedMs, actor, includesCalledInstances, changedConditionKeys: [] });
@@ -18,7 +21,9 @@ export const instanceSuspended: SuspensionApplier = (state, key, value, suspende
   }
 };
 
-/** The jobs come back one by one with JOB_RELEASED, because a job stream gets each of them by a record. */
+/**
+ * Resumes an instance and its timers. Jobs resume one by one with JOB_RELEASED, because pushing a job to a stream needs a record.
+ */
 export const instanceResumed: SuspensionApplier = (state, key) => {
   state.suspensions.table.delete(key);
   for (const element of elementsWithin(state, key)) markTimers(state, element.key, false);

@@ -23,7 +23,9 @@ import type { Applier } from './applier.js';
 
 type Value = ValueOf<'PROCESS_INSTANCE'>;
 
-/** Nearly all instances have none, and share these lists: many instances may wait in memory. */
+/**
+ * Shared empty lists. They save memory, because many instances may be waiting, and these lists are empty in nearly all of them.
+ */
 const NO_FLOWS: ElementInstance['takenSequenceFlows'] = Object.freeze([]);
 const NO_ELEMENTS: ElementInstance['approachedElementIds'] = Object.freeze([]);
 const NEVER_MIGRATED: readonly never[] = [];
@@ -75,7 +77,7 @@ export const elementCompleting: Applier<'PROCESS_INSTANCE'> = (state, key) =>
 export const elementTerminating: Applier<'PROCESS_INSTANCE'> = (state, key, value) => {
   setState(state, key, 'ELEMENT_TERMINATING');
   if (value.bpmnElementType !== 'PROCESS' || state.modelElement(value).listeners.cancel.length === 0) return;
-  // The count of the start or end listeners at which the process may have rested is not that of its `cancel` listeners.
+  // Reset the count for the `cancel` listeners, because the process may have been waiting for start or end listeners.
   state.elementInstances.put(key, { ...state.instanceOf(key), startedListeners: 0 });
 };
 
@@ -109,8 +111,8 @@ export const elementTerminated: Applier<'PROCESS_INSTANCE'> = (state, key, value
 };
 
 /**
- * From now on the instance is one of an element of another process definition. A result that it holds stays its own, and
- * whether it has an event scope is what the new element says.
+ * Moves an element instance to an element of another process definition. A stored result is renamed to stay with the instance,
+ * and the new element decides whether the instance has an event scope.
  */
 export const elementMigrated: Applier<'PROCESS_INSTANCE'> = (state, key, logged) => {
   const value = withoutElementPaths(VALUE_TYPES.PROCESS_INSTANCE.value, logged);
@@ -141,7 +143,7 @@ export const sequenceFlowTaken: Applier<'PROCESS_INSTANCE'> = (state, _key, valu
   state.elementInstances.put(scope.key, changed);
 };
 
-/** A token that waits at a gateway is taken away, by a migration. */
+/** Removes a token that waits at a gateway. A migration writes this event. */
 export const sequenceFlowDeleted: Applier<'PROCESS_INSTANCE'> = (
   state,
   _key,
@@ -215,7 +217,7 @@ function consumeTokens(
     scope.takenSequenceFlows = withTokensConsumed(scope.takenSequenceFlows, element.id);
 }
 
-/** What a completion does to the tokens of a scope, other than taking flows. */
+/** Updates a scope's tracked tokens when a terminate end event or a link throw event completes. */
 function trackCompletion(state: EngineState, scope: ChangedInstance, value: Value): void {
   const element = state.modelElement(value);
   if (isTerminateEndEvent(value)) dropTokens(scope);
@@ -251,8 +253,8 @@ function isTerminateEndEvent({ bpmnElementType, bpmnEventType }: Value): boolean
 }
 
 /**
- * The token of a link throw event is on its way to the link catch event: without counting it the scope could complete
- * in between. (The reference does not count it; no record shows the difference but in that race.)
+ * Returns the scope's token count after an element completes. A link throw event counts one token on its way to the catch event,
+ * or else the scope could complete in between. Zeebe does not count it, which shows only in that race.
  */
 function activeSequenceFlowsAfterCompletion(value: Value, scope: ElementInstance): number {
   if (isTerminateEndEvent(value)) return 0;
@@ -282,7 +284,10 @@ function adoptTrigger(
   return { ...events, triggers: [trigger] };
 }
 
-/** An event sub-process may be terminated before it has taken its trigger, which would keep the scope from completing. */
+/**
+ * Drops the conditional triggers of a terminated event sub-process. A trigger that it never consumed would keep the scope from
+ * completing.
+ */
 function dropConditionalTriggers(state: EngineState, scope: ChangedInstance, value: Value): void {
   const element = state.modelElement(value);
   if (element.elementType !== 'EVENT_SUB_PROCESS') return;
@@ -315,7 +320,10 @@ function storeResultOfCalledProcess(state: EngineState, key: Key, value: Value):
   });
 }
 
-/** An element that was given variables in advance (events/variable.ts) is now activated. */
+/**
+ * Removes a newly activated element from `awaitedScopes`, which lists the elements that got variables in advance
+ * (events/variable.ts).
+ */
 function awaitNoLonger(state: EngineState, key: Key, processInstanceKey: Key): void {
   const instance = state.elementInstances.get(processInstanceKey);
   if (instance?.awaitedScopes.includes(key) !== true) return;
@@ -345,7 +353,9 @@ function remove(state: EngineState, key: Key): void {
   state.elementInstances.delete(key);
 }
 
-/** The business id of a called instance need not be unique. */
+/**
+ * Whether the instance reserves its business id. Only root instances do, because the id of a called instance need not be unique.
+ */
 function holdsBusinessId({ businessId, parentProcessInstanceKey }: Value): boolean {
   return businessId !== '' && parentProcessInstanceKey === NO_KEY;
 }

@@ -6,7 +6,7 @@ import type { Applier } from './applier.js';
 
 type Value = ValueOf<'PROCESS_MESSAGE_SUBSCRIPTION'>;
 
-/** Of two events of one element that wait for the same message name, the second takes the place of the first. */
+/** Stores a subscription. If two events of one element wait for the same message name, the second replaces the first. */
 export const processMessageSubscriptionCreating: Applier<'PROCESS_MESSAGE_SUBSCRIPTION'> = (
   state,
   key,
@@ -23,7 +23,9 @@ export const processMessageSubscriptionCreated: Applier<'PROCESS_MESSAGE_SUBSCRI
   value,
 ) => put(state, key, 'OPENED', value);
 
-/** What a non-interrupting subscription has got last stays in it. */
+/**
+ * Removes an interrupting subscription. A non-interrupting subscription stays open, and keeps the last message that it received.
+ */
 export const processMessageSubscriptionCorrelated: Applier<'PROCESS_MESSAGE_SUBSCRIPTION'> = (
   state,
   key,
@@ -43,7 +45,7 @@ export const processMessageSubscriptionDeleted: Applier<'PROCESS_MESSAGE_SUBSCRI
   state.processMessageSubscriptions.table.delete(key);
 };
 
-/** It goes on opening, or being open, for an event of another process definition. */
+/** Moves a subscription to an event of another process definition, and keeps its state. */
 export const processMessageSubscriptionMigrated: Applier<'PROCESS_MESSAGE_SUBSCRIPTION'> = (
   state,
   key,

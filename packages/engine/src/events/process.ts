@@ -3,14 +3,18 @@ import { NO_BYTES, NO_KEY } from '@grevy/protocol';
 import { tenantScoped } from '../state/process-definition.js';
 import type { Applier } from './applier.js';
 
-/** Partition 1 gives later versions higher keys; elsewhere an older one may arrive behind them. */
+/**
+ * Stores a process version. Later versions have higher keys, but on partitions other than 1 an older version may arrive after
+ * them.
+ */
 export const processCreated: Applier<'PROCESS'> = (state, _key, value) => {
   state.processDefinitions.put(value.processDefinitionKey, { value, deleting: false });
   state.taggedVersions.add('process', value.bpmnProcessId, value, value.processDefinitionKey);
   const id = tenantScoped(value.tenantId, value.bpmnProcessId);
   const versions = state.processVersions.get(id);
   if (versions?.keys.includes(value.processDefinitionKey) === true) return;
-  // Otherwise the heap would grow with every deployment. A model that is needed again is parsed again.
+  // Evict the models of unused older versions, so that the heap does not grow with every deployment. They are parsed again on
+  // demand.
   for (const older of versions?.keys.slice(0, -1) ?? []) {
     if (state.processModels.has(older) && !state.hasRunningInstances(older))
       state.processModels.forget(older);

@@ -5,8 +5,8 @@ import type { TableName } from '../state/table-scopes.js';
 import type { Applier } from './applier.js';
 
 /**
- * They are about the partition and its links to the others, or keep a cookie invalid. Any other table is emptied, also one that is
- * added later.
+ * The tables that survive a purge. They describe the partition and its links to other partitions, or keep a signed-out cookie
+ * invalid. Every other table is emptied, including any that is added later.
  */
 const KEPT_TABLES: ReadonlySet<TableName> = new Set([
   'purges',
@@ -21,7 +21,7 @@ const KEPT_TABLES: ReadonlySet<TableName> = new Set([
   'sign-outs',
 ]);
 
-/** Their distributions go on, and the client of a purge gets a response. */
+/** The commands that survive a purge: their distributions continue, and the client of a purge still gets its response. */
 export const OUTLASTING_COMMANDS: ReadonlySet<ValueType | 'NULL_VAL'> = new Set(['PURGE', 'CLOCK']);
 
 export const cleared: Applier<'PURGE'> = (state, key, { changeId, commandPosition }) => {

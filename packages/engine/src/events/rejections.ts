@@ -1,4 +1,4 @@
-/** What a rejection tells. It changes no state; the engine remembers it besides (state/ended-subscriptions.ts). */
+/** Remembers facts that rejections reveal. They change no table, and are kept only in memory (state/ended-subscriptions.ts). */
 import type { AnyRecord } from '@grevy/protocol';
 import type { EngineState } from '../state/engine-state.js';
 
@@ -7,7 +7,7 @@ export function rememberRejection(
   { messageSubscriptions }: EngineState,
   { valueType, intent, value }: AnyRecord,
 ): void {
-  // Nothing to close: the command that opens the subscription may still be under way.
+  // DELETE found no subscription, so the command that opens that subscription may still be under way.
   if (valueType === 'MESSAGE_SUBSCRIPTION' && intent === 'DELETE')
     messageSubscriptions.ended.endUnopened(value.elementInstanceKey, value.messageName);
 }

@@ -1,10 +1,10 @@
-/** RESOURCE_DELETION DELETED (spec 14 §5); what it deletes has events of its own. */
+/** Applies RESOURCE_DELETION DELETED (spec 14 §5). The deleted definitions are removed by their own events. */
 import { type Key, NO_KEY, partitionOfKey } from '@grevy/protocol';
 import { MAX_CHECKED_DELETED_RESOURCES } from '../limits.js';
 import type { EngineState } from '../state/engine-state.js';
 import type { Applier } from './applier.js';
 
-/** Only the partitions to which the deletion was distributed have to remember it. */
+/** Records a deletion, but only on the partitions to which it was distributed. */
 export const resourceDeleted: Applier<'RESOURCE_DELETION'> = (
   state,
   key,
@@ -18,7 +18,10 @@ export const resourceDeleted: Applier<'RESOURCE_DELETION'> = (
   });
 };
 
-/** A finished distribution is not sent again, and its repetitions have arrived before this deletion (ADR 106). */
+/**
+ * Forgets deletions whose distribution has finished. They are not resent, and any duplicates have arrived before this deletion
+ * (ADR 106).
+ */
 function forgetSettled({ deletedResources }: EngineState, key: Key, oldestPendingKey: Key): void {
   const rows = [];
   for (const [, row] of deletedResources.entries())

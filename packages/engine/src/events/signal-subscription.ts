@@ -2,7 +2,9 @@
 import { subscriberOf } from '../state/signal-subscriptions.js';
 import type { Applier } from './applier.js';
 
-/** A subscriber has one subscription per signal name; a repeated one takes its place. */
+/**
+ * Stores a subscription. A subscriber has one subscription per signal name, so a repeated subscription replaces the earlier one.
+ */
 export const signalSubscriptionCreated: Applier<'SIGNAL_SUBSCRIPTION'> = (state, key, value) => {
   const subscription = { key, value };
   const replaced = state.signalSubscriptions.find(subscriberOf(subscription), value.signalName);

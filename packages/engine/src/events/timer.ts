@@ -13,7 +13,7 @@ export const timerRemoved: Applier<'TIMER'> = (state, key) => {
   state.timers.table.delete(key);
 };
 
-/** PAUSED and RESUMED. */
+/** Applies PAUSED and RESUMED, which suspend or resume the start timers of the latest version. */
 export const scheduleChanged: Applier<'SCHEDULE'> = (state, _key, value) => {
   state.pausedSchedules.set(value, value.pausedElementIds);
   const latest = state.latestProcess(value.bpmnProcessId, value.tenantId);
@@ -22,7 +22,10 @@ export const scheduleChanged: Applier<'SCHEDULE'> = (state, _key, value) => {
     state.timers.table.put(timer.key, { ...timer, isSuspended: isSuspended(state, timer.value) });
 };
 
-/** No schedule is paused below feature level 8, so older records are applied as before. */
+/**
+ * Whether a timer's instance is suspended or its schedule is paused. No schedule is paused below feature level 8, so older logs
+ * replay unchanged.
+ */
 function isSuspended(state: EngineState, timer: TimerValue): boolean {
   if (timer.elementInstanceKey !== NO_KEY) return state.suspensions.has(timer.processInstanceKey);
   const definition = state.processDefinitions.get(timer.processDefinitionKey);

@@ -10,19 +10,21 @@ import type { EngineState } from '../state/engine-state.js';
 import { NO_CHANGE, type ChangingState, type UserTask, type UserTaskChange } from '../state/user-tasks.js';
 import type { Applier } from './applier.js';
 
-/** CREATING, ASSIGNING, CLAIMING, UPDATING, COMPLETING and CANCELING. The last one drops a change that is under way. */
+/**
+ * Returns the applier for CREATING, ASSIGNING, CLAIMING, UPDATING, COMPLETING or CANCELING. CANCELING drops any pending change.
+ */
 export function userTaskChanging(taskState: ChangingState): Applier<'USER_TASK'> {
   const event = taskState.toLowerCase() as TaskListenerEvent;
   return ({ userTasks, globalListeners }, key, value) => {
     const task = userTasks.native.get(key);
-    // VARIABLE_DOCUMENT UPDATING has begun the change of an update.
+    // For an update of variables, VARIABLE_DOCUMENT UPDATING has already begun the change, so its fields are kept.
     const begun = task !== undefined && taskState === 'UPDATING' ? task.change : NO_CHANGE;
     const change = { ...begun, value, globalListeners: globalListeners.of(event) };
     userTasks.native.put(key, { state: taskState, value: task?.value ?? value, change });
   };
 }
 
-/** CREATED, ASSIGNED, UPDATED, and version 1 of MIGRATED. */
+/** Applies CREATED, ASSIGNED, UPDATED, and version 1 of MIGRATED, which all store the task without a pending change. */
 export const userTaskChanged: Applier<'USER_TASK'> = ({ jobs, userTasks }, key, value) => {
   if (jobs.has(key)) userTasks.jobAttributes.put(key, userTaskAttributes.create(value));
   else userTasks.native.put(key, { state: 'CREATED', value: withoutChange(value), change: NO_CHANGE });
@@ -46,7 +48,10 @@ export const changingTaskMigrated: Applier<'USER_TASK'> = (state, key, value) =>
   state.userTasks.native.put(key, { ...task, value: withoutChange(value), change });
 };
 
-/** The model's listeners run between the global ones, of which none may be skipped or repeated if the target has another number. */
+/**
+ * Returns the count of started listeners after a migration. The target may have a different number of listeners, which run
+ * between the global listeners, and no global listener may be skipped or repeated.
+ */
 function startedListenersIn(state: EngineState, task: UserTask, migrated: UserTaskValue): number {
   const { globalListeners, startedListeners } = task.change;
   const countBeforeLastGlobals = ({ processDefinitionKey, elementId }: UserTaskValue) => {
@@ -69,7 +74,7 @@ export const userTaskChangeDenied: Applier<'USER_TASK'> = ({ userTasks }, key) =
   userTasks.native.put(key, { ...userTasks.native.getOrThrow(key), state: 'CREATED', change: NO_CHANGE });
 };
 
-/** COMPLETED and CANCELED. */
+/** Applies COMPLETED and CANCELED, which both remove the task. */
 export const userTaskRemoved: Applier<'USER_TASK'> = ({ userTasks }, key) => {
   userTasks.native.delete(key);
 };

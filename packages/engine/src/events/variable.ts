@@ -5,7 +5,7 @@ import type { EngineState } from '../state/engine-state.js';
 import { listOf, ListVariable } from '../state/variable.js';
 import type { Applier } from './applier.js';
 
-/** CREATED and UPDATED alike: the record holds the whole variable. */
+/** Applies CREATED and UPDATED, whose records both hold the whole variable. */
 export const variableSet: Applier<'VARIABLE'> = (
   state,
   key,
@@ -31,7 +31,10 @@ export const itemUpdated: Applier<'VARIABLE'> = (state, key, { itemIndex, value 
   });
 };
 
-/** A modification gives variables to elements that it activates later; the process instance may end before that. */
+/**
+ * Remembers a scope that has variables before it exists, as in a modification, so that they are removed if the process instance
+ * ends first.
+ */
 function awaitScope(state: EngineState, processInstanceKey: Key, scopeKey: Key): void {
   const instance = state.elementInstances.get(processInstanceKey);
   if (instance === undefined || instance.awaitedScopes.includes(scopeKey)) return;

@@ -35,27 +35,27 @@ import { Findings } from './findings.js';
 import { checkMessage } from './validation/check-message.js';
 import { checkResource } from './validation/check-resource.js';
 
-/** The server that is to take the import. `GET /v2/grevy/import` reports its settings. */
+/** The settings of the server that will receive the import, as `GET /v2/grevy/import` reports them. */
 export interface DryRunTarget {
   readonly partitionCount: number;
   readonly routingPartitionCount: number;
-  /** Of the source, one for each of its partitions. */
+  /** The highest key of each partition of the source. */
   readonly highestKeys: readonly Key[];
   readonly nowMs: number;
   readonly enforcesUniqueBusinessIds?: boolean;
   readonly runsUserTasksAsJobs?: boolean;
   readonly allowsStraightThroughLoops?: boolean;
   readonly maxBatchBytes?: number;
-  /** The names and timers of start events may read them. */
+  /** The target's cluster variables, which the names and timers of start events may read. */
   readonly clusterVariables?: readonly ValueOf<'CLUSTER_VARIABLE'>[];
 }
 
 /**
- * No findings mean an exact import. Only the resources stay in memory, so the dry run misses two things that the server rejects:
- * a key that two hierarchies share, and a start lock without its instance.
+ * Validates entries; an empty list of findings means an exact import. Only resources stay in memory, so the dry run misses two
+ * errors that the server rejects: a key that two hierarchies share, and a start lock without its instance.
  */
 export interface ImportDryRun {
-  /** Before all hierarchies. */
+  /** Validates a resource. All resources must be passed before the first hierarchy. */
   resource(entry: ResourceEntry): readonly ImportFinding[];
   hierarchy(rootKey: Key, entries: readonly InstanceEntry[]): readonly ImportFinding[];
   message(entry: MessageEntry): readonly ImportFinding[];
@@ -70,7 +70,7 @@ export function startImportDryRun(target: DryRunTarget): ImportDryRun {
       maxBatchBytes / copies,
     );
 
-  /** One state stands for every partition, because nothing but the resources stays in it. */
+  /** Runs a validation as the given partition. All partitions share one state, because only the resources stay in it. */
   function onPartition<Result>(
     partitionId: number,
     isKept: boolean,
@@ -110,7 +110,7 @@ export function startImportDryRun(target: DryRunTarget): ImportDryRun {
 
   return {
     resource(entry) {
-      // The batch of the first partition also has the distribution.
+      // With several partitions, the batch of partition 1 holds the resource twice, because it also distributes it.
       if (!fits({ resources: asItems([entry]) }, target.partitionCount > 1 ? 2 : 1))
         return [tooLargeFinding(maxBatchBytes)];
       return onPartition(IMPORT_PARTITION_ID, true, (processing) => {
@@ -157,7 +157,7 @@ function environmentOf(target: DryRunTarget, partitionId: number, maxBatchBytes:
   };
 }
 
-/** Stands for the command of every step. No rule reads it. */
+/** A placeholder for the current command in every step. No rule reads it. */
 const COMMAND: AnyRecord = {
   position: 0,
   sourceRecordPosition: -1,

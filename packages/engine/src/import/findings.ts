@@ -76,11 +76,14 @@ export class Findings {
     return [...this.#rejections, ...this.#derived];
   }
 
-  /** @param subject such as `The job` */
+  /**
+   * Adds a finding.
+   * @param subject the beginning of its message, such as `The job`
+   */
   add(kind: FindingKind, subject: string, key: Key, problem: string): void {
     const isRejection = KINDS[kind][0] === 'rejected';
     const list = isRejection ? this.#rejections : this.#derived;
-    // A user accepts findings by their kind, so no kind is left out.
+    // Even beyond the limit, the first finding of each kind is kept, because users accept findings by kind.
     if (list.length >= MAX_IMPORT_FINDINGS && list.some((finding) => finding.kind === kind)) return;
     list.push(
       importFinding(kind, `${subject} ${keyToText(key)} ${problem.slice(0, MAX_ERROR_MESSAGE_CHARACTERS)}.`),

@@ -4,7 +4,10 @@ import type { EngineState } from '../state/engine-state.js';
 
 type WithCommands = { [V in ValueType]: [CommandIntentOf<V>] extends [never] ? never : V }[ValueType];
 
-/** Whether clients may send the commands of a value type during a hold. Only those may that leave instances and definitions alone. */
+/**
+ * Whether clients may send the commands of a value type during a hold. Only commands that change no instance or definition are
+ * allowed.
+ */
 const IS_ALLOWED: Readonly<Record<WithCommands, boolean>> = {
   AUDIT_ENTRY: true,
   AUTHORIZATION: true,

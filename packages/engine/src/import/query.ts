@@ -29,7 +29,7 @@ import { UNTOUCHED_TABLES } from './table-rules.js';
 type Partition = Pick<Processing, 'state' | 'environment'>;
 type Page = Partial<ImportQueryValue>;
 
-/** What only the driver of the engine knows. */
+/** The status of the log, which the engine's caller supplies because the engine cannot see the log. */
 export interface LogStatus {
   readonly position: number;
   /** Whether no command waits on the log, and the other partitions have processed all that was sent to them. */
@@ -82,7 +82,7 @@ const SCHEMAS: Readonly<Record<ImportEntry['type'], AnyObjectSchema>> = {
   ...MESSAGE_ENTRIES,
 };
 
-/** A page takes its first entry however large that is. */
+/** Limits the bytes of a page. The first entry is always accepted, however large it is. */
 class PageBudget {
   #freeBytes: number;
   #isEmpty = true;
@@ -101,7 +101,7 @@ class PageBudget {
 
 const PAGES = { RESOURCES: resourcePage, INSTANCES: instancePage, MESSAGES: messagePage };
 
-/** The cursor counts entries. */
+/** Returns a page of resources. The cursor's offset is the number of entries that have been read. */
 function resourcePage(state: EngineState, { cursorOffset }: ImportQueryValue, budget: PageBudget): Page {
   const { processDefinitions, decisionRequirements, forms, resources } = state;
   const keys = [processDefinitions, decisionRequirements, forms, resources].flatMap((table) =>
@@ -152,7 +152,9 @@ function deletedVersionsOf(state: EngineState): ResourceEntry[] {
   );
 }
 
-/** The cursor has the root key of the next hierarchy, and how many of its entries have been read. */
+/**
+ * Returns a page of hierarchies. The cursor holds the root key of the next hierarchy, and how many of its entries have been read.
+ */
 function instancePage(
   state: EngineState,
   { cursorKey, cursorOffset, rootKeys }: ImportQueryValue,
@@ -187,12 +189,18 @@ function instancePage(
   return { hierarchies };
 }
 
-/** An instance whose caller has vanished is listed too, so that the validation names it. */
+/**
+ * Whether an element instance is the root of a hierarchy. An instance whose caller is missing counts too, so that validation
+ * reports it.
+ */
 function isRoot(state: EngineState, { value }: ElementInstance): boolean {
   return value.bpmnElementType === 'PROCESS' && !state.elementInstances.has(value.parentElementInstanceKey);
 }
 
-/** The cursor has the last key that was read, and an offset of 1 once the start locks have begun. */
+/**
+ * Returns a page of messages, followed by start locks. The cursor holds the last key read, and its offset is 1 once the locks
+ * have begun.
+ */
 function messagePage(
   state: EngineState,
   { cursorKey, cursorOffset }: ImportQueryValue,

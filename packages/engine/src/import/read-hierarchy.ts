@@ -19,7 +19,7 @@ type Readers = {
 };
 
 export interface ReadHierarchy {
-  /** None if a process instance of the hierarchy is banned. */
+  /** The entries of the hierarchy. The list is empty if any of its process instances is banned. */
   readonly entries: readonly InstanceEntry[];
   readonly findings: Findings;
 }
@@ -28,7 +28,7 @@ export function readHierarchy(state: EngineState, root: ElementInstance): ReadHi
   const entries: InstanceEntry[] = [];
   const findings = new Findings();
   const instances = [root];
-  // The loop also visits what it appends.
+  // The loop also visits the instances that it appends to the array.
   for (const instance of instances) {
     const { key } = instance;
     if (state.bannedInstances.has(key)) {
@@ -52,7 +52,7 @@ export function readHierarchy(state: EngineState, root: ElementInstance): ReadHi
         'is suspended, and has a step or a message to catch up on',
       );
     for (const type of ENTRY_TYPES) {
-      // Each reader gives the content of its own type.
+      // The cast is safe, because each reader returns values of its own entry type.
       for (const value of READERS[type](state, instance)) entries.push({ type, value } as InstanceEntry);
     }
     for (const child of state.childrenOf(key)) instances.push(child);
@@ -66,12 +66,12 @@ function present<T>(value: T | undefined): readonly T[] {
   return value === undefined ? [] : [value];
 }
 
-/** The state does not keep when these were created. */
+/** Builds an entry with `createdMs` 0, for entities whose creation time the state does not store. */
 function entity<Value>({ key, value }: { readonly key: Key; readonly value: Value }) {
   return { key, createdMs: 0, value };
 }
 
-/** An entry type that is missing here does not compile, and neither does a missing field. */
+/** The reader for each entry type. A missing entry type or field is a compile error. */
 const READERS: Readers = {
   ELEMENT_INSTANCE(state, instance) {
     const { key, loopCardinality } = instance;
@@ -164,7 +164,7 @@ const READERS: Readers = {
 
   COMPENSATION_SUBSCRIPTION({ compensationSubscriptions }, { key }) {
     if (compensationSubscriptions.isEmpty) return [];
-    // What lies in an activity with several handlers is visited once for each of them.
+    // Remove duplicates, because the subscriptions inside an activity with several handlers are visited once for each handler.
     return [
       ...new Map(
         [...compensationSubscriptions.openIn(key), ...compensationSubscriptions.takenBy(key)].map((each) => [

@@ -82,7 +82,7 @@ export const IMPORT_RULES = {
   'job-policies-configured': 'untouched',
   'job-policies-last-change': 'untouched',
   'job-queues': 'untouched',
-  // An export names the paused schedules in a finding.
+  // Paused schedules are not moved; an export lists them in a finding.
   'paused-schedules': 'untouched',
 
   'batch-operation-chunks': 'untouched',

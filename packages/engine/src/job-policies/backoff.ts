@@ -1,13 +1,15 @@
-/** The backoff that a policy or the settings give to a failure that names none (spec 38 §2). */
+/** Computes the backoff from a policy or the settings for a job failure that specifies none (spec 38 §2). */
 import type { JobValue, Key } from '@grevy/protocol';
 import type { Processing } from '../kernel/processing.js';
 import { isUndelivered } from './undelivered.js';
 
 const JITTER = 1.2;
-/** Its multiples spread evenly between two integers, also for keys at regular distances. */
+/** Derives the jitter from a key. The fractional parts of this number's multiples spread evenly, even for evenly spaced keys. */
 const GOLDEN_RATIO = 0.618_033_988_749_895;
 
-/** Clients cannot tell a backoff of 0 from none, so both are replaced. */
+/**
+ * Returns the backoff for a failed job. Clients cannot distinguish a backoff of 0 from none, so both get the configured backoff.
+ */
 export function backoffOfFailure({ state, environment }: Processing, key: Key, failure: JobValue): number {
   const { retries, retryBackoff } = failure;
   if (retryBackoff > 0 || retries <= 0) return retryBackoff;

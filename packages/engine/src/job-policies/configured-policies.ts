@@ -12,7 +12,9 @@ import {
 import type { EngineState } from '../state/engine-state.js';
 import { emptyPolicy } from '../state/job-policies.js';
 
-/** The parts of a backoff or a rate are only valid together. */
+/**
+ * The fields of a policy, in groups that are applied together, because the parts of a backoff or a rate are only valid together.
+ */
 const FIELDS: readonly (readonly (keyof JobPolicyValue)[])[] = [
   ['initialBackoffMs', 'backoffFactorPercent', 'maxBackoffMs'],
   ['maxTimeouts'],
@@ -35,7 +37,10 @@ export function editedPolicies(
   return [...listed.filter((policy) => editedFields(state, policy) !== undefined), ...removed];
 }
 
-/** Undefined if these settings were applied last. */
+/**
+ * Returns the fields of a configured policy that have changed since its settings were last applied, or undefined if there are
+ * none.
+ */
 export function editedFields(
   { jobPolicies }: EngineState,
   policy: JobPolicyValue,

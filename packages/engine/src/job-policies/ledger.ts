@@ -12,7 +12,7 @@ export function balanceOf({ balances }: PermitLedger, partitionId: number): Perm
   return balances.find((each) => each.partitionId === partitionId);
 }
 
-/** Activations count from their report on, so only the coordinator's clock matters. */
+/** Adds a partition's report to the ledger. Activations are timed at their report, so only the coordinator's clock matters. */
 export function withReport(
   ledger: PermitLedger,
   policy: JobPolicyValue,
@@ -33,7 +33,9 @@ export function withReport(
   return { ...ledger, balances, activations: [...activations, { reportedMs: nowMs, count }] };
 }
 
-/** The activation was counted by the first report after it. Once its period is over, there is nothing left to refund. */
+/**
+ * Refunds an activation from the first report after it, which has counted it. Nothing is refunded once its rate period is over.
+ */
 export function withRefund(
   ledger: PermitLedger,
   policy: JobPolicyValue,
@@ -64,7 +66,7 @@ export function allocated(ledger: PermitLedger, policy: JobPolicyValue, nowMs: n
   return { ...ledger, balances, activations };
 }
 
-/** When `allocated` has something to do without another report; infinite if never. */
+/** Returns the time at which `allocated` next has work to do without another report, or Infinity if it never has. */
 export function nextAllocationMs(ledger: PermitLedger, policy: JobPolicyValue, nowMs: number): number {
   if (!mayGrant(ledger, policy) || !ledger.balances.some(lacksPermits) || freeSlots(ledger, policy) <= 0)
     return Infinity;
@@ -73,7 +75,10 @@ export function nextAllocationMs(ledger: PermitLedger, policy: JobPolicyValue, n
   return (ledger.activations[0]?.reportedMs ?? Infinity) + policy.ratePeriodMs;
 }
 
-/** Negative if the limit was set or lowered while more jobs were active, or if activated jobs were imported. */
+/**
+ * Returns how many more jobs may be active. It is negative if the limit was set or lowered while more were active, or after an
+ * import.
+ */
 export function freeSlots({ balances }: PermitLedger, { maxActive }: JobPolicyValue): number {
   if (maxActive === 0) return Infinity;
   return balances.reduce((free, each) => free - each.activeJobs - unusedPermits(each), maxActive);

@@ -9,7 +9,10 @@ export class PermitBudget {
 
   constructor(private readonly policies: JobPolicies) {}
 
-  /** The result is the same for all jobs of a subgroup. A job from before a restriction waits until it has joined the queue. */
+  /**
+   * Whether a job may be activated; the result is the same for its whole subgroup. A job that predates a restriction must first
+   * join the queue.
+   */
   admits({ value, policyState }: Job): boolean {
     if (!policyState.isQueued) return this.policies.queueOf(value)?.isRestricted !== true;
     return this.available(this.governing(value)) > 0;

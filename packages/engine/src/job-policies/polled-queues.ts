@@ -1,4 +1,4 @@
-/** How a poll meets job queues, alike for an activation and for a gateway's query (spec 38 §3, §4). */
+/** Applies job queues to a poll, in the same way for an activation and for a gateway's query (spec 38 §3, §4). */
 import { DEFAULT_TENANT_ID } from '@grevy/protocol';
 import type { EngineState } from '../state/engine-state.js';
 import { activatableGroup, type Job } from '../state/job.js';
@@ -14,7 +14,9 @@ export function tenantsOf({ tenantIds }: PolledType): readonly string[] {
   return tenantIds.length === 0 ? [DEFAULT_TENANT_ID] : tenantIds;
 }
 
-/** Notes the poll at its job queues, and returns the permits that it may use; undefined if it meets no queue. */
+/**
+ * Records the poll at its job queues, and returns the permits that it may use. Returns undefined if no queue applies to the poll.
+ */
 export function pollQueues(
   { jobPolicies }: EngineState,
   poll: PolledType,

@@ -1,6 +1,6 @@
 /**
- * A job queue at one moment: what the coordinator has to be told (spec 38 §3, §4). All of it follows
- * from the jobs as they are, so no command that ends, suspends or migrates a job has to return a permit.
+ * A point-in-time view of a job queue, from which reports to the coordinator are built (spec 38 §3, §4). It is derived from the
+ * current jobs, so no command that ends, suspends or migrates a job has to return a permit.
  */
 import type { JobPolicyValue, PermitBalance } from '@grevy/protocol';
 import { MAX_UNUSED_PERMITS } from '../limits.js';
@@ -19,7 +19,10 @@ interface JobCount {
 }
 
 export class QueueView {
-  /** Narrowest first; none until the queue has all active jobs. */
+  /**
+   * The queue's policies that have limits, narrowest first. The list is empty until the queue has been filled with all active
+   * jobs.
+   */
   readonly limits: readonly JobPolicyValue[];
   readonly #state: EngineState;
   readonly #id: string;
@@ -35,7 +38,9 @@ export class QueueView {
     this.limits = queue.isFilled ? state.jobPolicies.ofType(this.#id).filter(hasLimit) : [];
   }
 
-  /** An activated job keeps the queue open, because it may still return to it. */
+  /**
+   * Whether the queue is unrestricted and empty. An activated job keeps the queue open, because the job may still return to it.
+   */
   get canClose(): boolean {
     const groups = [this.#id, activatedGroup(this.#id)];
     return (
@@ -45,7 +50,10 @@ export class QueueView {
     );
   }
 
-  /** Undefined if the coordinator knows it all. The report returns the permits that exceed the demand. */
+  /**
+   * Returns the report for a policy, or undefined if the coordinator is up to date. The report gives up the permits that exceed
+   * the demand.
+   */
   reportOf(policy: JobPolicyValue, isForced = false): PermitBalance | undefined {
     const { balance, owesReport } = this.#state.jobPolicies.accounts.getOrThrow(policy.limitKey);
     const { waiting, active } = (this.#counts ??= {
@@ -68,7 +76,10 @@ export class QueueView {
     return { ...balance, settled: balance.settled + returned, activeJobs, demand };
   }
 
-  /** A job gets the permits of its narrower policies first. In this fixed order, two partitions cannot deadlock. */
+  /**
+   * Counts the jobs that need a permit of this policy. Jobs acquire narrower policies' permits first, so two partitions cannot
+   * deadlock.
+   */
   #demandFor(policy: JobPolicyValue, waiting: readonly JobCount[]): number {
     const budget = new PermitBudget(this.#state.jobPolicies);
     let demand = 0;
@@ -82,7 +93,10 @@ export class QueueView {
     return demand;
   }
 
-  /** Leaves out the jobs that no known worker can take. While no worker is known, permits are kept ready for the first poll. */
+  /**
+   * Counts the waiting jobs that a known worker can take. If no worker is known, all count, so that permits are ready for the
+   * first poll.
+   */
   #countWaiting(): readonly JobCount[] {
     if (this.#state.imports.isOnHold) return [];
     const workers = this.#state.jobPolicies.recentPolls.of(this.#id, this.nowMs);

@@ -28,7 +28,10 @@ export function dropIfBanned(processing: Processing, command: AnyRecord): boolea
   return true;
 }
 
-/** Message subscriptions keep responding, so that they can be closed and their messages go to other instances. */
+/**
+ * Whether a command is processed despite a ban. Message subscriptions still respond, so that they close and their messages go to
+ * other instances.
+ */
 function passesBan(state: EngineState, { valueType, intent, value }: AnyRecord): boolean {
   switch (valueType) {
     case 'PROCESS_INSTANCE':
@@ -47,13 +50,16 @@ function passesBan(state: EngineState, { valueType, intent, value }: AnyRecord):
   }
 }
 
-/** A repeated start timer names the instance that it has started last, but belongs to its definition. */
+/**
+ * Returns the instance whose ban applies to a command. A start timer has none, although it names the instance that it started
+ * last.
+ */
 export function bannableInstanceOf(command: AnyRecord): Key | undefined {
   const isOfStartTimer = command.valueType === 'TIMER' && command.value.elementInstanceKey === NO_KEY;
   return isOfStartTimer && command.intent === 'TRIGGER' ? undefined : owningInstanceOf(command);
 }
 
-/** The event with which an operator bans a process instance; no command is behind it (spec 15 §11). */
+/** Builds the event with which an operator bans a process instance. The event has no source command (spec 15 §11). */
 export function bannedFromOutside(
   { brokerVersion, partitionId }: EngineEnvironment,
   processInstanceKey: Key,
@@ -85,7 +91,7 @@ export function bannedFromOutside(
   };
 }
 
-/** The response for a client that waits for the result of an instance when that is banned. */
+/** Returns the rejections for the clients that wait for the result of an instance that has been banned. */
 export function resultOfBanned(
   processInstanceKey: Key,
   awaited: AwaitedResult | undefined,

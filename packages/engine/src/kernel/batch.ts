@@ -11,7 +11,7 @@ import { STEP_COSTS } from '../limits.js';
 import { BatchSizeExceededError } from './errors.js';
 import { SizeBudget } from './size-budget.js';
 
-/** Bytes of the framing of one entry and of a whole batch, as the reference counts them (spec 10 §1.2.2). */
+/** The framing bytes of one entry and of a whole batch, as Zeebe counts them (spec 10 §1.2.2). */
 const ENTRY_FRAME_BYTES = 20;
 const BATCH_FRAME_BYTES = 8;
 
@@ -25,8 +25,8 @@ export function fitsIntoBatch(record: SizedRecord, maxBytes: number): boolean {
 }
 
 /**
- * What is before the first record. It has the shape of records, with no number in it: V8 then lets all records share their keys
- * and timestamps, which are too large to be kept in place, instead of copying them for each record and each read.
+ * A placeholder for the record before the first. It has the shape of a record but holds no numbers. V8 then lets all records
+ * share their heap-allocated keys and timestamps, instead of copying them for each record and each read.
  */
 const NO_RECORD: Readonly<Record<keyof AnyRecord, undefined>> = {
   position: undefined,
@@ -70,7 +70,7 @@ export class Batch {
     this.#budget = budget ?? new SizeBudget(BATCH_FRAME_BYTES, maxBytes, estimatedEntryBytes, entryBytes);
   }
 
-  /** Commands of this batch that were processed to their end. */
+  /** The number of commands of this batch that have been fully processed. */
   get completedCommands(): number {
     return this.#completedCommands;
   }
@@ -95,7 +95,7 @@ export class Batch {
     throw new BatchSizeExceededError(this.maxBytes - this.#budget.freeBytes + bytes, this.maxBytes);
   }
 
-  /** Bytes that entries may still take, their frames left out. */
+  /** The bytes that are left for entries, excluding their framing. */
   get freeBytes(): number {
     return this.#budget.freeBytes - ENTRY_FRAME_BYTES;
   }
@@ -106,11 +106,12 @@ export class Batch {
   }
 
   /**
+   * Appends a record to the batch.
    * @param isQueued false for a command that is processed at once
-   * @throws BatchSizeExceededError when the record does not fit; then nothing was appended.
+   * @throws BatchSizeExceededError if the record does not fit; nothing is appended then
    */
   append(record: AnyRecord, isQueued = record.processedInBatch): void {
-    // Many records have the very value of the one before, and nearly all have no reason of a rejection.
+    // Reuse the last estimate if possible: many records have the same value object as their predecessor, and no rejection reason.
     const last = this.records.at(-1) ?? NO_RECORD;
     const isLikeLast = record.value === last.value && record.rejectionReason === last.rejectionReason;
     const estimate = isLikeLast ? this.#lastEstimate : estimatedEntryBytes(record);

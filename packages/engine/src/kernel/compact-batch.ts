@@ -18,7 +18,10 @@ import type { EngineState } from '../state/engine-state.js';
 import type { BatchBudget } from './batch.js';
 import { Processing } from './processing.js';
 
-/** The log numbers the identifiers of a whole turn, so a record may take a few more bytes there. */
+/**
+ * A margin for each record, because the log numbers identifiers across a whole turn, which may take a few more bytes than
+ * measured here.
+ */
 const RECORD_MARGIN_BYTES = 8;
 
 export class CompactBudget implements BatchBudget {
@@ -34,7 +37,7 @@ export class CompactBudget implements BatchBudget {
     this.#maxDecodedBytes = this.#maxStoredBytes * MAX_COMPACT_BATCH_EXPANSION;
   }
 
-  /** A record that does not fit exhausts the budget. Its batch is rolled back. */
+  /** Charges a record, and returns whether it fits. If not, the budget stays exhausted, and the batch is rolled back. */
   take(record: AnyRecord): boolean {
     this.usedBytes += measureRecordSize(record);
     if (this.usedBytes > this.#maxDecodedBytes) return false;
@@ -89,7 +92,10 @@ const REPAIRS: readonly ValueType[] = [
   'TIMER',
 ];
 
-/** Any other request is rejected, and its client can send less. */
+/**
+ * Whether an oversized command is retried in a compact batch. Client requests other than repairs are rejected, as the client can
+ * send less.
+ */
 export function isRetriedCompactly({ hasRequest, initialCommand }: Processing): boolean {
   return !hasRequest || REPAIRS.includes(initialCommand.valueType);
 }

@@ -35,16 +35,19 @@ import { Processing, type AwaitedResult } from './processing.js';
 import type { EngineResponse, PostCommitTask, RequestId } from './responses.js';
 import { handleUnexpectedError, rejectLastResort, rejectWithEmptiedValue } from './unexpected-errors.js';
 
-/** What one batch has brought. It is acknowledged to nobody before the log has it. */
+/** The result of processing one batch. None of it is acknowledged before the log has stored it. */
 export interface BatchResult {
   readonly records: readonly AnyRecord[];
-  /** To be written with the last record. */
+  /** The attachment that is written with the last record. */
   readonly attachment: Uint8Array | undefined;
   readonly responses: readonly EngineResponse[];
   readonly postCommitTasks: readonly PostCommitTask[];
   /** How often the batch was rolled back and begun anew because it grew too large. */
   readonly repetitions: number;
-  /** What no handler expected; the command was rejected for it. An operator must see it: it is a bug, or a batch too large. */
+  /**
+   * The unexpected errors for which the command was rejected. They must be shown to an operator, as each is a bug or an oversized
+   * batch.
+   */
   readonly exceptions: readonly unknown[];
   /** The chain of the follow-up commands, and the steps that the batch has added to it. */
   readonly chain: Chain;
@@ -71,7 +74,8 @@ export class Engine {
   ) {
     checkedLimits(environment.limits);
     this.chains = new Chains(environment);
-    // The setting also holds before LOWEST_KEY RAISED, which cannot be written until every broker of the cluster is heard.
+    // The setting applies even before LOWEST_KEY RAISED, which cannot be written until every broker of the cluster has been heard
+    // from.
     state.keys.setLowestCounter(environment.lowestKeyCounter ?? 0);
   }
 
@@ -115,8 +119,8 @@ export class Engine {
   }
 
   /**
-   * Applies a record of the log without processing it: events change the state and, as follow-up commands, the key counter;
-   * rejections are remembered.
+   * Applies a record of the log without processing it. Events change the state, events and follow-up commands advance the key
+   * counter, and rejections are remembered.
    */
   replay(record: AnyRecord): void {
     if (mayHaveNewKey(record)) this.state.keys.observe(record.key);
@@ -140,8 +144,8 @@ export class Engine {
   }
 
   /**
-   * Bans a process instance because an operator wants it: its commands are dropped from now on (spec 15 §11).
-   * @param responses gets the response for a client that waits for the result of the instance
+   * Bans a process instance at an operator's request, so that its commands are dropped (spec 15 §11).
+   * @param responses receives the response for a client that waits for the result of the instance
    */
   ban(processInstanceKey: Key, position: number, now: number, responses?: EngineResponse[]): AnyRecord {
     const record = bannedFromOutside(this.environment, processInstanceKey, position, now);
@@ -189,7 +193,7 @@ export class Engine {
         'INVALID_STATE',
         'Expected the scopes around the element to be active, but one is terminating.',
       );
-    // Other commands are never postponed, so a loop must not run inside their batches.
+    // Only element commands can be postponed, so a loop must not run inside the batch of any other command.
     const runsAlone = isDoomed || (chain.isDemanding && !isElementCommand(initialCommand));
     for (
       let next: AnyRecord | undefined = processing.initialCommand;
@@ -222,7 +226,9 @@ export class Engine {
     };
   }
 
-  /** The error belongs to the command that began the batch, whichever follow-up raised it (spec 10 §1.5.1). */
+  /**
+   * Handles an error of a batch. It is attributed to the batch's initial command, whichever follow-up raised it (spec 10 §1.5.1).
+   */
   #handleError(failed: Processing, begin: (isCompact: boolean) => Processing, error: unknown): BatchResult {
     const { initialCommand: command, chain } = failed;
     const exceptions: unknown[] = [error];
@@ -251,7 +257,7 @@ export class Engine {
     if (isTooLarge) {
       const retried = attempt((processing) => this.#retry(processing));
       if (retried !== undefined) return retried;
-      // With more capacity, the command may have got as far as another error.
+      // The retry in a compact batch may have got further, and failed with a different error.
       const last = exceptions.at(-1);
       if (!(last instanceof BatchSizeExceededError)) return this.#handleError(failed, begin, last);
     }
@@ -280,15 +286,15 @@ export class Engine {
 }
 
 /**
- * Whether the partition may have generated the record's key for it. The key of a command from outside, and of what only
- * repeats it, is whatever a client or an operator has sent: the counter must not run away to it.
+ * Whether the partition may have generated the record's key. External commands, and records that only repeat them, carry any key
+ * that a client or an operator has sent, and the key counter must not jump to such a key.
  */
 function mayHaveNewKey({ recordType, valueType, sourceRecordPosition }: AnyRecord): boolean {
   if (recordType === 'COMMAND') return sourceRecordPosition >= 0;
   return recordType === 'EVENT' && valueType !== 'ERROR';
 }
 
-/** Returns the steps of the batch. */
+/** Charges a batch to its chain, and returns the batch's steps. */
 function chargeChain(processing: Processing): number {
   const { batch, chain, state } = processing;
   const expressionMs = expressionMsOf(processing);
@@ -302,20 +308,20 @@ function expressionMsOf(processing: Processing): number {
   return processing.expressionSteps / EXPRESSION_STEPS_PER_MS;
 }
 
-/** Without a record, a replay could not tell this command from the postponed ones around it. */
+/** Rejects an element command that wrote nothing. Without a record, a replay could not distinguish it from postponed commands. */
 function rejectIfWithoutRecord(processing: Processing): void {
   if (processing.batch.records.length === 0 && isElementCommand(processing.initialCommand))
     processing.reject('INVALID_STATE', 'Expected the command to have an effect, but nothing was left to do.');
 }
 
-/** A follow-up command that was still waiting on the log when its process instance was purged. */
+/** Whether this is a follow-up command that was still waiting on the log when its process instance was purged. */
 function isLeftFromBeforePurge({ purges }: EngineState, { sourceRecordPosition }: AnyRecord): boolean {
   return sourceRecordPosition >= 0 && sourceRecordPosition < purges.status.commandPosition;
 }
 
 /**
- * For a command that was on the log before the hold began. An export lets the engine's own commands come to rest, and an import has
- * none but those that other partitions have distributed.
+ * Rejects a command that was on the log before a hold began, and returns whether it did. During an export, the engine's own
+ * commands still run to their end. During an import, only commands that other partitions have distributed are exempt.
  */
 function rejectIfHeld(processing: Processing): boolean {
   const { state, initialCommand, hasRequest } = processing;

@@ -12,7 +12,9 @@ export interface EngineSettings {
   readonly allowsStraightThroughLoops?: boolean;
   /** Whether a creation is rejected while an instance of the process with the same business id is active (spec 30 §7.2). */
   readonly enforcesUniqueBusinessIds?: boolean;
-  /** How long a business id stays taken after a client has started an instance with it; 0 or absent for not at all (ADR 120). */
+  /**
+   * How long a business id stays reserved after a client has started an instance with it. 0 or absent disables this (ADR 120).
+   */
   readonly businessIdRetentionMs?: number | undefined;
   /** How long an idempotency key stays taken after its start (ADR 120). */
   readonly idempotencyKeyRetentionMs?: number | undefined;
@@ -43,12 +45,12 @@ export interface EngineEnvironment extends EngineSettings {
   readonly partitionCount: number;
   /** `major.minor.patch` that is written into every record. */
   readonly brokerVersion: string;
-  /** The clock of decisions, in epoch milliseconds (spec 14 §7.2); absent: the time of the command. */
+  /** The clock for decisions, in epoch milliseconds (spec 14 §7.2). If absent, decisions use the time of the command. */
   readonly systemTimeMs?: () => number;
   /** Whether clients may change the clock. If not, the partition ignores a setting that its log has (ADR 154). */
   readonly isClockAdjustable?: boolean;
   /** Randomness for expressions: a number in [0, 1). */
   random(): number;
-  /** The job streams that are open now; asked when a job becomes available (spec 13 §2.3). */
+  /** The open job streams, which the engine queries when a job becomes available (spec 13 §2.3). */
   readonly jobStreams: JobStreamRegistry;
 }

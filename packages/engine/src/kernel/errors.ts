@@ -18,7 +18,7 @@ export class UnknownEventError extends Error {
   override readonly name = 'UnknownEventError';
 }
 
-/** A command asks for what the feature level does not allow yet; it is taken back and rejected (ADR 107). */
+/** Thrown if a command needs a higher feature level than the cluster has. The command is rolled back and rejected (ADR 107). */
 export class UpgradeNotFinishedError extends Error {
   override readonly name = 'UpgradeNotFinishedError';
 

@@ -2,7 +2,7 @@
 import { STEPS_PER_MS, type Budget } from '@grevy/feel';
 import { DEFAULT_EXPRESSION_TIMEOUT_MS, type EngineLimits } from '../limits.js';
 
-/** So many of `Processing.expressionSteps` take about a millisecond. */
+/** The number of `Processing.expressionSteps` that take about one millisecond. */
 export const EXPRESSION_STEPS_PER_MS = STEPS_PER_MS;
 
 export class ExpressionBudget implements Budget {

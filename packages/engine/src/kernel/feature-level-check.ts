@@ -3,7 +3,7 @@ import { LATEST_FEATURE_LEVEL, requiredFeatureLevel, type AnyRecord } from '@gre
 import { invariant } from '../failure.js';
 import type { EngineState } from '../state/engine-state.js';
 
-/** @throws InvariantError if a handler has written something new without asking for the feature level */
+/** @throws InvariantError if a handler has written a record that the current feature level does not allow */
 export function checkFeatureLevel(state: EngineState, records: readonly AnyRecord[]): void {
   const level = state.featureLevel.current;
   if (level === LATEST_FEATURE_LEVEL) return;

@@ -1,4 +1,7 @@
-/** Looks something up by value type and intent. For every record, maps are quicker than objects with that many names. */
+/**
+ * A lookup table by value type and intent. It is read for every record, and maps are faster than objects with this many
+ * properties.
+ */
 
 type ByIntent<T> = Readonly<Record<string, T | undefined>>;
 

@@ -10,7 +10,7 @@ export interface OpenJobStream {
 }
 
 export interface JobStreamRegistry {
-  /** A stream of this type that may see jobs of this tenant and process, or undefined: then workers have to poll. */
+  /** Returns a stream of this type that may see jobs of this tenant and process. If there is none, workers have to poll. */
   streamFor(jobType: string, tenantId: string, processId: string): OpenJobStream | undefined;
 }
 

@@ -25,7 +25,7 @@ export class LoopCaches {
   readonly variables = new JsonCache();
   readonly #evaluated: EvaluatedList[] = [];
 
-  /** The list that the expression gave when the variables that it reads had the values they have now. */
+  /** Returns the cached result of an expression, if the variables that it read are unchanged. */
   evaluatedList(
     expression: FeelExpression,
     variable: (name: string) => JsonVariable | undefined,
@@ -53,7 +53,10 @@ export class LoopCaches {
   }
 }
 
-/** Comparing two long texts would scan them for every item, so a large variable counts as changed once it is replaced or paged in. */
+/**
+ * Whether a variable is unchanged. A large variable is compared by identity, to avoid scanning its text for every item, so it
+ * counts as changed once it is replaced or paged in.
+ */
 function isUnchanged(before: JsonVariable | undefined, now: JsonVariable | undefined): boolean {
   if (before === now) return true;
   return (

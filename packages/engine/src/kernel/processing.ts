@@ -41,12 +41,12 @@ import type { EngineResponse, PostCommitTask, RequestId } from './responses.js';
 /** The functions that the engine's expressions have in addition to the built-in ones of FEEL. */
 export const ENGINE_FUNCTIONS = new Map([['cycle', CYCLE_FUNCTION]]);
 
-/** Events, rejections and commands of the engine itself never carry a request's tenants (spec 03 §1). */
+/** The tenants of events, rejections and the engine's own commands, which never carry a request's tenants (spec 03 §1). */
 export const DEFAULT_AUTHORIZED_TENANTS: readonly string[] = [DEFAULT_TENANT_ID];
 
 /**
- * Whom a later batch is to answer: when a process created "with result" completes (spec 10 §3.2), a message is correlated, the
- * listeners of a user task are done, or a repair or a purge has ended. Lost on restart, by design.
+ * A client request that a later batch responds to: when a process created "with result" completes (spec 10 §3.2), a message is
+ * correlated, the listeners of a user task are done, or a repair or a purge has ended. It is lost on restart, by design.
  */
 export interface AwaitedResult {
   readonly requestId: RequestId;
@@ -55,7 +55,7 @@ export interface AwaitedResult {
   readonly fetchVariables: readonly string[];
   /** The response, if it is known already and only waits for later batches. */
   readonly response?: ResponseRecord | undefined;
-  /** The requests that this one has repeated, oldest first. Their clients may still be waiting. */
+  /** The earlier requests that this request has repeated, oldest first. Their clients may still be waiting. */
   readonly earlierWaits?: readonly Wait[] | undefined;
 }
 
@@ -71,15 +71,15 @@ export type CommandOrigin = Pick<AnyRecord, 'authorizedTenants' | 'sender' | 'op
 export class Processing {
   readonly responses: EngineResponse[] = [];
   readonly postCommitTasks: PostCommitTask[] = [];
-  /** Results that clients wait for since this batch, by the key of what they wait for; most batches have none. */
+  /** The requests that this batch has left waiting, by the key of the entity that they wait for. Most batches have none. */
   newAwaitedResults: Map<Key, AwaitedResult> | undefined;
   readonly answeredResults: Key[] = [];
-  /** The clock of expressions is the batch's timestamp, so replay and simulation see the same `now()`. */
+  /** The runtime of expressions. Its clock is the batch's timestamp, so replay and simulation see the same `now()`. */
   readonly feelRuntime: FeelRuntime;
   /** The steps that FEEL and DMN have taken in this batch; see `EXPRESSION_STEPS_PER_MS`. */
   expressionSteps = 0;
   readonly expressionBudget: ExpressionBudget;
-  /** Called processes that the current command has ended, each inside the one before. */
+  /** The number of nested called processes that the current command has ended. */
   terminatedCallDepth = 0;
   #command: AnyRecord;
   #operationReference: bigint | undefined;
@@ -94,7 +94,7 @@ export class Processing {
     readonly awaitedResults: ReadonlyMap<Key, AwaitedResult>,
     readonly loopCaches: LoopCaches,
     readonly chains: Chains,
-    /** Resolving the incident of a loop moves the batch into the chain that resumes the loop. */
+    /** The chain that the batch belongs to. Resolving a loop's incident replaces it by the chain that resumes the loop. */
     public chain: Chain = chains.of(initialCommand),
   ) {
     this.#command = initialCommand;
@@ -113,7 +113,7 @@ export class Processing {
     };
   }
 
-  /** The clock of decisions is the system's, also where the engine's is moved (spec 14 §7.2). */
+  /** The runtime of decisions. It uses the system clock, even if the engine's clock has been adjusted (spec 14 §7.2). */
   get decisionRuntime(): FeelRuntime {
     return { ...this.feelRuntime, nowMs: this.environment.systemTimeMs?.() ?? this.now };
   }
@@ -190,7 +190,7 @@ export class Processing {
     this.#append('COMMAND', valueType, intent, key, value, 'NULL_VAL', '', 1);
   }
 
-  /** As `followUp`, but the command always starts a batch of its own: this one has no capacity for what it will write. */
+  /** Like `followUp`, but the command always starts its own batch, for work that the current batch has no capacity for. */
   followUpInNextBatch<V extends ValueType>(
     valueType: V,
     intent: CommandIntentOf<V>,
@@ -237,14 +237,14 @@ export class Processing {
     this.#append('COMMAND_REJECTION', valueType, intent, key, value, rejectionType, reason, 1);
   }
 
-  /** As `rejectAndRespond`, with another value than the command's. */
+  /** Like `rejectAndRespond`, but the rejection carries the given value instead of the command's. */
   rejectWithValue(value: AnyRecord['value'], rejectionType: RejectionType, reason: string): void {
     const { valueType, intent, key } = this.#command;
     this.#append('COMMAND_REJECTION', valueType, intent, key, value, rejectionType, reason, 1);
     if (this.hasRequest) this.respondRejected(rejectionType, reason);
   }
 
-  /** Rejects a command on the log that is not the current one (a guard inside incident resolution, spec 10 §6). */
+  /** Appends the rejection of a command other than the current one, for a guard inside incident resolution (spec 10 §6). */
   rejectAs<V extends ValueType>(
     valueType: V,
     intent: IntentOf<V>,
@@ -256,7 +256,7 @@ export class Processing {
     this.#append('COMMAND_REJECTION', valueType, intent, key, value, rejectionType, reason, 1);
   }
 
-  /** Rejects the current command on the log and answers the client, if it is a client's. */
+  /** Rejects the current command on the log, and responds with the rejection if the command came from a client. */
   rejectAndRespond(
     rejectionType: RejectionType,
     reason: string,
@@ -274,7 +274,7 @@ export class Processing {
     return this.requestId !== undefined && this.#command === this.initialCommand;
   }
 
-  /** Answers the client of the current command; follow-up commands have none, so this does nothing for them. */
+  /** Responds to the client of the current command. Follow-up commands have no client, so this does nothing for them. */
   respond<V extends ValueType>(valueType: V, intent: EventIntentOf<V>, key: Key, value: ValueOf<V>): void {
     if (this.requestId === undefined || this.#command !== this.initialCommand) return;
     this.respondTo(this.requestId, valueType, intent, key, value);
@@ -295,7 +295,7 @@ export class Processing {
     this.responses.push({ kind: 'rejected', requestId, intent, rejectionType, reason });
   }
 
-  /** Answers a request of an earlier batch. */
+  /** Responds to a request of an earlier batch. */
   respondTo<V extends ValueType>(
     requestId: RequestId,
     valueType: V,
@@ -332,7 +332,7 @@ export class Processing {
     this.responses.push({ kind: 'accepted', requestId: awaited.requestId, record: awaited.response });
   }
 
-  /** The client that waits for this key; it waits no longer, whether it is answered now or never. */
+  /** Removes and returns the request that waits for this key. The caller may respond to it or drop it. */
   takeAwaitedResult(key: Key): AwaitedResult | undefined {
     const awaited = this.newAwaitedResults?.get(key) ?? this.awaitedResults.get(key);
     if (awaited !== undefined) this.answeredResults.push(key);

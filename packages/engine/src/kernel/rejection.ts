@@ -2,7 +2,9 @@
 import type { RejectionType } from '@grevy/protocol';
 
 export class Rejection {
-  /** A private member keeps the compiler from taking an object of the same shape for a rejection, which `instanceof` would miss. */
+  /**
+   * This private field makes the type nominal, so that the compiler refuses a look-alike object, which `instanceof` would miss.
+   */
   readonly #reason: string;
 
   constructor(

@@ -4,10 +4,10 @@
  */
 import type { AnyRecord, CommandRequest, Key, RejectionType, ResponseRecord, ValueOf } from '@grevy/protocol';
 
-/** Names a waiting client request of this process; it is never written to the log. */
+/** Identifies a waiting client request within this broker process. It is never written to the log. */
 export type RequestId = number;
 
-/** The answer to a client request: an event's content, or a rejection. */
+/** The response to a client request: an event's content, or a rejection. */
 export type EngineResponse =
   | {
       readonly kind: 'accepted';
@@ -39,7 +39,7 @@ export type PostCommitTask =
   | { readonly kind: 'send-command'; readonly command: CommandRequest }
   /** For the server's log: the first incident of an endless loop (ADR 266). */
   | { readonly kind: 'loop-stopped'; readonly rootKey: Key; readonly errorMessage: string }
-  /** The partition has another time from its next turn on (ADR 154). */
+  /** The partition's clock has changed, with effect from its next turn (ADR 154). */
   | { readonly kind: 'clock-changed' }
   /** The scheduled checks may have new work that is due at this time (epoch ms). */
   | { readonly kind: 'due-date'; readonly dueDate: number };

@@ -1,15 +1,16 @@
 /**
- * Adds things up until a number of bytes is reached. Sizes are estimated, and measured only when the estimates would exceed
- * the limit: nearly everything is far below it, and measuring reads every text.
+ * Adds up item sizes until a byte limit is reached. Sizes are estimated, and measured only when the estimates would exceed the
+ * limit, because that is rare and measuring reads every text.
  *
  * Invariants:
- *  1. An estimate is never below the measure, so what was taken fits.
- *  2. Everything is measured at most once.
+ *
+ * 1. An estimate is never below the measured size, so all accepted items fit.
+ * 2. Each item is measured at most once.
  */
 
 export class SizeBudget<Item> {
   #bytes: number;
-  /** Counted as estimated so far. */
+  /** The items that have so far been counted only by their estimates. */
   #estimated: Item[] = [];
 
   constructor(
@@ -21,7 +22,10 @@ export class SizeBudget<Item> {
     this.#bytes = usedBytes;
   }
 
-  /** Takes an item if there is capacity for it. @param estimated its estimate, for who knows it already */
+  /**
+   * Accepts an item if there is capacity for it.
+   * @param estimated the item's estimated size, if the caller already has it
+   */
   take(item: Item, estimated = this.estimate(item)): boolean {
     if (this.#bytes + estimated <= this.maxBytes) {
       this.#bytes += estimated;
@@ -45,7 +49,7 @@ export class SizeBudget<Item> {
     return this.#bytes;
   }
 
-  /** Bytes that are left, at least. */
+  /** A lower bound on the bytes that are left. */
   get freeBytes(): number {
     return this.maxBytes - this.#bytes;
   }

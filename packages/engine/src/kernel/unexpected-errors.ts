@@ -9,7 +9,10 @@ import { BatchSizeExceededError } from './errors.js';
 import { bannableInstanceOf, resultOfBanned } from './banning.js';
 import type { Processing } from './processing.js';
 
-/** Rejects the batch's initial command, and bans its process instance if its intent is a banning one. A size never bans. */
+/**
+ * Rejects the batch's initial command, and bans its process instance if its intent is a banning one. A size error never causes a
+ * ban.
+ */
 export function handleUnexpectedError(processing: Processing, error: unknown): void {
   const command = processing.initialCommand;
   if (error instanceof BatchSizeExceededError) {
@@ -35,7 +38,10 @@ export function handleUnexpectedError(processing: Processing, error: unknown): v
   });
 }
 
-/** When even the error handling fails, most likely because the command itself is too large: its value is emptied. */
+/**
+ * Rejects the command with an emptied value. This is the fallback if error handling fails, usually because the command is too
+ * large.
+ */
 export function rejectWithEmptiedValue(processing: Processing, error: unknown): void {
   if (error instanceof BatchSizeExceededError) {
     processing.rejectWithValue(emptied(processing.initialCommand), 'EXCEEDED_BATCH_RECORD_SIZE', '');
@@ -44,7 +50,7 @@ export function rejectWithEmptiedValue(processing: Processing, error: unknown): 
   }
 }
 
-/** When nothing else worked: a rejection that cannot be too large. */
+/** Writes a minimal rejection that cannot be too large, after all other error handling has failed. */
 export function rejectLastResort(processing: Processing): void {
   processing.rejectWithValue(
     emptied(processing.initialCommand),
@@ -58,7 +64,7 @@ function dump(command: AnyRecord): string {
   return recordToJson(command).slice(0, MAX_QUOTED_COMMAND_CHARACTERS);
 }
 
-/** The files of a deployment are left out of the log. */
+/** Returns the command's value, without the files if it is a deployment. */
 function withoutResources({ valueType, value }: AnyRecord): AnyRecord['value'] {
   return valueType === 'DEPLOYMENT' ? { ...value, resources: [] } : value;
 }

@@ -4,7 +4,10 @@ import type { Processing } from '../kernel/processing.js';
 import { Rejection } from '../kernel/rejection.js';
 import { elementsChangedBy } from './suspended-instances.js';
 
-/** Returns whether the current command has been rejected. A migration and a suspension have reasons of their own. */
+/**
+ * Rejects the current command if it changes a banned instance, and returns whether it did. Migrations and suspensions check this
+ * themselves.
+ */
 export function rejectIfBanned(processing: Processing): boolean {
   const { state, command } = processing;
   if (state.bannedInstances.size === 0) return false;

@@ -35,7 +35,7 @@ export type CheckedCommand<V extends ValueType> = Omit<RecordOf<V>, 'key'>;
 interface Guard<V extends ValueType, Subject> extends Pick<CommandHandler<V>, 'onError' | 'onTooLarge'> {
   /** Returns what the command acts on. An entity of a tenant that the sender lacks is not found. */
   find(processing: Processing, command: RecordOf<V>): Subject | Rejection;
-  /** The sender must have all of these. */
+  /** Returns the permissions that the sender needs; all of them are required. */
   needs(
     subject: Subject,
     command: CheckedCommand<V>,
@@ -64,7 +64,8 @@ export function guarded<V extends ValueType, Subject>(guard: Guard<V, Subject>):
     if (missing !== undefined) return forbidden(missing);
     if (granted.taskList === undefined) return subject;
     const unlimited = unlimitedPermissions(granted);
-    // A command that reaches nothing, such as a signal without a receiver, needs nothing. It is still not the task list's.
+    // A command without an effect, such as a signal without a receiver, needs no permission. The task list's allowlist still
+    // applies to it.
     if (Object.keys(unlimited.grants).length > 0 && missingIn(unlimited) === undefined) return subject;
     return (
       unlistedRejection(processing.command) ??

@@ -1,6 +1,7 @@
 /**
- * The role `support` corrects the data of a call, but not where the call takes its secrets (ADR 157). A connector cannot tell an
- * edited input from a mapped one, whereas the engine has the old value, the new one and the sender.
+ * Lets the role `support` correct the data of a connector call, but not where the call sends its secrets (ADR 157). The engine
+ * checks this, because it has the old value, the new value and the sender, whereas a connector cannot tell an edited input from a
+ * mapped one.
  */
 import { CAMUNDA_VARIABLE } from '@grevy/feel';
 import { type JsonText, type Key, replaceStrings } from '@grevy/protocol';
@@ -12,17 +13,17 @@ interface VariableWrite {
   readonly scope: { readonly key: Key };
   readonly name: string;
   readonly value: JsonText;
-  /** False for an input that its mapping has computed again. */
+  /** Whether the sender supplied the value. It is false for an input that its mapping has recomputed. */
   readonly isGiven: boolean;
   readonly isRemoved?: boolean;
 }
 
 const PLACEHOLDERS = /\bsecrets\.[\w.-]+/g;
 const ADDRESS_FIELD = /(url|uri|endpoint|host|servers)$/i;
-/** The part of a URL that decides its host. A secret may stand for it. */
+/** Matches the part of a URL that decides its host, which may also be a secret reference. */
 const ORIGIN = /^(?:https?:\/\/[^/\\?#]|\{\{[^}]*\}\}|camunda\.secrets\.)[^/\\?#]*/i;
 
-/** Undefined unless the sender may only repair, and one of the writes could redirect a secret. */
+/** Returns a rejection if the sender may only repair, and one of the writes could redirect a secret. */
 export function redirectionIn(
   { state, command }: Processing,
   writes: Iterable<VariableWrite>,
@@ -41,7 +42,8 @@ export function redirectionIn(
     if (name === CAMUNDA_VARIABLE) return forbidden(`set or remove the variable '${name}'`);
     if (previous === undefined || bpmnElementType === 'PROCESS') continue;
     const before = targetsOf(name, previous);
-    // A missing ID makes a whole URL null. The model decides the host when its mapping gives the first one.
+    // A missing ID can make a whole URL null. If a recomputed mapping then gives its first host, that host comes from the model
+    // and is allowed.
     const fields = new Set(before.map(([field]) => field));
     const after = isRemoved ? [] : targetsOf(name, value).filter(([field]) => isGiven || fields.has(field));
     if ((name === CREDENTIAL_INPUT || String(before) !== String(after)) && hasSecrets(scope.key))
@@ -50,7 +52,10 @@ export function redirectionIn(
   return undefined;
 }
 
-/** The secrets that an input names, and the hosts in it by their fields. The body of a request is data. */
+/**
+ * Lists the secrets that an input names, and the host in each of its address fields. Addresses in a request's `body` are only
+ * data.
+ */
 function targetsOf(name: string, value: JsonText): readonly (readonly [field: string, target: string])[] {
   const targets = (value.match(PLACEHOLDERS) ?? []).map((placeholder) => [placeholder, ''] as const);
   const hosts: (readonly [string, string])[] = [];

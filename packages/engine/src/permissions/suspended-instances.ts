@@ -1,6 +1,6 @@
 /**
- * Rejects the commands of clients for a suspended process instance (spec 36 §2, ADR 221). `guarded` asks after it has compared the
- * permissions, so that nobody else learns of the suspension.
+ * Rejects the commands of clients for a suspended process instance (spec 36 §2, ADR 221). `guarded` calls this after its
+ * permission check, so that unauthorized senders do not learn of the suspension.
  */
 import {
   type AnyRecord,
@@ -36,13 +36,19 @@ export function rejectIfSuspended(processing: Processing): boolean {
   return true;
 }
 
-/** The worker is done with the job, so the next one need not wait for the timeout. YIELD checks the lease of that worker. */
+/**
+ * Yields a job whose worker's report was rejected, so that the next worker need not wait for the timeout. YIELD checks the
+ * worker's lease.
+ */
 function yieldJob(processing: Processing, { key, value: { leaseToken } }: RecordOf<'JOB'>): void {
   const job = processing.state.jobs.get(key);
   if (job?.state === 'ACTIVATED') processing.followUp('JOB', 'YIELD', key, { ...job.value, leaseToken });
 }
 
-/** Empty for what a suspended instance allows. Any other command that names an instance is rejected, also one that is added later. */
+/**
+ * Returns the elements that a command changes, or none if a suspended instance allows the command. By default, any command that
+ * names an instance counts as a change, including commands that are added later.
+ */
 export function elementsChangedBy(
   state: EngineState,
   command: AnyRecord,

@@ -1,4 +1,4 @@
-/** Holds the command of a requester or a clerk to what the task list does (spec 32 §5, ADR 205). */
+/** Restricts the commands of a requester or a clerk to those that the task list sends (spec 32 §5, ADR 205). */
 import {
   type AllowedCommand,
   beyondTaskListReason,
@@ -55,7 +55,9 @@ function givenFields({ valueType, value, operationReference = 0n }: AnyRecord): 
   return new Set(operationReference === 0n ? names : [...names, 'operationReference']);
 }
 
-/** An older version may lack an approval that the latest one has. */
+/**
+ * Checks a start from the task list. Only the latest version may be started, because an older version may lack an approval step.
+ */
 export function startRejection(
   processing: Processing,
   { value: definition }: ProcessDefinition,
@@ -81,13 +83,15 @@ export function completionRejection(
     return refuse('complete a task that is assigned to somebody else. Assign it to yourself first');
   if (task.assignee === '' && hasAssigningListeners(processing, task))
     return refuse('complete an unassigned task that has assigning listeners. Claim it first');
-  // `variablesOfCompletion` checks such a completion for every sender.
+  // A completion with kept values is checked by `variablesOfCompletion`, for every sender.
   if (keptValues !== EMPTY_DOCUMENT) return undefined;
   const form = formOfTask(processing.state, task);
   return submissionRejection(processing, form, task.elementInstanceKey, variables);
 }
 
-/** The task list claims a task before it completes it. Leaving the claim out matters only if a listener could deny it. */
+/**
+ * Whether a listener could deny a claim of the task. Only then must the sender claim before completing, as the task list does.
+ */
 function hasAssigningListeners({ state }: Processing, { elementInstanceKey }: UserTaskValue): boolean {
   const element = state.modelElement(state.instanceOf(elementInstanceKey).value);
   return (

@@ -1,4 +1,4 @@
-/** Holds the variables of a requester or a clerk to the form that the task list shows (spec 31 §7, ADR 205). */
+/** Restricts the variables of a requester or a clerk to the form that the task list shows (spec 31 §7, ADR 205). */
 import { EMBEDDED_FORM_PREFIX } from '@grevy/bpmn';
 import { checkSubmission, formatViolations, type Violation, withKeptValues } from '@grevy/forms';
 import { beyondTaskListReason } from '@grevy/identity';
@@ -28,7 +28,7 @@ const MISSING_FORM = new Rejection(
   'Expected to check the variables against the form, but the form is not deployed or has been deleted. Ask an operator',
 );
 
-/** The task list shows the latest version of a linked start form, whatever its binding. */
+/** Returns the start form of a process. As in the task list, a linked form is its latest version, regardless of its binding. */
 export function formOfStart(
   state: EngineState,
   { processDefinitionKey, tenantId }: ValueOf<'PROCESS'>,
@@ -44,7 +44,7 @@ export function formOfTask(
 ): FoundForm {
   const { formKey, externalFormReference, processDefinitionKey, tenantId } = task;
   if (formKey !== NO_KEY) {
-    // The model of a job-based task can name any key.
+    // The tenant is checked, because the model of a job-based task can name any form key.
     const form = state.forms.get(formKey);
     return (form?.value.tenantId === tenantId ? textOf(form) : undefined) ?? MISSING_FORM;
   }
@@ -56,7 +56,10 @@ function textOf(form: { readonly value: ValueOf<'FORM'> } | undefined): string |
   return form && decodeUtf8(form.value.resource);
 }
 
-/** @param scopeKey has the variables that the form is opened with; NO_KEY for a start form */
+/**
+ * Validates submitted variables against a form.
+ * @param scopeKey the scope whose variables the form is opened with; NO_KEY for a start form
+ */
 export function submissionRejection(
   { state, command, feelRuntime }: Processing,
   form: FoundForm,
@@ -107,12 +110,15 @@ export function variablesOfCompletion(
   const shown = (name: string) => variableOf(state, task.elementInstanceKey, name);
   return (
     submissionRejection(processing, form, task.elementInstanceKey, submitted, completion) ??
-    // Canonical documents are written again in their canonical form.
+    // The document is rebuilt from canonical documents, so it is canonical too.
     (withKeptValues({ shown, submitted, keptValues }) as JsonDocument)
   );
 }
 
-/** A connector would fetch the address of an external document. A form may only return those that the process has already. */
+/**
+ * Rejects references to external documents that the process does not already have, because a connector would fetch their
+ * addresses.
+ */
 function documentViolations(
   state: EngineState,
   scopeKey: Key,

@@ -20,9 +20,12 @@ export const batchOperation = object((field) => ({
   /** Index of the next item in the first chunk. */
   nextItem: field.int(0),
   openItems: field.int(0),
-  /** Only the coordinator has any. */
+  /** The partitions that have completed their items. Only the coordinator fills this list. */
   completedPartitions: field.listOf(completedPartition),
-  /** How many partitions there were at its creation; 0 for those of the first start. Later ones do not take part. */
+  /**
+   * The partition count when the operation was created, or 0 for the cluster's initial count. Partitions added later do not take
+   * part.
+   */
   partitionCount: field.int(0),
 }));
 export type BatchOperation = Infer<typeof batchOperation>;
@@ -34,7 +37,7 @@ type Duty = 'execute' | 'await-selection';
 
 export class BatchOperations {
   readonly table: Table<BatchOperation>;
-  /** By operation and index. */
+  /** The chunks of items, keyed by operation and chunk index. */
   readonly #chunks: StringTable<Chunk>;
   readonly #byDuty: GroupIndex<BatchOperation, Duty>;
 
@@ -55,12 +58,12 @@ export class BatchOperations {
     return this.table.size > 0 && this.#byDuty.first(duty) !== undefined;
   }
 
-  /** The oldest first. */
+  /** Yields the operations with this duty, oldest first. */
   *withDuty(duty: Duty): Generator<BatchOperation, void, undefined> {
     for (const key of this.#byDuty.keysOf(duty)) if (isKey(key)) yield this.table.getOrThrow(key);
   }
 
-  /** In the order in which they are executed. */
+  /** Yields the operation's remaining items in execution order. */
   *openItemsOf({
     value,
     firstChunk,

@@ -4,7 +4,7 @@ import { type Key, NO_KEY, type ProcessInstanceValue } from '@grevy/protocol';
 import type { EngineState } from './engine-state.js';
 import { tenantScoped } from './process-definition.js';
 
-/** The element instance that refers to something. */
+/** The element instance that refers to a process, decision, form or resource. */
 export type Referrer = Pick<ProcessInstanceValue, 'processDefinitionKey' | 'tenantId'>;
 
 const TABLES = {
@@ -14,7 +14,10 @@ const TABLES = {
   resource: { definitions: 'resources', versions: 'resourceVersions' },
 } as const satisfies Record<ReferenceKind, Record<string, keyof EngineState>>;
 
-/** The key of the version; undefined if there is none, whatever other versions there are. */
+/**
+ * Returns the key of the version that a binding selects. If that version is missing, it returns undefined and never another
+ * version.
+ */
 export function boundVersion(
   state: EngineState,
   referrer: Referrer,
@@ -39,7 +42,7 @@ export function boundVersion(
   return keys.slice(first).find((key) => state[definitions].get(key)?.value.deploymentKey === deploymentKey);
 }
 
-/** The deployment of the present process definition, which a migration changes. */
+/** Returns the deployment key of the referrer's current process definition, which a migration can change. */
 export function deploymentKeyOf(state: EngineState, { processDefinitionKey }: Referrer): Key {
   return state.processDefinitions.getOrThrow(processDefinitionKey).value.deploymentKey;
 }

@@ -12,14 +12,14 @@ export const bufferedMessage = object((field) => ({
 }));
 export type BufferedMessage = Infer<typeof bufferedMessage>;
 
-/** What a subscription and a message must have in common. */
+/** The fields that must be equal for a message to match a subscription. */
 export interface MessageAddress {
   readonly tenantId: string;
   readonly messageName: string;
   readonly correlationKey: string;
 }
 
-/** An address as one text. The length keeps names and keys apart whatever characters they have. */
+/** Encodes an address as one string. The length prefix separates the name from the key, whatever characters they contain. */
 export function addressText({ tenantId, messageName, correlationKey }: MessageAddress): string {
   return `${tenantId}\u0000${messageName.length}\u0000${messageName}${correlationKey}`;
 }
@@ -33,7 +33,9 @@ export function addressOf({ tenantId, name, correlationKey }: ValueOf<'MESSAGE'>
   return { tenantId, messageName: name, correlationKey };
 }
 
-/** Messages that have these in common take effect in the order of their publication, whatever their names (ADR 106). */
+/**
+ * Identifies a message queue. Messages with the same address take effect in publication order, whatever their names (ADR 106).
+ */
 export type QueueAddress = Pick<MessageAddress, 'tenantId' | 'correlationKey'>;
 
 export function queueText({ tenantId, correlationKey }: QueueAddress): string {

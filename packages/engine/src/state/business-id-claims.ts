@@ -26,7 +26,7 @@ export type WaitingClaim = Infer<typeof waitingClaim>;
 const REQUESTED = 1;
 
 export class BusinessIdClaims {
-  /** By the key of the process instance. */
+  /** The claims that this partition has made, by process instance key. */
   readonly own: Table<OwnClaim>;
   readonly waiting: Table<WaitingClaim>;
   readonly #requested = new GroupIndex<OwnClaim, number>(({ state }) =>
@@ -62,7 +62,10 @@ export class BusinessIdClaims {
     for (const key of this.#requested.keysOf(REQUESTED)) yield this.own.getOrThrow(key).value;
   }
 
-  /** Until its reply arrives, a claim locks the correlation key of its message, as the instance will. */
+  /**
+   * Returns the pending claims that lock a correlation key. A claim locks its message's key until the reply arrives, as the
+   * instance will.
+   */
   locking(correlationKey: string): readonly BusinessIdClaimValue[] {
     if (this.own.size === 0 || correlationKey === '') return [];
     return [...this.#byCorrelationKey.keysOf(correlationKey)].map((key) => this.own.getOrThrow(key).value);

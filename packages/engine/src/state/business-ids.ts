@@ -20,7 +20,7 @@ const businessIdEntry = object((field) => ({
 export type BusinessIdEntry = Infer<typeof businessIdEntry>;
 
 export class BusinessIds {
-  /** By process instance. */
+  /** The business ids, by process instance key. */
   readonly #entries: Table<BusinessIdEntry>;
   readonly #byBusinessId = new GroupIndex<BusinessIdEntry, string>(businessIdText);
 

@@ -4,12 +4,12 @@ import { MIN_REMEMBERED_CALL_DEPTH } from '../limits.js';
 import type { EngineState } from './engine-state.js';
 
 /**
- * A cache, without which each call of a recursion would walk up to the root. An instance keeps its callers for life. It is known
- * here by its value and not by its key, because a rollback gives the key to another instance.
+ * Caches call depths, so that a recursion does not walk up to the root for each call; an instance's callers never change. Entries
+ * are keyed by record value rather than by key, because a rollback gives the key to another instance.
  */
 const knownDepths = new WeakMap<ValueOf<'PROCESS_INSTANCE'>, number>();
 
-/** 1 for a root instance. */
+/** Returns the call depth of a process instance, which is 1 for a root instance. */
 export function callDepthOf({ elementInstances }: EngineState, processInstanceKey: Key): number {
   const instance = elementInstances.get(processInstanceKey)?.value;
   let depth = 0;

@@ -19,17 +19,17 @@ const catchUp = object((field) => ({
 export type CatchUp = Infer<typeof catchUp>;
 
 const missedEvent = object((field) => ({
-  /** Of a timer or a deferred command. */
+  /** The key of a timer or of a deferred command. */
   key: field.key(),
   rootKey: field.key(),
   timeMs: field.long(),
-  /** Orders the messages of one millisecond, and puts them behind its timers. */
+  /** Breaks ties within one millisecond: messages are ordered by this key, and come after timers. */
   messageKey: field.key(NO_KEY),
 }));
 export type MissedEvent = Infer<typeof missedEvent>;
 
 export class CatchUps {
-  /** By the key of the root instance. */
+  /** The running catch-ups, by the key of their root instance. */
   readonly table: Table<CatchUp>;
   readonly missedEvents: Table<MissedEvent>;
   readonly #order = new DueIndex<MissedEvent>(({ rootKey, timeMs, messageKey }) => [

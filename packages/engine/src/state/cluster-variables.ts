@@ -22,7 +22,7 @@ export class ClusterVariables {
     tenantScoped(tenantId, name),
   );
   readonly #byTenant = new GroupIndex<ClusterVariable, string>(({ tenantId }) => tenantScoped(tenantId, ''));
-  /** By the key of the event that gave them their value. */
+  /** The variables, by the key of the event that set their value. */
   readonly table: Table<ClusterVariable>;
   readonly #lastChange: StringTable<Infer<typeof lastChange>>;
 
@@ -57,7 +57,7 @@ export class ClusterVariables {
     for (const [key, value] of this.table.entries()) if (isKey(key)) yield { key, value };
   }
 
-  /** One partition makes all changes, so their keys ascend. */
+  /** Whether a change has already been applied. One partition makes all changes, so their keys ascend. */
   hasApplied(changeKey: Key): boolean {
     return changeKey <= (this.#lastChange.get(ONLY_ROW)?.key ?? 0);
   }

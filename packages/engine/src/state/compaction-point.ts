@@ -7,7 +7,10 @@ import type { TableSet } from './table/table-set.js';
 const ONLY_ROW = 'partition';
 
 export class CompactionPoint {
-  /** The position if it was marked since the state was loaded, else 0. It never reads the checkpoint, so it cannot fail. */
+  /**
+   * The position of a compaction point marked since the state was loaded, or else 0. Reading it needs no checkpoint access, so it
+   * cannot fail.
+   */
   recentPosition = 0;
   readonly #table: StringTable<ValueOf<'COMPACTION_POINT'>>;
 

@@ -14,7 +14,7 @@ export type CompensationSubscription = Infer<typeof compensationSubscription>;
 
 type Subscriptions = Generator<CompensationSubscription, void, undefined>;
 
-/** Every query tolerates changes between two steps. */
+/** Stores the compensation subscriptions. The table may change while the result of a query is iterated. */
 export class CompensationSubscriptions {
   readonly table: Table<CompensationSubscription>;
   readonly #openByScope = openBy(({ value }) => value.compensableActivityScopeKey);
@@ -40,9 +40,9 @@ export class CompensationSubscriptions {
   }
 
   /**
-   * What no throw event has taken yet in a scope instance, and in the scopes that have completed in it. The subscription of
-   * a scope comes after those inside of it, so that they can still be found when a loop over them stops early.
-   * @param activityId only this activity of the scope, with what it contains
+   * Yields the open subscriptions in a scope instance and in its completed inner scopes. A scope's subscription comes after the
+   * subscriptions inside it, so that those can still be found if the iteration stops early.
+   * @param activityId restricts the result to this activity of the scope and its contents
    */
   *openIn(scopeKey: Key, activityId?: string): Subscriptions {
     const keys =
@@ -55,7 +55,7 @@ export class CompensationSubscriptions {
     }
   }
 
-  /** Those of one activity in the scopes that have completed directly in this one. */
+  /** Yields the open subscriptions of one activity in the scopes that have completed directly inside this scope. */
   *openInCompletedChildren(scopeKey: Key, activityId: string): Subscriptions {
     for (const { value } of this.#all(this.#openByScope.keysOf(scopeKey))) {
       yield* this.openIn(value.compensableActivityInstanceKey, activityId);
@@ -72,7 +72,7 @@ export class CompensationSubscriptions {
     return subscription?.value.compensableActivityId;
   }
 
-  /** Those whose handlers a throw event waits for. */
+  /** Yields the subscriptions whose handlers a throw event waits for. */
   takenBy(throwEventInstanceKey: Key): Subscriptions {
     return this.#all(this.#byThrowEvent.keysOf(throwEventInstanceKey));
   }
@@ -87,7 +87,7 @@ export class CompensationSubscriptions {
     return key !== undefined && isKey(key) ? this.table.get(key) : undefined;
   }
 
-  /** Those that nothing can find any more once this element instance has ended. */
+  /** Yields the subscriptions that become unreachable when this element instance ends. */
   *endingWith(elementInstanceKey: Key): Subscriptions {
     yield* this.takenBy(elementInstanceKey);
     if (this.#openByActivityInstance.isEmpty(elementInstanceKey)) yield* this.openIn(elementInstanceKey);

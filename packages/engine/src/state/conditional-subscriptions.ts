@@ -10,12 +10,15 @@ import type { TableSet } from './table/table-set.js';
 const conditionalSubscription = object((field) => ({
   key: field.key(),
   value: field.object(VALUE_TYPES.CONDITIONAL_SUBSCRIPTION.value),
-  /** Its scope and those around it, the process instance last; empty for a start event. */
+  /**
+   * The keys of the subscription's scope and its enclosing scopes, ending with the process instance. It is empty for a start
+   * event.
+   */
   scopeKeys: field.keys(),
 }));
 export type ConditionalSubscription = Infer<typeof conditionalSubscription>;
 
-/** Every query returns a copy, in the order in which the subscriptions were opened. */
+/** Stores the conditional subscriptions. Every query returns a copy, in the order in which the subscriptions were opened. */
 export class ConditionalSubscriptions {
   readonly table: Table<ConditionalSubscription>;
   readonly #bySubscriber = new GroupIndex<ConditionalSubscription, number>(({ value }) =>
@@ -27,7 +30,10 @@ export class ConditionalSubscriptions {
   readonly #startEventsByTenant = new GroupIndex<ConditionalSubscription, string>(({ value }) =>
     value.scopeKey === NO_KEY ? value.tenantId : undefined,
   );
-  /** A write finds exactly the subscriptions at or below its scope, however many the other branches have. */
+  /**
+   * Indexes subscriptions by each enclosing scope and variable name, so that a write finds only the subscriptions at or below its
+   * scope.
+   */
   readonly #byVariable = new MultiGroupIndex<ConditionalSubscription>(({ value, scopeKeys }) =>
     scopeKeys.flatMap((scopeKey) => value.variableNames.map((name) => variableInScope(scopeKey, name))),
   );
@@ -49,7 +55,7 @@ export class ConditionalSubscriptions {
     return this.#all(this.#byProcessInstance.keysOf(processInstanceKey));
   }
 
-  /** What an element instance or a process definition waits for. */
+  /** Returns the subscriptions of an element instance or a process definition. */
   ofSubscriber(subscriberKey: Key): readonly ConditionalSubscription[] {
     return this.table.size === 0 ? [] : this.#all(this.#bySubscriber.keysOf(subscriberKey));
   }
@@ -58,7 +64,7 @@ export class ConditionalSubscriptions {
     return this.#all(this.#startEventsByTenant.keysOf(tenantId));
   }
 
-  /** Those in a scope or below it whose conditions name the variable. */
+  /** Returns the subscriptions in or below a scope whose conditions name the variable. */
   ofVariable(scopeKey: Key, name: string): readonly ConditionalSubscription[] {
     return this.#all(this.#byVariable.keysOf(variableInScope(scopeKey, name)));
   }

@@ -1,18 +1,18 @@
 /**
- * The models of deployed decision requirements graphs. They are parsed from the stored resource when first needed; those
- * used last are kept. A cache, not state.
+ * Caches the models of deployed decision requirements graphs. A model is parsed from its stored resource when first needed, and
+ * the least recently used models are evicted.
  */
 import { readDmn, type DmnModel } from '@grevy/dmn';
 import type { Key } from '@grevy/protocol';
 import { DEFAULT_CACHED_DECISION_MODELS } from '../limits.js';
 
 export class DecisionModels {
-  /** The least recently used first. */
+  /** The cached models, least recently used first. */
   readonly #byKey = new Map<Key, DmnModel>();
 
   constructor(
     private readonly resourceOf: (key: Key) => Uint8Array | undefined,
-    /** Models that are kept; at least the one that is used now is. */
+    /** The maximum number of cached models. The model in use is always kept. */
     private readonly capacity = DEFAULT_CACHED_DECISION_MODELS,
   ) {}
 

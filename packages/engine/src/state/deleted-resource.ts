@@ -1,6 +1,6 @@
 /**
- * A resource that another partition deployed here and has deleted again. Its commands may be repeated and overtake each
- * other: the deletion is carried out once, and a late repetition of the deployment does not bring the resource back.
+ * Remembers a resource whose deletion another partition has distributed. Distributed commands may be repeated and reordered, so
+ * this ensures that the deletion runs once, and that a late copy of the deployment does not bring the resource back.
  */
 import { NO_KEY } from '@grevy/protocol';
 import { object, STORED_ONLY_SINCE_1_1 } from '@grevy/protocol/schema';

@@ -1,6 +1,6 @@
 /**
- * The versions of one decision id or decision requirements id of one tenant (spec 14 §3). Unlike those of processes,
- * the number of a deleted latest version is used again.
+ * The versions of one decision id or decision requirements id of one tenant (spec 14 §3). Unlike for processes, the number of a
+ * deleted latest version is used again.
  */
 import type { Key } from '@grevy/protocol';
 import { object, type Infer } from '@grevy/protocol/schema';
@@ -11,13 +11,13 @@ export const deployedVersions = object((field) => ({
 }));
 export type DeployedVersions = Infer<typeof deployedVersions>;
 
-/** With one version more. A version that is deployed again (a repeated distribution) stays where it is. */
+/** Returns the versions with this key added. A repeated distribution of a version changes nothing. */
 export function withVersion(versions: DeployedVersions | undefined, key: Key): DeployedVersions {
   const keys = versions?.keys ?? [];
   return keys.includes(key) ? { keys } : { keys: [...keys, key].sort((a, b) => a - b) };
 }
 
-/** With one version less; undefined when none is left. */
+/** Returns the versions without this key, or undefined if none is left. */
 export function withoutVersion(versions: DeployedVersions, key: Key): DeployedVersions | undefined {
   const keys = versions.keys.filter((other) => other !== key);
   return keys.length === 0 ? undefined : { keys };

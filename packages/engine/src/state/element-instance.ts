@@ -24,7 +24,7 @@ export const elementInstance = object((field) => ({
   key: field.key(),
   state: field.enumeration(ELEMENT_STATES),
   value: field.object(VALUE_TYPES.PROCESS_INSTANCE.value),
-  /** Direct children that live. */
+  /** The number of direct children that have not ended. */
   childCount: field.int(0),
   /** Sequence flows of the scope that were taken and have not yet reached their target. */
   activeSequenceFlows: field.int(0),
@@ -34,37 +34,45 @@ export const elementInstance = object((field) => ({
   jobKey: field.key(NO_KEY),
   /** The process instance that a call activity has started. */
   calledChildInstanceKey: field.key(NO_KEY),
-  /** Of an inner multi-instance activity: its number, from 1. Of the body: the number of the newest one. */
+  /**
+   * For an inner instance of a multi-instance activity, its number, starting at 1. For the body, the number of its newest inner
+   * instance.
+   */
   loopCounter: field.int(0),
-  /** Of a multi-instance body: how many inner instances it activates if nothing ends it before. */
+  /** The number of inner instances that a multi-instance body activates, unless it ends early. */
   loopCardinality: field.int(0),
   activatedChildren: field.int(0),
   completedChildren: field.int(0),
   terminatedChildren: field.int(0),
   eventScope: field.object(eventScope),
-  /** Of a process instance: elements that have been given variables and are not yet activated, if they ever are. */
+  /** The keys of elements that have received variables but are not activated yet. Only a process instance has this list. */
   awaitedScopes: field.keys(),
-  /** Epoch milliseconds; 0 for what began before they were kept. */
+  /** The start time in epoch milliseconds, or 0 for an instance from a release that did not store it. */
   startedMs: field.long(0),
   /** In a process with an inclusive join: the targets of the tokens that are on their way (token-positions.ts). */
   approachedElementIds: field.identifiers(),
   /** How many execution listeners of its present activation, completion or termination have been given a job. */
   startedListeners: field.int(0),
-  /** Of an ad-hoc sub-process: it completes as soon as it has no child left. */
+  /** Whether an ad-hoc sub-process completes as soon as it has no child left. */
   completionConditionFulfilled: field.boolean(false),
-  /** Of a process instance: how often its conditional events have been triggered. */
+  /** The number of times that the conditional events of a process instance have been triggered. */
   conditionalTriggers: field.long(0),
-  /** Of a process instance that was migrated to another process id. */
+  /** The process ids that a migrated process instance had before. */
   formerProcesses: field.listOf(formerProcess, STORED_ONLY_SINCE_1_5),
-  /** What the instance was activated with, where a migration has given it an element that declares something else. */
+  /**
+   * The declarations that the instance was activated with, if a migration has moved it to an element that declares different
+   * ones.
+   */
   keptDeclarations: field.listOf(keptDeclaration, STORED_ONLY_SINCE_1_5),
 }));
 export type ElementInstance = Infer<typeof elementInstance>;
 
-/** A copy to change and to put in its place: what a table holds is never changed itself. */
+/** A mutable copy that replaces the stored instance. Values in a table are never changed in place. */
 export type ChangedInstance = { -readonly [Field in keyof ElementInstance]: ElementInstance[Field] };
 
-/** Field by field: every event copies an instance or two, and a spread with changes takes several times longer. */
+/**
+ * Copies an instance field by field. Every event copies an instance or two, and a spread with changes is several times slower.
+ */
 export function copyOf(instance: ElementInstance): ChangedInstance {
   return {
     key: instance.key,

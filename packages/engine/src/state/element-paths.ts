@@ -16,7 +16,7 @@ import { EMPTY_LIST } from '@grevy/protocol/schema';
 import { MAX_ELEMENT_PATH_LENGTH } from '../limits.js';
 import type { EngineState } from './engine-state.js';
 
-/** What handlers put into a value. The paths are added when the event is written. */
+/** The empty paths that handlers put into a value. The real paths are added when the event is written. */
 export const NO_PATHS: ElementPaths = {
   elementInstancePath: EMPTY_LIST,
   processDefinitionPath: EMPTY_LIST,

@@ -1,33 +1,35 @@
 /**
- * Message subscriptions that have ended lately, and those that were opened although they had (spec 12 §12.6).
+ * Remembers recently ended message subscriptions, to detect one that is opened after its end (spec 12 §12.6).
  *
- * A command that opens a subscription may arrive once more, or for the first time, when the subscription has been closed
- * already. Nothing in it tells that, so the subscription that it opens is doubted: its opening is acknowledged again, and
- * the side of the process instance closes what it does not know. Within a partition only a closing can overtake the opening:
- * what a command causes is done with it, before other commands that were there first.
+ * The command that opens a subscription may be repeated or delayed until after the closing, and nothing in the command shows
+ * that. Such a subscription is "doubted": its opening is acknowledged again, and the partition of the process instance closes it
+ * if it does not know it. Within one partition, only a closing can overtake the opening, because a command's follow-ups run
+ * before older commands.
  *
- * Invariant: a memory, not state: a restart forgets what was before its checkpoint. What is forgotten is a subscription that
- * stays until its next message; what is doubted without need gets an acknowledgement that is rejected.
+ * Invariant: this is kept only in memory, so a restart forgets everything before its checkpoint. A forgotten subscription stays
+ * open until its next message. A needless doubt causes only an acknowledgement that is rejected.
  */
 import { partitionOfKey, type Key } from '@grevy/protocol';
 import { MAX_CHECKS_OF_DOUBTED, MAX_REMEMBERED_SUBSCRIPTIONS } from '../limits.js';
 
 export class EndedSubscriptions {
-  /** Two generations: forgetting one entry at a time would have to search for the oldest. */
+  /**
+   * The ended subscriptions are kept in two generations, because evicting single entries would require a search for the oldest.
+   */
   #ended = new Set<string>();
   #endedBefore: ReadonlySet<string> = new Set();
-  /** By key of the subscription: how often it will be checked. */
+  /** Maps the key of each doubted subscription to the number of checks that remain for it. */
   readonly #doubted = new Map<Key, number>();
 
   constructor(private readonly ownPartitionId: number) {}
 
-  /** The element waits for the message no longer. */
+  /** Records that a subscription has ended, if its element is on another partition. */
   end(elementInstanceKey: Key, messageName: string): void {
     if (partitionOfKey(elementInstanceKey) !== this.ownPartitionId)
       this.endUnopened(elementInstanceKey, messageName);
   }
 
-  /** The same, but there was no subscription; perhaps it is still to be opened. */
+  /** Records that a subscription has ended, even though its opening may not have arrived yet. */
   endUnopened(elementInstanceKey: Key, messageName: string): void {
     if (this.#ended.size >= MAX_REMEMBERED_SUBSCRIPTIONS / 2) {
       this.#endedBefore = this.#ended;
@@ -45,7 +47,7 @@ export class EndedSubscriptions {
     this.#doubted.set(subscriptionKey, MAX_CHECKS_OF_DOUBTED);
   }
 
-  /** The subscriptions whose opening is to be acknowledged again, of those for which `isWaiting` holds. */
+  /** Yields the doubted subscriptions that satisfy `isWaiting`, so that their opening is acknowledged again. */
   *doubted(isWaiting: (subscriptionKey: Key) => boolean): Generator<Key, void, undefined> {
     for (const [key, left] of this.#doubted) {
       if (left === 0 || !isWaiting(key)) {

@@ -1,10 +1,10 @@
 /**
- * The whole state of a partition: its tables, and the questions that handlers ask of them.
+ * The whole state of a partition: its tables, and the queries that handlers run on them.
  *
  * Invariants:
- *  1. Only event appliers (events/) and attachments (delivery/attachment.ts) change a table.
- *  2. Everything here is a fold over the events and attachments of the log, but for the key counter, which also counts
- *     follow-up commands.
+ *
+ * 1. Only event appliers (events/) and attachments (delivery/attachment.ts) change a table.
+ * 2. The state is a fold over the log's events and attachments. Only the key counter also counts follow-up commands.
  */
 import type { ExecutableProcess, FlowNode } from '@grevy/bpmn';
 import { isKey, makeKey, NO_KEY, VALUE_TYPES, type Key, type ValueOf } from '@grevy/protocol';
@@ -304,7 +304,7 @@ export class EngineState {
     }
   }
 
-  /** The process instance at the top of those that have called this one, or this one itself. */
+  /** Returns the root of the instance's call hierarchy, which may be the instance itself. */
   rootOf(processInstanceKey: Key): Key {
     let root = processInstanceKey;
     for (;;) {
@@ -338,7 +338,7 @@ export class EngineState {
     return this.bannedInstances.size > 0 && this.bannedInstances.has(processInstanceKey);
   }
 
-  /** A banned instance does not keep its process definition from being deleted. */
+  /** Whether the definition of a banned instance has been deleted. A banned instance does not prevent that deletion. */
   hasLostDefinition({ processInstanceKey, processDefinitionKey }: ProcessInstanceValue): boolean {
     return this.isBanned(processInstanceKey) && !this.processDefinitions.has(processDefinitionKey);
   }

@@ -3,7 +3,7 @@ import { BatchReader, BatchWriter } from '@grevy/protocol';
 import type { FieldMap, ObjectSchema, ValueOfFields } from '@grevy/protocol/schema';
 import type { TableCodec } from './table/table-codec.js';
 
-/** One for all tables: an entity is written at a time. */
+/** All tables share this writer, because only one entity is encoded at a time. */
 const writer = new BatchWriter();
 
 export function entityCodec<F extends FieldMap>(

@@ -58,7 +58,10 @@ function catchEventsOf(element: ExecutableProcess | FlowNode): readonly CatchEve
   return [...boundaryEvents, ...eventSubProcesses.map((eventSubProcess) => eventSubProcess.startEvent)];
 }
 
-/** The boundary events of a multi-instance activity belong to its body, so nothing interrupts an inner instance. */
+/**
+ * Whether the element is the inner activity of a multi-instance body. The boundary events belong to the body, so nothing
+ * interrupts it.
+ */
 function isInnerActivity(element: ExecutableProcess | FlowNode): boolean {
   return element.elementType !== 'PROCESS' && element.flowScope.elementType === 'MULTI_INSTANCE_BODY';
 }

@@ -2,7 +2,7 @@
 import { EMPTY_DOCUMENT } from '@grevy/protocol';
 import { object, STORED_ONLY_SINCE_1_4, type Infer } from '@grevy/protocol/schema';
 
-/** An event that has hit the scope and waits for the element that takes it over. */
+/** An event that has been triggered on the scope, and waits for an element to consume it. */
 export const eventTrigger = object((field) => ({
   /** Key of its PROCESS_EVENT TRIGGERING record; triggers are ordered by it. */
   key: field.key(),
@@ -15,11 +15,11 @@ export const eventTrigger = object((field) => ({
 export type EventTrigger = Infer<typeof eventTrigger>;
 
 export const eventScope = object((field) => ({
-  /** False: the element has no event scope at all. */
+  /** Whether the element has an event scope at all. */
   exists: field.boolean(false),
-  /** False once an interrupting boundary event has been triggered: nothing is stored any more. */
+  /** Whether new triggers are stored. It becomes false once an interrupting boundary event has been triggered. */
   accepting: field.boolean(true),
-  /** True once an interrupting event has been triggered: only boundary events are stored. */
+  /** Whether an interrupting event has been triggered. After that, only the triggers of boundary events are stored. */
   interrupted: field.boolean(false),
   triggers: field.listOf(eventTrigger),
 }));

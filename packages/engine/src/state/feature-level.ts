@@ -12,7 +12,7 @@ const ONLY_ROW = 'partition';
 
 export class FeatureLevel {
   readonly #table: StringTable<Infer<typeof storedLevel>>;
-  /** Every batch asks for the level, and it never goes down. */
+  /** Caches that the latest level has been reached. Every batch reads the level, and it never decreases. */
   #isLatest = false;
 
   constructor(tables: TableSet) {
@@ -26,7 +26,7 @@ export class FeatureLevel {
     return level;
   }
 
-  /** Whether what came with a level may be written. */
+  /** Whether the records that a feature level introduced may be written. */
   has(level: keyof typeof FEATURE_LEVELS): boolean {
     return this.current >= FEATURE_LEVELS[level];
   }

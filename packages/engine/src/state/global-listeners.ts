@@ -12,9 +12,9 @@ import type { StringTable } from './table/string-table.js';
 import type { TableSet } from './table/table-set.js';
 
 const listenerList = object((field) => ({
-  /** In the order in which they run. */
+  /** The listeners, in the order in which they run. */
   listeners: field.listOf(VALUE_TYPES.GLOBAL_LISTENER.value),
-  /** Of the last change through the API. One partition makes all of these, so their keys ascend. */
+  /** The key of the last change through the API. One partition makes all such changes, so their keys ascend. */
   lastChangeKey: field.key(NO_KEY),
 }));
 type ListenerList = Infer<typeof listenerList>;
@@ -49,14 +49,14 @@ export class GlobalListeners {
     return changeKey <= this.#row.lastChangeKey;
   }
 
-  /** A change through the API; `listener` is undefined for a deletion. */
+  /** Applies a change that was made through the API. `listener` is undefined for a deletion. */
   change(changeKey: Key, id: string, listener: GlobalListenerValue | undefined): void {
     const others = this.all.filter((other) => other.id !== id);
     const listeners = listener === undefined ? others : inRunningOrder([...others, listener]);
     this.#table.put(ONLY_ROW, { listeners, lastChangeKey: changeKey });
   }
 
-  /** The configured listeners replace those that were configured, and those of the API that have one of their ids. */
+  /** Replaces the configured listeners. A configured listener also replaces an API listener with the same id. */
   configure(configured: readonly GlobalListenerValue[]): void {
     const ids = new Set(configured.map(({ id }) => id));
     const others = this.all.filter(({ id, source }) => source === 'API' && !ids.has(id));

@@ -11,7 +11,7 @@ const storedGroup = object((field) => ({ groupId: field.identifier(), name: fiel
 type StoredGroup = Infer<typeof storedGroup>;
 
 const status = object((field) => ({
-  /** One partition makes all changes, so their keys ascend. */
+  /** The key of the last applied change. One partition makes all changes, so their keys ascend. */
   lastChangeKey: field.key(NO_KEY),
   /** Whether further pages of the groups that an older version has stored are still to come. */
   isIncomplete: field.boolean(false),
@@ -24,7 +24,7 @@ const UNCHANGED = status.create({});
 export class GroupNames {
   readonly #byId = new GroupIndex<StoredGroup, string>(({ groupId }) => groupId);
   readonly #byName = new GroupIndex<StoredGroup, string>(({ name }) => (name === '' ? undefined : name));
-  /** By the key of the identity event from which an entry comes. */
+  /** The groups, by the key of the identity event that produced each entry. */
   readonly table: Table<StoredGroup>;
   readonly #status: StringTable<Status>;
 
@@ -37,7 +37,7 @@ export class GroupNames {
     return this.#status.get(ONLY_ROW) ?? UNCHANGED;
   }
 
-  /** Undefined if no group has this ID. */
+  /** Returns the name of a group, or undefined if no group has this ID. */
   nameOf(groupId: string): string | undefined {
     const key = this.#byId.first(groupId);
     return key === undefined ? undefined : this.table.getOrThrow(key).name;
@@ -45,7 +45,7 @@ export class GroupNames {
 
   /** The ID of the only group with this name. Undefined if the text is itself an ID, or if no group or several have the name. */
   idOfName(text: string): string | undefined {
-    // While groups are missing, the text may be the ID of one of them.
+    // Resolve nothing while the table is incomplete, because the text may be the ID of a missing group.
     if (this.table.size === 0 || this.status.isIncomplete || !this.#byId.isEmpty(text)) return undefined;
     const [key, otherKey] = this.#byName.keysOf(text);
     return key === undefined || otherKey !== undefined ? undefined : this.table.getOrThrow(key).groupId;

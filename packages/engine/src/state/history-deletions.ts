@@ -15,7 +15,7 @@ const deletionCount = object((field) => ({ count: field.long() }));
 const ONLY_ROW = 'partition';
 
 export class HistoryDeletions {
-  /** A ring: the newest deletion replaces the oldest. */
+  /** The deletions are stored in a ring buffer, in which the newest replaces the oldest. */
   readonly #deletions: Table<HistoryDeletionValue>;
   readonly #count: StringTable<Infer<typeof deletionCount>>;
 
@@ -33,7 +33,7 @@ export class HistoryDeletions {
     this.#count.put(ONLY_ROW, { count: count + 1 });
   }
 
-  /** In no particular order. */
+  /** Yields the remembered deletions, in no particular order. */
   *all(): Generator<HistoryDeletionValue, void, undefined> {
     for (const [, deletion] of this.#deletions.entries()) yield deletion;
   }

@@ -20,7 +20,7 @@ export class IdempotencyKeys {
     ]);
   }
 
-  /** One entry for each process that the key has started. An expired entry does not count, even before it is released. */
+  /** Returns the unexpired entries of an idempotency key, one for each process that it has started. */
   takenWith({ idempotencyHash, tenantId }: KeyScope, now: number): readonly IdempotencyKeyValue[] {
     return [...this.#byHash.keysOf(idempotencyHash)]
       .map((key) => this.table.getOrThrow(key))

@@ -23,7 +23,7 @@ const summary = object((field) => ({
   lastDeletionKey: field.key(NO_KEY),
   /** Whether the role `admin` has ever had a member. */
   hasHadAdministrator: field.boolean(false),
-  /** Whether the owners of ready roles have what those roles have gained with feature level 5. */
+  /** Whether the owners of ready roles have received the permissions that feature level 5 added to those roles. */
   areReadyRolesUpgraded: field.boolean(false),
 }));
 type Summary = Infer<typeof summary>;
@@ -40,7 +40,7 @@ export class Identities {
   readonly #byContainer = indexBy(({ type, value }) =>
     type === 'MEMBERSHIP' ? qualifiedId(value.containerType, value.containerId) : undefined,
   );
-  /** By the key of the event that changed them last. */
+  /** The identity entries, by the key of the event that last changed them. */
   readonly #entries: Table<IdentityEntry>;
   readonly #summary: StringTable<Summary>;
 
@@ -63,7 +63,10 @@ export class Identities {
     return this.#entries.size;
   }
 
-  /** @param id as `idOfEntity` and `qualifiedId` give it */
+  /**
+   * Returns an entity by its id.
+   * @param id an id from `idOfEntity` or `qualifiedId`
+   */
   get(id: string): IdentityEntity | undefined {
     return this.#entityAt(this.#byId.first(id));
   }
@@ -99,7 +102,7 @@ export class Identities {
     });
   }
 
-  /** Its memberships and authorizations go with it, or a namesake would inherit them. */
+  /** Deletes an entity with its memberships and authorizations, which a new entity with the same name would otherwise inherit. */
   delete(changeKey: Key, id: string): void {
     const keys = [this.#byId, this.#byOwner, this.#byContainer].flatMap((index) => [...index.keysOf(id)]);
     for (const key of keys) this.#entries.delete(key);
@@ -124,7 +127,7 @@ function indexBy(groupOf: (entity: IdentityEntity) => string | undefined): Group
   return new GroupIndex(({ entity }) => (entity === null ? undefined : groupOf(entity)));
 }
 
-/** What no two mapping rules, and no two authorizations, may have in common. */
+/** Returns the identity that must be unique among mapping rules (claim and value) or authorizations (owner and resource). */
 export function subjectOf({ type, value }: IdentityEntity): string | undefined {
   if (type === 'MAPPING_RULE') return JSON.stringify([value.claimName, value.claimValue]);
   return type === 'AUTHORIZATION' ? subjectOfAuthorization(value) : undefined;

@@ -10,9 +10,9 @@ import type { Table } from './table/table.js';
 const importStatus = object((field) => ({
   hold: field.enumeration(HOLDS, 'NONE'),
   sinceMs: field.long(0),
-  /** The first partition makes all steps that begin or end a hold, so their keys ascend. */
+  /** The key of the last step that began or ended a hold. Partition 1 makes all such steps, so their keys ascend. */
   lastStepKey: field.key(NO_KEY),
-  /** The rest is of the running import, or of the one that was released. */
+  /** This field and the following ones describe the running import, or the import that was released. */
   importKey: field.key(NO_KEY),
   bundleId: field.identifier(''),
   highestCounter: field.long(0),
@@ -21,12 +21,12 @@ const importStatus = object((field) => ({
   hierarchies: field.long(0),
   messages: field.long(0),
   incompleteHierarchies: field.long(0),
-  /** The subscriptions of this partition's instances have been opened on the partitions of their messages. */
+  /** Whether the subscriptions of this partition's instances have been opened on their message partitions. */
   isPrepared: field.boolean(false),
 }));
 export type ImportStatus = Infer<typeof importStatus>;
 
-/** What has arrived under a key. A resource and a message have one part. */
+/** The hashes of the parts that have been imported under a key. A resource or a message has a single part. */
 const receipt = object((field) => ({ hashes: field.identifiers(), partCount: field.int(1) }));
 export type Receipt = Infer<typeof receipt>;
 
@@ -38,7 +38,7 @@ export const NO_IMPORT = importStatus.create({});
 
 export class Imports {
   readonly receipts: Table<Receipt>;
-  /** Of the hierarchies whose last part has not arrived. Nothing but the import reads them. */
+  /** The stored parts of hierarchies whose last part has not arrived. Only the import reads them. */
   readonly parts: Table<StoredPart>;
   readonly #partsByRoot = new GroupIndex<StoredPart, number>(({ rootKey }) => rootKey);
   readonly #status: StringTable<ImportStatus>;
@@ -67,7 +67,7 @@ export class Imports {
     );
   }
 
-  /** Does nothing unless the hierarchy is incomplete. */
+  /** Drops the stored parts of an incomplete hierarchy. It does nothing for any other hierarchy. */
   dropPartsOf(rootKey: Key): void {
     if (this.#partsByRoot.isEmpty(rootKey)) return;
     for (const key of this.#partsByRoot.keysOf(rootKey)) this.parts.delete(key);

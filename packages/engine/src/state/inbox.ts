@@ -8,14 +8,14 @@ import type { TableSet } from './table/table-set.js';
 const highWaterMark = object((field) => ({ sequence: field.long() }));
 
 export class Inbox {
-  /** By sender. */
+  /** The last received sequence number, by sending partition. */
   readonly #highWaterMarks: Table<Infer<typeof highWaterMark>>;
 
   constructor(tables: TableSet) {
     this.#highWaterMarks = tables.table('inbox', entityCodec(highWaterMark));
   }
 
-  /** 0 before the first command. */
+  /** Returns the sequence number of the last command from a partition, or 0 if none has arrived. */
   lastSequenceFrom(partitionId: number): number {
     return this.#highWaterMarks.get(makeKey(partitionId, 0))?.sequence ?? 0;
   }

@@ -4,7 +4,7 @@ import { object, type Infer } from '@grevy/protocol/schema';
 
 export const incident = object((field) => ({
   value: field.object(VALUE_TYPES.INCIDENT.value),
-  /** Epoch milliseconds; 0 for what came up before they were kept. */
+  /** The creation time in epoch milliseconds, or 0 for an incident from a release that did not store it. */
   createdMs: field.long(0),
 }));
 export type Incident = Infer<typeof incident>;

@@ -6,13 +6,16 @@ import { subjectOf } from './identities.js';
 import type { StringTable } from './table/string-table.js';
 import type { TableSet } from './table/table-set.js';
 
-/** The ID of a row is all that it has to say. */
+/** A row has no fields, because only its ID matters. */
 const remembered = object(() => ({}));
 
-/** This row says that any deletion from before the first row has been taken into account. */
+/** The ID of a marker row, which shows that all deletions from before the first row have been taken into account. */
 export const TRACKING_ID = 'TRACKING';
 
-/** The settings cannot name the key of an authorization, so its owner and its resource identify it. */
+/**
+ * Returns the ID under which an entry is remembered. Settings cannot name an authorization's key, so its owner and resource
+ * identify it.
+ */
 export function initialIdOf(entity: IdentityEntity): string {
   return entity.type === 'AUTHORIZATION'
     ? qualifiedId(entity.type, subjectOf(entity) ?? '')

@@ -6,7 +6,10 @@ const sourceVariable = object((field) => ({ name: field.identifier(), value: fie
 export const inputCollection = object((field) => ({
   /** The JSON text of each item; empty if `isTooLarge`. */
   items: field.identifiers(),
-  /** The items come from evaluating the expression against `sourceVariables` (ADR 271). */
+  /**
+   * Whether the items were too large to store. They are then computed by evaluating the expression against `sourceVariables` (ADR
+   * 271).
+   */
   isTooLarge: field.boolean(false),
   sourceVariables: field.listOf(sourceVariable),
 }));

@@ -27,9 +27,9 @@ import type { Table } from './table/table.js';
 export const jobQueue = object((field) => ({
   tenantId: field.identifier(),
   jobType: field.identifier(),
-  /** Whether a policy pauses or limits jobs of the type. Afterwards the queue stays until polls have emptied it. */
+  /** Whether a policy pauses or limits jobs of the type. When none does any more, the queue stays until polls have emptied it. */
   isRestricted: field.boolean(true),
-  /** As in the last JOB_QUEUE FILLED. */
+  /** The cursor for filling the queue, copied from the last JOB_QUEUE FILLED event. */
   lastDeadline: field.long(-1),
   lastJobKey: field.key(NO_KEY),
   isFilled: field.boolean(false),
@@ -37,7 +37,7 @@ export const jobQueue = object((field) => ({
 export type JobQueue = Infer<typeof jobQueue>;
 
 const permitAccount = object((field) => ({
-  /** Its `activeJobs` and `demand` are those of the last report. */
+  /** This partition's permit balance. Its `activeJobs` and `demand` are the values of the last report. */
   balance: field.object(permitBalance),
   owesReport: field.boolean(),
 }));
@@ -67,7 +67,7 @@ export function unusedPermits({ granted, settled }: PermitBalance): number {
   return granted - settled;
 }
 
-/** The balance, with each total that is higher in the other one. */
+/** Returns `balance`, with each running total raised to that of `other` if that is higher. */
 export function withHigherTotals(balance: PermitBalance, other: PermitBalance): PermitBalance {
   return {
     ...balance,
@@ -96,14 +96,14 @@ export class JobPolicies {
   readonly #byLimitKey = new GroupIndex<JobPolicyValue, number>((policy) =>
     hasLimit(policy) ? policy.limitKey : undefined,
   );
-  /** By the key of their last change. */
+  /** The policies, by the key of their last change. */
   readonly table: Table<JobPolicyValue>;
   /** On the first partition: the policies of the settings as they were last applied, by `jobPolicyId`. */
   readonly configured: StringTable<JobPolicyValue>;
   readonly #lastChange: StringTable<Infer<typeof lastChange>>;
-  /** By `queueIdOf`. */
+  /** The job queues, by the id that `queueIdOf` returns. */
   readonly queues: StringTable<JobQueue>;
-  /** By the `limitKey` of their policy. Only the coordinator has ledgers. */
+  /** The permit accounts and ledgers, by the `limitKey` of their policy. Only the coordinator has ledgers. */
   readonly accounts: Table<Infer<typeof permitAccount>>;
   readonly ledgers: Table<PermitLedger>;
   /** Not stored: the queues that the leader has to check. A new leader checks all. */
@@ -146,7 +146,7 @@ export class JobPolicies {
     return key === undefined ? undefined : this.table.get(key);
   }
 
-  /** Narrowest first. */
+  /** Returns the policies of a job type, narrowest first. */
   ofType(queueId: string): readonly JobPolicyValue[] {
     return Array.from(this.#byType.keysOf(queueId), (key) => this.table.getOrThrow(key)).sort(
       narrowestPolicyFirst,
@@ -161,7 +161,7 @@ export class JobPolicies {
     return [...this.#byTenant.keysOf(tenantId)].length;
   }
 
-  /** Narrowest first. */
+  /** Returns the policies that apply to a job, narrowest first. */
   governing(job: JobValue): readonly JobPolicyValue[] {
     if (this.table.size === 0) return NO_POLICIES;
     return governingJobPolicies(this.ofType(activatableGroup(job.type, job.tenantId)), scopeOfJob(job));
@@ -171,12 +171,12 @@ export class JobPolicies {
     return this.queues.size === 0 ? undefined : this.queues.get(activatableGroup(type, tenantId));
   }
 
-  /** One partition makes all changes, so their keys ascend. */
+  /** Whether a change has already been applied. One partition makes all changes, so their keys ascend. */
   hasApplied(changeKey: Key): boolean {
     return changeKey <= (this.#lastChange.get(ONLY_ROW)?.key ?? 0);
   }
 
-  /** Returns the policy that had this scope. */
+  /** Deletes and returns the policy with this scope. */
   delete(changeKey: Key, scope: JobPolicyScope): JobPolicyValue | undefined {
     // A partition that is being added gets copies of old policies between the new changes.
     if (!this.hasApplied(changeKey)) this.#lastChange.put(ONLY_ROW, { key: changeKey });

@@ -9,7 +9,7 @@ export type JobState = (typeof JOB_STATES)[number];
 const jobPolicyState = object((field) => ({
   /** Whether the job is in the queue of its type (spec 38 §3). */
   isQueued: field.boolean(false),
-  /** Each is counted while a policy needs it, and starts again when an incident is resolved. */
+  /** Failures and timeouts are counted only while a policy needs them. Resolving an incident resets both counts. */
   failures: field.int(0),
   timeouts: field.int(0),
 }));
@@ -19,7 +19,7 @@ export const NO_POLICY_STATE: JobPolicyState = jobPolicyState.create({});
 
 export const job = object((field) => ({
   state: field.enumeration(JOB_STATES),
-  /** Failed with retries left: it becomes activatable again at `value.recurringTime`. */
+  /** Whether the job has failed with retries left. It becomes activatable again at `value.recurringTime`. */
   backingOff: field.boolean(false),
   value: field.object(VALUE_TYPES.JOB.value),
   policyState: field.object(jobPolicyState, NO_POLICY_STATE, STORED_ONLY_SINCE_1_1),

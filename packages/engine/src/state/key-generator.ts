@@ -25,12 +25,12 @@ export class KeyGenerator {
     return makeKey(this.partitionId, this.#counter);
   }
 
-  /** The key that `next` gives after so many others have been taken. */
+  /** Returns the key that `next` will return after `skipped` other keys have been taken. */
   peek(skipped: number): Key {
     return makeKey(this.partitionId, Math.max(this.#counter, this.#lowestCounter) + skipped + 1);
   }
 
-  /** All further keys have a counter above this one. */
+  /** Ensures that all further keys have a counter above the given value. */
   setLowestCounter(counter: number): void {
     this.#lowestCounter = counter;
   }

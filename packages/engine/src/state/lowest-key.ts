@@ -5,7 +5,10 @@ import type { StringTable } from './table/string-table.js';
 import type { TableSet } from './table/table-set.js';
 
 const RAISED_ROW = 'partition';
-/** Kept apart, because the partition has issued keys below a skip, and imported history must not get those. */
+/**
+ * The row for a skipped counter. It is separate because the partition has issued keys below a skip, which imported history must
+ * not use.
+ */
 const SKIPPED_ROW = 'skipped';
 
 export class LowestKey {
@@ -23,7 +26,10 @@ export class LowestKey {
     if (counter > this.counter) this.#table.put(RAISED_ROW, { counter, previousCounter: 0 });
   }
 
-  /** An added partition may have had a predecessor with its id, which a restore has undone. */
+  /**
+   * The lowest counter for added partitions. It includes skips, because a restore may have undone an earlier partition with the
+   * same id.
+   */
   get counterOfAddedPartitions(): number {
     return Math.max(this.counter, this.#table.get(SKIPPED_ROW)?.counter ?? 0);
   }

@@ -9,7 +9,7 @@ import type { Table } from './table/table.js';
 const ALL_QUEUES = 'all';
 
 export class MessageQueues {
-  /** By the key of the message. */
+  /** The queued messages, by message key. */
   readonly table: Table<MessageQueueValue>;
   readonly #queues = new GroupHeadsIndex<MessageQueueValue>(({ message }, key) =>
     message === null ? undefined : { group: ALL_QUEUES, subgroup: queueText(message.value), order: key },

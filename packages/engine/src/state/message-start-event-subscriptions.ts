@@ -15,8 +15,8 @@ export const messageStartEventSubscription = object((field) => ({
 export type MessageStartEventSubscription = Infer<typeof messageStartEventSubscription>;
 
 /**
- * A process instance that a message with a correlation key has started; while it lives, no other message with that key
- * starts the same process. Tenants do not tell locks apart, as in the reference.
+ * The lock of a process instance that a message with a correlation key has started. While the instance runs, no other message
+ * with that key starts the same process. As in Zeebe, locks ignore the tenant.
  */
 export const messageStartLock = object((field) => ({
   processInstanceKey: field.key(),
@@ -27,7 +27,7 @@ export type MessageStartLock = Infer<typeof messageStartLock>;
 
 export class MessageStartEventSubscriptions {
   readonly table: Table<MessageStartEventSubscription>;
-  /** By process instance. */
+  /** The start locks, by process instance key. */
   readonly locks: Table<MessageStartLock>;
   readonly #byMessageName = new GroupIndex<MessageStartEventSubscription, string>(({ value }) =>
     messageNameText(value.tenantId, value.messageName),

@@ -18,10 +18,10 @@ import { UniqueIndex } from './table/unique-index.js';
 
 export const messageSubscription = object((field) => ({
   key: field.key(),
-  /** A message was sent to the element, which has not answered yet. */
+  /** Whether a message has been sent to the element and is not acknowledged yet. */
   correlating: field.boolean(false),
   value: field.object(VALUE_TYPES.MESSAGE_SUBSCRIPTION.value),
-  /** No answer is expected any more, so later messages do not wait for it (ADR 106). */
+  /** Whether the acknowledgement is no longer expected, so that later messages do not wait for it (ADR 106). */
   isSkipped: field.boolean(false, STORED_ONLY_SINCE_1_1),
 }));
 export type MessageSubscription = Infer<typeof messageSubscription>;
@@ -29,7 +29,7 @@ export type MessageSubscription = Infer<typeof messageSubscription>;
 /** Whether a message is for an element with this fingerprint (ADR 160). */
 type Accepts = (fingerprint: string) => boolean;
 
-/** The one group of the index of subscriptions that wait for an answer. */
+/** The only group in the index of subscriptions that wait for an acknowledgement. */
 const CORRELATING = 1;
 
 export class MessageSubscriptions {
@@ -83,8 +83,8 @@ export class MessageSubscriptions {
   }
 
   /**
-   * Of every process the oldest subscription that waits for such a message, ascending by element instance.
-   * @param businessId that of the message; without one, the ids of the subscriptions do not matter
+   * Returns each process's oldest subscription that waits for such a message, ordered by element instance key.
+   * @param businessId the message's business id; if it is empty, the business ids of the subscriptions are ignored
    */
   firstWaitingOfEachProcess(
     address: MessageAddress,
@@ -127,7 +127,7 @@ export class MessageSubscriptions {
     return this.#inFlight.headsOf(queueText(address)).flatMap((key) => this.#get(key) ?? []);
   }
 
-  /** The subscriptions whose element has not answered yet, ascending by key. */
+  /** Yields the subscriptions whose element has not acknowledged its message yet, ascending by key. */
   *correlating(): Generator<MessageSubscription, void, undefined> {
     for (const key of this.#correlating.keysOf(CORRELATING)) {
       const subscription = this.#get(key);
@@ -135,7 +135,7 @@ export class MessageSubscriptions {
     }
   }
 
-  /** Subscriptions that wait although they had ended before they were opened, perhaps. */
+  /** Yields the waiting subscriptions that may have been opened after they had ended (ended-subscriptions.ts). */
   *doubted(): Generator<MessageSubscription, void, undefined> {
     for (const key of this.ended.doubted((doubted) => this.table.get(doubted)?.correlating === false)) {
       const subscription = this.table.get(key);

@@ -1,5 +1,5 @@
 /**
- * The index that finds the next message of a process, however many there are that it has got and that have expired
+ * An index that finds the next message for a process, without scanning the messages that it has received or that have expired
  * (spec 12 §12.3.3).
  */
 import type { MessageValue } from '@grevy/protocol';
@@ -7,7 +7,7 @@ import { MAX_PASSED_PLACES } from '../limits.js';
 import type { BufferedMessage } from './buffered-message.js';
 import { GroupHeadsIndex, type GroupPlace } from './table/group-heads-index.js';
 
-/** Up to where messages of a place had expired at a time: they will not be alive again. */
+/** Records that all messages of a subgroup below `beforeKey` had expired at `now`, so later searches can skip them. */
 interface Passed {
   readonly beforeKey: number;
   readonly now: number;
@@ -16,9 +16,14 @@ interface Passed {
 /** The group of a message in one index; undefined if the index leaves the message out. */
 type GroupOf = (message: MessageValue) => string | undefined;
 
-/** Of every group, such as an address, the messages that the same processes have got, oldest first. */
+/**
+ * Divides each group of messages, such as an address, into subgroups by the processes that have received them, oldest message
+ * first.
+ */
 export class MessagesByAddress extends GroupHeadsIndex<BufferedMessage> {
-  /** What only wants to be looked at once: messages may wait for their expiry in great numbers. By place, in memory. */
+  /**
+   * Caches the expired prefix of each subgroup, because many expired messages may await removal, and should be scanned only once.
+   */
   readonly #passed = new Map<string, Passed>();
 
   readonly #groupOf: GroupOf;
@@ -28,7 +33,7 @@ export class MessagesByAddress extends GroupHeadsIndex<BufferedMessage> {
     this.#groupOf = groupOf;
   }
 
-  /** The oldest message of the same place as `message` that is alive at `now` and wanted, if it is older than another one. */
+  /** Returns the oldest unexpired, wanted message in the subgroup of `message`, if it is older than `youngerKey`. */
   firstAlive(
     message: BufferedMessage,
     now: number,
@@ -61,13 +66,13 @@ export class MessagesByAddress extends GroupHeadsIndex<BufferedMessage> {
     return aliveKey;
   }
 
-  /** The messages of the same group that the same processes have got. */
+  /** Returns the keys of the messages in the subgroup of `message`, which the same processes have received. */
   keysBeside(message: BufferedMessage): readonly number[] {
     const place = placeOf(this.#groupOf, message, 0);
     return place === undefined ? [] : [...this.keysOf(place.group, place.subgroup, 0)];
   }
 
-  /** A message may come to a place, or back to it, among those that were passed. */
+  /** Indexes a message, and drops its subgroup's cached expired prefix if the message falls inside that prefix. */
   override added(key: number, message: BufferedMessage): void {
     super.added(key, message);
     const added = this.#passed.size === 0 ? undefined : placeOf(this.#groupOf, message, key);

@@ -1,7 +1,4 @@
-/**
- * Published messages that wait for their time to live to end, and the processes that have got them already
- * (spec 12 §12.2).
- */
+/** Buffers published messages until their time to live ends, with the processes that have received them (spec 12 §12.2). */
 import { isKey, type Key, type ValueOf } from '@grevy/protocol';
 import {
   addressOf,
@@ -36,7 +33,10 @@ export class Messages {
   readonly #withoutBusinessId = new MessagesByAddress((message) =>
     message.businessId === '' ? addressText(addressOf(message)) : undefined,
   );
-  /** These three have the other messages: for subscriptions, and for start events whose correlation key or id has become free. */
+  /**
+   * The next three indexes hold the messages with a business id. They serve subscriptions, and start events whose correlation key
+   * or business id has become free.
+   */
   readonly #byAddressAndBusinessId = withBusinessId((message) =>
     addressTextWithId(addressOf(message), message.businessId),
   );
@@ -73,7 +73,7 @@ export class Messages {
     });
   }
 
-  /** The oldest message for a subscription that is still alive and that the process has not got yet. */
+  /** Returns the oldest unexpired message for a subscription that the process has not received yet. */
   firstFor(
     receiver: Receiver,
     bpmnProcessId: string,
@@ -86,7 +86,7 @@ export class Messages {
     return this.#firstOf(groups, bpmnProcessId, now, isWanted);
   }
 
-  /** The same for a start event, which takes messages with any business id. */
+  /** Like `firstFor`, but for a start event, which accepts messages with any business id. */
   firstToStart(
     address: MessageAddress,
     bpmnProcessId: string,
@@ -96,7 +96,7 @@ export class Messages {
     return this.#firstOf(this.#groupsOf(address), bpmnProcessId, now, isWanted);
   }
 
-  /** The same among the messages with one business id and any correlation key. */
+  /** Like `firstToStart`, but searches the messages with one business id and any correlation key. */
   firstToStartWithId(
     start: Pick<MessageAddress, 'tenantId' | 'messageName'> & { readonly bpmnProcessId: string },
     businessId: string,
@@ -107,7 +107,7 @@ export class Messages {
     return this.#firstOf([group], start.bpmnProcessId, now, isWanted);
   }
 
-  /** It costs as much as there are unwanted messages, and different sets of processes that have got messages of the groups. */
+  /** Returns the oldest matching message of the groups. The cost grows with the number of unwanted messages and of subgroups. */
   #firstOf(
     groups: readonly Group[],
     bpmnProcessId: string,
@@ -133,7 +133,7 @@ export class Messages {
     return value !== undefined && key !== undefined && isKey(key) ? { key, value } : undefined;
   }
 
-  /** All messages of an address are in these groups. */
+  /** Returns the index groups that together contain all messages of an address. */
   #groupsOf(address: MessageAddress): readonly Group[] {
     const text = addressText(address);
     return [
@@ -142,7 +142,7 @@ export class Messages {
     ];
   }
 
-  /** The process has got the message. */
+  /** Marks a message as received by a process. */
   mark(messageKey: Key, bpmnProcessId: string): void {
     const message = this.table.get(messageKey);
     if (message === undefined || message.correlatedProcessIds.includes(bpmnProcessId)) return;
@@ -150,7 +150,7 @@ export class Messages {
     this.table.put(messageKey, { ...message, correlatedProcessIds });
   }
 
-  /** The messages of an address that a process has got. */
+  /** Returns the keys of the messages of an address that a process has received. */
   markedFor(address: MessageAddress, bpmnProcessId: string): readonly Key[] {
     const keys = this.#groupsOf(address).flatMap(([index, group]) =>
       index.headsOf(group).flatMap((head) => {
@@ -162,7 +162,7 @@ export class Messages {
     return keys.filter(isKey);
   }
 
-  /** The messages of an address that one process has got count as got by another process too. */
+  /** Marks the messages of an address that one process has received as received by another process too. */
   copyMarks(address: MessageAddress, fromProcessId: string, toProcessId: string): void {
     for (const key of this.markedFor(address, fromProcessId)) this.mark(key, toProcessId);
   }
@@ -177,7 +177,7 @@ export class Messages {
     );
   }
 
-  /** The process has rejected the message, so it may get it again. */
+  /** Removes a process's mark from a message that it has rejected, so that it can receive the message again. */
   unmark(messageKey: Key, bpmnProcessId: string): void {
     const message = this.table.get(messageKey);
     if (message === undefined) return;

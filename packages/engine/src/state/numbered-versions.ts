@@ -5,9 +5,9 @@ import { object, type Infer } from '@grevy/protocol/schema';
 export const numberedVersions = object((field) => ({
   /** Highest version that there ever was. */
   latestVersion: field.int(0),
-  /** The newest version that exists; -1 if none is left. */
+  /** The key of the newest version that exists, or -1 if none is left. */
   latestKey: field.key(NO_KEY),
-  /** All that exist, ascending. */
+  /** The keys of all existing versions, ascending. */
   keys: field.keys(),
 }));
 export type NumberedVersions = Infer<typeof numberedVersions>;

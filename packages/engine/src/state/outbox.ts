@@ -14,9 +14,9 @@ import { entityCodec } from './entity-codec.js';
 import type { Table } from './table/table.js';
 import type { TableSet } from './table/table-set.js';
 
-/** The stored order begins with these. */
+/** The first value types of `SENT_VALUES`. Their order determines their stored numbers. */
 const FIRST_SENT_VALUES = {
-  /** Only on the log, for a value that the state has (delivery/sent-commands.ts). */
+  /** Marks a logged entry whose value is omitted, because the state has that value (delivery/sent-commands.ts). */
   OMITTED: object(() => ({})),
   COMMAND_DISTRIBUTION: VALUE_TYPES.COMMAND_DISTRIBUTION.value,
   DEPLOYMENT: VALUE_TYPES.DEPLOYMENT.value,
@@ -25,13 +25,13 @@ const FIRST_SENT_VALUES = {
 } as const;
 
 /**
- * The values of all commands that travel between partitions. A new value type is appended to `EXCHANGED_VALUES` in
- * protocol/src/values/command-distribution.ts: here it would change its stored number when that list grows.
+ * The values of all commands that are sent between partitions. Append a new value type to `EXCHANGED_VALUES` in
+ * protocol/src/values/command-distribution.ts. If it were added here, its stored number would change whenever that list grows.
  */
 export const SENT_VALUES = { ...FIRST_SENT_VALUES, ...EXCHANGED_VALUES } as const;
 
 export const outboxEntry = object((field) => ({
-  /** The receiver. */
+  /** The id of the receiving partition. */
   partitionId: field.int(),
   sequence: field.long(),
   intent: field.identifier(),
@@ -51,9 +51,9 @@ export type OutboxQueue = Infer<typeof outboxQueue>;
 const UNUSED_QUEUE: OutboxQueue = { firstIndex: 0, endIndex: 0, lastSequence: 0 };
 
 export class Outbox {
-  /** By receiver and index. */
+  /** The entries, by receiving partition and index. */
   readonly #entries: Table<OutboxEntry>;
-  /** By receiver. */
+  /** The queues, by receiving partition. */
   readonly #queues: Table<OutboxQueue>;
 
   constructor(tables: TableSet) {
@@ -65,7 +65,7 @@ export class Outbox {
     return this.#queues.get(makeKey(partitionId, 0)) ?? UNUSED_QUEUE;
   }
 
-  /** An entry that must be in the queue. */
+  /** Returns the entry at an index, which must be in the queue. */
   entryAt(partitionId: number, index: number): OutboxEntry {
     return this.#entries.getOrThrow(makeKey(partitionId, index));
   }
@@ -90,11 +90,11 @@ export class Outbox {
 type Command = Pick<CommandRequest, 'valueType' | 'intent' | 'key' | 'value'>;
 
 export function commandOfEntry({ intent, key, content }: OutboxEntry): Command {
-  // Type, intent and value were taken from one command.
+  // The cast is safe, because the type, intent and value were taken from one command.
   return { valueType: content?.type, intent, key, value: content?.value } as Command;
 }
 
-/** About how large the command is. */
+/** Estimates the size of an entry's command in bytes. */
 export function bytesOfEntry(entry: OutboxEntry): number {
   const { valueType, value } = commandOfEntry(entry);
   return estimateRecordSize({ valueType, value, rejectionReason: '' });

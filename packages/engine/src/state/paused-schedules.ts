@@ -4,7 +4,7 @@ import { entityCodec } from './entity-codec.js';
 import { tenantScoped } from './process-definition.js';
 import type { TableSet } from './table/table-set.js';
 
-/** Stands for all timer start events of a process. */
+/** The element id that selects all timer start events of a process. */
 export const ALL_START_TIMERS = '';
 
 const pause = object((field) => ({ elementIds: field.identifiers() }));

@@ -17,7 +17,7 @@ export class People {
     leftAt > 0 ? undefined : [signedInAt],
   );
   readonly #byKey = new DueIndex<PersonValue>(() => [0]);
-  /** By the key of the event that changed them last. */
+  /** The people, by the key of the event that last changed them. */
   readonly #entries: Table<PersonValue>;
   readonly #summary: StringTable<Infer<typeof summary>>;
 
@@ -41,13 +41,16 @@ export class People {
     return key === undefined ? undefined : this.#entries.getOrThrow(key);
   }
 
-  /** The oldest change first. */
+  /** Yields the entries that have changed after `lastKey`, oldest change first. */
   *changedAfter(lastKey: Key): Generator<readonly [Key, PersonValue]> {
     for (const key of this.#byKey.dueKeys(0, [0, lastKey]))
       if (isKey(key)) yield [key, this.#entries.getOrThrow(key)];
   }
 
-  /** Without those who have left. The table may change between two steps. */
+  /**
+   * Yields the people whose last sign-in is not after `timeMs`, except those who have left. The table may change during the
+   * iteration.
+   */
   *signedInUntil(timeMs: number): Generator<PersonValue> {
     for (const key of this.#bySignIn.dueKeys(timeMs)) yield this.#entries.getOrThrow(key);
   }

@@ -4,7 +4,7 @@ import { NO_BYTES, object, type Infer } from '@grevy/protocol/schema';
 
 export const processDefinition = object((field) => ({
   value: field.object(VALUE_TYPES.PROCESS.value),
-  /** PROCESS DELETING was written; nothing new is started from it. */
+  /** Whether PROCESS DELETING has been written. No new instance is started from such a definition. */
   deleting: field.boolean(false),
 }));
 export type ProcessDefinition = Infer<typeof processDefinition>;
@@ -16,7 +16,10 @@ export const processVersions = object((field) => ({
   /** Keys of the versions that exist, ascending by version. */
   keys: field.keys(),
   latestKey: field.key(NO_KEY),
-  /** Checksum of the latest deployed resource; empty after the latest version was deleted, so it is no duplicate. */
+  /**
+   * The checksum of the latest deployed resource. It is emptied when the latest version is deleted, so that no file counts as its
+   * duplicate.
+   */
   latestChecksum: field.bytes(NO_BYTES),
 }));
 
@@ -30,7 +33,7 @@ export function splitTenantScoped(name: string): { readonly tenantId: string; re
   return { tenantId: name.slice(0, end), id: name.slice(end + 1) };
 }
 
-/** A deleted version has an empty checksum, which matches no file. */
+/** Whether two checksums are equal. A deleted version has an empty checksum, which matches no file. */
 export function isSameChecksum(a: Uint8Array, b: Uint8Array): boolean {
   return a.length === b.length && a.every((byte, index) => byte === b[index]);
 }

@@ -8,7 +8,9 @@ import type { Table } from './table/table.js';
 import type { TableSet } from './table/table-set.js';
 import { UniqueIndex } from './table/unique-index.js';
 
-/** Opening and closing wait for the partition of the correlation key to agree. */
+/**
+ * The states of a subscription. In OPENING and CLOSING it waits for an acknowledgement from the partition of its correlation key.
+ */
 const SUBSCRIPTION_STATES = ['OPENING', 'OPENED', 'CLOSING'] as const;
 
 export const processMessageSubscription = object((field) => ({

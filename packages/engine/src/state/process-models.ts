@@ -9,7 +9,7 @@ import { sharedModel } from './shared-models.js';
 
 export class ProcessModels {
   readonly #byKey = new Map<Key, ExecutableProcess>();
-  /** Each step of an instance asks several times for the same one. */
+  /** The most recently used model, because each step of an instance looks up the same model several times. */
   #recent: { readonly key: Key; readonly process: ExecutableProcess } | undefined;
 
   constructor(private readonly resourceOf: (key: Key) => ValueOf<'PROCESS'> | undefined) {}
@@ -65,7 +65,10 @@ const PLACEHOLDER_XML =
 
 let placeholder: ExecutableProcess | undefined;
 
-/** Stands for the deleted process of a banned instance, and for each of its elements, so that the instance can be terminated. */
+/**
+ * Returns the model that replaces the deleted process of a banned instance, and each of its elements, so that it can be
+ * terminated.
+ */
 export function placeholderModel(): ExecutableProcess {
   placeholder ??= sharedModel(
     VALUE_TYPES.PROCESS.value.create({

@@ -14,7 +14,7 @@ export const processStartTrigger = object((field) => ({
 export type ProcessStartTrigger = Infer<typeof processStartTrigger>;
 
 export class ProcessStartTriggers {
-  /** By trigger key. */
+  /** The start triggers, by trigger key. */
   readonly table: Table<ProcessStartTrigger>;
   readonly #byInstance = new GroupIndex<ProcessStartTrigger, number>(
     ({ trigger }) => trigger.processInstanceKey,
@@ -25,8 +25,8 @@ export class ProcessStartTriggers {
   }
 
   /**
-   * The trigger that starts this instance. The reference looks only at the oldest one of the definition, so an instance
-   * that was banned before it took its trigger over keeps all later ones from starting.
+   * Returns the trigger that starts this instance. Zeebe reads only the definition's oldest trigger, so there an instance that is
+   * banned before it consumes its trigger keeps all later instances from starting.
    */
   of(processInstanceKey: Key): EventTrigger | undefined {
     const key = this.#byInstance.first(processInstanceKey);

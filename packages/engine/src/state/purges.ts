@@ -12,7 +12,7 @@ const purgeStatus = object((field) => ({
   completedId: field.long(0),
   /** The key of the last PURGED. */
   purgedKey: field.key(NO_KEY),
-  /** Of the command that has deleted the state last. */
+  /** The log position of the command that last deleted the state. */
   commandPosition: field.long(0),
 }));
 export type PurgeStatus = Infer<typeof purgeStatus>;

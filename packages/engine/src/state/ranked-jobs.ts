@@ -10,7 +10,7 @@ export function isRanked({ value, policyState }: Job): boolean {
   return value.priority !== 0 || value.leaseToken !== '' || policyState.isQueued || policyState.timeouts > 0;
 }
 
-/** No tenant ID begins with this character, so no poll can name the group. */
+/** Returns the index group of a queue's activated jobs. No tenant ID begins with its prefix, so no poll can name the group. */
 export function activatedGroup(queueId: string): string {
   return `\u0001${queueId}`;
 }
@@ -39,7 +39,7 @@ function subgroupIdOf(job: Job): string {
 }
 
 export class RankedJobs extends GroupHeadsIndex<Job> {
-  /** A subgroup of a queue is counted once, and its size then follows every change. */
+  /** Caches the sizes of a queue's subgroups. Each is counted once, and then updated with every change. */
   readonly #sizes = new Map<string, number>();
   readonly #queueChanged: (queueId: string) => void;
 

@@ -1,9 +1,9 @@
 /** Which workers have polled a job queue lately (spec 38 §4). Only the leader knows that, and it is not stored. */
 import { POLL_MEMORY_MS } from '../limits.js';
 
-/** Decides which jobs of its type and tenant a poll can get. */
+/** The properties of a poll that decide which jobs of its type and tenant it can get. */
 export interface WorkerScope {
-  /** Undefined for all. */
+  /** The processes whose jobs the worker may get, or undefined for all processes. */
   readonly processIds?: readonly string[] | undefined;
   readonly withLease: boolean;
   readonly skipsLastAttempts: boolean;

@@ -4,6 +4,6 @@ import { object } from '@grevy/protocol/schema';
 export const runtimeInstructions = object((field) => ({
   /** The instance is terminated when one of these elements ends. */
   afterElementIds: field.identifiers(),
-  /** One has ended, and the termination is on its way. */
+  /** Whether one of those elements has ended, so that the termination has been requested. */
   isInterrupted: field.boolean(false),
 }));

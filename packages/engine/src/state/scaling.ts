@@ -6,12 +6,12 @@ import type { StringTable } from './table/string-table.js';
 import type { TableSet } from './table/table-set.js';
 
 const scalingStatus = object((field) => ({
-  /** Those of the last ANNOUNCED or SCALED_UP; 0 if there was none. */
+  /** The partition counts of the last ANNOUNCED or SCALED_UP event, or 0 if there was none. */
   partitionCount: field.int(0),
   readyPartitionCount: field.int(0),
-  /** Only on a partition that was added: all definitions have been copied to it. */
+  /** Whether all definitions have been copied to this partition. It is set only on a partition that was added. */
   hasDefinitions: field.boolean(false),
-  /** One partition makes all steps, so their keys ascend. */
+  /** The key of the last applied step. One partition makes all steps, so their keys ascend. */
   lastStepKey: field.key(NO_KEY),
 }));
 export type ScalingStatus = Infer<typeof scalingStatus>;

@@ -1,6 +1,6 @@
 /**
- * Executable models that several engines of a thread use: the partitions of a broker have the same deployments, and a replica
- * that begins anew has those it had before. Models never change; one that no engine uses any more goes.
+ * Shares executable models among the engines of a thread, because a broker's partitions have the same deployments, and a
+ * restarted replica needs the same models again. Models are immutable, and are garbage-collected when no engine uses them.
  */
 import { readDeployedBpmn, type ExecutableProcess } from '@grevy/bpmn';
 import type { ValueOf } from '@grevy/protocol';
@@ -11,7 +11,7 @@ interface SharedModel {
   readonly process: WeakRef<ExecutableProcess>;
 }
 
-/** By process, semantics and checksum. */
+/** The shared models, by process id, semantics and checksum. */
 const models = new Map<string, SharedModel>();
 
 const unused = new FinalizationRegistry((name: string) => {
@@ -24,7 +24,7 @@ export function sharedModel(definition: ValueOf<'PROCESS'>): ExecutableProcess {
   const name = `${bpmnProcessId} ${semanticsLevel} ${runsUserTasksAsJobs} ${checksum.join()}`;
   const known = models.get(name);
   const used = known?.process.deref();
-  // Whoever deploys can make two resources with one checksum.
+  // The bytes are compared too, because a user could deploy two resources with the same checksum.
   if (known !== undefined && used !== undefined && areEqual(known.resource, resource)) return used;
   const process = read(definition);
   models.set(name, { resource, process: new WeakRef(process) });

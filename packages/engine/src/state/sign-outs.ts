@@ -21,7 +21,7 @@ export class SignOuts {
     return key === undefined ? undefined : this.#table.getOrThrow(key);
   }
 
-  /** The oldest first. The table may change between two steps. */
+  /** Yields the expired sign-outs, oldest first. The table may change during the iteration. */
   *expiredAt(nowMs: number): Generator<readonly [Key, SignOutValue]> {
     for (const key of this.#byExpiry.dueKeys(nowMs)) if (isKey(key)) yield [key, this.#table.getOrThrow(key)];
   }

@@ -41,14 +41,14 @@ export class SignalSubscriptions {
     return this.#get(this.#bySubscriber.find(subscriberKey, signalName));
   }
 
-  /** Who waits for the signal in the tenant, ascending by subscriber. A copy: the table may change meanwhile. */
+  /** Returns a copy of the tenant's subscriptions to a signal, ascending by subscriber key. */
   ofSignal(signalName: string, tenantId: string): readonly SignalSubscription[] {
     return [...this.#bySignalName.keysOf(tenantScoped(tenantId, signalName))]
       .flatMap((key) => this.#get(key) ?? [])
       .sort((a, b) => subscriberOf(a) - subscriberOf(b));
   }
 
-  /** The same for a range of subscription keys, ascending by those. */
+  /** Returns the subscriptions to a signal within a range of subscription keys, in ascending key order. */
   ofSignalBetween(
     signalName: string,
     tenantId: string,
@@ -67,7 +67,7 @@ export class SignalSubscriptions {
     return this.#get(this.#bySignalName.first(tenantScoped(tenantId, signalName)));
   }
 
-  /** What an element instance or a process definition waits for, by signal name in storage order. */
+  /** Returns the subscriptions of an element instance or a process definition, by signal name in storage order. */
   ofSubscriber(subscriberKey: Key): readonly SignalSubscription[] {
     if (!this.#bySubscriber.hasAny(subscriberKey)) return [];
     return this.#bySubscriber

@@ -1,13 +1,15 @@
-/** The order in which the reference reads back what it stored under text (spec 12 §12.16). */
+/** The order in which Zeebe iterates over entries with string keys (spec 12 §12.16). */
 
-/** By length in UTF-8 first, then by bytes. */
+/** Compares two strings by their UTF-8 length, and then by their bytes. */
 export function compareStoredText(a: string, b: string): number {
   if (a === b) return 0;
   const lengthDifference = utf8Length(a) - utf8Length(b);
   return lengthDifference === 0 ? compareBytes(a, b) : lengthDifference;
 }
 
-/** As their UTF-8 bytes compare: like code units, but surrogates (U+10000 and above) come last. */
+/**
+ * Compares strings by their UTF-8 bytes. That is the order of code units, except that surrogates (U+10000 and above) come last.
+ */
 function compareBytes(a: string, b: string): number {
   const length = Math.min(a.length, b.length);
   for (let i = 0; i < length; i += 1) {

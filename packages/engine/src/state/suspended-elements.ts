@@ -1,18 +1,18 @@
-/** Which elements a suspension holds (spec 36 §2). Appliers and handlers go by the same rule. */
+/** Determines which elements a suspension affects (spec 36 §2). Appliers and handlers use the same rule. */
 import type { Key } from '@grevy/protocol';
 import { type ElementInstance, isTerminating } from './element-instance.js';
 import type { EngineState } from './engine-state.js';
 import type { JobState } from './job.js';
 
-/** What a job, a user task or an incident says about its place. */
+/** The keys by which a job, a user task or an incident refers to its element instance. */
 export interface ElementReference {
   readonly processInstanceKey: Key;
   readonly elementInstanceKey: Key;
 }
 
 /**
- * A cancellation must come to its end, so the listeners of what it terminates run. The elements that it has not reached yet stay
- * suspended: no worker gets their jobs in the meantime.
+ * Whether an element is suspended. An element that a cancellation is terminating is not, so that its listeners can run. Elements
+ * that the cancellation has not reached yet stay suspended, so no worker gets their jobs.
  */
 export function isSuspended(state: EngineState, element: ElementReference): boolean {
   if (!state.suspensions.has(element.processInstanceKey)) return false;

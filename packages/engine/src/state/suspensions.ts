@@ -15,18 +15,18 @@ import type { Table } from './table/table.js';
 const suspension = object((field) => ({
   suspendedMs: field.long(),
   actor: field.identifier(''),
-  /** A process that the instance is just calling is suspended as soon as it begins. */
+  /** Whether called instances are suspended too, including one that the instance is about to start. */
   includesCalledInstances: field.boolean(false),
-  /** The conditional subscriptions whose variables have changed since. */
+  /** The conditional subscriptions whose variables have changed during the suspension. */
   changedConditionKeys: field.keys(),
 }));
 
 export type Suspension = Infer<typeof suspension>;
 
 export class Suspensions {
-  /** By the key of the process instance. */
+  /** The suspensions, by process instance key. */
   readonly table: Table<Suspension>;
-  /** By the key of COMMAND_DEFERRED, which is the order in which they were deferred. */
+  /** The deferred commands, by the key of their COMMAND_DEFERRED event, which gives their order. */
   readonly deferredCommands: Table<ProcessInstanceSuspensionValue>;
   /** The migrations and modifications that are applied in parts, by the key of the process instance that they suspend (ADR 271). */
   readonly repairs: Table<ProcessInstanceRepairValue>;
@@ -67,7 +67,7 @@ export class Suspensions {
     });
   }
 
-  /** Oldest first. The table may change between two steps. */
+  /** Yields the deferred commands of an instance, oldest first. The table may change during the iteration. */
   *commandsOf(processInstanceKey: Key): Generator<readonly [Key, ProcessInstanceSuspensionValue]> {
     if (this.deferredCommands.size === 0) return;
     for (const key of this.#commandsByInstance.keysOf(processInstanceKey)) {
@@ -75,7 +75,7 @@ export class Suspensions {
     }
   }
 
-  /** The process instance has ended. */
+  /** Removes the suspension, the repair and the deferred commands of a process instance that has ended. */
   forget(processInstanceKey: Key): void {
     if (this.table.size > 0) this.table.delete(processInstanceKey);
     if (this.repairs.size > 0) this.repairs.delete(processInstanceKey);

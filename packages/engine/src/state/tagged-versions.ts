@@ -7,7 +7,7 @@ import type { TableSet } from './table/table-set.js';
 
 interface Tagged {
   readonly tenantId: string;
-  /** Versions with an empty one are not kept here. */
+  /** The version tag. Versions with an empty tag are not stored in this table. */
   readonly versionTag: string;
 }
 
@@ -38,7 +38,7 @@ export class TaggedVersions {
   }
 }
 
-/** Ids and tags of JSON files may contain any character, so no separator would do. */
+/** Builds the row key as JSON, because ids and tags from JSON files may contain any character, so no separator is safe. */
 function nameOf(kind: ReferenceKind, id: string, { tenantId, versionTag }: Tagged): string {
   return JSON.stringify([kind, tenantId, id, versionTag]);
 }

@@ -21,7 +21,7 @@ export function withFlowTaken(
   return flows.with(index, { ...taken, count: taken.count + 1 });
 }
 
-/** One token less on the flow. */
+/** Returns the waiting tokens with one token removed from the given flow. */
 export function withTokenDeleted(
   flows: readonly TakenSequenceFlow[],
   sequenceFlowId: string,
@@ -31,7 +31,7 @@ export function withTokenDeleted(
     .filter((flow) => flow.count > 0);
 }
 
-/** As if every incoming flow of the gateway had been taken once more. */
+/** Returns the waiting tokens with one token added to every incoming flow of the gateway. */
 export function withAllFlowsTaken(
   flows: readonly TakenSequenceFlow[],
   gateway: ParallelGateway,
@@ -39,7 +39,9 @@ export function withAllFlowsTaken(
   return gateway.incoming.reduce((taken, flow) => withFlowTaken(taken, gateway.id, flow.id), flows);
 }
 
-/** One activation of a gateway consumes one token of every flow that has any. */
+/**
+ * Returns the waiting tokens after an activation of the gateway, which consumes one token from each incoming flow that has any.
+ */
 export function withTokensConsumed(
   flows: readonly TakenSequenceFlow[],
   gatewayId: string,

@@ -1,11 +1,11 @@
 /**
- * Who has completed the user tasks of a scope, by the key of its element instance (ADR 137). The task's own element instance and
- * every scope around it have the completion, each for as long as it lives.
+ * Stores who has completed the user tasks of a scope, by the scope's element instance key (ADR 137). A completion is stored in
+ * the task's own element instance and in every enclosing scope, until that instance ends.
  */
 import { taskCompletion } from '@grevy/protocol';
 import { object } from '@grevy/protocol/schema';
 
 export const taskCompletions = object((field) => ({
-  /** At most one for each element id, so that a loop adds nothing. The latest is the last. */
+  /** The completions, latest last. Each element id has at most one, so that a loop does not make the list grow. */
   completions: field.listOf(taskCompletion),
 }));

@@ -10,14 +10,14 @@ import type { TableSet } from './table/table-set.js';
 export const timer = object((field) => ({
   key: field.key(),
   value: field.object(VALUE_TYPES.TIMER.value),
-  /** Its process instance is suspended or its schedule is paused, so it is never due. */
+  /** Whether the timer's process instance is suspended or its schedule is paused. Such a timer is never due. */
   isSuspended: field.boolean(false),
 }));
 export type Timer = Infer<typeof timer>;
 
 export class Timers {
   readonly table: Table<Timer>;
-  /** A start timer belongs to its process definition. */
+  /** Indexes timers by their element instance, and start timers by their process definition. */
   readonly #byOwner = new GroupIndex<Timer, number>(({ value }) =>
     value.elementInstanceKey > 0 ? value.elementInstanceKey : value.processDefinitionKey,
   );
@@ -42,7 +42,10 @@ export class Timers {
   }
 }
 
-/** NO_KEY for a start timer. A repeated one names the instance that it has started last, but belongs to its definition. */
+/**
+ * Returns a timer's process instance key, or NO_KEY for a start timer, although a repeated start timer names the last instance it
+ * started.
+ */
 export function instanceOfTimer({ elementInstanceKey, processInstanceKey }: Timer['value']): Key {
   return elementInstanceKey === NO_KEY ? NO_KEY : processInstanceKey;
 }

@@ -1,22 +1,22 @@
 /**
- * Where the tokens of a scope are that have no element instance. An inclusive join has to know that of each (spec 30 §2.1),
- * so in a process with one the scopes keep a list. In all other processes a count is enough.
+ * Tracks the tokens of a scope that have no element instance. An inclusive join must know where each token is (spec 30 §2.1), so
+ * the scopes of a process with such a join keep a list. Other processes need only a count.
  *
- * Invariant: in such a process, `activeSequenceFlows` is the number of tokens in `takenSequenceFlows` and
- * `approachedElementIds` together.
+ * Invariant: in such a process, `activeSequenceFlows` is the number of tokens in `takenSequenceFlows` and `approachedElementIds`
+ * together.
  */
 import type { FlowNode } from '@grevy/bpmn';
 import { copyOf, type ChangedInstance, type ElementInstance } from './element-instance.js';
 import type { EngineState } from './engine-state.js';
 import { countTokens, joinsTokens, withAllFlowsTaken, withTokensConsumed } from './taken-sequence-flows.js';
 
-/** A token is on its way to an element, where it will not wait for others. */
+/** Records a token that is on its way to an element, where it will not wait for other tokens. */
 export function tokenApproaches(scope: ChangedInstance, target: FlowNode): void {
   scope.approachedElementIds = [...scope.approachedElementIds, target.id];
   recountTokens(scope);
 }
 
-/** An element is being activated, and takes the tokens that have led to it. */
+/** Consumes the tokens that have led to an element that is being activated. */
 export function tokensArrive(scope: ChangedInstance, element: FlowNode): void {
   const index = scope.approachedElementIds.indexOf(element.id);
   if (index >= 0) scope.approachedElementIds = scope.approachedElementIds.toSpliced(index, 1);
@@ -25,7 +25,7 @@ export function tokensArrive(scope: ChangedInstance, element: FlowNode): void {
   recountTokens(scope);
 }
 
-/** The scope is interrupted. */
+/** Removes all tokens of a scope that has been interrupted. */
 export function dropTokens(scope: ChangedInstance): void {
   scope.approachedElementIds = [];
   scope.takenSequenceFlows = [];
@@ -33,8 +33,8 @@ export function dropTokens(scope: ChangedInstance): void {
 }
 
 /**
- * A client activates an element, by a start instruction or a modification. A joining gateway then fires once, and leaves
- * the tokens that wait there.
+ * Places the tokens for an element that a client activates by a start instruction or a modification. A joining gateway then fires
+ * once, without consuming the tokens that already wait there.
  */
 export function placeToken(state: EngineState, scope: ElementInstance, element: FlowNode): void {
   const { hasInclusiveJoin } = state.processModel(scope.value.processDefinitionKey);

@@ -27,12 +27,12 @@ const change = object((field) => ({
   value: field.object(VALUE_TYPES.USER_TASK.value),
   /** How many of the listeners have been given a job. */
   startedListeners: field.int(0),
-  /** Those for this event when the change began, in the order in which they run. */
+  /** The global listeners that existed for this event when the change began, in the order in which they run. */
   globalListeners: field.listOf(VALUE_TYPES.GLOBAL_LISTENER.value),
-  /** These two if variables are being set on the task. */
+  /** This field and `updateSemantics` are set only if the change sets variables on the task. */
   variableDocumentKey: field.key(NO_KEY),
   updateSemantics: field.enumeration(VARIABLE_UPDATE_SEMANTICS, 'PROPAGATE'),
-  /** These two say who has asked for the change (ADR 137). */
+  /** This field and `actorSource` identify who requested the change (ADR 137). */
   actor: field.identifier(''),
   actorSource: field.enumeration(ACTOR_SOURCES, 'NONE'),
 }));
@@ -42,7 +42,7 @@ export const NO_CHANGE: UserTaskChange = change.create({ value: VALUE_TYPES.USER
 
 const userTask = object((field) => ({
   state: field.enumeration(USER_TASK_STATES),
-  /** Without the change. While the task is CREATING, it has the assignee of the model. */
+  /** The task without its pending change. While the task is CREATING, it has the assignee of the model. */
   value: field.object(VALUE_TYPES.USER_TASK.value),
   change: field.object(change, NO_CHANGE),
 }));
@@ -51,7 +51,7 @@ export type UserTask = Infer<typeof userTask>;
 export class UserTasks {
   readonly #byElement = new GroupIndex<UserTask, number>(({ value }) => value.elementInstanceKey);
   readonly native: Table<UserTask>;
-  /** Of job-based tasks that have been assigned or updated, by the key of the job, whose headers stay as they are. */
+  /** The attributes of job-based tasks that have been assigned or updated, by job key. The job's headers are not changed. */
   readonly jobAttributes: Table<UserTaskAttributes>;
 
   constructor(tables: TableSet) {

@@ -25,12 +25,12 @@ export function visibleVariable(state: VariableScopes, scopeKey: Key, name: stri
   return undefined;
 }
 
-/** The value of that variable. */
+/** Returns the value of the variable that is visible from a scope. */
 export function variableOf(state: VariableScopes, scopeKey: Key, name: string): JsonText | undefined {
   return visibleVariable(state, scopeKey, name)?.value;
 }
 
-/** The scope of that variable. */
+/** Returns the innermost scope that has a variable with this name, starting at `scopeKey`. */
 export function scopeOfVariable(state: VariableScopes, scopeKey: Key, name: string): Key | undefined {
   let scope: Key | undefined = scopeKey;
   while (scope !== undefined && state.localVariable(scope, name) === undefined)
@@ -56,7 +56,7 @@ export function visibleVariables(
 ): JsonDocument {
   const wanted = fetchVariables.length > 1 ? [...new Set(fetchVariables)] : fetchVariables;
   const entries: DocumentEntry[] = [];
-  // Most variables are those of one scope, where nothing can be hidden.
+  // This set is created lazily, because the variables usually come from one scope, where none can be shadowed.
   let hidden: Set<string> | undefined;
   for (let scope: Key | undefined = scopeKey; scope !== undefined; scope = state.parentScopeOf(scope)) {
     const variables = inStorageOrder(
@@ -72,7 +72,7 @@ export function visibleVariables(
   return documentFromEntries(entries);
 }
 
-/** Reads no other variable: the scope may have many, and they may have left the memory. */
+/** Reads only the named variables of a scope, because the scope may have many others, which may have been evicted. */
 function namedVariables(state: VariableScopes, scopeKey: Key, names: readonly string[]): Variable[] {
   const variables: Variable[] = [];
   for (const name of names) {
@@ -82,7 +82,7 @@ function namedVariables(state: VariableScopes, scopeKey: Key, names: readonly st
   return variables;
 }
 
-/** Up to so many variables are put in order one by one: the built-in sort takes a kilobyte to begin. */
+/** Up to this many variables are sorted by hand, because the built-in sort allocates about a kilobyte on each call. */
 const FEW_VARIABLES = 8;
 
 function inStorageOrder(variables: readonly Variable[]): readonly Variable[] {

@@ -7,14 +7,17 @@ export const variable = object((field) => ({
   scopeKey: field.key(),
   name: field.identifier(),
   value: field.jsonText(),
-  /** Of a list that is written item by item: the position of the record that last had all of it (ADR 244). Otherwise 0. */
+  /**
+   * For a list that is written item by item, the position of the last record that held the whole list (ADR 244). Otherwise it is
+   * 0.
+   */
   basePosition: field.long(0),
   /** Where an input mapping has put references to secrets (ADR 225). */
   secretPlaces: field.listOf(secretPlace),
 }));
 export type Variable = Infer<typeof variable>;
 
-/** A list that is written item by item. Its text is built only for those who read `value`, such as a checkpoint. */
+/** A list that is written item by item. Its text is built only when `value` is read, for example for a checkpoint. */
 export class ListVariable implements Variable {
   readonly key: Key;
   readonly scopeKey: Key;
@@ -37,7 +40,7 @@ export class ListVariable implements Variable {
   }
 }
 
-/** Undefined if the value is not a list. */
+/** Returns a variable's value as a list, or undefined if it is not a list. */
 export function listOf(stored: Variable): JsonList | undefined {
   return stored instanceof ListVariable ? stored.list : JsonList.of(stored.value);
 }

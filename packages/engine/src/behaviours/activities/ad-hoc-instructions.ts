@@ -1,4 +1,4 @@
-/** The two things that an ad-hoc sub-process is told, by its model or from outside: to activate elements, and to complete (spec 30 §4). */
+/** Activates elements of an ad-hoc sub-process, or completes it, as its model or a client instructs (spec 30 §4). */
 import type { AdHocSubProcess, CompiledExpression } from '@grevy/bpmn';
 import { EMPTY_DOCUMENT, type AdHocActivation } from '@grevy/protocol';
 import { requestTerminationOfChildren } from '../../elements/container.js';
@@ -20,7 +20,7 @@ export function isAdHocSubProcess(context: ElementContext): context is Context {
   return context.element.elementType === 'AD_HOC_SUB_PROCESS';
 }
 
-/** What `activeElementsCollection` asks for. */
+/** Evaluates `activeElementsCollection` to the list of elements to activate. */
 export function evaluateActiveElements(
   { processing, element, key }: Context,
   expression: CompiledExpression | undefined,
@@ -40,7 +40,7 @@ export function evaluateActiveElements(
   return violation === undefined ? activations : new Failure('EXTRACT_VALUE_ERROR', violation.reason);
 }
 
-/** Why none of the elements may be activated; undefined if all may. */
+/** Returns the reason why the activations are rejected as a whole, or undefined if all are valid. */
 export function activationsViolation(
   { activatableElements }: AdHocSubProcess,
   activations: readonly AdHocActivation[],
@@ -60,7 +60,10 @@ export function activationsViolation(
   return { type: 'NOT_FOUND', reason: `${prefix} No BPMN elements found with ids: ${ids}.` };
 }
 
-/** The inner instances exist at once, so the sub-process cannot complete before their elements have run. */
+/**
+ * Activates each element in a new inner instance. The inner instances are created at once, so that the sub-process cannot
+ * complete before the elements have run.
+ */
 export function activateElements(context: Context, activations: readonly AdHocActivation[]): void {
   const { processing, element, key, value } = context;
   const inner = valueFor(value, element.innerInstance, key);
@@ -79,7 +82,7 @@ export function activateElements(context: Context, activations: readonly AdHocAc
   }
 }
 
-/** Records the decision. The sub-process completes when its last child has ended, which may be now. */
+/** Records that the completion condition is fulfilled. The sub-process completes as soon as it has no children. */
 export function completeAdHocSubProcess(context: Context, cancelRemainingInstances: boolean): void {
   const { processing, key, value } = context;
   processing.event('AD_HOC_SUB_PROCESS_INSTRUCTION', 'COMPLETED', key, {

@@ -30,12 +30,15 @@ export function describeElements(context: ElementContext<AdHocSubProcess>): void
 
 /** The output collection with one more item, before it is written. */
 export interface NextOutput {
-  /** The scope of the sub-process as it will be. */
+  /** The variables of the sub-process, including the extended collection. */
   readonly evaluationContext: EvaluationContext;
   write(): void;
 }
 
-/** @param child the inner instance or event sub-process that completes */
+/**
+ * Evaluates the output element of a completing child, and prepares its addition to the output collection.
+ * @param child the inner instance or event sub-process that completes
+ */
 export function nextOutput(
   context: ElementContext<AdHocSubProcess>,
   child: ElementContext,

@@ -1,4 +1,4 @@
-/** Finds the version that an element refers to, or says why there is none (spec 30 §6.2). */
+/** Finds the deployed version that an element refers to, or describes why none was found (spec 30 §6.2). */
 import type { Binding, ReferenceKind } from '@grevy/bpmn';
 import { keyToText, type ErrorType, type Key } from '@grevy/protocol';
 import type { ElementContext } from '../../elements/element.js';
@@ -8,9 +8,9 @@ import { lookupFailure } from './decisions.js';
 
 interface IncidentTexts {
   readonly errorType: ErrorType;
-  /** Completes "Expected to …" before the id. */
+  /** The words between "Expected to" and the id in an incident message. */
   readonly action: string;
-  /** Completes "deployed together with the intended …". */
+  /** The words after "deployed together with the intended" in an incident message. */
   readonly intended: string;
   notDeployed(id: string): string;
 }
@@ -47,7 +47,7 @@ const INCIDENTS: Readonly<Record<ReferenceKind, IncidentTexts>> = {
   },
 };
 
-/** The key of the version. */
+/** Returns the key of the version that the binding selects, or a failure if that version is not deployed. */
 export function resolveBinding(
   context: ElementContext,
   kind: ReferenceKind,

@@ -1,4 +1,4 @@
-/** The way from a call activity to the process that it calls, and back (spec 11 §11.9). */
+/** Starts the process that a call activity calls, and continues the call activity when that process ends (spec 11 §11.9). */
 import { businessIdViolation, type CallActivity, withWarnings } from '@grevy/bpmn';
 import { EMPTY_DOCUMENT, VALUE_TYPES, type JsonDocument, type Key, type ValueOf } from '@grevy/protocol';
 import type { ElementContext } from '../../elements/element.js';
@@ -21,7 +21,7 @@ import { mergeLocal } from '../variables/variables.js';
 
 export interface Call {
   readonly definition: ValueOf<'PROCESS'>;
-  /** Empty for none. */
+  /** The business id of the called instance, or an empty string if it has none. */
   readonly businessId: string;
 }
 
@@ -32,7 +32,10 @@ export function evaluateCall(context: ElementContext<CallActivity>): Call | Fail
   return isFailure(businessId) ? businessId : { definition, businessId };
 }
 
-/** Null means no id, unless a warning shows that it was not meant, as when a variable is missing (spec 36 §6). */
+/**
+ * Evaluates the business id of the called instance. A null result means no id, unless the evaluation also gave a warning, for
+ * example about a missing variable (spec 36 §6).
+ */
 function evaluateBusinessId({
   processing,
   element,
@@ -75,7 +78,7 @@ function findCalledProcess(context: ElementContext<CallActivity>): ValueOf<'PROC
   return processing.state.processDefinitions.getOrThrow(definitionKey).value;
 }
 
-/** Ends a recursion that would fill the partition (spec 30 §7.4). */
+/** Returns a failure at the maximum call depth, so that a recursion cannot fill the partition (spec 30 §7.4). */
 function checkCallDepth(
   { state, environment }: Processing,
   callerKey: Key,
@@ -91,7 +94,7 @@ function checkCallDepth(
   );
 }
 
-/** Asks for the process instance; its variables are there before its first event. */
+/** Writes the command that activates the called process, and sets its variables before that command is processed. */
 export function startCalledProcess(
   context: ElementContext<CallActivity>,
   { definition, businessId }: Call,
@@ -110,7 +113,7 @@ function variablesForCalledProcess({ processing, element, key }: ElementContext<
   return passesLocalVariables(element) ? localDocument(processing.state, key) : EMPTY_DOCUMENT;
 }
 
-/** Whether the called process gets the variable of this name that the call activity sees. */
+/** Whether the call activity passes the variable with this name to the called process. */
 export function passesVariable(
   { processing, element, key }: ElementContext<CallActivity>,
   name: string,
@@ -119,7 +122,7 @@ export function passesVariable(
   return passesLocalVariables(element) && processing.state.localVariable(key, name) !== undefined;
 }
 
-/** The loop variables alone are not handed over, as in 8.3. */
+/** Whether the call activity passes its local variables. As in Zeebe 8.3, it does not if it has only loop variables. */
 function passesLocalVariables({ inputMappings, listeners, flowScope }: CallActivity): boolean {
   return (
     inputMappings !== undefined ||
@@ -129,15 +132,15 @@ function passesLocalVariables({ inputMappings, listeners, flowScope }: CallActiv
 }
 
 /**
- * Whether the call activity of a called process has ended before the process began: its commands stood in another batch
- * than those of the call activity. The reference lets such a process run, and nobody can cancel it.
+ * Whether the call activity ended before its called process began, which can happen if their commands were in different batches.
+ * Zeebe lets such a process run, although it cannot be canceled.
  */
 export function isAbandoned(context: ElementContext): boolean {
   const { bpmnElementType, parentElementInstanceKey } = context.value;
   return bpmnElementType === 'PROCESS' && parentElementInstanceKey > 0 && callerOf(context) === undefined;
 }
 
-/** The called process has completed: its call activity completes too, or goes on terminating. */
+/** Completes the call activity of a completed process. If the call activity is terminating, its termination continues. */
 export function completeCallingActivity(process: ElementContext): void {
   const caller = callerOf(process);
   if (caller === undefined) return;
@@ -149,7 +152,7 @@ export function completeCallingActivity(process: ElementContext): void {
   }
 }
 
-/** The called process has terminated: so has its call activity, if it was the one that asked for it. */
+/** Continues the termination of the call activity, if it is terminating, after its called process has terminated. */
 export function continueCallingActivity(process: ElementContext): void {
   const caller = callerOf(process);
   if (caller === undefined) return;

@@ -8,7 +8,7 @@ import type { Failure } from '../../failure.js';
 import type { ElementInstance } from '../../state/element-instance.js';
 import { evaluateBoolean, evaluationContextOf } from '../variables/expressions.js';
 
-/** Whether the condition is fulfilled; false without one. The counters hide variables of their names. */
+/** Whether the completion condition is met; false if there is none. Counters such as `numberOfInstances` shadow variables. */
 export function isCompletionConditionFulfilled(
   { processing, element, key }: ElementContext<MultiInstanceBody>,
   inner: ElementContext,

@@ -16,7 +16,7 @@ import { storedText, VARIABLE_TEXTS } from '../variables/result-text.js';
 
 type EvaluationValue = ValueOf<'DECISION_EVALUATION'>;
 
-/** The business rule task that asks for the evaluation. */
+/** Identifies the business rule task for which a decision is evaluated. */
 export type EvaluationContext = Pick<
   EvaluationValue,
   'bpmnProcessId' | 'processDefinitionKey' | 'processInstanceKey' | 'elementId' | 'elementInstanceKey'
@@ -38,7 +38,7 @@ export interface WrittenEvaluation {
   readonly value: EvaluationValue;
 }
 
-/** Why no decision can be evaluated; `decision` is the id or key that was asked for. */
+/** Formats the error message for a failed lookup. `decision` is the requested id or key. */
 export function lookupFailure(decision: string, reason: string): string {
   return `Expected to evaluate decision '${decision}', but ${reason}`;
 }
@@ -78,7 +78,7 @@ function evaluate(processing: Processing, decision: DecisionValue, variables: Lo
   if (model === undefined) {
     return failed(decisionId, decisionId, 'the decision requirements graph is invalid', []);
   }
-  // Writing the audit and the result as JSON counts too.
+  // Serializing the audit and the result as JSON also counts against the expression budget.
   return metered(processing.expressionBudget, () => evaluateModel(processing, model, decision, variables));
 }
 
@@ -94,7 +94,7 @@ function evaluateModel(
   if (!evaluation.ok) {
     return failed(decisionId, evaluation.failedDecisionId, evaluation.message, evaluatedDecisions);
   }
-  // Decisions work on converted values, so a context of a variable keeps nothing of its text.
+  // Decisions work on parsed values, so an object in the result does not keep the original JSON text of its variable.
   const output = jsonOf(processing, decision, evaluation.value);
   if (!output.ok) return failed(decisionId, decisionId, output.failure, evaluatedDecisions);
   return {
@@ -119,14 +119,14 @@ function failed(
   };
 }
 
-/** Invoked business knowledge models are among them; they have neither key nor version. */
+/** Lists the evaluated decisions of an audit. Invoked business knowledge models are included, without a key or a version. */
 function evaluatedDecisionsOf(
   processing: Processing,
   decision: DecisionValue,
   audit: readonly Audit[],
 ): readonly EvaluatedDecision[] {
   const { decisionRequirementsKey, tenantId } = decision;
-  // The audit only informs: a value that is too deep or too long to be written is left out of it as null.
+  // Serializes a value for the audit. The audit is only informational, so a value that is too deep or too long becomes null.
   const auditText = (value: FeelValue): JsonText => {
     const text = jsonOf(processing, decision, value);
     return text.ok ? (text.json as JsonText) : JSON_NULL;

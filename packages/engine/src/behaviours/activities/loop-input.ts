@@ -11,7 +11,7 @@ import { setLocalVariable } from '../variables/variables.js';
 
 export const LOOP_COUNTER = 'loopCounter';
 
-/** Of a UTF-16 unit in UTF-8. */
+/** The maximum number of UTF-8 bytes for one UTF-16 code unit. */
 const MAX_BYTES_PER_CHARACTER = 3;
 
 /** The collection with which a body is activated. */
@@ -62,8 +62,8 @@ interface Items {
 }
 
 /**
- * The items at a step of the loop: the stored ones, or else those that the variables of the scope give at present. The state
- * decides and not the model, because a body may have been migrated.
+ * Returns the stored items of the loop, or evaluates the input collection if no items are stored. The state decides this rather
+ * than the model, because the body may have been migrated.
  */
 export function itemsOf(body: ElementContext<MultiInstanceBody>, scopeKey: Key): Items | Failure {
   const { processing, element, key } = body;
@@ -83,7 +83,7 @@ function itemText(body: ElementContext, item: FeelValue): JsonText | Failure {
   return resultText(body, item, 'EXTRACT_VALUE_ERROR');
 }
 
-/** Gives an inner instance its item, the variable of its output, and its number. */
+/** Sets the loop variables of an inner instance: the input element, the output element and `loopCounter`. */
 export function setLoopVariables(
   context: ElementContext<MultiInstanceBody>,
   inner: ElementContext,

@@ -29,7 +29,7 @@ export function createOutputCollection(
     setLocalVariable(processing, key, value, output.collection, JsonList.textOfNulls(size));
 }
 
-/** Puts the result of an inner instance that completes in its place. */
+/** Stores the result of a completing inner instance at its index in the output collection. */
 export function collectOutput(
   body: ElementContext<MultiInstanceBody>,
   inner: ElementContext,
@@ -69,7 +69,7 @@ function replaceOutput(
   return undefined;
 }
 
-/** The type of a value that is not a list, by the names of the reference's storage format. */
+/** Returns the type of a JSON value other than a list, as Zeebe's storage format names it. */
 export function storedTypeOf(text: JsonText | undefined): string {
   switch (text?.[0]) {
     case undefined:
@@ -87,7 +87,7 @@ export function storedTypeOf(text: JsonText | undefined): string {
   }
 }
 
-/** Hands the collection of a completing body, or ad-hoc sub-process, to the scopes around it. */
+/** Propagates the output collection of a completing multi-instance body or ad-hoc sub-process to the enclosing scopes. */
 export function propagateOutputCollection(
   { processing, key, value }: ElementContext,
   output: Pick<LoopOutput, 'collection'> | undefined,
@@ -99,8 +99,8 @@ export function propagateOutputCollection(
 }
 
 /**
- * A called process starts with a copy of the output collections around its call activity. Bringing that copy back would undo
- * what other instances have added since (spec 30 §4.4).
+ * Removes the enclosing output collections from the result of a called process. The process started with copies of them, and
+ * propagating those copies would undo the items that other instances have added since (spec 30 §4.4).
  */
 export function withoutOutputCollections(
   state: EngineState,
@@ -111,7 +111,7 @@ export function withoutOutputCollections(
   let kept = result;
   for (let key: Key | undefined = callActivityKey; key !== undefined; key = state.parentScopeOf(key)) {
     const collection = protectedCollectionOf(state.modelElement(state.instanceOf(key).value));
-    // A nearer variable of that name takes the value instead.
+    // If an inner scope has a variable of the same name, that variable receives the value, and the collection is safe.
     if (collection !== undefined && passedKeys.every((passed) => !state.localVariable(passed, collection))) {
       kept = documentFromEntries(documentEntries(kept).filter(([name]) => name !== collection));
     }

@@ -1,6 +1,6 @@
 /**
- * What follows the termination of an element: the boundary event that interrupted it, or its flow scope
- * (spec 11 §11.5, spec 10 §3.5.2).
+ * Continues after an element has terminated, at its interrupting boundary event or in its flow scope (spec 11 §11.5, spec 10
+ * §3.5.2).
  */
 import type { ElementContext } from '../../elements/element.js';
 import { informScopeOfTermination, writeTerminated } from '../../elements/transitions.js';
@@ -8,7 +8,10 @@ import { isActive } from '../../state/element-instance.js';
 import { activateTriggeredEvent } from './event-triggers.js';
 import { isInterruptedByInstruction } from '../instances/runtime-instructions.js';
 
-/** ELEMENT_TERMINATED, then the pending boundary event if its flow scope can still take it, else the flow scope goes on. */
+/**
+ * Writes ELEMENT_TERMINATED, and activates the pending boundary event if the flow scope is still active and uninterrupted.
+ * Otherwise it notifies the flow scope of the termination.
+ */
 export function terminateOrActivateBoundaryEvent(context: ElementContext): void {
   const { processing, value } = context;
   const flowScope = processing.state.elementInstances.get(value.flowScopeKey);
@@ -22,7 +25,7 @@ export function terminateOrActivateBoundaryEvent(context: ElementContext): void 
   }
 }
 
-/** Triggers of event sub-processes that could not start may wait before that of the boundary event. */
+/** Returns the first triggered boundary event. It skips the triggers of event sub-processes that could not start. */
 function pendingBoundaryEvent({ processing, process, key }: ElementContext) {
   for (const trigger of processing.state.instanceOf(key).eventScope.triggers) {
     const event = process.elementsById.get(trigger.targetElementId);

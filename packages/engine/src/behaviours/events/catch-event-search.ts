@@ -1,8 +1,9 @@
 /**
- * Finds what catches a thrown error or escalation: from an element instance outwards through its scopes, and on through
- * the call activity that started the process (spec 11 §11.11, §11.12). Catch events of one scope are tried by code,
- * descending, so that a catch-all (the empty code) comes last; of equal codes that of an event sub-process comes before
- * that of a boundary event (the order of spec 11 §11.3.1).
+ * Finds the catch event for a thrown error or escalation. The search goes outwards through the scopes, and continues at the call
+ * activity that started the process (spec 11 §11.11, §11.12).
+ *
+ * Within a scope, events are tried in descending order of their codes, so a catch-all (the empty code) comes last. For equal
+ * codes, an event sub-process precedes a boundary event (spec 11 §11.3.1).
  */
 import {
   isInterruptingHandler,
@@ -37,7 +38,7 @@ export function isCaught(found: Caught | UncaughtError): found is Caught {
   return 'event' in found;
 }
 
-/** What catches an error; scopes that are inactive or interrupted catch none. */
+/** Finds the catch event for an error. Inactive and interrupted scopes catch no errors. */
 export function findErrorCatchEvent(
   state: EngineState,
   errorCode: string,
@@ -63,8 +64,9 @@ export function findErrorCatchEvent(
 }
 
 /**
- * What catches an escalation; unlike an error it also meets the catch events of the first interrupted scope. An escalation that
- * leaves an interrupting event sub-process passes the events that can no longer be triggered, or its throw event would stay for ever.
+ * Finds the catch event for an escalation. Unlike for an error, the events of the first interrupted scope are included. When an
+ * escalation leaves an interrupting event sub-process, events that can no longer be triggered are skipped, because the throw
+ * event would otherwise never end.
  */
 export function findEscalationCatchEvent(
   state: EngineState,
@@ -85,13 +87,13 @@ export function findEscalationCatchEvent(
 }
 
 /**
- * The instance and its flow scopes up to and including the first that is inactive or interrupted, then the same from
- * the call activity that started the process, while that one is active.
+ * Yields the instance and its flow scopes, up to and including the first inactive or interrupted scope. It then repeats this from
+ * the call activity that started the process, if that call activity is active.
  */
 function* scopesOutwards(state: EngineState, startKey: Key): Generator<ElementInstance, void, undefined> {
   let instance = state.elementInstances.get(startKey);
   while (instance !== undefined) {
-    // The process is asked, because the records of what a modification has activated name no call activity.
+    // The key is read from the process instance, because elements that a modification has activated name no call activity.
     const callActivityKey = state.instanceOf(instance.value.processInstanceKey).value
       .parentElementInstanceKey;
     let scope: ElementInstance | undefined = instance;
@@ -109,8 +111,8 @@ function isOpen(scope: ElementInstance): boolean {
 }
 
 /**
- * A scope that a modification has continued after an interruption starts no event sub-process any more. Nothing is going to
- * terminate the throwing element there, so the search passes these events.
+ * Whether the search must skip this start event. A scope that a modification has continued after an interruption starts no more
+ * event sub-processes, so nothing would terminate the throwing element.
  */
 function isDisabled(event: CodedCatchEvent, scope: ElementInstance): boolean {
   const { accepting, interrupted } = scope.eventScope;
@@ -143,7 +145,7 @@ function codeOf({ event }: CodedCatchEvent): string | undefined {
   }
 }
 
-/** The message of the incident of an error that nothing catches (spec 13 §3.3). Programs match Zeebe's text, so the reason follows it. */
+/** Formats the incident message for an uncaught error (spec 13 §3.3). Programs match Zeebe's text, so the reason is appended. */
 export function uncaughtErrorMessage(
   errorCode: string,
   errorMessage: string,

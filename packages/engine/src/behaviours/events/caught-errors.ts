@@ -11,7 +11,10 @@ interface ThrownError {
   readonly elementId: string;
 }
 
-/** A boundary event needs another record to keep the error, so the error is stored only for an event that reads it. */
+/**
+ * Triggers an error catch event. The error is stored only if the event reads it, because a boundary event needs an additional
+ * record for that.
+ */
 export function triggerErrorEvent(
   scope: ElementContext,
   event: CatchEvent,

@@ -13,9 +13,9 @@ import type { EngineState } from '../../state/engine-state.js';
 const INNER_INSTANCE = 'AD_HOC_SUB_PROCESS_INNER_INSTANCE';
 
 /**
- * Takes the subscriptions that the throw event can see, and starts their handlers. When a batch has no capacity for more, the
- * next subscription is taken all the same, so that the event keeps waiting, and a command goes on with it.
- * @param beforeKey for that command: what has completed since the event was thrown has a higher key
+ * Assigns the visible subscriptions to the throw event, and starts their handlers. When the batch is full, one more subscription
+ * is assigned so that the event keeps waiting, and a follow-up command continues from there.
+ * @param beforeKey set by that command to skip higher keys, which belong to activities that completed after the throw
  */
 export function startHandlers(thrower: ElementContext, beforeKey: Key = NO_KEY): void {
   const { processing } = thrower;
@@ -40,7 +40,7 @@ export function startHandlers(thrower: ElementContext, beforeKey: Key = NO_KEY):
   }
 }
 
-/** The token passes the boundary event, and the handler runs beside the throw event, in its flow scope. */
+/** Passes a token through the compensation boundary event, and activates the handler in the flow scope of the throw event. */
 export function activateHandler(thrower: ElementContext, subscription: CompensationSubscription): void {
   const { processing, value } = thrower;
   const { boundaryEvent, handler } = compensationOf(thrower, subscription);
@@ -63,7 +63,10 @@ export function activateHandler(thrower: ElementContext, subscription: Compensat
   );
 }
 
-/** A handler has completed, or a modification has terminated it. The last one lets its throw event go on. */
+/**
+ * Ends the subscription of a handler that has completed or was terminated by a modification. After the last handler, the throw
+ * event completes.
+ */
 export function releaseThrowEvent(
   processing: Processing,
   { key, value }: CompensationSubscription,
@@ -76,7 +79,10 @@ export function releaseThrowEvent(
   processing.followUp('PROCESS_INSTANCE', 'COMPLETE_ELEMENT', thrower.key, thrower.value);
 }
 
-/** Those of its flow scope. From directly inside an event sub-process it also sees those of the scope around that. */
+/**
+ * Yields the open subscriptions in the flow scope of the throw event. A throw event directly inside an event sub-process also
+ * sees the subscriptions of the enclosing scope.
+ */
 function* visibleSubscriptions(thrower: ElementContext): Generator<CompensationSubscription> {
   const { element, processing } = thrower;
   invariant(
@@ -93,7 +99,10 @@ function* visibleSubscriptions(thrower: ElementContext): Generator<CompensationS
   }
 }
 
-/** The activities of an ad-hoc sub-process are drawn in one scope, but complete in its inner instances. */
+/**
+ * Yields the open subscriptions of a scope. For an ad-hoc sub-process this includes its inner instances, because its activities
+ * complete there.
+ */
 function* openInDrawnScope(
   state: EngineState,
   { key, value }: ElementInstance,

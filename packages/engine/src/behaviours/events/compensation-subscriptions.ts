@@ -1,13 +1,13 @@
-/** What the end of an element instance means for later compensation (spec 30 §1.2, §1.3). */
+/** Creates and deletes compensation subscriptions when an element instance ends (spec 30 §1.2, §1.3). */
 import { VALUE_TYPES } from '@grevy/protocol';
 import type { ElementContext } from '../../elements/element.js';
 import { BATCH_RESERVE_BYTES, MAX_CHILDREN_PER_BATCH_COMMAND } from '../../limits.js';
 
-/** An activity that completes leaves a subscription if it has a handler, or if something inside of it has left one. */
+/** Creates a subscription for a completing activity if it has a compensation handler or contains an open subscription. */
 export function recordCompletion(context: ElementContext): void {
   const { processing, element, key } = context;
   const subscriptions = processing.state.compensationSubscriptions;
-  // Events and gateways are never compensated, and neither is what ran inside a process or an event sub-process that ends.
+  // Only activities are compensated. The subscriptions inside a process or an event sub-process end with it.
   if ('compensations' in element) {
     for (const { handler } of element.compensations) createSubscription(context, handler.id);
     if (element.compensations.length > 0 || subscriptions.isEmpty) return;
@@ -18,8 +18,8 @@ export function recordCompletion(context: ElementContext): void {
 }
 
 /**
- * Writes DELETED for the subscriptions that end with an element instance. A long loop may have left more of them than a
- * batch holds; the rest goes with the element's last event, without records of their own.
+ * Writes DELETED for the subscriptions that end with an element instance. After a long loop they may not all fit into the batch;
+ * the element's last event then removes the remaining subscriptions without further records.
  */
 export function deleteEndingSubscriptions({ processing, key }: ElementContext): void {
   const subscriptions = processing.state.compensationSubscriptions;

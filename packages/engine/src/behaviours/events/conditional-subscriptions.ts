@@ -60,7 +60,10 @@ export function conditionalStartSubscriptionOf(
   });
 }
 
-/** @param subscriberKey an element instance or a process definition */
+/**
+ * Closes the subscriber's subscriptions whose events match `isOf`.
+ * @param subscriberKey an element instance or a process definition
+ */
 export function closeConditionalSubscriptions(
   processing: Processing,
   subscriberKey: Key,

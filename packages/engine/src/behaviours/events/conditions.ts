@@ -1,7 +1,7 @@
 /**
  * Evaluates the conditions of conditional events, and writes the commands that trigger them (spec 30 §3.2, ADR 129).
  *
- * All conditions are evaluated in the step that changes the variables, so each sees the values of that moment.
+ * All conditions are evaluated in the step that changes the variables, so each condition sees the values of that step.
  */
 import { compile, type FeelExpression } from '@grevy/feel';
 import { NO_KEY, VALUE_TYPES, type Key } from '@grevy/protocol';
@@ -21,7 +21,7 @@ export interface VariableChange {
   readonly kind: 'create' | 'update';
 }
 
-/** Evaluates, once each, the conditions that one write of any number of variables concerns. */
+/** Evaluates each condition that is affected by a write of variables, once per write. */
 export function evaluateConditionsAfter(
   processing: Processing,
   processInstanceKey: Key,
@@ -38,7 +38,7 @@ export function evaluateConditionsAfter(
   evaluateConditions(processing, processInstanceKey, [...concerned.values()]);
 }
 
-/** Whether the filter lets the change through, and no nearer variable of that name hides it. */
+/** Whether the change passes the subscription's event filter, and no variable of an inner scope shadows the changed variable. */
 function notices(
   state: EngineState,
   { value, scopeKeys }: ConditionalSubscription,
@@ -48,7 +48,10 @@ function notices(
   return scopeKeys.find((key) => state.localVariable(key, change.name) !== undefined) === change.scopeKey;
 }
 
-/** Outer scopes come first. An interrupting event that is to be triggered ends the round in its scope and below it. */
+/**
+ * Evaluates the conditions, outer scopes first. Once an interrupting event's condition is met, the remaining conditions of its
+ * scope and of the scopes inside it are skipped.
+ */
 export function evaluateConditions(
   processing: Processing,
   processInstanceKey: Key,
@@ -77,7 +80,7 @@ export function evaluateConditions(
   if (met.length > 0) requestTriggers(processing, processInstanceKey, met);
 }
 
-/** A condition that could not be evaluated to its end may be true, so it must not pass for false. */
+/** Raises an incident for a condition that exceeded the expression budget. It may be true, so it must not count as false. */
 function suspendOverBudget(processing: Processing, { value }: ConditionalSubscription): void {
   const { state, expressionBudget } = processing;
   const instance = state.instanceOf(value.processInstanceKey);
@@ -95,14 +98,17 @@ function outerFirst(a: ConditionalSubscription, b: ConditionalSubscription): num
   return a.scopeKeys.length - b.scopeKeys.length || a.key - b.key;
 }
 
-/** An activity that writes its own result is completing, so the result never triggers its boundary events. */
+/**
+ * Whether the scope can still be triggered. An activity is already completing when it writes its result, so that result never
+ * triggers its boundary events.
+ */
 function isWaiting(state: EngineState, { value }: ConditionalSubscription): boolean {
   const scope = state.instanceOf(value.scopeKey);
   const isEnding = scope.state === 'ELEMENT_COMPLETING' || scope.state === 'ELEMENT_TERMINATING';
   return !isEnding && acceptsTrigger(state, scope, value.catchEventId);
 }
 
-/** That of the model, unless the subscription has kept another one in a migration (spec 30 §8.2). */
+/** Returns the condition from the model, unless the subscription has kept a different one in a migration (spec 30 §8.2). */
 function conditionOf(state: EngineState, { value }: ConditionalSubscription): FeelExpression {
   const element = state.processModel(value.processDefinitionKey).elementsById.get(value.catchEventId);
   const definition = element !== undefined && 'event' in element ? element.event : undefined;
@@ -117,13 +123,16 @@ function conditionOf(state: EngineState, { value }: ConditionalSubscription): Fe
   return kept.expression;
 }
 
-/** Anything but `true` counts as false, a failed evaluation too. */
+/** Whether the condition evaluates to `true`. Any other result, including a failure, counts as false. */
 export function isConditionMet(condition: FeelExpression, { lookup, runtime }: EvaluationContext): boolean {
   const evaluation = condition.evaluate(lookup, runtime);
   return evaluation.ok && evaluation.value === true;
 }
 
-/** Many subscriptions are listed by their keys alone: a TRIGGER for each would not fit into the batch. */
+/**
+ * Writes the commands that trigger the subscriptions. If there are many, the commands list only their keys, because one TRIGGER
+ * for each would not fit into the batch.
+ */
 function requestTriggers(
   processing: Processing,
   processInstanceKey: Key,
@@ -150,13 +159,18 @@ function requestTriggers(
   }
 }
 
-/** Whether the instance has the incident of triggers that multiply, or of the budget. A process has no other condition that could fail. */
+/**
+ * Whether an incident has stopped the instance's conditional events, because triggers multiplied or a condition exceeded the
+ * budget. A process element can have no other CONDITION_ERROR.
+ */
 export function areConditionsSuspended(state: EngineState, processInstanceKey: Key): boolean {
   const incidentKey = state.incidentOfElement(processInstanceKey);
   return incidentKey !== undefined && state.incidents.get(incidentKey)?.value.errorType === 'CONDITION_ERROR';
 }
 
-/** Events that trigger only once catch up on what they have missed. The others wait for the next change. */
+/**
+ * Re-evaluates the conditions of interrupting events, which trigger only once. Other events wait for the next variable change.
+ */
 export function resumeConditions(processing: Processing, processInstanceKey: Key): void {
   const subscriptions = processing.state.conditionalSubscriptions.ofProcessInstance(processInstanceKey);
   const interrupting = subscriptions.filter(({ value }) => value.interrupting);

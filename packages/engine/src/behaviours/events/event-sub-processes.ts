@@ -7,7 +7,7 @@ import { terminateChildren } from '../tokens/child-termination.js';
 import { unsubscribeFromEventSubProcesses } from './event-subscriptions.js';
 import { cancelJobOf } from '../jobs/jobs.js';
 
-/** The start event of an event sub-process was triggered on its enclosing scope. */
+/** Starts an event sub-process whose start event was triggered. An interrupting one first terminates the scope's children. */
 export function triggerEventSubProcess(scope: ElementContext, start: StartEvent): void {
   const { processing } = scope;
   const eventSubProcess = start.flowScope;
@@ -16,7 +16,7 @@ export function triggerEventSubProcess(scope: ElementContext, start: StartEvent)
   if (eventScope.triggers.length === 0 || eventSubProcess.elementType !== 'EVENT_SUB_PROCESS') return;
   if (start.interrupting) {
     unsubscribeFromEventSubProcesses(scope);
-    // The worker of an ad-hoc sub-process has nothing left to decide.
+    // If the scope is an ad-hoc sub-process, the interruption makes its job obsolete.
     cancelJobOf(scope);
     if (childCount > 0) {
       const { processInstanceKey } = scope.value;

@@ -23,7 +23,7 @@ import { cancelTimers, createTimer, evaluateAwaitedTimer, type AwaitedTimer } fr
 
 export type Awaited = AwaitedMessage | AwaitedTimer | AwaitedSignal | AwaitedCondition;
 
-/** Opens what the element waits for; all expressions are evaluated before anything is written. */
+/** Opens the subscriptions for the element's catch events. All expressions are evaluated before any record is written. */
 export function subscribeToEvents(context: ElementContext): Failure | undefined {
   const events = catchEventsOf(context.element);
   if (events.length === 0) return undefined;
@@ -76,7 +76,7 @@ function unsubscribe(context: ElementContext, isOf: (eventId: string) => boolean
   closeConditionalSubscriptions(context.processing, context.key, isOf);
 }
 
-/** In the order in which subscriptions are opened (spec 11 §11.3.1). */
+/** Returns the element's catch events, in the order in which their subscriptions are opened (spec 11 §11.3.1). */
 export function catchEventsOf(element: ExecutableProcess | FlowNode): readonly CatchEvent[] {
   return 'catchEvents' in element ? element.catchEvents : [];
 }

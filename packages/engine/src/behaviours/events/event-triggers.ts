@@ -1,7 +1,7 @@
 /**
- * Event scopes and triggers (spec 11 §11.2, §11.4): what happens when an event hits a scope.
+ * Triggers events on their event scopes (spec 11 §11.2, §11.4).
  *
- * A trigger is kept on the event scope from PROCESS_EVENT TRIGGERING until an element takes it over.
+ * The event scope stores a trigger from PROCESS_EVENT TRIGGERING until an element consumes it.
  */
 import type { BoundaryEvent, CatchEvent, IntermediateCatchEvent, StartEvent } from '@grevy/bpmn';
 import { EMPTY_DOCUMENT, type JsonDocument, type Key } from '@grevy/protocol';
@@ -20,12 +20,12 @@ import { startNextListener } from '../jobs/execution-listeners.js';
 import { fireInclusiveJoins } from '../tokens/inclusive-join.js';
 import { mergeLocal } from '../variables/variables.js';
 
-/** Stores a result as the element's own trigger, so that its completion finds it (jobs, scripts, decisions). */
+/** Stores the result of a job, script or decision as a trigger of the element, where the element's completion reads it. */
 export function storeResult(context: ElementContext, variables: JsonDocument): void {
   writeTriggering(context, context.element.id, variables);
 }
 
-/** PROCESS_EVENT TRIGGERING; the applier stores the trigger if the event scope still accepts it. */
+/** Writes PROCESS_EVENT TRIGGERING. The applier stores the trigger if the event scope still accepts it. */
 function writeTriggering(
   scope: ElementContext,
   targetElementId: string,
@@ -44,7 +44,7 @@ function writeTriggering(
   });
 }
 
-/** Whether an event can still hit this instance (CAN_TRIGGER_ELEMENT of spec 11 §11.2, and a scope that goes on). */
+/** Whether an event can still trigger this instance (CAN_TRIGGER_ELEMENT of spec 11 §11.2) without outliving its flow scope. */
 export function canTriggerElement(
   processing: Processing,
   instance: ElementInstance,
@@ -64,8 +64,8 @@ export function waitsForEvent(state: EngineState, instance: ElementInstance, tar
 }
 
 /**
- * A terminating scope lists its children once. An element that a boundary event activates afterwards would never be terminated,
- * and neither would the scope. Zeebe allows that activation.
+ * Whether a non-interrupting boundary event would outlive its terminating flow scope. The scope lists its children only once, so
+ * an element that is activated later would keep it from ever terminating. Zeebe allows that activation.
  */
 function wouldOutliveScope(
   processing: Processing,
@@ -78,7 +78,7 @@ function wouldOutliveScope(
   return isBoundaryTarget(element, targetId) && !isInterruptingTarget(element, targetId);
 }
 
-/** Whether the command that terminates the children of the scope waits behind the one that is processed now. */
+/** Whether the command that terminates the scope's children is still queued behind the current command. */
 function isYetToListChildren({ batch, command }: Processing, { key }: ElementInstance): boolean {
   return batch.records.some(
     ({ recordType, valueType, intent, position, value }) =>
@@ -111,7 +111,7 @@ export function triggerCatchEvent(
   continueTriggered(scope, event, { key: triggerKey, targetElementId: event.id, variables, caughtError });
 }
 
-/** What follows PROCESS_EVENT TRIGGERING (spec 11 §11.4). */
+/** Continues after PROCESS_EVENT TRIGGERING, according to the kind of catch event (spec 11 §11.4). */
 function continueTriggered(
   scope: ElementContext,
   event: CatchEvent,
@@ -130,7 +130,10 @@ function continueTriggered(
   }
 }
 
-/** If a migration has made a start event interrupting, the instances that the interruption terminates may still have triggers. */
+/**
+ * Removes all triggers of a start event except the newest. Earlier triggers can exist if a migration has made the event
+ * interrupting; they belong to instances that the interruption terminates.
+ */
 function dropEarlierTriggers(scope: ElementContext, { id }: StartEvent): void {
   const { triggers } = scope.processing.state.instanceOf(scope.key).eventScope;
   for (const trigger of triggers.filter(({ targetElementId }) => targetElementId === id).slice(0, -1))
@@ -138,8 +141,8 @@ function dropEarlierTriggers(scope: ElementContext, { id }: StartEvent): void {
 }
 
 /**
- * Activates an element that an event brings to life without a command: a boundary event, or the catch event behind an
- * event-based gateway. It stands beside `scope`, in the same flow scope.
+ * Activates a triggered boundary event, or the catch event behind an event-based gateway, without a command. The event becomes a
+ * sibling of `scope` in the same flow scope.
  */
 export function activateTriggeredEvent(
   scope: ElementContext,
@@ -148,7 +151,7 @@ export function activateTriggeredEvent(
 ): void {
   writeTriggered(scope, trigger);
   activateEvent(scope, event, scope.value.flowScopeKey, trigger);
-  // The token has moved, and rests here while the listeners run.
+  // The token has moved and stays at the event while its listeners run, so an inclusive join may be ready to fire.
   const { start, end } = event.listeners;
   if (start.length + end.length > 0) fireInclusiveJoins(scope.processing, scope.value.flowScopeKey);
 }
@@ -176,7 +179,7 @@ export function activateEvent(
   requestCompletion(activated);
 }
 
-/** PROCESS_EVENT TRIGGERED: the trigger leaves the scope, for an element of its own or because no element will take it. */
+/** Writes PROCESS_EVENT TRIGGERED, which removes the trigger from the scope, whether an element consumes it or not. */
 export function writeTriggered(
   scope: ElementContext,
   trigger: Pick<EventTrigger, 'key' | 'targetElementId'>,

@@ -23,7 +23,8 @@ export function openSignalSubscription(
   { processing, key, value }: ElementContext,
   awaited: AwaitedSignal,
 ): void {
-  // An element has one subscription for each name. Without this event, the read model and exporters would keep the replaced one.
+  // An element has one subscription per signal name. Without DELETED, the read model and exporters would keep the old
+  // subscription.
   const replaced = processing.state.signalSubscriptions.find(key, awaited.signalName);
   if (replaced !== undefined)
     processing.event('SIGNAL_SUBSCRIPTION', 'DELETED', replaced.key, replaced.value);

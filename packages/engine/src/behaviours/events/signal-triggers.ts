@@ -1,4 +1,4 @@
-/** How a signal reaches the elements that wait for it: at once, or by further commands (spec 12 §12.13.2). */
+/** Delivers a signal to the elements that wait for it, either at once or through follow-up commands (spec 12 §12.13.2). */
 import { measureRecordSize, NO_KEY, type Key, type ValueOf } from '@grevy/protocol';
 import { ELEMENTS } from '../../elements/registry.js';
 import { contextOf } from '../../elements/transitions.js';
@@ -14,7 +14,10 @@ export function isOfStartEvent({ value }: SignalSubscription): boolean {
   return value.catchEventInstanceKey === NO_KEY;
 }
 
-/** An element that cannot take the signal now misses it, and so does one that is banned or suspended, or that the sender may not update. */
+/**
+ * Triggers one subscribed element. The element misses the signal if it cannot be triggered, if its instance is banned or
+ * suspended, or if the sender may not update it. A suspension that is only for a repair defers the signal instead.
+ */
 export function triggerWaitingElement(
   processing: Processing,
   { key, value }: SignalSubscription,
@@ -72,7 +75,10 @@ export function triggerInFurtherBatches(
   }
 }
 
-/** At least two, so that dividing ends. Half of the batch is left for what the broadcast writes besides. */
+/**
+ * Returns the number of TRIGGER_BATCH commands, which is at least two so that the splitting terminates. The commands take at most
+ * half of the free batch space; the rest is left for the broadcast's other records.
+ */
 function partCount({ batch }: Processing, signal: Signal, subscriptionCount: number): number {
   const commandBytes = measureRecordSize({ valueType: 'SIGNAL', value: signal, rejectionReason: '' });
   const fitting = Math.floor(batch.freeBytes / 2 / commandBytes);

@@ -14,7 +14,7 @@ import { evaluateString } from '../variables/expressions.js';
 import { awaitsDefinitions } from '../partitions/partitions.js';
 
 export function openStartEventSubscriptions(processing: Processing, definition: ValueOf<'PROCESS'>): void {
-  // A new partition may lack later versions and cluster variables. It gets its subscriptions from the first one (ADR 165).
+  // A new partition may lack later versions and cluster variables. It gets its subscriptions from partition 1 (ADR 165).
   if (awaitsDefinitions(processing)) return;
   const { processDefinitionKey, bpmnProcessId, tenantId } = definition;
   for (const startEvent of processing.state.processModel(processDefinitionKey).startEvents) {
@@ -68,7 +68,10 @@ export function closeStartEventSubscriptions(
     closeConditionalSubscriptions(processing, key, () => true);
 }
 
-/** It can fail for an older version that becomes the latest again, if a cluster variable that it reads is gone. */
+/**
+ * Evaluates the message or signal name of a start event. This can fail when an older version becomes the latest again, if a
+ * cluster variable that the name reads has been deleted.
+ */
 function constantName(processing: Processing, expression: Expression, processDefinitionKey: Key): string {
   const name = evaluateString(processing, expression, processDefinitionKey);
   if (!isFailure(name)) return name;

@@ -47,7 +47,7 @@ export function planStartTimers(
   });
 }
 
-/** A version that becomes the latest again has had its time, so a single date that has passed does not run, or not again. */
+/** Drops the date timers that lie in the past, so that they do not fire when an older version becomes the latest again. */
 export function withoutPastDates(
   processing: Processing,
   { processDefinitionKey }: ProcessValue,
@@ -60,7 +60,10 @@ export function withoutPastDates(
   });
 }
 
-/** @throws StartTimerError when a timer cannot be evaluated; the whole step has to be taken back */
+/**
+ * Creates the planned start timers of a definition.
+ * @throws StartTimerError if a timer cannot be evaluated; the caller must roll back the whole step
+ */
 export function createStartTimers(
   processing: Processing,
   definition: ProcessValue,

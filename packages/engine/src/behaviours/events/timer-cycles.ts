@@ -23,7 +23,10 @@ export function isParked({ dueDate }: ValueOf<'TIMER'>): boolean {
   return dueDate === PARKED_MS;
 }
 
-/** One interval from now, unless the cycle begins later. */
+/**
+ * Returns the due date of a timer that is no longer parked: one interval from now, or the start of the cycle if it is yet to
+ * begin.
+ */
 export function dueDateAfterParking(
   { now, feelRuntime: { zone } }: Processing,
   timer: EvaluatedTimer,
@@ -35,7 +38,7 @@ export function dueDateAfterParking(
   return next.dueDateMs;
 }
 
-/** A timer that has fired is created anew if it repeats. `scopeKey`: its element instance or process definition. */
+/** Creates the next timer of a cycle after `fired`. `scopeKey` is the timer's element instance or process definition. */
 export function repeatTimer(
   processing: Processing,
   definition: TimerDefinition,
@@ -61,7 +64,10 @@ export function repeatTimer(
   writeTimerCreated(processing, { ...fired, dueDate: next.dueDateMs, repetitions: next.repetitions });
 }
 
-/** When a paused or parked start timer is due without the runs that it has missed. Undefined if it has missed its only run. */
+/**
+ * Returns the next due date of a paused or parked start timer, skipping missed runs. Returns undefined if its only run was
+ * missed.
+ */
 export function dueDateWithoutMissedRuns(
   processing: Processing,
   paused: ValueOf<'TIMER'>,
@@ -78,7 +84,7 @@ export function dueDateWithoutMissedRuns(
   return isFailure(timer) ? timer : dueDateAfterPause(timer, paused.dueDate, now, feelRuntime.zone);
 }
 
-/** Before a timer event completes: its parked timers are scheduled, one interval from now. */
+/** Schedules the parked timers of a timer event one interval from now. It is called before the event completes. */
 export function scheduleParkedTimers(
   context: ElementContext<BoundaryEvent | StartEvent>,
 ): Failure | undefined {
@@ -106,7 +112,10 @@ export function scheduleParkedTimers(
   return undefined;
 }
 
-/** An activity beside the boundary event, the scope around the event sub-process, or the process definition. */
+/**
+ * Returns the keys that may own the event's timer: the siblings of a boundary event, the scope around an event sub-process, or
+ * the process definition.
+ */
 function possibleOwnersOf(context: ElementContext<BoundaryEvent | StartEvent>): readonly Key[] {
   const { processing, element, value } = context;
   if (element.elementType === 'BOUNDARY_EVENT')

@@ -37,7 +37,7 @@ export function evaluateAwaitedTimer(
   return isFailure(occurrence) ? occurrence : { kind: 'timer', event, occurrence };
 }
 
-/** When a timer that is created now is due. The scope of a start timer is its process definition. */
+/** Computes the first occurrence of a timer that is created now. The scope of a start timer is its process definition. */
 export function evaluateFirstOccurrence(
   processing: Processing,
   definition: TimerDefinition,
@@ -87,7 +87,7 @@ export function createStartTimer(
   });
 }
 
-/** The timer goes on under a new key, so that a TRIGGER that is already on its way finds nothing. Returns the new timer. */
+/** Replaces a timer by one with a new due date, and returns it. The key changes, so that a pending TRIGGER finds no timer. */
 export function moveTimer(processing: Processing, timer: Timer, dueDate: number): Timer {
   cancelTimer(processing, timer);
   const value = { ...timer.value, dueDate };

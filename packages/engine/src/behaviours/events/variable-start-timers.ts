@@ -1,6 +1,6 @@
 /**
- * Lets the start timers that read cluster variables follow a change of one (spec 12 §12.11.2). Only the change itself shows
- * whether a date was moved: a later release could not tell that from a timer that an operator has fired or rescheduled.
+ * Reschedules start timers when a cluster variable that they read changes (spec 12 §12.11.2). This must happen with the change:
+ * afterwards, a moved date cannot be distinguished from a timer that an operator has fired or rescheduled.
  */
 import {
   firstOccurrence,
@@ -21,7 +21,10 @@ interface DependentStart {
   readonly definition: TimerDefinition;
 }
 
-/** @param change writes the event that changes the variable */
+/**
+ * Changes a cluster variable, and reschedules the start timers that depend on it.
+ * @param change writes the event that changes the variable
+ */
 export function withStartTimers<Result>(
   processing: Processing,
   variable: ValueOf<'CLUSTER_VARIABLE'>,
@@ -65,7 +68,10 @@ function dependentStarts(
     });
 }
 
-/** Spares parsing the models of all processes after a restart. A date that has had its run leaves no timer. */
+/**
+ * A cheap test that avoids parsing every model after a restart. It also searches the XML for `timeDate`, because a date that has
+ * already fired leaves no timer in the state.
+ */
 function mayHaveStartTimers(
   state: EngineState,
   { processDefinitionKey: key, resource }: ProcessValue,
@@ -100,12 +106,15 @@ function follow(
     waiting.value.dueDate !== dueDateMs &&
     (definition.kind === 'date' || waiting.value.dueDate > now)
   ) {
-    // A cycle that is overdue has its run first, and is evaluated again then.
+    // An overdue cycle is not moved: it fires first, and is then evaluated again.
     moveTimer(processing, waiting, dueDateMs);
   }
 }
 
-/** The next run, if the value names its time. An interval that counts from its last run keeps the run that is waiting. */
+/**
+ * Returns the due date if the timer's value fixes one. Returns undefined for an interval that counts from its last run, so that
+ * its pending run is kept.
+ */
 function fixedRunOf(
   { now, feelRuntime }: Processing,
   { kind }: TimerDefinition,

@@ -1,4 +1,7 @@
-/** Stops the tokens of a loop that has used up its budget: one incident in each hierarchy, behind which the other tokens wait (ADR 266). */
+/**
+ * Stops a loop that has used up its budget. Each call hierarchy gets one incident, and its other tokens wait for that incident
+ * (ADR 266).
+ */
 import type { Key, ProcessInstanceValue } from '@grevy/protocol';
 import type { LoopBudget } from '../../chains/loop-budget.js';
 import { loopFailure, loopMessage } from '../../chains/loop-incident.js';
@@ -7,7 +10,7 @@ import type { Processing } from '../../kernel/processing.js';
 import { raiseIncident } from './incidents.js';
 import { defer, type DeferredCommand } from '../instances/suspension.js';
 
-/** Returns whether the element has got the incident, and is not to go on. */
+/** Raises an incident on the element if its loop has used up its budget. Returns true if the element must stop. */
 export function stopIfLooping(context: ElementContext): boolean {
   const { processing, key, value } = context;
   const { state, environment, batch } = processing;
@@ -26,8 +29,8 @@ export function stopIfLooping(context: ElementContext): boolean {
 }
 
 /**
- * Returns whether the command waits for the incident of its hierarchy. The root instance keeps all such commands, so that they are
- * released in their order.
+ * Defers the command if a loop incident has stopped its call hierarchy, and returns whether it did. The root instance stores all
+ * such commands, so that they are released in order.
  * @param element the element that the command would move
  */
 export function deferIfStopped(
@@ -45,13 +48,18 @@ export function deferIfStopped(
   return true;
 }
 
-/** A process always begins, because its variables and its trigger are stored already. */
+/**
+ * Returns the exhausted budget that stops this element, if any. A process element is never stopped, because its variables and its
+ * trigger are already stored.
+ */
 function usedUpBudgetOf({ chain, state }: Processing, element: ProcessInstanceValue): LoopBudget | undefined {
   const budget = chain.loops?.budgetOf(element.processInstanceKey, state);
   return budget?.stops(element) === true && element.bpmnElementType !== 'PROCESS' ? budget : undefined;
 }
 
-/** The state decides, because the incident may have been resolved, or rolled back with its batch. */
+/**
+ * Whether the loop's incident is still open. This reads the state, because the incident may have been resolved or rolled back.
+ */
 function hasOpenIncident({ state }: Processing, { stop }: LoopBudget, rootKey: Key): boolean {
   const elementKey = stop?.stoppedElements.get(rootKey);
   const incidentKey = elementKey === undefined ? undefined : state.incidentOfElement(elementKey);

@@ -8,7 +8,7 @@ import { isTerminating } from '../../state/element-instance.js';
 import { NO_PATHS } from '../../state/element-paths.js';
 import { requestRelease } from '../instances/suspension.js';
 
-/** The element stays in its state until the incident is resolved or the element is terminated. */
+/** Raises an incident on an element, which keeps its state until the incident is resolved or the element is terminated. */
 export function raiseIncident(
   context: Pick<ElementContext, 'processing' | 'key' | 'value'>,
   failure: Failure,
@@ -48,13 +48,13 @@ function resolve(processing: Processing, incidentKey: Key): void {
   if (isLoopIncident(incident.value)) resumeLoop(processing, incident.value);
 }
 
-/** The tokens that have waited behind the incident of a loop go on, however that incident was closed (ADR 266). */
+/** Releases the tokens that waited for a loop's incident, regardless of how that incident was closed (ADR 266). */
 export function resumeLoop(
   processing: Processing,
   { errorMessage, processInstanceKey }: ValueOf<'INCIDENT'>,
 ): void {
   const { state, command } = processing;
-  // Only a client's repair gets the stop's new budget, or a loop could renew its budget by terminating its own stopped element.
+  // Only a client's repair grants a new budget. Otherwise a loop could renew its budget by terminating its own stopped element.
   if (command.valueType === 'INCIDENT' || command.valueType === 'PROCESS_INSTANCE_MODIFICATION')
     processing.chain = processing.chains.resumed(errorMessage, command.position);
   const root = state.elementInstances.get(state.rootOf(processInstanceKey));

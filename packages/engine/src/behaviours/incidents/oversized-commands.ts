@@ -10,7 +10,10 @@ import type { Processing } from '../../kernel/processing.js';
 import { raiseIncident } from './incidents.js';
 import { defer, isDeferrable } from '../instances/suspension.js';
 
-/** Returns false if a client waits for the command, or if the command has no process instance on this partition. */
+/**
+ * Raises an incident for the current command, which is too large, and defers the command if possible. Returns false and does
+ * nothing if a client waits for the command, or if it has no process instance on this partition.
+ */
 export function deferOversizedCommand(processing: Processing): boolean {
   const { state, command } = processing;
   const processInstanceKey = owningInstanceOf(command) ?? NO_KEY;
@@ -28,7 +31,10 @@ export function deferOversizedCommand(processing: Processing): boolean {
   return true;
 }
 
-/** @param action as in `Expected to <action>` */
+/**
+ * Raises a MESSAGE_SIZE_EXCEEDED incident on a process instance.
+ * @param action the words after "Expected to" in the message
+ */
 export function raiseSizeIncident(processing: Processing, processInstanceKey: Key, action: string): void {
   const message =
     `Expected to ${action}, but exceeded MAX_MESSAGE_SIZE limitation. ` +
@@ -36,7 +42,10 @@ export function raiseSizeIncident(processing: Processing, processInstanceKey: Ke
   raiseProcessIncident(processing, processInstanceKey, new Failure('MESSAGE_SIZE_EXCEEDED', message));
 }
 
-/** An element has at most one incident. Resolving an earlier one also releases the deferred commands, which then raise their own. */
+/**
+ * Raises an incident on the process instance, unless it has one already. Resolving that earlier incident also releases the
+ * deferred commands, which then raise their own incidents.
+ */
 export function raiseProcessIncident(
   processing: Processing,
   processInstanceKey: Key,

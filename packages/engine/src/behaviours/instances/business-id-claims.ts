@@ -48,12 +48,12 @@ export function requestClaim(
     message: { type: 'MESSAGE', value: message },
   });
   processing.event('BUSINESS_ID_CLAIM', 'REQUESTED', claim.processInstanceKey, claim);
-  // The start writes the variables twice. A message that is too large for that is rejected now, while its sender can still be told.
+  // The start writes the variables twice. If they are too large for that, reject the message now, while its sender still waits.
   processing.batch.requireCapacityFor(claimValue.measureSize(claim));
   sendAfterBatch(processing, claimCommand('ACQUIRE', claim));
 }
 
-/** The claim neither holds its id nor waits for it any more. */
+/** Drops a claim, and notifies the owning partition that the claim no longer holds or awaits the id. */
 export function dropClaim(processing: Processing, claim: BusinessIdClaimValue): void {
   const release = claimCommand('RELEASE', claim);
   processing.event('BUSINESS_ID_CLAIM', 'DROPPED', claim.processInstanceKey, release.value);
@@ -61,7 +61,7 @@ export function dropClaim(processing: Processing, claim: BusinessIdClaimValue): 
   endCorrelationIfUnanswered(processing, claim.messageKey);
 }
 
-/** The instance has ended or has been migrated. Its id is free in the process that it has left. */
+/** Releases the business id of an instance that has ended, or that was migrated to another process. */
 export function releaseClaimOf(processing: Processing, processInstanceKey: Key): void {
   const { businessIdClaims, elementInstances } = processing.state;
   const claim =
@@ -77,13 +77,15 @@ export function releaseClaimOf(processing: Processing, processInstanceKey: Key):
   sendAfterBatch(processing, claimCommand('RELEASE', { ...claim, targetProcessId }));
 }
 
-/** On the partition that owns the id. */
+/** Grants a business id to a claim. It runs on the partition that owns the id. */
 export function grantBusinessId(processing: Processing, claim: BusinessIdClaimValue): void {
   processing.newEvent('BUSINESS_ID_CLAIM', 'ACQUIRED', claim);
   sendAfterBatch(processing, claimCommand('GRANT', claim));
 }
 
-/** Repeats the grant of a holder on another partition. That partition releases the id if it has lost the instance with its log. */
+/**
+ * Sends GRANT again to the partition of the id's holder. That partition releases the id if it has lost the instance with its log.
+ */
 export function verifyHolder(
   processing: Processing,
   processInstanceKey: Key,
@@ -101,7 +103,10 @@ export function verifyHolder(
   sendAfterBatch(processing, claimCommand('GRANT', claim));
 }
 
-/** No command is behind a ban, so the scheduled check repeats the grant of a banned instance, which then releases its id. */
+/**
+ * Yields the claim commands that the scheduled check sends again. These include GRANT for a banned instance, which makes it
+ * release its id, because a ban has no command of its own to do that.
+ */
 export function* pendingClaimCommands({
   businessIdClaims,
   bannedInstances,

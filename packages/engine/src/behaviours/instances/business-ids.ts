@@ -1,4 +1,6 @@
-/** Which business ids are taken, how an instance gets one later, and which one its jobs have (spec 30 §7.2, spec 36 §6). */
+/**
+ * Checks the uniqueness of business ids, assigns ids to running instances, and finds the id of a job (spec 30 §7.2, spec 36 §6).
+ */
 import { businessIdViolation } from '@grevy/bpmn';
 import { keyToText, type JobValue, type Key, type ValueOf } from '@grevy/protocol';
 import type { Processing } from '../../kernel/processing.js';
@@ -7,8 +9,8 @@ import type { ElementInstance } from '../../state/element-instance.js';
 import type { EngineState } from '../../state/engine-state.js';
 
 /**
- * The instance that keeps another one from having the business id, if ids have to be unique. Gateways send all creations with one
- * business id to the same partition. A banned instance never ends, so it does not count.
+ * Returns the instance that holds the business id, if ids must be unique. Gateways send all creations with one business id to the
+ * same partition. A banned instance never ends, so it does not count as a holder.
  */
 export function holderOfBusinessId(
   { state, environment }: Processing,
@@ -29,7 +31,9 @@ export function businessIdOfJob(state: EngineState, jobKey: Key, { processInstan
   return instance !== undefined && jobKey > instance.businessIdAssignmentKey ? instance.businessId : '';
 }
 
-/** Why the process instance cannot get the business id. The id that it has already is accepted, so a request can be repeated. */
+/**
+ * Returns a rejection if the instance cannot get the business id. Its current id is accepted, so that a request can be repeated.
+ */
 export function assignmentRejection(
   { environment }: Processing,
   { key, value }: ElementInstance,
@@ -65,7 +69,7 @@ export function assignBusinessId(
   return { key, value };
 }
 
-/** Called before JOB COMPLETED, so that everything that follows from the completion has the id. */
+/** Assigns the business id that a job completion carries. It runs before JOB COMPLETED, so that all later records have the id. */
 export function assignBusinessIdOfCompletion(
   processing: Processing,
   { processInstanceKey, businessId }: JobValue,

@@ -13,7 +13,7 @@ import type { ProcessMessageSubscription } from '../../state/process-message-sub
 import { dueTimerKeysOf, elementsWithin } from '../../state/suspended-elements.js';
 import { instanceOfTimer, type Timer } from '../../state/timers.js';
 
-/** For an instance that has just been resumed. Deferred steps alone need no catch-up, because RELEASE keeps their order. */
+/** Begins the catch-up of a resumed instance. Deferred steps alone need no catch-up, because RELEASE keeps their order. */
 export function beginCatchUp(processing: Processing, processInstanceKey: Key): void {
   const { state, now } = processing;
   if (!state.featureLevel.has('GREVY_1_1')) return;
@@ -42,12 +42,15 @@ function closedSubscriptionKeysOf(state: EngineState, processInstanceKey: Key): 
   );
 }
 
-/** If the instance is catching up, its next event is chosen only after the partition has replied to all that it has been sent. */
+/**
+ * Plans a flush of the given partition if the instance is catching up. The catch-up then chooses its next event only after that
+ * partition has replied to all earlier commands.
+ */
 export function planFlush(processing: Processing, processInstanceKey: Key, partitionId: number): void {
   const catchUp = catchUpOf(processing.state, processInstanceKey);
   if (catchUp === undefined) return;
   const { rootKey, partitionIds, flushCount } = catchUp;
-  // One event needs a flush to fetch its message, and then at most one for each partition. New messages must not prolong that.
+  // Each event needs one flush to fetch its message, and then at most one per partition. New messages must not add more.
   if (
     partitionIds.includes(partitionId, flushCount) ||
     partitionIds.length > processing.environment.partitionCount
@@ -56,7 +59,10 @@ export function planFlush(processing: Processing, processInstanceKey: Key, parti
   processing.event('CATCH_UP', 'FLUSH_PLANNED', rootKey, { ...valueOf(catchUp), partitionId });
 }
 
-/** @param key of a timer or a deferred command, which waits for its turn if the instance is catching up */
+/**
+ * Queues a missed event if the instance is catching up.
+ * @param key the key of a timer or of a deferred command
+ */
 export function noteMissedEvent(processing: Processing, processInstanceKey: Key, key: Key): void {
   const catchUp = catchUpOf(processing.state, processInstanceKey);
   if (catchUp !== undefined) processing.event('CATCH_UP', 'EVENT_MISSED', key, valueOf(catchUp));
@@ -67,7 +73,10 @@ export function isTimerOutOfTurn(state: EngineState, { key, value }: Timer): boo
   return catchUp !== undefined && catchUp.releasedKey !== key;
 }
 
-/** A message that is not buffered is never out of turn, because it could not be fetched again. */
+/**
+ * Whether a catch-up has to process an earlier event before this message. That is never true for an unbuffered message, because
+ * it could not be fetched again.
+ */
 export function isMessageOutOfTurn(
   state: EngineState,
   subscription: ProcessMessageSubscription,
@@ -75,7 +84,7 @@ export function isMessageOutOfTurn(
 ): boolean {
   const catchUp = catchUpOf(state, processInstanceKey);
   if (catchUp === undefined || publishedMs === 0) return false;
-  // Unless the message was fetched by itself, an earlier one may be on its way to another subscription.
+  // Unless the catch-up itself fetched this message, an earlier message may be on its way to another subscription.
   const isFetched = subscription.key === catchUp.releasedKey && subscription.state === 'OPENING';
   if (!isFetched && publishedMs <= catchUp.resumedMs) return true;
   const next = state.catchUps.earliestOf(catchUp.rootKey);

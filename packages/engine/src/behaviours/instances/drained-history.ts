@@ -2,7 +2,7 @@
 import { NO_KEY, type ProcessInstanceValue, VALUE_TYPES } from '@grevy/protocol';
 import type { Processing } from '../../kernel/processing.js';
 
-/** To be called when the process instance has ended. */
+/** Requests the deletion of an ended instance's history, if its definition is draining and was deleted with its history. */
 export function deleteHistoryIfDraining(processing: Processing, process: ProcessInstanceValue): void {
   if (processing.state.drainingDefinitions.ownOf(process.processDefinitionKey)?.deletesHistory !== true)
     return;

@@ -1,7 +1,8 @@
 /**
- * Makes a start repeatable (spec 30 §7.5, ADR 120). The hashes are opaque here, so any command that starts an instance can bring its own.
+ * Makes the start of an instance idempotent (spec 30 §7.5, ADR 120). The hashes are opaque here, so any starting command can
+ * supply them.
  *
- * Invariant: a key is taken in the batch that creates its instance, so a rejected start takes none.
+ * Invariant: a key is stored in the batch that creates its instance, so a rejected start stores no key.
  */
 import { type IdempotencyKeyValue, type Key, repetitionReason, VALUE_TYPES } from '@grevy/protocol';
 import type { Processing } from '../../kernel/processing.js';
@@ -14,13 +15,13 @@ export type StartedInstance = Pick<
   'tenantId' | 'bpmnProcessId' | 'processDefinitionKey' | 'version' | 'processInstanceKey'
 >;
 
-/** The process is named by its ID, or else by the key of any of its versions. */
+/** Identifies a requested start. It names the process by its ID, or else by the key of any of its versions. */
 type RequestedStart = Pick<
   IdempotencyKeyValue,
   'idempotencyHash' | 'tenantId' | 'bpmnProcessId' | 'processDefinitionKey'
 >;
 
-/** The start that has taken the key in this process. Its instance may have ended, and its definition may have been deleted. */
+/** Returns the earlier start of this process with the same idempotency key. Its instance or definition may no longer exist. */
 export function earlierStart(
   { state, now }: Processing,
   start: RequestedStart,
@@ -59,7 +60,7 @@ export function takeIdempotencyKey(
   processing.newEvent('IDEMPOTENCY_KEY', 'TAKEN', taken);
 }
 
-/** Ends the current command on the log without an event, so that nothing counts a second start. The caller responds to the client. */
+/** Logs a repeated start as a rejection, so that it is not counted as a second start. The caller responds to the client. */
 export function recordRepetition(processing: Processing, processInstanceKey: Key): void {
   processing.reject('ALREADY_EXISTS', repetitionReason(processInstanceKey));
 }

@@ -1,11 +1,14 @@
-/** Answers clients that wait for the result of the process they created (spec 10 §3.2). */
+/** Responds to clients that wait for the result of a process instance that they created (spec 10 §3.2). */
 import { type Key, keyToText } from '@grevy/protocol';
 import type { ElementContext } from '../../elements/element.js';
 import { type Processing, waitsOf } from '../../kernel/processing.js';
 import { MAX_WAITS_FOR_RESULT } from '../../limits.js';
 import { visibleVariables } from '../../state/variable-scopes.js';
 
-/** Called while the process completes: after ELEMENT_COMPLETING, before its variables go with ELEMENT_COMPLETED. */
+/**
+ * Sends the result to the waiting clients. It must run after ELEMENT_COMPLETING, and before ELEMENT_COMPLETED removes the
+ * variables.
+ */
 export function answerAwaitedResult(context: ElementContext): void {
   const { processing, key, value } = context;
   const awaited = processing.takeAwaitedResult(key);
@@ -23,7 +26,7 @@ export function answerAwaitedResult(context: ElementContext): void {
     });
 }
 
-/** The client of the current command has repeated a start, and waits beside those who wait already (spec 30 §7.5). */
+/** Adds the client of a repeated start to the clients that wait for the instance's result (spec 30 §7.5). */
 export function joinWaitForResult(processing: Processing, key: Key, fetchVariables: readonly string[]): void {
   const { state, awaitedResults } = processing;
   const started = `The idempotency key has already started process instance '${keyToText(key)}'`;

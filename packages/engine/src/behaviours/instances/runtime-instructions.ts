@@ -5,8 +5,8 @@ import { isTerminating } from '../../state/element-instance.js';
 import type { EngineState } from '../../state/engine-state.js';
 
 /**
- * Called when an element has completed or terminated.
- * @returns whether that has interrupted its process instance
+ * Terminates the process instance if a runtime instruction names this element, which has just completed or terminated.
+ * @returns whether the process instance was interrupted
  */
 export function interruptAfter({ processing, element, value }: ElementContext): boolean {
   const { state } = processing;
@@ -15,7 +15,7 @@ export function interruptAfter({ processing, element, value }: ElementContext): 
   const instructions = state.runtimeInstructions.get(processInstanceKey);
   if (instructions?.isInterrupted !== false || !instructions.afterElementIds.includes(elementId))
     return false;
-  // Of a multi-instance activity the body counts.
+  // For a multi-instance activity, the instruction applies to the body, not to its inner instances.
   if (element.flowScope.elementType === 'MULTI_INSTANCE_BODY') return false;
   const instance = state.instanceOf(processInstanceKey);
   if (isTerminating(instance)) return false;
@@ -26,8 +26,8 @@ export function interruptAfter({ processing, element, value }: ElementContext): 
 }
 
 /**
- * Whether an instruction has interrupted the process instance, or the one that has called it. The termination takes several
- * commands to reach the inner scopes, and no worker may get a job from these in the meantime.
+ * Whether a runtime instruction has interrupted the process instance or one of its callers. The termination takes several
+ * commands to reach the inner scopes, and their jobs must not be activated in the meantime.
  */
 export function isInterruptedByInstruction(state: EngineState, processInstanceKey: Key): boolean {
   if (state.runtimeInstructions.size === 0) return false;

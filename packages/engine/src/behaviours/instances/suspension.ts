@@ -1,4 +1,4 @@
-/** What the engine does with its own work while a process instance is suspended (spec 36 §2, ADR 221). */
+/** Defers the engine's own commands while a process instance is suspended, and releases them afterwards (spec 36 §2, ADR 221). */
 import {
   type AnyRecord,
   type DeferredValueType,
@@ -24,20 +24,20 @@ export type DeferredCommand = {
 }[OwnedValueType];
 
 /**
- * Whether a command of the engine waits for the resumption. Terminations go on, and so do the acknowledgements of message
- * subscriptions. The commands of clients are rejected, by permissions/suspended-instances.ts.
+ * The engine's commands that are deferred during a suspension. Terminations and the acknowledgements of message subscriptions are
+ * still processed. Commands of clients are rejected by permissions/suspended-instances.ts.
  */
 const WAITS: { readonly [V in OwnedValueType]: readonly CommandIntentOf<V>[] } = {
   PROCESS_INSTANCE: ['ACTIVATE_ELEMENT', 'COMPLETE_ELEMENT', 'COMPLETE_EXECUTION_LISTENER'],
   PROCESS_INSTANCE_BATCH: ['ACTIVATE'],
-  // The check has found the timer due just before the suspension.
+  // The scheduled check may have found the timer due just before the suspension.
   TIMER: ['TRIGGER'],
   CONDITIONAL_SUBSCRIPTION: ['TRIGGER', 'TRIGGER_BATCH'],
   COMPENSATION_SUBSCRIPTION: ['CONTINUE'],
   PROCESS_MESSAGE_SUBSCRIPTION: ['REOPEN'],
 };
 
-/** Returns whether the command has been deferred, and is not to be processed now. */
+/** Defers the command if its process instance is suspended, and returns whether it did. */
 export function deferIfSuspended(processing: Processing, command: AnyRecord): boolean {
   if (processing.state.suspensions.isEmpty || !waitsForResumption(command)) return false;
   const processInstanceKey =
@@ -56,13 +56,16 @@ export function isDeferrable(command: AnyRecord): command is AnyRecord & Deferre
   return command.valueType in WAITS;
 }
 
-/** Returns the key of COMMAND_DEFERRED. @param processInstanceKey the instance that keeps the command */
+/**
+ * Stores a command for later, and returns the key of its COMMAND_DEFERRED event.
+ * @param processInstanceKey the instance that stores the command
+ */
 export function defer(
   processing: Processing,
   { valueType, intent, key, value }: DeferredCommand,
   processInstanceKey = value.processInstanceKey,
 ): Key {
-  // TypeScript does not follow that the value belongs to the value type.
+  // TypeScript cannot infer that the value matches the value type.
   const commandValue = { type: valueType, value } as ProcessInstanceSuspensionValue['commandValue'];
   const deferred = suspensionValue({
     processInstanceKey,
@@ -74,7 +77,10 @@ export function defer(
   return processing.newEvent('PROCESS_INSTANCE_SUSPENSION', 'COMMAND_DEFERRED', deferred);
 }
 
-/** Writes a deferred command again. @param key that of COMMAND_DEFERRED */
+/**
+ * Writes a deferred command to the log again.
+ * @param key the key of its COMMAND_DEFERRED event
+ */
 export function releaseCommand(
   processing: Processing,
   key: Key,
@@ -92,7 +98,7 @@ export function releaseCommand(
     processing.followUpInNextBatch(commandValue.type, intent, commandKey, commandValue.value);
 }
 
-/** The conditions are evaluated on resuming, once each, with the variables as they are then. */
+/** Records the subscriptions whose conditions are evaluated on resumption, once each, with the variables of that time. */
 export function deferConditions(processing: Processing, processInstanceKey: Key, keys: readonly Key[]): void {
   const known = new Set(
     processing.state.suspensions.table.getOrThrow(processInstanceKey).changedConditionKeys,
@@ -103,7 +109,7 @@ export function deferConditions(processing: Processing, processInstanceKey: Key,
   processing.event('PROCESS_INSTANCE_SUSPENSION', 'CONDITIONS_DEFERRED', processInstanceKey, value);
 }
 
-/** Who has asked for a suspension or a resumption, and how far it reaches. */
+/** The actor who requested a suspension or resumption, and whether it includes called instances. */
 export type SuspensionRequest = Pick<ProcessInstanceSuspensionValue, 'actor' | 'includesCalledInstances'>;
 
 /** The value of SUSPENDED and RESUMED. */
@@ -121,7 +127,7 @@ export function changeOf(
   });
 }
 
-/** A called instance that was about to begin when its caller was suspended with all called instances is suspended too. */
+/** Suspends a called instance as it begins, if its caller was suspended together with all called instances. */
 export function inheritSuspension(processing: Processing, process: ProcessInstanceValue): void {
   const { suspensions } = processing.state;
   const ofCaller = suspensions.isEmpty ? undefined : suspensions.table.get(process.parentProcessInstanceKey);
@@ -134,14 +140,17 @@ export function inheritSuspension(processing: Processing, process: ProcessInstan
   );
 }
 
-/** The process instance has begun to terminate. It may have to wait for a `canceling` listener whose job is suspended, or for an oversized command. */
+/**
+ * Releases the suspended jobs and deferred commands of an instance that has begun to terminate. The termination may depend on a
+ * `canceling` listener whose job is suspended, or on an oversized command.
+ */
 export function releaseListenersOfTermination(processing: Processing, processInstanceKey: Key): void {
   const { state } = processing;
   if (state.suspensions.has(processInstanceKey) || state.incidentOfElement(processInstanceKey) !== undefined)
     requestRelease(processing, processInstanceKey);
 }
 
-/** Asks for the jobs and commands that have waited, if there are any. */
+/** Writes RELEASE if the instance has suspended jobs or deferred commands. */
 export function requestRelease(processing: Processing, processInstanceKey: Key): void {
   const { state } = processing;
   const [job] = state.suspendedJobs(processInstanceKey);

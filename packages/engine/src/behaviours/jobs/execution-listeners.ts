@@ -1,6 +1,7 @@
 /**
- * Execution listeners (spec 30 §5.2, spec 36 §5): jobs that run one after the other while their element rests in
- * ELEMENT_ACTIVATING or ELEMENT_COMPLETING, or their process in ELEMENT_TERMINATING. The life cycle says when; the element instance counts those that have been started.
+ * Runs execution listeners (spec 30 §5.2, spec 36 §5). Their jobs run one after the other while the element is in
+ * ELEMENT_ACTIVATING or ELEMENT_COMPLETING, or the process is in ELEMENT_TERMINATING. The element instance counts the started
+ * listeners.
  */
 import type { JobListenerEventType, JobValue } from '@grevy/protocol';
 import type { ElementContext } from '../../elements/element.js';
@@ -38,13 +39,19 @@ export function startNextListener(context: ElementContext, phase: Phase): boolea
   return true;
 }
 
-/** Whether a process instance rests at the job or at the incident of a `cancel` listener. Its termination has closed all others. */
+/**
+ * Whether a process instance waits for the job or incident of a `cancel` listener. Termination closes its other jobs and
+ * incidents.
+ */
 export function waitsForCancelListener(state: EngineState, instance: ElementInstance): boolean {
   if (!isTerminating(instance) || instance.value.bpmnElementType !== 'PROCESS') return false;
   return state.jobs.has(instance.jobKey) || state.incidentOfElement(instance.key) !== undefined;
 }
 
-/** An end listener's variables go where those of output mappings go. Those of other listeners are local to the element. */
+/**
+ * Merges a listener's variables and continues the element. The variables of an end listener propagate like output mappings; the
+ * variables of other listeners stay local.
+ */
 export function completeListener(
   context: ElementContext,
   { jobListenerEventType, variables }: JobValue,

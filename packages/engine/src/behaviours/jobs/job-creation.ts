@@ -27,7 +27,7 @@ export interface EvaluatedJob {
   readonly customHeaders: JsonDocument;
 }
 
-/** Evaluates type, retries, priority and the headers, in this order; the first failure ends it. */
+/** Evaluates the job's type, retries, priority and headers, in this order, and returns the first failure if there is one. */
 export function evaluateJob(
   context: ElementContext,
   definition: JobDefinition,
@@ -78,7 +78,10 @@ function evaluateRetries(
   return new Failure('EXTRACT_VALUE_ERROR', message, key);
 }
 
-/** @param own that of the job's element; without it, the job has the priority of its process (spec 36 §3) */
+/**
+ * Evaluates the priority of a job (spec 36 §3).
+ * @param own the priority expression of the job's element; it defaults to the expression of the process
+ */
 export function evaluatePriority(
   { processing, key, process }: ElementContext,
   own?: Expression,
@@ -93,7 +96,7 @@ export function evaluatePriority(
   return jobPriorityOf(value) ?? new Failure('EXTRACT_VALUE_ERROR', message, key);
 }
 
-/** JOB CREATED; the job is offered to workers after the commit. */
+/** Writes JOB CREATED. The job is offered to workers after the commit. */
 export function createJob(
   context: ElementContext,
   job: EvaluatedJob,

@@ -1,4 +1,4 @@
-/** What commands and elements do with jobs that exist (spec 13 §2). */
+/** Cancels and publishes existing jobs, and collects their variables (spec 13 §2). */
 import {
   documentEntries,
   documentFromEntries,
@@ -36,7 +36,7 @@ export function cancelJobOf(context: ElementContext): void {
   resolveJobIncident(processing, jobKey);
 }
 
-/** Announces an activatable job to polls, which include those that gateways make for streams with room (ADR 28). */
+/** Announces an activatable job to polls, including the polls that gateways make for streams with capacity (ADR 28). */
 export function publishWork(processing: Processing, job: ValueOf<'JOB'>): void {
   const { state } = processing;
   if (isWithheld(state, job)) return;
@@ -45,7 +45,10 @@ export function publishWork(processing: Processing, job: ValueOf<'JOB'>): void {
     notifyJobsAvailable(processing, job.type, job.tenantId);
 }
 
-/** Pushes the job to a stream, unless a policy would count its time in the stream's buffer against it (spec 13 §2.3). */
+/**
+ * Pushes a new job to a stream. A job whose policy limits activations or timeouts goes to polls instead, because its time in a
+ * stream's buffer would count against those limits (spec 13 §2.3).
+ */
 export function publishNewJob(processing: Processing, jobKey: Key, job: ValueOf<'JOB'>): void {
   const { state } = processing;
   const isLimited = state.jobPolicies
@@ -96,7 +99,7 @@ function pushOrNotify(processing: Processing, jobKey: Key, job: ValueOf<'JOB'>):
   });
   const variables = variablesOfJob(state, job, stream.fetchVariables);
   const secretPlaces = secretPlacesOfJob(state, job, stream.fetchVariables);
-  // A job that nobody takes comes back in a YIELD command, which every broker has to read.
+  // An undelivered job returns in a YIELD command, so it may carry a business id only if every broker can read that field.
   const hasBusinessId = stream.fetchesBusinessIds === true && state.featureLevel.has('ENGINE_OF_8_10');
   const businessId = hasBusinessId ? businessIdOfJob(state, jobKey, job) : '';
   processing.afterCommit({
@@ -109,7 +112,10 @@ function pushOrNotify(processing: Processing, jobKey: Key, job: ValueOf<'JOB'>):
   });
 }
 
-/** A task listener also sees the variables that wait for it, which hide the others of their names (spec 31 §5). */
+/**
+ * Returns the variables that a job fetches. A task listener also sees the variables of the pending change, which shadow variables
+ * of the same name (spec 31 §5).
+ */
 export function variablesOfJob(
   state: EngineState,
   job: ValueOf<'JOB'>,

@@ -35,10 +35,10 @@ import { resultText } from '../variables/result-text.js';
 const MARKER_WORDS = 3;
 const SEARCHED_CHARACTERS_PER_STEP = 32;
 
-/** Looks up inputs of an earlier evaluation, with the given text at the place of each secret. */
+/** Creates a lookup of previously evaluated inputs, in which `textOf` supplies the text for each secret. */
 export type StoredInputs = (textOf: (name: string) => string) => Lookup;
 
-/** The two evaluations of the input mappings of one element instance. */
+/** Evaluates the input mappings of one element instance twice: once for their values, and once to locate their secrets. */
 export class MappingWithSecrets {
   readonly #context: ElementContext;
   readonly #mapping: VariableMapping;
@@ -61,7 +61,7 @@ export class MappingWithSecrets {
     this.#storedInputs = storedInputs;
   }
 
-  /** Each secret is the text of its reference. */
+  /** Evaluates the mappings, with each secret represented by the text of its reference. */
   evaluate(): Evaluation {
     return this.#evaluateWith((name) => {
       this.#names.add(name);
@@ -70,6 +70,7 @@ export class MappingWithSecrets {
   }
 
   /**
+   * Locates the secrets in the mapped variables.
    * @param document the result of `evaluate`
    * @returns undefined if the mappings have read no secret
    */
@@ -92,7 +93,7 @@ export class MappingWithSecrets {
     const marked = evaluation.ok
       ? resultText(this.#context, evaluation.value, 'IO_MAPPING_ERROR')
       : undefined;
-    // This throws if the budget is spent, which must not pass for a result without secrets.
+    // This throws if the budget is spent, so that an aborted evaluation is not mistaken for a result without secrets.
     spend(0);
     if (marked === undefined || isFailure(marked)) return [];
     const places: SecretPlace[] = [];
@@ -127,8 +128,8 @@ export class MappingWithSecrets {
 }
 
 /**
- * A stored value with another text for each secret. A place that has been overwritten has no secret any more.
- * @param path of the value, beginning with its variable
+ * Replaces each secret reference in a stored value by `textOf(name)`. Strings that have been overwritten since are left alone.
+ * @param path the path of the value, beginning with the name of its variable
  */
 export function withSecretsAs(
   value: JsonText,
@@ -149,7 +150,10 @@ export function withSecretsAs(
   });
 }
 
-/** @param pieces other text and the names of secrets, in turns */
+/**
+ * Builds the secret place for one string.
+ * @param pieces alternating plain text and secret names
+ */
 function placeOf(path: JsonPath, pieces: readonly string[]): SecretPlace {
   const references: SecretPlace['references'][number][] = [];
   let text = '';

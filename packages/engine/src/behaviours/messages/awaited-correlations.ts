@@ -8,19 +8,25 @@ import { NO_KEY, type Key, type MessageCorrelationValue } from '@grevy/protocol'
 import type { Processing } from '../../kernel/processing.js';
 import type { MessageSubscription } from '../../state/message-subscriptions.js';
 
-/** The element has taken the message. @param subscription as it was before */
+/**
+ * Ends the correlation successfully, because an element has consumed its message.
+ * @param subscription the subscription before this change
+ */
 export function messageWasTaken(processing: Processing, subscription: MessageSubscription): void {
   const correlation = correlationOf(processing, subscription);
   if (correlation !== undefined)
     endCorrelation(processing, correlation, subscription.value.processInstanceKey);
 }
 
-/** The subscription was rejected or deleted. @param subscription as it was before */
+/**
+ * Ends the correlation if the rejected or deleted subscription was its last possible receiver.
+ * @param subscription the subscription before it ended
+ */
 export function subscriptionHasEnded(processing: Processing, subscription: MessageSubscription): void {
   if (subscription.correlating) endCorrelationIfUnanswered(processing, subscription.value.messageKey);
 }
 
-/** Ends the correlation of a message, if there is one, unless a subscription or a claim on a business id can still answer. */
+/** Ends a message's correlation as NOT_CORRELATED, unless a subscription or a claim on a business id is still pending. */
 export function endCorrelationIfUnanswered(processing: Processing, messageKey: Key): void {
   const { messageCorrelations, messageSubscriptions, businessIdClaims } = processing.state;
   const correlation = messageCorrelations.get(messageKey);
@@ -29,7 +35,10 @@ export function endCorrelationIfUnanswered(processing: Processing, messageKey: K
     endCorrelation(processing, correlation, NO_KEY);
 }
 
-/** The message of a subscription that has ended goes on to another one. @param ended as it was before */
+/**
+ * Makes a correlation wait for the subscription `next`, which gets the message in place of `ended`.
+ * @param ended the subscription before it ended
+ */
 export function awaitInstead(
   processing: Processing,
   ended: MessageSubscription,
@@ -44,7 +53,10 @@ export function awaitInstead(
   });
 }
 
-/** @param processInstanceKey `NO_KEY` if no instance has got the message */
+/**
+ * Records the outcome of a correlation, and responds to the waiting client.
+ * @param processInstanceKey `NO_KEY` if no instance has received the message
+ */
 export function endCorrelation(
   processing: Processing,
   correlation: MessageCorrelationValue,

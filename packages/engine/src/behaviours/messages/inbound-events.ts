@@ -13,17 +13,17 @@ import type { Processing } from '../../kernel/processing.js';
 import { Rejection } from '../../kernel/rejection.js';
 import type { EngineState } from '../../state/engine-state.js';
 
-/** What a message gives to one element. */
+/** The variables that a message offers to one element. */
 export interface Offer {
   readonly variables: JsonDocument;
   /** The fingerprint that an inbound element must have to take these variables; empty if any may. */
   readonly offeredTo: string;
 }
 
-/** By the properties of an element, which live as long as their model. */
+/** Caches fingerprints by the element's properties object, which lives as long as its model. */
 const FINGERPRINTS = new WeakMap<object, string>();
 
-/** Empty for an element that is not inbound. */
+/** Returns the fingerprint of an element's inbound connector settings, or an empty string if it has no such settings. */
 export function fingerprintOf(state: EngineState, processDefinitionKey: Key, elementId: string): string {
   if (!state.featureLevel.has('ENGINE_OF_8_10')) return '';
   const properties = state.processModel(processDefinitionKey).inboundProperties.get(elementId);
@@ -33,7 +33,7 @@ export function fingerprintOf(state: EngineState, processDefinitionKey: Key, ele
   return fingerprint;
 }
 
-/** Undefined if the message is not for an element with this fingerprint. */
+/** Returns the variables that the message offers to an element with this fingerprint, or undefined if it is not meant for it. */
 export function offerOf({ inbound, variables }: MessageValue, fingerprint: string): Offer | undefined {
   const [first] = inbound.fingerprints;
   if (first === undefined || fingerprint === '') return { variables, offeredTo: first ?? '' };
@@ -41,7 +41,7 @@ export function offerOf({ inbound, variables }: MessageValue, fingerprint: strin
   const variants = [{ fingerprints: inbound.fingerprints, variables }, ...inbound.variants];
   const variant =
     variants.find(({ fingerprints }) => fingerprints.includes(fingerprint)) ??
-    // A version that was deployed after the event would otherwise lose it because of a changed result expression.
+    // This fallback lets a version that was deployed after the event receive it, even if its result expression has changed.
     variants.find(({ fingerprints }) => fingerprints.some((each) => admitTheSame(each, fingerprint)));
   return variant && { variables: variant.variables, offeredTo: fingerprint };
 }
@@ -50,15 +50,22 @@ export function isMessageFor(message: MessageValue, fingerprint: string): boolea
   return offerOf(message, fingerprint) !== undefined;
 }
 
-/** A caller whom only an older version lets in must not be able to use up the id of an event for a newer one. */
+/**
+ * Whether an inbound message duplicates an earlier one. It does not if the earlier one excluded an element that accepts this one,
+ * because a caller that only an older version admits must not use up an event id for a newer version.
+ */
 export function isRepetitionOf(earlier: MessageValue, { inbound }: MessageValue): boolean {
   const accepting = new Set([inbound, ...inbound.variants].flatMap(({ fingerprints }) => fingerprints));
-  // An exclusion wins, as in `offerOf`. Otherwise a message that lists a fingerprint on both sides would not repeat itself.
+  // An exclusion wins, as in `offerOf`. Otherwise a message that both accepts and excludes a fingerprint would never be a
+  // duplicate.
   for (const fingerprint of inbound.excludedFingerprints) accepting.delete(fingerprint);
   return !earlier.inbound.excludedFingerprints.some((fingerprint) => accepting.has(fingerprint));
 }
 
-/** The instances of a version that the connector has not seen would miss the event, so the connector has to read it again. */
+/**
+ * Rejects an inbound event if the connector has not seen the latest process version, whose instances would miss the event. The
+ * connector then has to read the event again.
+ */
 export function outdatedEventRejection(
   { state }: Processing,
   { latestDefinitionKey }: InboundEventValue,

@@ -10,7 +10,7 @@ import { awaitInstead, subscriptionHasEnded } from './awaited-correlations.js';
 import { isMessageFor, type Offer, offerOf } from './inbound-events.js';
 import { correlateCommand, send } from './message-protocol.js';
 
-/** The subscription has been given a message; returns what its element must be sent. */
+/** Correlates a message to a subscription, and returns the value to send to the subscribed element. */
 export function correlate(
   processing: Processing,
   subscription: MessageSubscription,
@@ -48,12 +48,15 @@ export function correlateNextMessage(processing: Processing, subscription: Messa
   return true;
 }
 
-/** A subscription has ended without taking its message, which goes to the next instance of the process. @param ended as it was before */
+/**
+ * Passes the unconsumed message of an ended subscription to the next waiting instance of the process.
+ * @param ended the subscription before it ended
+ */
 export function passMessageOn(processing: Processing, ended: MessageSubscription): void {
   const { messageSubscriptions } = processing.state;
   const { value } = ended;
   const { messageKey, variables, offeredTo, bpmnProcessId } = value;
-  // A message without a time to live is gone. It may have been meant for the business id of this instance alone.
+  // A message without a time to live is no longer stored. It may have targeted this instance's business id, so that id is used.
   const message = processing.state.messages.table.get(messageKey)?.value;
   const { businessId } = message ?? value;
   const next = messageSubscriptions.firstWaitingOf(value, businessId, bpmnProcessId, (fingerprint) =>
@@ -71,8 +74,9 @@ export function passMessageOn(processing: Processing, ended: MessageSubscription
 }
 
 /**
- * As `subscriptionHasEnded`. An element of another partition may have ended before its message was even published, and a message
- * that is not buffered exists only in the subscription. REJECT passes a buffered one on. @param ended as it was before
+ * Like `subscriptionHasEnded`, but passes an unbuffered message on, because it exists only in the subscription. Its element, on
+ * another partition, may have ended before the message was published. REJECT passes buffered messages on.
+ * @param ended the subscription before it ended
  */
 export function passUnbufferedMessageOn(processing: Processing, ended: MessageSubscription): void {
   const { state } = processing;

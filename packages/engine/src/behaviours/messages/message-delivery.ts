@@ -24,7 +24,7 @@ export function publicationRejection(processing: Processing, message: MessageVal
   );
 }
 
-/** Why a message cannot be published with its business id (spec 36 §6). */
+/** Returns a rejection if the message cannot be published with its business id (spec 36 §6). */
 function businessIdRejection(
   processing: Processing,
   { name, tenantId, businessId }: MessageValue,
@@ -42,7 +42,9 @@ function businessIdRejection(
   );
 }
 
-/** A process gets a message once, over all its versions, waiting elements and start events. */
+/**
+ * Selects the receivers of a message. Each process receives it once, across all its versions, waiting elements and start events.
+ */
 export function receiversOf(processing: Processing, message: MessageValue): Receivers {
   const { messageSubscriptions, messageStartEventSubscriptions } = processing.state;
   const waiting = messageSubscriptions.firstWaitingOfEachProcess(
@@ -61,7 +63,10 @@ export function receiversOf(processing: Processing, message: MessageValue): Rece
   return { waiting, starting };
 }
 
-/** Returns the keys of the process instances that it has started. A message without time to live then expires. */
+/**
+ * Delivers a message, and returns the keys of the process instances that it started. A message without a time to live then
+ * expires.
+ */
 export function deliverMessage(
   processing: Processing,
   messageKey: Key,
@@ -82,7 +87,7 @@ export function deliverMessage(
   return started;
 }
 
-/** As `deliverMessage`, for a message whose sender waits to hear which instance has got it. */
+/** Delivers a message whose sender waits for the key of the instance that received it. */
 export function deliverCorrelation(
   processing: Processing,
   requested: MessageCorrelationValue,

@@ -19,7 +19,7 @@ import { planFlush } from '../instances/catch-up.js';
 type MessageSide = ValueOf<'MESSAGE_SUBSCRIPTION'>;
 type ProcessSide = ValueOf<'PROCESS_MESSAGE_SUBSCRIPTION'>;
 
-/** Every field with its default; a command gives some of them another value. */
+/** The default value of a command for the message partition. Each command overrides some of its fields. */
 const MESSAGE_SIDE: MessageSide = VALUE_TYPES.MESSAGE_SUBSCRIPTION.value.create({
   processInstanceKey: NO_KEY,
   elementInstanceKey: NO_KEY,
@@ -31,7 +31,7 @@ const PROCESS_SIDE: ProcessSide = VALUE_TYPES.PROCESS_MESSAGE_SUBSCRIPTION.value
 
 export type AnyProtocolCommand = AddressedCommand<'MESSAGE_SUBSCRIPTION' | 'PROCESS_MESSAGE_SUBSCRIPTION'>;
 
-/** A command for this partition is a follow-up in the same batch. */
+/** Sends a command to its partition. A command for this partition becomes a follow-up in the same batch. */
 export function send(processing: Processing, command: AnyProtocolCommand): void {
   const { partitionId, valueType, intent, value } = command;
   if (partitionId === processing.environment.partitionId)
@@ -42,19 +42,19 @@ export function send(processing: Processing, command: AnyProtocolCommand): void 
   if (mayFetchMessage) planFlush(processing, value.processInstanceKey, partitionId);
 }
 
-// From the process instance to the messages
+// Commands from the partition of the process instance to the message partition
 
 export function openCommand(subscription: ProcessSide, state: EngineState): AnyProtocolCommand {
   const { formerProcesses } = state.elementInstances.get(subscription.processInstanceKey) ?? MESSAGE_SIDE;
   return toMessages(subscription, 'CREATE', { ...sharedFields(subscription), formerProcesses });
 }
 
-/** The subscription has another process, or another event, than the messages know. */
+/** Builds the command that notifies the message partition of a subscription's new process or event. */
 export function migrateCommand(subscription: ProcessSide): AddressedCommand<'MESSAGE_SUBSCRIPTION'> {
   return toMessages(subscription, 'MIGRATE', sharedFields(subscription));
 }
 
-/** What both sides know of a subscription. */
+/** Returns the fields that both sides of a subscription store. */
 function sharedFields(subscription: ProcessSide) {
   const {
     processInstanceKey,
@@ -101,7 +101,7 @@ export function correlatedAcknowledgement(subscription: ProcessSide): AnyProtoco
   });
 }
 
-/** The element of the CORRELATE command cannot take the message. */
+/** Builds the reply to a CORRELATE command whose element cannot consume the message. */
 export function rejectCommand(correlate: ProcessSide): AddressedCommand<'MESSAGE_SUBSCRIPTION'> {
   const {
     processInstanceKey,
@@ -138,7 +138,7 @@ function toMessages(
   return { partitionId: subscriptionPartitionId, valueType: 'MESSAGE_SUBSCRIPTION', intent, value };
 }
 
-// From the messages to the process instance
+// Commands from the message partition to the partition of the process instance
 
 export function openedAcknowledgement(subscription: MessageSide, ownPartitionId: number): AnyProtocolCommand {
   const { processInstanceKey, elementInstanceKey, messageName, interrupting, tenantId } = subscription;
@@ -161,7 +161,7 @@ export function closedAcknowledgement(subscription: MessageSide, ownPartitionId:
   });
 }
 
-/** The message that the subscription has been given goes to its element. */
+/** Builds the command that delivers a subscription's message to its element. */
 export function correlateCommand(subscription: MessageSide, state: EngineState): AnyProtocolCommand {
   const buffered = state.featureLevel.has('GREVY_1_1')
     ? state.messages.table.get(subscription.messageKey)

@@ -13,10 +13,10 @@ import { evaluateIdentifier } from './message-subscriptions.js';
 
 export type Message = ValueOf<'MESSAGE'>;
 
-/** Without one, a message would be lost whenever its receiver subscribes a moment too late. */
+/** Without a time to live, a message would be lost whenever its receiver subscribes slightly too late. */
 const DEFAULT_TIME_TO_LIVE_MS = 60 * 60 * 1000;
 
-/** The message carries the variables that are local to the element: the results of its input mappings. */
+/** Evaluates the message to publish. It carries the element's local variables, which are the results of its input mappings. */
 export function evaluateMessage(context: ElementContext, publication: MessagePublication): Message | Failure {
   const { processing, key, value } = context;
   const name = evaluateString(processing, publication.name, key);
@@ -82,7 +82,10 @@ function sizeFailure({ processing, element }: ElementContext, message: Message):
   );
 }
 
-/** Another partition gets the command through the outbox, which delivers it exactly once (ADR 106). */
+/**
+ * Publishes a message on the partition of its correlation key. The outbox delivers it exactly once to another partition (ADR
+ * 106).
+ */
 export function publishMessage({ processing, value }: ElementContext, message: Message): void {
   const { environment, chain, state } = processing;
   chain.publishesMessages = true;

@@ -1,7 +1,8 @@
 /**
- * Messages with one correlation key take effect one after the other, also if their receivers are on other partitions (ADR 106).
+ * Messages with one correlation key take effect one after the other, even if their receivers are on other partitions (ADR 106).
  *
- * Invariant: for the first message of each queue, a FLUSH or a DELIVER is under way. Nobody gets a queued message from the buffer.
+ * Invariant: for the first message of each queue, a FLUSH or a DELIVER is under way. A queued message is never taken from the
+ * buffer.
  */
 import {
   type Key,
@@ -24,7 +25,7 @@ const queueValue = VALUE_TYPES.MESSAGE_QUEUE.value;
 
 interface Blocker {
   readonly partitionId: number;
-  /** Undefined for a claim on a business id. */
+  /** The subscription that blocks the message. It is undefined if a claim on a business id blocks the message. */
   readonly subscription?: MessageSubscription;
 }
 
@@ -33,7 +34,7 @@ export function mustBeQueued({ state }: Processing, message: MessageValue): bool
   return state.messageQueues.headOf(message) !== undefined || blockerOf(state, message) !== undefined;
 }
 
-/** How many records will repeat the message when it is delivered, as far as its receivers are known. */
+/** Estimates how many records will contain a copy of the message when it is delivered to its known receivers. */
 export function deliveredCopiesOf(
   { state }: Processing,
   message: MessageValue,
@@ -48,7 +49,10 @@ export function deliveredCopiesOf(
   return remaining.length + reopening.length + 2 * starting.length;
 }
 
-/** @param receivers those that the message would have now */
+/**
+ * Appends a message to the queue of its correlation key.
+ * @param receivers the receivers that the message would have now
+ */
 export function enqueueMessage(
   processing: Processing,
   messageKey: Key,
@@ -57,7 +61,7 @@ export function enqueueMessage(
   limits: MessageQueueValue['limits'] = [],
 ): void {
   const { state, batch } = processing;
-  // A message that is too large for its delivery has to be rejected now, while its sender can still be told.
+  // A message that is too large to deliver must be rejected now, while its sender still waits for the response.
   const copies = deliveredCopiesOf(processing, message, receivers);
   if (copies > 0) batch.requireCapacityFor((1 + copies) * VALUE_TYPES.MESSAGE.value.measureSize(message));
   const isFirst = state.messageQueues.headOf(message) === undefined;
@@ -96,12 +100,12 @@ export function queuedMessageOf({ message }: MessageQueueValue): MessageValue {
   return message.value;
 }
 
-/** An unanswered command whose outcome may change the receivers of the message. */
+/** Returns an unacknowledged command whose outcome may change the receivers of the message, if there is one. */
 function blockerOf(
   { messageSubscriptions, businessIdClaims }: EngineState,
   message: MessageValue,
 ): Blocker | undefined {
-  // Instances that wait in line for one message each get theirs side by side.
+  // If another instance waits behind a busy subscription, it can receive this message concurrently, so nothing is blocked.
   const hasSuccessor = ({ value }: MessageSubscription) =>
     value.interrupting &&
     value.messageName === message.name &&

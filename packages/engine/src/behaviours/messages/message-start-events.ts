@@ -61,7 +61,10 @@ export function canStartNow(
   );
 }
 
-/** Unlike `canStartNow`, this ignores unanswered claims: two messages with one key and one id would give way to each other for ever. */
+/**
+ * Whether a message can start an instance once its business id is granted. Unlike `canStartNow`, this ignores pending claims,
+ * because two messages with the same key and id would block each other for ever.
+ */
 export function canStartWithGrant(
   processing: Processing,
   { value: start }: MessageStartEventSubscription,
@@ -121,12 +124,12 @@ export function startInstance(
   return processInstanceKey;
 }
 
-/** The lock that a process instance holds until it ends; to be asked before it does. */
+/** Returns the correlation key lock that a process instance holds. Call this before the instance ends, which removes the lock. */
 export function messageLockOf({ processing, key }: ElementContext): MessageStartLock | undefined {
   return processing.state.messageStartEventSubscriptions.locks.get(key);
 }
 
-/** An instance has ended or left its process, and its lock is free: the oldest buffered message for the latest version starts the next one. */
+/** Starts the latest version with the oldest buffered message, after an instance has released its correlation key lock. */
 export function startByBufferedMessage(
   { processing, value }: { readonly processing: Processing; readonly value: { readonly tenantId: string } },
   released: MessageStartLock,
@@ -149,8 +152,8 @@ export function startByBufferedMessage(
 }
 
 /**
- * The same for the business id of a root instance, if ids have to be unique.
- * @param ended the element instance as it was in the process; nothing happens for any but a root process instance
+ * Releases the business id of an ended root instance and, if ids must be unique, passes it to the oldest waiting message.
+ * @param ended the element instance before it ended or was migrated; anything but a root process instance is ignored
  */
 export function startByBufferedMessageWithId(
   processing: Processing,
@@ -161,7 +164,7 @@ export function startByBufferedMessageWithId(
   if (processing.environment.enforcesUniqueBusinessIds === true) passBusinessIdOn(processing, ended);
 }
 
-/** If the id is free, the oldest message that waits for it gets it, on this partition or on another one. */
+/** Gives a free business id to the oldest message that waits for it, on this partition or on another one. */
 export function passBusinessIdOn(processing: Processing, id: BusinessIdEntry): void {
   const { state, now } = processing;
   const { businessId, bpmnProcessId, tenantId } = id;
@@ -180,7 +183,10 @@ function isOlder(claim: WaitingClaim, message: KeyedMessage): boolean {
   return (claim.value.publishedMs - publishedMsOf(message.value) || claim.key - message.key) < 0;
 }
 
-/** A message that is queued, or whose claim waits for another id than the freed one, gets its turn in that way. */
+/**
+ * Returns a filter for the buffered messages that can start an instance. It excludes queued messages, and messages whose claim
+ * waits for an id other than `freedId`, because the queue or the claim delivers them later.
+ */
 function canStartFromBuffer(
   processing: Processing,
   start: MessageStartEventSubscription,

@@ -11,7 +11,7 @@ import { distribute } from '../partitions/command-distribution.js';
 import { fingerprintOf } from './inbound-events.js';
 import { closeCommand, migrateCommand, openCommand, send } from './message-protocol.js';
 
-/** What a message must be like for an event to catch it. */
+/** The name and correlation key of the message that a catch event waits for. */
 export interface AwaitedMessage {
   readonly kind: 'message';
   readonly event: CatchEvent;
@@ -19,7 +19,10 @@ export interface AwaitedMessage {
   readonly correlationKey: string;
 }
 
-/** The correlation key of a boundary event sees the input mappings of its activity only in a model made for 8.10. */
+/**
+ * Evaluates the name and correlation key of an awaited message. The correlation key of a boundary event sees the input mappings
+ * of its activity only in a model made for Camunda 8.10.
+ */
 export function evaluateAwaitedMessage(
   context: ElementContext,
   event: CatchEvent,
@@ -45,7 +48,7 @@ function evaluateCorrelationKey(
   return evaluateIdentifier(processing, correlationKey, scopeKey, 'correlation key');
 }
 
-/** A string, or a number as its digits. Those who publish and those who subscribe must agree on that text. */
+/** Evaluates a correlation key or message id to a string. A number becomes its digits, for publishers and subscribers alike. */
 export function evaluateIdentifier(
   processing: Processing,
   expression: Expression,
@@ -67,8 +70,8 @@ export function evaluateIdentifier(
 }
 
 /**
- * Of several events with one message name, the instance keeps the last subscription, but the message's partition keeps the first.
- * Every command for that name therefore describes the last event, so that both sides agree (spec 11 §11.3.3).
+ * Opens message subscriptions. If several events share a message name, the instance keeps the last subscription, but the message
+ * partition keeps the first. So every command for that name describes the last event, and both sides agree (spec 11 §11.3.3).
  */
 export function openMessageSubscriptions(context: ElementContext, awaited: readonly AwaitedMessage[]): void {
   const subscriptions = awaited.map((each) => subscriptionOf(context, each));
@@ -105,7 +108,7 @@ function subscriptionOf(
   };
 }
 
-/** One that is closing already is asked to close again, as in the reference. */
+/** Closes the matching message subscriptions. As in Zeebe, a subscription that is already closing is closed again. */
 export function closeMessageSubscriptions(
   { processing, key }: ElementContext,
   isOf: (eventId: string) => boolean,

@@ -33,8 +33,8 @@ export function isDistributed(processing: Processing, command: AnyRecord): boole
 }
 
 /**
- * STARTED, and DISTRIBUTING for each of the partitions; the commands leave after the commit.
- * @param targets ascending; by default all other partitions
+ * Writes STARTED, and DISTRIBUTING for each target partition. The commands are sent after the commit.
+ * @param targets partition ids in ascending order; by default all other partitions
  */
 export function distribute(
   processing: Processing,
@@ -90,7 +90,7 @@ export function acknowledgeDistribution(
   });
 }
 
-/** The command as it is sent to one partition; also when it is sent again. */
+/** Builds the request that sends a distributed command to one partition, for the first attempt and for retries. */
 export function distributedRequest(
   key: Key,
   { valueType, intent, commandValue }: DistributedCommand | PendingDistribution['started'],

@@ -1,14 +1,14 @@
-/** Which partitions there are, and what this one may do while partitions are added (ADR 165). */
+/** Counts the partitions, and reports whether this partition is ready while partitions are being added (ADR 165). */
 import type { EngineEnvironment } from '../../kernel/environment.js';
 import type { EngineState } from '../../state/engine-state.js';
 
-/** An engine, or one of its batches. */
+/** The view of a partition that both the engine and the processing of a batch provide. */
 interface Partition {
   readonly state: EngineState;
   readonly environment: Pick<EngineEnvironment, 'partitionId' | 'partitionCount'>;
 }
 
-/** All partitions, including those that are being added. */
+/** Returns the number of partitions, including partitions that are still being added. */
 export function currentPartitionCount({ state, environment }: Partition): number {
   return Math.max(environment.partitionCount, state.scaling.status.partitionCount);
 }
@@ -22,7 +22,7 @@ export function isAddedPartition({ environment }: Partition): boolean {
   return environment.partitionId > environment.partitionCount;
 }
 
-/** Whether it has the global state, and all other partitions send it their signals. */
+/** Whether this partition has the global state, and receives the signals of all other partitions. */
 export function isReadyPartition(partition: Partition): boolean {
   return partition.environment.partitionId <= readyPartitionCount(partition);
 }

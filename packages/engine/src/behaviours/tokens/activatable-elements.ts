@@ -13,7 +13,7 @@ const UNSUPPORTED_TYPES: ReadonlySet<BpmnElementType> = new Set([
   'AD_HOC_SUB_PROCESS_INNER_INSTANCE',
 ]);
 
-/** The other types, as the rejections of Zeebe 8.3 list them: clients compare the text. */
+/** The supported element types, exactly as Zeebe 8.3 lists them in its rejections, because clients compare the text. */
 export const ACTIVATABLE_TYPES = BPMN_ELEMENT_TYPES.filter(
   (type) => !UNSUPPORTED_TYPES.has(type) && type !== 'AD_HOC_SUB_PROCESS',
 ).join(', ');
@@ -22,7 +22,7 @@ export function hasActivatableType(element: FlowNode | SequenceFlow): element is
   return !UNSUPPORTED_TYPES.has(element.elementType);
 }
 
-/** Only its event-based gateway can activate such an event. */
+/** Whether the element is a catch event behind an event-based gateway, which only that gateway can activate. */
 export function isBehindEventBasedGateway(element: FlowNode | SequenceFlow): boolean {
   return element.elementType === 'INTERMEDIATE_CATCH_EVENT' && element.isBehindEventBasedGateway;
 }

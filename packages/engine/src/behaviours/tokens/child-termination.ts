@@ -1,11 +1,11 @@
-/** Terminates the children of a scope, as many as one batch holds and as are fair to other instances (spec 10 §3.5.1). */
+/** Terminates the children of a scope in portions that fit into a batch and do not starve other instances (spec 10 §3.5.1). */
 import { isKey, VALUE_TYPES, type ValueOf } from '@grevy/protocol';
 import { requestTermination } from '../../elements/transitions.js';
 import type { Processing } from '../../kernel/processing.js';
 import { BATCH_RESERVE_BYTES, MAX_CHILDREN_PER_BATCH_COMMAND } from '../../limits.js';
 import { canTerminate } from '../../state/element-instance.js';
 
-/** A batch command goes on with the rest. */
+/** Terminates as many children as the batch allows. A PROCESS_INSTANCE_BATCH command continues with the remaining children. */
 export function terminateChildren(processing: Processing, value: ValueOf<'PROCESS_INSTANCE_BATCH'>): void {
   const { state, batch } = processing;
   const fromKey = isKey(value.index) && value.index > 0 ? value.index : undefined;
@@ -14,7 +14,7 @@ export function terminateChildren(processing: Processing, value: ValueOf<'PROCES
   for (const child of state.childrenOf(value.batchElementInstanceKey, fromKey)) {
     if (!canTerminate(child)) continue;
     const childBytes = VALUE_TYPES.PROCESS_INSTANCE.value.measureSize(child.value);
-    // An empty batch takes one whatever the reserve is: the next one would not have more capacity.
+    // An empty batch always takes one child, regardless of the reserve, because the next batch would have no more capacity.
     const isFull =
       batch.records.length > 0 && !batch.hasCapacityFor(childBytes + batchBytes + BATCH_RESERVE_BYTES);
     if (isFull || terminated === MAX_CHILDREN_PER_BATCH_COMMAND) {

@@ -1,6 +1,6 @@
 /**
- * Terminates an element instance and everything inside of it in one step, as process instance modification does
- * (spec 11 §11.16.2): events only, no commands, and nobody outside is told.
+ * Terminates an element instance and its contents in one step, as a process instance modification does (spec 11 §11.16.2). It
+ * writes events rather than commands, and does not notify the enclosing scope.
  */
 import type { ElementContext } from '../../elements/element.js';
 import { contextOfInstance, writeTerminated } from '../../elements/transitions.js';
@@ -15,12 +15,12 @@ import { cancelUserTask, cancelUserTaskWithoutListeners } from '../user-tasks/us
 
 export interface DirectTermination {
   /**
-   * If true, a user task with `canceling` listeners, a called process with `cancel` listeners and the scopes around them stay
-   * ELEMENT_TERMINATING, and end like those of any other termination (spec 31 §3).
-   * If false, no listener is called, and the job or incident of a running one is closed. A banned instance never calls its own.
+   * If true, user tasks with `canceling` listeners, called processes with `cancel` listeners and their enclosing scopes stay in
+   * ELEMENT_TERMINATING until the listeners finish (spec 31 §3). If false, no listener is called, and the job or incident of a
+   * running listener is closed. A banned instance never calls its listeners.
    */
   readonly callsListeners: boolean;
-  /** Asked after each inner element. If it returns true, the other elements are left for a later call. */
+  /** This is called after each inner element. If it returns true, the remaining elements are left for a later call. */
   readonly pausesAfterElement?: () => boolean;
 }
 
@@ -70,7 +70,10 @@ function hasInnerInstance({ processing: { state }, key }: ElementContext): boole
   return childCount > 0 || state.elementInstances.has(calledChildInstanceKey);
 }
 
-/** The children of a scope, ascending by key; the called process of a call activity; the handlers of a throw event. */
+/**
+ * Yields the instances inside an element: a scope's children in key order, a called process, or a throw event's compensation
+ * handlers.
+ */
 export function* innerInstances({
   processing,
   key,

@@ -14,12 +14,12 @@ import { createAdHocVariables } from '../activities/ad-hoc-variables.js';
 import { subscribeToEvents } from '../events/event-subscriptions.js';
 import { mergeLocal } from '../variables/variables.js';
 
-/** An event subscription of a new scope could not be opened; the whole command is taken back. */
+/** Thrown if an event subscription of a new scope cannot be opened. The whole command is rolled back. */
 export class ScopeSubscriptionError extends Error {
   override readonly name = 'ScopeSubscriptionError';
 }
 
-/** A scope has several instances, and no ancestor tells which one is meant; the whole command is taken back. */
+/** Thrown if a scope has several instances and no ancestor key selects one. The whole command is rolled back. */
 export class AmbiguousScopeError extends Error {
   override readonly name = 'AmbiguousScopeError';
 
@@ -28,7 +28,7 @@ export class AmbiguousScopeError extends Error {
   }
 }
 
-/** A multi-instance activity would have to be created as a scope; the whole command is taken back. */
+/** Thrown if a multi-instance activity would have to be created as a scope. The whole command is rolled back. */
 export class MultiInstanceScopeError extends Error {
   override readonly name = 'MultiInstanceScopeError';
 
@@ -37,7 +37,7 @@ export class MultiInstanceScopeError extends Error {
   }
 }
 
-/** A scope rests at an incident or is ending, so no flow in it could end; the whole command is taken back. */
+/** Thrown if a scope has an incident or is ending, so that no token in it could finish. The whole command is rolled back. */
 export class InactiveScopeError extends Error {
   override readonly name = 'InactiveScopeError';
 
@@ -120,18 +120,21 @@ function chooseInstance(
       : instancesOf(state, parent.key, flowScope);
   if (instances.some(({ key }) => isInside(state, key, ancestorKey))) return undefined;
   if (instances.length > 1) throw new AmbiguousScopeError(flowScope.id);
-  // A scope that rests at its execution listeners has not begun or has no token left, so the token gets a new one.
+  // A scope that waits for execution listeners has not begun or has no token left, so a new scope instance is created.
   return instances.find((instance) => !waitsForListeners(instance, flowScope));
 }
 
-/** A terminating scope takes no token. */
+/** Returns the instances of a scope below a parent. Terminating instances are left out, because they accept no token. */
 function instancesOf(state: EngineState, parentKey: Key, { id }: FlowScope): readonly ElementInstance[] {
   return [...state.childrenOf(parentKey)].filter(
     (child) => child.value.elementId === id && !isTerminating(child),
   );
 }
 
-/** An element gets an inner instance of its own, unless it is in a sub-process that already runs in one (spec 30 §4.7). */
+/**
+ * Returns the ad-hoc inner instances that can receive the element. The element gets a new inner instance, unless it lies in a
+ * sub-process that already runs in one (spec 30 §4.7).
+ */
 function innerInstancesAround(
   state: EngineState,
   adHocSubProcessKey: Key,
@@ -191,7 +194,9 @@ export function subscribeWithoutStartEvent(scope: ElementContext): void {
   }
 }
 
-/** What is activated this way does not know the call activity of its process (spec 11 §11.18, quirk 4). */
+/**
+ * Builds the record value of a directly activated element. It omits the keys of the calling activity (spec 11 §11.18, quirk 4).
+ */
 function valueInScope(scope: ElementContext, element: FlowNode | FlowScope): ProcessInstanceValue {
   const value = valueFor(scope.value, element, scope.key);
   return { ...value, parentProcessInstanceKey: NO_KEY, parentElementInstanceKey: NO_KEY };

@@ -1,4 +1,4 @@
-/** When a joining inclusive gateway fires (spec 30 §2). */
+/** Decides when a joining inclusive gateway fires (spec 30 §2). */
 import type { FlowNode, InclusiveGateway, InclusiveJoin } from '@grevy/bpmn';
 import type { Key } from '@grevy/protocol';
 import { valueFor } from '../../elements/transitions.js';
@@ -25,8 +25,8 @@ export function inclusiveJoinViolation(
 }
 
 /**
- * A token of the scope has moved or ended, so a join may have nothing left to wait for. Zeebe checks only when a token
- * arrives, and hangs if the awaited one takes another way (spec 30 §2.2).
+ * Activates the inclusive joins that no longer wait for a token, after a token of the scope has moved or ended. Zeebe checks only
+ * when a token arrives, and hangs if the awaited token takes another path (spec 30 §2.2).
  */
 export function fireInclusiveJoins(processing: Processing, scopeKey: Key): void {
   const { state } = processing;
@@ -43,7 +43,7 @@ export function fireInclusiveJoins(processing: Processing, scopeKey: Key): void 
   }
 }
 
-/** A token is awaited if it can reach the gateway, and only on flows that hold no token yet. */
+/** Whether the join still waits for a token that can reach it, but only through incoming flows that hold no token yet. */
 function awaitsToken(
   state: EngineState,
   scope: ElementInstance,

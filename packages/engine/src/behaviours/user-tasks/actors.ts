@@ -8,20 +8,23 @@ export type Actor = Pick<UserTaskActorValue, 'username' | 'source'>;
 
 export const NO_ACTOR: Actor = { username: '', source: 'NONE' };
 
-/** The sender of the current command. A program has no username, and during a rolling upgrade nobody can be recorded. */
+/**
+ * Returns the sender of the current command. A client application has no username, and no actor is recorded during a rolling
+ * upgrade.
+ */
 export function senderOf({ command: { sender }, state }: Processing): Actor {
   if (sender === undefined || !state.featureLevel.has('HARDENING')) return NO_ACTOR;
   return { username: sender.kind === 'user' ? sender.name : '', source: 'SENDER' };
 }
 
-/** Who publishes a message with the current command. An inbound connector only passes on the event of somebody unknown. */
+/** Returns the username of a message's publisher. It is empty for an inbound connector, whose event has an unknown origin. */
 export function publisherOf(processing: Processing, { inbound }: MessageValue): string {
   return inbound.fingerprints.length > 0 ? '' : senderOf(processing).username;
 }
 
 /**
- * Who completes a user task with the current command. If the command has no sender, that is the assignee, who is recorded only
- * where it matters: the process asks for it, or an earlier completion would otherwise stay the last one.
+ * Returns the actor who completes a user task. If the command has no sender, the assignee is recorded instead, but only if the
+ * process reads completers, or if an earlier completion would otherwise remain the latest.
  */
 export function completerOf({ processing, process, value }: ElementContext, assignee: string): Actor {
   const { state, command } = processing;

@@ -3,8 +3,8 @@ import type { UserTaskValue } from '@grevy/protocol';
 import type { Processing } from '../../kernel/processing.js';
 
 /**
- * Returns the same list if it has no name to replace.
- * @param settled the candidate groups that the task has already, which a later name of a group must not redirect
+ * Replaces group names by group IDs. It returns the same list if there is no name to replace.
+ * @param settled the task's existing candidate groups, which are kept even if a group has since been given such a name
  */
 export function resolveGroupNames(
   { state, environment }: Processing,
@@ -19,7 +19,7 @@ export function resolveGroupNames(
   return ids.every((id, index) => id === candidateGroups[index]) ? candidateGroups : [...new Set(ids)];
 }
 
-/** The task after an update or a correction, with the candidate groups resolved that the change has added. */
+/** Returns the changed task, with group names resolved in the candidate groups that an update or a correction has added. */
 export function withAddedGroupsResolved(
   processing: Processing,
   before: UserTaskValue,

@@ -23,7 +23,10 @@ export function startNextTaskListener(
   return true;
 }
 
-/** Only a sender is named as the actor: a listener must not take an assignee for a verified person. */
+/**
+ * Builds the headers of a listener job. Only a sender is named as the actor, so that an assignee is not mistaken for a verified
+ * user.
+ */
 function headersOf({ processing, value }: ElementContext, { change }: UserTask): JsonDocument {
   return listenerHeadersOf(change.value, {
     actor: change.actorSource === 'SENDER' ? change.actor : '',
@@ -31,7 +34,9 @@ function headersOf({ processing, value }: ElementContext, { change }: UserTask):
   });
 }
 
-/** The listeners of the model run between the two kinds of global ones. */
+/**
+ * Evaluates the job of the next listener. Global listeners run before the model's listeners, or after them if `afterNonGlobal`.
+ */
 function nextListener(
   context: ElementContext,
   event: TaskListenerEvent,

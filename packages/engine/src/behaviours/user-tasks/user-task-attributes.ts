@@ -21,7 +21,10 @@ export function differingAttributes(a: UserTaskAttributes, b: UserTaskAttributes
   return USER_TASK_ATTRIBUTES.filter((name) => JSON.stringify(a[name]) !== JSON.stringify(b[name]));
 }
 
-/** What is wrong with the attributes that a client has sent; it follows "but". Those that it has not sent have their defaults. */
+/**
+ * Validates the attributes that a client has sent, and returns the part of the error message after "but". Attributes that were
+ * not sent have their default values.
+ */
 export function attributeViolation(attributes: UserTaskAttributes): string | undefined {
   const { min, max } = USER_TASK_PRIORITY;
   if (attributes.priority < min || attributes.priority > max)

@@ -84,7 +84,7 @@ export function cancelUserTask(context: ElementContext): boolean {
   return proceed(context);
 }
 
-/** As `cancelUserTask`, but the task ends at once, also if it waits for a `canceling` listener (spec 31 §5.1). */
+/** Like `cancelUserTask`, but the task ends at once, even if it waits for a `canceling` listener (spec 31 §5.1). */
 export function cancelUserTaskWithoutListeners(context: ElementContext): void {
   const { processing, key } = context;
   const task = processing.state.userTasks.ofElement(key);
@@ -101,8 +101,9 @@ function writeCanceling(processing: Processing, task: UserTask): void {
 }
 
 /**
+ * Begins a change of a user task, and starts its first listener.
  * @param value the task as it would be after the change
- * @returns whether the change has taken effect, because it has no listeners
+ * @returns whether the change has already taken effect, because it has no listeners
  */
 export function beginChange(
   context: ElementContext,
@@ -115,7 +116,7 @@ export function beginChange(
   return proceed(context);
 }
 
-/** After a listener, or after the incident of one: the next listener, or the final event. */
+/** Starts the next listener, or writes the final event. It is called after a listener completes or its incident is resolved. */
 export function continueChange(context: ElementContext): void {
   const { processing, key, value } = context;
   const isCanceling = taskOf(processing.state, key).state === 'CANCELING';
@@ -123,7 +124,7 @@ export function continueChange(context: ElementContext): void {
     processing.followUp('PROCESS_INSTANCE', 'CONTINUE_TERMINATING_ELEMENT', key, value);
 }
 
-/** The task is as it was before the change, and the client is told why. */
+/** Discards the pending change of a task, and rejects the client's request with the listener's reason. */
 export function denyChange(processing: Processing, task: UserTask, deniedReason: string): void {
   const { state, value, change } = task;
   invariant(canBeDenied(state), `Expected a change that can be denied, but the user task is ${state}`);
@@ -174,7 +175,8 @@ const FINAL_STEPS: Readonly<Record<ChangingState, (context: ElementContext, task
   UPDATING(context, task) {
     const { processing, value: owner } = context;
     const { value, variableDocumentKey } = task.change;
-    // An update with an assignee goes on as ASSIGNING. The stored task stays as it was, so a listener of either kind denies all of it.
+    // An update of the assignee continues as ASSIGNING. The stored task is unchanged, so either kind of listener can deny the
+    // whole update.
     if (ASSIGNING_UPDATES.includes(value.action) && value.assignee !== task.value.assignee)
       return void beginChange(context, 'ASSIGNING', value, actorOf(task));
     if (!setsVariables(task)) return writeAndRespond(processing, 'UPDATED', value);

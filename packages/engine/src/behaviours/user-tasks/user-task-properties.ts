@@ -31,7 +31,7 @@ import {
   type EvaluationContext,
 } from '../variables/expressions.js';
 
-/** With `variables`, the expressions read these instead of the variables of the element instance. */
+/** The context of a task's expressions. If `variables` is set, it replaces the variables of the element instance. */
 type TaskContext = ElementContext & { readonly variables?: EvaluationContext | undefined };
 
 export type FormReference = Pick<UserTaskValue, 'formKey' | 'externalFormReference'>;
@@ -51,7 +51,7 @@ export function evaluateUserTaskHeaders(
   if (isFailure(task)) return task;
   const form = evaluateForm(context, definition.form);
   if (isFailure(form)) return form;
-  // The reference escapes nothing in lists, which damages a name such as `CORP\team`.
+  // Lists are written as JSON. Zeebe escapes nothing in them, which damages a name such as `CORP\team`.
   const list = (names: readonly string[]) => (names.length === 0 ? '' : JSON.stringify(names));
   return Object.entries({
     assignee,
@@ -65,7 +65,7 @@ export function evaluateUserTaskHeaders(
     .map(([name, text]) => [RESERVED_HEADER_PREFIX + name, jsonString(text)]);
 }
 
-/** Empty if there is no form. */
+/** Returns the form key header of a job-based task, or an empty string if the task has no form. */
 export function formKeyHeaderOf({ formKey, externalFormReference }: FormReference): string {
   return formKey === NO_KEY ? externalFormReference : keyToText(formKey);
 }
@@ -86,7 +86,7 @@ export function evaluateNativeUserTask(
   return { ...assignment, ...task, ...form, customHeaders };
 }
 
-/** Of a native task, whose assignee may be null. */
+/** Evaluates the assignee and priority of a native user task. A null assignee leaves the task unassigned. */
 export function evaluateAssigneeAndPriority(
   context: TaskContext,
   definition: NativeUserTaskDefinition,
@@ -162,7 +162,7 @@ function notOnlyStrings(context: TaskContext, evaluated: Evaluated): Failure {
   return new Failure('EXTRACT_VALUE_ERROR', withWarnings(message, evaluated.warnings), context.key);
 }
 
-/** A date-time with its offset; one without counts in the system's time zone. */
+/** Evaluates a date-time to a string with an offset. A date-time without an offset is read in the system's time zone. */
 function evaluateDate(context: TaskContext, expression: Expression): string | Failure {
   const evaluated = evaluateTo(
     context.processing,

@@ -6,7 +6,10 @@ import type { ElementInstance } from '../../state/element-instance.js';
 import type { EngineState } from '../../state/engine-state.js';
 import { starterOf } from '../user-tasks/actors.js';
 
-/** Undefined for other names, and outside of a process instance, where the built-in functions say why they have no value. */
+/**
+ * Returns `started by` or `completed by` for a scope. It returns undefined for other names and outside a process instance, where
+ * the built-in functions report why they have no value.
+ */
 export function actorFunction(
   state: EngineState,
   scopeKey: Key,
@@ -23,7 +26,9 @@ export function actorFunction(
   ];
 }
 
-/** The innermost scope that knows a completion decides, also if no person has completed the task there. */
+/**
+ * Returns the user who last completed a task. The innermost scope with a completion decides, even if that completion has no user.
+ */
 function lastCompleter(state: EngineState, scope: ElementInstance, elementId: FeelValue): FeelValue {
   if (typeof elementId !== 'string')
     return new FeelError(`expected the ID of a user task as a string, but found '${textOf(elementId)}'`);

@@ -1,4 +1,4 @@
-/** What `camunda` is in an expression where no variable has that name (spec 30 §10, §13). */
+/** Provides the `camunda` context to expressions in which no variable has that name (spec 30 §10, §13). */
 import {
   CAMUNDA_VARIABLE,
   camundaContext,
@@ -12,17 +12,18 @@ import { keyToText, type Key, type ValueOf, replaceSecretReferences } from '@gre
 import { GLOBAL } from '../../state/cluster-variables.js';
 import type { EngineState } from '../../state/engine-state.js';
 
-/** What stands for secrets in one evaluation of input mappings. */
+/** The placeholder texts for secrets in one evaluation of input mappings. */
 export interface SecretTexts {
   /** `camunda.secrets`; undefined if the mappings name none. */
   readonly named: FeelContext | undefined;
-  /** For a reference in a cluster variable of the kind SECRET_REFERENCE. */
+  /** Returns the placeholder for a secret that a cluster variable of the kind SECRET_REFERENCE names. */
   readonly textOf: (name: string) => string;
 }
 
 /**
+ * Returns the `camunda` context of a scope.
  * @param scopeKey an element instance or, for a start event of a process, its definition
- * @param secrets only for input mappings
+ * @param secrets given only for input mappings
  */
 export function camundaOfScope(
   state: EngineState,
@@ -38,7 +39,7 @@ export function camundaOfScope(
   return definition && camundaOf(state, definition.tenantId, undefined);
 }
 
-/** For expressions outside of a process instance, which know only their tenant. */
+/** Returns a lookup of cluster variables for expressions outside a process instance, which have only a tenant. */
 export function clusterVariablesOf(state: EngineState, tenantId: string): Lookup {
   return (name) => (name === CAMUNDA_VARIABLE ? camundaOf(state, tenantId, undefined) : undefined);
 }

@@ -5,7 +5,10 @@ import { EMPTY_DOCUMENT, type Key } from '@grevy/protocol';
 import type { EngineState } from '../../state/engine-state.js';
 import { ownEventTrigger } from '../../state/stored-triggers.js';
 
-/** Undefined for other names, and in a scope without an error, where the built-in function says why it has no value. */
+/**
+ * Returns `caught error` for a scope. It returns undefined for other names and in a scope without an error, where the built-in
+ * function reports why it has no value.
+ */
 export function caughtErrorFunction(
   state: EngineState,
   scopeKey: Key,

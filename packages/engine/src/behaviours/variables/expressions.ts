@@ -81,7 +81,7 @@ export function evaluate(processing: Processing, expression: Expression, scopeKe
   return evaluateIn(evaluationContextOf(processing, scopeKey), expression, scopeKey);
 }
 
-/** As `evaluate`, with another context than the variables of the scope; failures name the scope. */
+/** Evaluates an expression in the given context instead of the scope's variables. Failures still name the scope. */
 function evaluateIn(
   { lookup, runtime }: EvaluationContext,
   expression: Expression,
@@ -144,14 +144,17 @@ export function evaluateBoolean(
 
 export interface ListResult {
   readonly items: FeelList;
-  /** The variables that alone decide the items; undefined if the clock, randomness, an actor or `camunda` has a part in them. */
+  /**
+   * The variables that determine the items. It is undefined if the items also depend on the clock, randomness, an actor or
+   * `camunda`.
+   */
   readonly sourceVariables: ReadonlyMap<string, JsonVariable | undefined> | undefined;
 }
 
 /**
- * Evaluates to a list. A list that was evaluated before is taken again as long as every variable that it was made of
- * is unchanged, so evaluating the same long list for each of its items costs little (kernel/loop-caches.ts).
- * @param variable by default those that the scope sees
+ * Evaluates an expression to a list. The list is cached as long as the variables that it was computed from are unchanged, so
+ * re-evaluating a long list for each of its items is cheap (kernel/loop-caches.ts).
+ * @param variable looks up a variable, by default in the scope
  */
 export function evaluateList(
   processing: Processing,
@@ -180,7 +183,7 @@ export function evaluateList(
   return { items, sourceVariables: reads };
 }
 
-/** Notes whether an evaluation asked for what may be different the next time: the clock, a random number or an actor. */
+/** Records whether an evaluation used an input that may change between evaluations: the clock, a random number or an actor. */
 class ObservedRuntime implements FeelRuntime {
   wasAsked = false;
   readonly functions: FunctionTable = {

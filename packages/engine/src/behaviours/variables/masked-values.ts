@@ -7,7 +7,7 @@ import type { EngineState } from '../../state/engine-state.js';
 
 type MaskedCommand = Pick<ValueOf<'VARIABLE_DOCUMENT'>, 'maskedVariables' | 'reportsOutcome'>;
 
-/** A command may set thousands of variables in one scope. */
+/** Caches the masks of each scope per command, because one command may set thousands of variables in a scope. */
 const MASKS_OF_COMMANDS = new WeakMap<MaskedCommand, Map<Key, Masks>>();
 
 /** The masked values of a scope, of the scopes around it and of its callers. Undefined if the command names no masks. */
@@ -47,7 +47,7 @@ export function keepMaskedValues(
   const kept = mayHaveHiddenPart(given)
     ? withStoredValues(given, stored, masks && { ...masks, name })
     : given;
-  // Canonical values are written again in their canonical form.
+  // The text is rebuilt from canonical values, so it is canonical too.
   if (typeof kept === 'string') return kept as JsonText;
   return new CorrectionRejection({ kind: 'UNRESOLVED_PLACEHOLDER', name, problem: kept.problem });
 }

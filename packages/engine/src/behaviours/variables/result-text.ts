@@ -4,10 +4,10 @@ import { javaDoubleText, jsonString, type ErrorType, type JsonText } from '@grev
 import type { ElementContext } from '../../elements/element.js';
 import { Failure } from '../../failure.js';
 
-/** Strings and floats of results look as in the variables that clients send, so that equal values have equal texts. */
+/** Serializers that format strings and floats like the variables that clients send, so that equal values have equal texts. */
 export const VARIABLE_TEXTS = { writeString: jsonString, writeDouble: javaDoubleText };
 
-/** A date, a time or a duration as a definition stores it. One of an earlier release leaves out zero seconds (ADR 119). */
+/** Formats a date, time or duration for storage. Definitions that an earlier release deployed omit zero seconds (ADR 119). */
 export function storedText(
   value: Temporal,
   definition: { readonly keepsZeroSeconds: boolean } | undefined,
@@ -15,7 +15,7 @@ export function storedText(
   return definition?.keepsZeroSeconds === true ? variableTextWithSeconds(value) : variableText(value);
 }
 
-/** A value that is too deep or too long for a variable is the user's failure, not the engine's. */
+/** Serializes a FEEL result as a variable. A value that is too deep or too long yields a failure rather than an engine error. */
 export function resultText(
   { processing, value: { processDefinitionKey } }: ElementContext,
   value: FeelValue,

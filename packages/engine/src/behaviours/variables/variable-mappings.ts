@@ -32,7 +32,7 @@ export function applyInputMappings(context: ElementContext<FlowNode>): Failure |
 
 export interface EvaluatedInputs {
   readonly document: JsonDocument;
-  /** Undefined if the mappings have read no secret. */
+  /** The locations of secrets in the inputs. It is undefined if the mappings have read no secret. */
   readonly places: readonly SecretPlace[] | undefined;
 }
 
@@ -57,9 +57,9 @@ export function evaluateInputMappings(
 }
 
 /**
- * Takes what the element's event brought (a job's, message's or called process's variables) and the output mappings
- * into the surrounding scopes; the four cases of spec 10 §5.3.
- * @param resolvedError of the incident after which the completion is repeated
+ * Propagates the element's result (the variables of a job, message or called process) and its output mappings to the enclosing
+ * scopes, following the four cases of spec 10 §5.3.
+ * @param resolvedError the error type of the resolved incident, if the completion is being retried
  */
 export function applyOutputMappings(
   context: ElementContext<FlowNode>,
@@ -81,7 +81,10 @@ export function applyOutputMappings(
   return undefined;
 }
 
-/** A completion that an expression has stopped has merged the result already, so a local variable that differs is a correction. */
+/**
+ * Returns the element's result variables. If the completion is retried after an expression failed, the result has already been
+ * merged, so a local variable with a different value is a correction and takes precedence.
+ */
 function resultOf(
   { processing: { state }, element, key }: ElementContext<FlowNode>,
   resolvedError: ErrorType | undefined,
@@ -98,7 +101,9 @@ function resultOf(
   );
 }
 
-/** A call activity that does not propagate the variables of its process has them only for its end listeners. */
+/**
+ * Merges the element's result. A call activity that does not propagate child variables keeps them local, for its end listeners.
+ */
 function mergeResult(
   { processing, element, key, value }: ElementContext<FlowNode>,
   result: JsonDocument,
@@ -108,13 +113,19 @@ function mergeResult(
   else mergePropagating(processing, key, value, withoutOutputCollections(processing.state, key, result));
 }
 
-/** An inner instance of a multi-instance activity keeps its outputs to itself; the body collects them. */
+/**
+ * Returns the scope that receives the element's outputs. A multi-instance inner instance keeps them local for its body to
+ * collect.
+ */
 export function outputScope(context: ElementContext<FlowNode>): Key {
   const { element, key, value } = context;
   return element.flowScope.elementType === 'MULTI_INSTANCE_BODY' ? key : value.flowScopeKey;
 }
 
-/** Events that were activated with local event variables hand them on by themselves (spec 10 §5.3 rule 4). */
+/**
+ * Whether the element is an event that holds its payload in local variables, and propagates them on completion (spec 10 §5.3 rule
+ * 4).
+ */
 function propagatesLocalVariables(context: ElementContext<FlowNode>): boolean {
   const { element } = context;
   switch (element.elementType) {

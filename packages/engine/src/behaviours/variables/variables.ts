@@ -70,8 +70,8 @@ export function deleteVariable(
 }
 
 /**
- * Sets a variable to a list that differs from its value in one item. Of a long list only that item is written, but for the first
- * time in each window of the log (ADR 244).
+ * Sets a variable to a list that differs from its value in one item. For a long list only that item is written, except for the
+ * first write in each window of the log (ADR 244).
  */
 export function setListItem(
   processing: Processing,
@@ -98,7 +98,9 @@ export function setListItem(
   finishWrite(processing, owner, changes);
 }
 
-/** A list that outgrows a batch is written whole, so that the item that makes it too large fails. */
+/**
+ * Whether only the changed item is logged. A list that outgrows a batch is written whole, so that adding the excess item fails.
+ */
 function isWrittenByItem({ state, environment }: Processing, { textLength }: JsonList): boolean {
   return (
     textLength >= MIN_ITEMWISE_LIST_LENGTH &&
@@ -168,7 +170,7 @@ export function mergeDocument(
 
 /**
  * Writes every entry of a document into one scope.
- * @param secretPlaces only from input mappings; no other write adds or removes one
+ * @param secretPlaces given only by input mappings; no other write adds or removes secret places
  */
 export function mergeLocal(
   processing: Processing,
@@ -186,10 +188,10 @@ export function mergeLocal(
 }
 
 /**
- * Writes every entry into the innermost scope that has it with another value, else into the topmost scope.
- * An entry that an inner scope has with an *equal* value keeps climbing: a quirk of the reference (spec 10 §5.2).
- * It does not climb out of an ad-hoc sub-process or one of its inner instances (spec 30 §4.2).
- * @param stopsAtEqualValue for a request that a client may repeat, which would otherwise overwrite an outer variable
+ * Writes each entry into the innermost scope that has the variable with another value, or else into the topmost scope. As in
+ * Zeebe, a scope with an *equal* value does not stop the propagation (spec 10 §5.2). Entries never leave an ad-hoc sub-process or
+ * one of its inner instances (spec 30 §4.2).
+ * @param stopsAtEqualValue set for a request that a client may repeat, which would otherwise overwrite an outer variable
  */
 export function mergePropagating(
   processing: Processing,

@@ -54,7 +54,7 @@ function noSuchSubProcess(key: Key): Rejection {
   );
 }
 
-/** Why the sub-process cannot do what it is told; undefined if it can. */
+/** Returns the reason why the ad-hoc sub-process cannot follow the instruction, or undefined if it can. */
 export function instructionViolation(context: Context, instruction: Instruction): AdHocViolation | undefined {
   const problem = whyInactive(context);
   if (problem !== undefined) {
@@ -78,7 +78,10 @@ function whyInactive({ processing: { state }, key, value }: Context): string | u
   return undefined;
 }
 
-/** The children end in this very step: before the new ones begin, and without completing the sub-process. */
+/**
+ * Activates the requested elements. If the remaining children are canceled, they are terminated first, in this same step, so that
+ * the sub-process does not complete.
+ */
 function activate(context: Context, instruction: Instruction): void {
   const { processing, key } = context;
   if (instruction.cancelRemainingInstances) {

@@ -52,7 +52,9 @@ export const cancelBatchOperation = handlerOf({
   isAllowed: () => true,
 });
 
-/** Once the selection is whole, only a partition can fail the operation: the timeout may have crossed START on the log. */
+/**
+ * Handles FAIL. After START, only a partition can fail the operation, because the selection's timeout may have raced with START.
+ */
 export const failBatchOperation = handlerOf({
   command: 'FAIL',
   event: 'FAILED',
@@ -70,7 +72,9 @@ export const startBatchOperation: CommandHandler<Lifecycle> = {
   },
 };
 
-/** After an accepted loss of records (ADR 76). Without the report the coordinator would wait for this partition for ever. */
+/**
+ * Reports that this partition lost its items in an accepted data loss (ADR 76). The coordinator would otherwise wait for ever.
+ */
 function reportLoss(processing: Processing, value: BatchOperationLifecycleManagementValue): void {
   const { partitionId } = processing.environment;
   const errorMessage = `Partition ${partitionId} has lost the records with its items.`;
@@ -88,7 +92,7 @@ function handlerOf({ command, event, isAllowed }: Transition): CommandHandler<Li
       const key = value.batchOperationKey;
       const operation = operationFor(processing, key, verb);
       if (operation === undefined) return;
-      // FAIL also comes from the broker, which has no tenants, and no client can send it.
+      // FAIL skips the tenant check: no client can send it, and the broker that sends it has no tenants.
       const isClients = commandKey !== NO_KEY && command !== 'FAIL';
       if (isClients && !operation.value.tenantIds.every((id) => processing.isAuthorizedFor(id))) {
         rejectMissing(processing, key, verb);

@@ -1,6 +1,6 @@
 /**
- * How the partitions work together on a batch operation (ADR 124). Clients talk to the coordinator, which is the partition
- * of the operation's key. What it passes on reaches the other partitions exactly once and in order.
+ * Coordinates the partitions of a batch operation (ADR 124). Clients talk to the coordinator, which is the partition of the
+ * operation's key. The commands that it forwards reach the other partitions exactly once and in order.
  */
 import {
   DEFAULT_TENANT_ID,
@@ -19,7 +19,7 @@ export function isCoordinator({ environment }: Processing, batchOperationKey: Ke
   return partitionOfKey(batchOperationKey) === environment.partitionId;
 }
 
-/** The command travels without a key, which tells it from a client's. */
+/** Sends a command to another partition. The command has no key, which distinguishes it from a client's command. */
 export function sendTo(
   processing: Processing,
   partitionId: number,
@@ -36,7 +36,9 @@ export function sendTo(
   processing.afterCommit({ kind: 'send-command', command });
 }
 
-/** Partitions 1 to this count take part. Those that were added later have no instance from before the operation. */
+/**
+ * Returns the number of partitions that take part. Partitions that were added later have no instance from before the operation.
+ */
 export function partitionCountOf({ environment }: Processing, operation: BatchOperation): number {
   return Math.max(environment.partitionCount, operation.partitionCount);
 }
@@ -54,7 +56,7 @@ export function sendToOtherPartitions(
 }
 
 /**
- * The operation, if it has not ended on this partition; otherwise the command is rejected.
+ * Returns the operation if it has not ended on this partition, and otherwise rejects the command.
  * @param verb as in `Expected to <verb> the batch operation`
  */
 export function operationFor(processing: Processing, key: Key, verb: string): BatchOperation | undefined {

@@ -1,4 +1,4 @@
-/** BATCH_OPERATION_CREATION CREATE: a batch operation comes into being on every partition, still without items (ADR 124). */
+/** BATCH_OPERATION_CREATION CREATE: creates a batch operation on every partition, still without items (ADR 124). */
 import { NO_KEY, type BatchOperationCreationValue } from '@grevy/protocol';
 import type { CommandHandler } from '../handler.js';
 import { sendToOtherPartitions } from './coordination.js';

@@ -1,10 +1,10 @@
-/** Executes a message among the items of an erasure: the message leaves the buffer and the history (ADR 125). */
+/** Erases a message that is an item of an erasure, from both the message buffer and the read model (ADR 125). */
 import type { BatchOperationItem, Key } from '@grevy/protocol';
 import { dropClaim } from '../../behaviours/instances/business-id-claims.js';
 import type { Processing } from '../../kernel/processing.js';
 import { NO_MESSAGE } from '../message-batch/expire.js';
 
-/** No decision has this number, so a reader that goes by `resourceType` deletes nothing. */
+/** A resource that does not exist. No decision has this number, so a consumer that acts on `resourceType` deletes nothing. */
 const NO_RESOURCE = { resourceType: 'DECISION_INSTANCE', decisionNumber: -1 } as const;
 
 export function eraseMessage(
@@ -29,9 +29,9 @@ export function eraseMessage(
 }
 
 /**
- * A message is found through its receiver, which another partition may have erased already. An erasure that is canceled after its
- * start therefore still erases its messages, which are its first items.
- * @returns false if the batch has no capacity for all of them
+ * Erases the remaining messages of a canceled erasure, which are its first items. They could not be found again later, because a
+ * message is found through its receiver, which another partition may already have erased.
+ * @returns false if the batch has no capacity for all of the messages
  */
 export function eraseRemainingMessages(processing: Processing, key: Key): boolean {
   const { state, batch } = processing;

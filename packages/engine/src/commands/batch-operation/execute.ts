@@ -43,7 +43,7 @@ export const executeItem: CommandHandler<'BATCH_OPERATION_EXECUTION'> = {
     else writeOutcome(processing, operation.value, item, execute(processing, operation.value, item));
   },
 
-  /** All that the item did has been rolled back. It fails, and the operation goes on with the next one. */
+  /** The item's records have been rolled back. The item fails, and the operation continues with the next item. */
   onError: (processing, { key }, error) =>
     !(error instanceof BatchSizeExceededError) &&
     concludeItem(processing, key, (operation, item) => failed(reasonOf(error, processing, operation, item))),
@@ -93,7 +93,7 @@ function execute(
   return EXECUTED;
 }
 
-/** The handlers of some commands expect errors, and have the words for them. */
+/** Returns the reason why an item failed. The handler of the item's command provides the message if it expects this error. */
 function reasonOf(
   error: unknown,
   processing: Processing,

@@ -1,4 +1,4 @@
-/** What each type of batch operation does to an item: the commands that a client would send for it. */
+/** Maps each type of batch operation to the commands that a client would send for one item. */
 import {
   moveInstruction,
   NO_KEY,
@@ -32,7 +32,7 @@ export interface ItemCommand {
   readonly handler: AnyCommandHandler;
 }
 
-/** None if nothing is left to do to the item. */
+/** Returns the commands for an item. The list is empty if the item needs no change. */
 export function commandsOfItem(
   state: EngineState,
   operation: BatchOperationCreationValue,
@@ -67,7 +67,7 @@ function cancellation(key: Key, { skipsListeners }: BatchOperationCreationValue)
   return { command: { valueType: 'PROCESS_INSTANCE', intent: 'CANCEL', key, value }, handler: cancel };
 }
 
-/** An instance that is in the wanted state already is skipped. */
+/** Returns the command that suspends or resumes an instance, or no command if the instance is already in that state. */
 function suspensionChange(
   state: EngineState,
   intent: 'SUSPEND' | 'RESUME',
@@ -128,7 +128,10 @@ function modification(
   };
 }
 
-/** If a sub-process around the target runs more than once, each token has to stay in its own run. Otherwise a token enters the run that exists. */
+/**
+ * Whether a sub-process around the target has several instances. If so, each moved token must stay in its own instance; otherwise
+ * a token enters the single existing instance.
+ */
 function hasSeveralRunsAround(state: EngineState, processInstanceKey: Key, targetId: string): boolean {
   const target = state.modelOf(state.instanceOf(processInstanceKey).value).elementsById.get(targetId);
   let scopeKey = processInstanceKey;
@@ -140,7 +143,7 @@ function hasSeveralRunsAround(state: EngineState, processInstanceKey: Key, targe
   return false;
 }
 
-/** A job without retries gets one first: its incident cannot be resolved otherwise. */
+/** Returns the commands that resolve an incident. A job without retries first gets one retry, which the resolution requires. */
 function incidentResolution(state: EngineState, key: Key): readonly ItemCommand[] {
   const incident = state.incidents.get(key);
   if (incident === undefined) return [];

@@ -1,4 +1,7 @@
-/** BUSINESS_ID_CLAIM GRANT and DENY: the partition that owns a unique business id replies to that of the start message (ADR 106). */
+/**
+ * BUSINESS_ID_CLAIM GRANT and DENY: the partition that owns a unique business id replies to the start message's partition (ADR
+ * 106).
+ */
 import { type BusinessIdClaimValue, keyToText, type MessageValue, NO_KEY } from '@grevy/protocol';
 import { endCorrelation } from '../../behaviours/messages/awaited-correlations.js';
 import { dropClaim } from '../../behaviours/instances/business-id-claims.js';
@@ -47,14 +50,17 @@ export const denyClaim: CommandHandler<'BUSINESS_ID_CLAIM'> = {
   },
 };
 
-/** Undefined if the process has got the message in the meantime, or if the message has expired while its id was taken. */
+/**
+ * Returns the message of a claim. Returns undefined if the process has received it in the meantime, or if it expired while
+ * waiting.
+ */
 function messageToStart({ state, now }: Processing, claim: BusinessIdClaimValue): MessageValue | undefined {
   const buffered = state.messages.table.get(claim.messageKey);
   if (buffered?.correlatedProcessIds.includes(claim.bpmnProcessId) === true) return undefined;
   return claim.message?.value ?? (claim.deadline > now ? buffered?.value : undefined);
 }
 
-/** The claim has locked the correlation key until this reply, and has started nothing. */
+/** Lets the next buffered message use the correlation key, which the claim had locked without starting an instance. */
 function passCorrelationKeyOn(processing: Processing, value: BusinessIdClaimValue): void {
   const correlationKey = value.message?.value.correlationKey ?? '';
   if (correlationKey === '') return;

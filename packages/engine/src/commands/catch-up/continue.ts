@@ -34,7 +34,10 @@ export const continueCatchUp: CommandHandler<'CATCH_UP'> = {
   },
 };
 
-/** An earlier event may have removed this one. If its instance has been suspended again, the next resumption finds it. */
+/**
+ * Releases one missed timer or deferred command, unless an earlier event has removed it. If its instance has been suspended
+ * again, the event is left for the next resumption.
+ */
 function releaseEvent(processing: Processing, key: Key, value: CatchUpValue): void {
   const { timers, suspensions } = processing.state;
   processing.event('CATCH_UP', 'EVENT_RELEASED', key, value);

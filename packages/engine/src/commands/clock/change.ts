@@ -43,7 +43,7 @@ export function changeClock(intent: ClockChangeIntent): CommandHandler<'CLOCK'> 
   };
 }
 
-/** Takes a setting that the first partition has made. */
+/** Applies a clock setting that partition 1 has made. */
 export function adoptClock(processing: Processing, setting: ClockSetting): void {
   apply(processing, setting.key, recordsOf(setting));
 }
@@ -63,7 +63,7 @@ function changeForClient(processing: Processing, changed: Omit<ClockSetting, 'ke
   }
   const records = recordsOf(changed);
   const { command, event, value } = records;
-  // Only a distribution needs a key. Without one, instances get the same keys whether a test moves the clock or not.
+  // Only a distribution needs a key. Skipping the key gives instances the same keys whether or not a test moves the clock.
   const key = currentPartitionCount(processing) === 1 ? NO_KEY : processing.newKey();
   apply(processing, key, records);
   distribute(processing, key, {
@@ -80,7 +80,7 @@ interface ClockRecords {
   readonly value: ClockValue;
 }
 
-/** The command and the event that give a clock this setting, whatever it had. */
+/** Returns the command and the event that give a clock this setting, regardless of its previous setting. */
 function recordsOf({ isPinned, valueMs }: Omit<ClockSetting, 'key'>): ClockRecords {
   if (isPinned) return { command: 'PIN', event: 'PINNED', value: { time: valueMs, offset: 0 } };
   const value = { time: 0, offset: valueMs };

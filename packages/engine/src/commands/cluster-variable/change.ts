@@ -22,7 +22,7 @@ export function changeClusterVariable(change: Change): CommandHandler<'CLUSTER_V
     process(processing, command) {
       const { value } = command;
       if (isDistributed(processing, command)) {
-        // A change whose acknowledgement is late comes again, and must not undo those after it.
+        // A change is resent if its acknowledgement is late, and must then not undo later changes.
         if (processing.state.clusterVariables.hasApplied(command.key)) {
           processing.reject(
             'ALREADY_EXISTS',
@@ -49,7 +49,10 @@ export function changeClusterVariable(change: Change): CommandHandler<'CLUSTER_V
   };
 }
 
-/** The kind never changes. A client that knows nothing of metadata must not remove them by changing the value. */
+/**
+ * Completes an update with the stored kind, which never changes. It also keeps the stored metadata unless the update replaces or
+ * clears it, so that a client that is unaware of metadata does not remove it.
+ */
 function withStoredParts(
   { state }: Processing,
   update: ValueOf<'CLUSTER_VARIABLE'>,
@@ -65,7 +68,7 @@ function withStoredParts(
   };
 }
 
-/** Rejects the command if it is not. */
+/** Returns whether the change is allowed, and rejects the command if it is not. */
 function isAccepted(
   processing: Processing,
   change: Change,

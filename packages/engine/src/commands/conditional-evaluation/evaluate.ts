@@ -45,7 +45,7 @@ export const evaluateConditional = guarded<'CONDITIONAL_EVALUATION', Candidates>
   },
 });
 
-/** Without a definition in the command, the processes that the sender may not start are left out. */
+/** Selects the definitions to evaluate. If the command names none, the processes that the sender may not start are left out. */
 function candidatesOf(
   processing: Processing,
   { processDefinitionKey, tenantId }: Evaluation,

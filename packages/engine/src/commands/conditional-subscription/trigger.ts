@@ -25,7 +25,7 @@ export const triggerCondition: CommandHandler<'CONDITIONAL_SUBSCRIPTION'> = {
   },
 };
 
-/** It is rejected only if none of its subscriptions can be triggered. */
+/** Handles TRIGGER_BATCH. The command is rejected only if none of its subscriptions can be triggered. */
 export const triggerConditions: CommandHandler<'CONDITIONAL_SUBSCRIPTION'> = {
   process(processing, { value }) {
     const rejections = value.subscriptionKeys.map((key, index) =>
@@ -35,7 +35,10 @@ export const triggerConditions: CommandHandler<'CONDITIONAL_SUBSCRIPTION'> = {
     if (first !== undefined && !rejections.includes(undefined)) processing.reject(first.type, first.reason);
   },
 
-  /** Long conditions, or a small limit of batches: each half is tried by itself. */
+  /**
+   * Splits a command that overflows the batch, because of long conditions or a small batch limit, and retries each half
+   * separately.
+   */
   onError(processing, { key, value }, error) {
     const { subscriptionKeys: keys, expectedTriggerCount } = value;
     if (!(error instanceof BatchSizeExceededError) || keys.length < 2) return false;
@@ -71,8 +74,8 @@ function trigger(processing: Processing, key: Key, expectedTriggerCount: number)
 }
 
 /**
- * Raises the incident of triggers that multiply, unless the instance has it already. Those that have been triggered since
- * this command was written are those that were queued before it.
+ * Raises an incident if too many triggers are queued, and returns whether the instance's conditions are suspended. The queue
+ * length is the number of triggers that were processed between the writing and the processing of this command.
  */
 function suspendsConditions(
   processing: Processing,
@@ -83,7 +86,7 @@ function suspendsConditions(
   const instance = processing.state.instanceOf(value.processInstanceKey);
   const limit = processing.environment.limits.maxQueuedTriggers ?? DEFAULT_MAX_QUEUED_TRIGGERS;
   if (instance.conditionalTriggers - expectedTriggerCount <= limit) return false;
-  // An instance that is being terminated would leave the incident behind.
+  // A terminating instance gets no incident, because nothing would close that incident.
   if (!isActive(instance)) return true;
   const message =
     `Expected at most ${limit} triggers of conditional events to be queued, but there were more before that of ` +

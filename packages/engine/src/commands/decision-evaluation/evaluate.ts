@@ -1,6 +1,6 @@
 /**
- * DECISION_EVALUATION EVALUATE: a client evaluates a decision outside of any process (spec 14 §8.2).
- * A failed evaluation is an answer like any other: only a decision that cannot be found is a rejection.
+ * DECISION_EVALUATION EVALUATE: a client evaluates a decision outside of any process (spec 14 §8.2). A failed evaluation gets a
+ * normal response; the command is rejected only if the decision cannot be found.
  */
 import { fromJson, type Lookup } from '@grevy/feel';
 import {
@@ -32,7 +32,7 @@ export const evaluateDecision = guarded<'DECISION_EVALUATION', DecisionValue>({
   },
 });
 
-/** The decision, or why it cannot be found. An id wins over a key. */
+/** Returns the decision, or the reason why it was not found. An id takes precedence over a key. */
 function findDecision(
   state: EngineState,
   { decisionId, decisionKey, tenantId }: ValueOf<'DECISION_EVALUATION'>,

@@ -1,7 +1,6 @@
 /**
- * DEPLOYMENT CREATE as another partition has distributed it: the same definitions under the same keys (spec 14 §4).
- * Nothing is checked again; a repeated command writes the same events again, and they overwrite. Only what was deleted
- * meanwhile stays deleted.
+ * Applies a DEPLOYMENT CREATE that another partition has distributed, with the same definitions and keys (spec 14 §4). It is not
+ * validated again. A repeated command writes the same events again, except that definitions deleted in the meantime stay deleted.
  */
 import { md5 } from '@noble/hashes/legacy.js';
 import { NO_BYTES, type ProcessMetadata, type RecordOf, type ValueOf } from '@grevy/protocol';
@@ -48,7 +47,7 @@ export function createDistributedDeployment(processing: Processing, command: Rec
   acknowledgeDistribution(processing, command);
 }
 
-/** Several files may have the same name; then the checksum tells them apart. */
+/** Returns a function that finds the bytes of a file by its name, or by its checksum if several files share the name. */
 function resourceFinder({ resources }: ValueOf<'DEPLOYMENT'>): (file: File) => Uint8Array {
   const byName = new Map<string, Uint8Array | 'several'>();
   for (const { resourceName, resource } of resources) {

@@ -1,6 +1,6 @@
 /**
- * DEPLOYMENT CREATE: resources become process definitions, decisions, forms and linked resources (spec 14 §2).
- * A rejected deployment is taken back as a whole; only its rejection shows what would have become of the other resources.
+ * DEPLOYMENT CREATE: turns resources into process definitions, decisions, forms and linked resources (spec 14 §2). A rejected
+ * deployment is rolled back as a whole; the metadata of its valid resources appears only in the rejection.
  */
 import { NO_KEY } from '@grevy/protocol';
 import { clusterVariablesOf } from '../../behaviours/variables/camunda-variable.js';
@@ -14,7 +14,7 @@ import { deployResources, forgetModels, type DeploymentMetadata } from './deploy
 import { readResources } from './read-resources.js';
 import { newDefinitionKeys, replaceStartEventSubscriptions, replaceStartTimers } from './start-events.js';
 
-/** Some resources are rejected, so the whole step is taken back; the rejection keeps the metadata of the others (spec 03 §6.1). */
+/** Thrown to roll back a deployment with invalid resources. The rejection keeps the metadata of the valid ones (spec 03 §6.1). */
 class RejectedDeploymentError extends Error {
   override readonly name = 'RejectedDeploymentError';
 

@@ -11,7 +11,7 @@ import { keepsZeroSeconds } from './zero-seconds.js';
 
 export interface DeployedDecisions {
   readonly requirements: DecisionRequirementsMetadata;
-  /** In document order. */
+  /** The decisions of the file, in document order. */
   readonly decisions: readonly DecisionValue[];
 }
 
@@ -68,7 +68,7 @@ function createRequirements(
   return { ...requirements, duplicate: false };
 }
 
-/** The latest version, if it is the same file and still has the latest version of every decision in it. */
+/** Returns the latest deployed version if it came from the same file, and none of its decisions has a newer version. */
 export function findDuplicateDecisions(
   processing: Processing,
   file: DmnResource,

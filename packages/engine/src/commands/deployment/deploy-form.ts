@@ -5,7 +5,7 @@ import { latestForm, latestFormVersion } from '../../state/latest-versions.js';
 import { isSameFile, type NamedResource, type NewVersions } from './deployed-resource.js';
 import { checkVersionTag, lacksVersionTag } from './version-tags.js';
 
-/** The latest version, if it is the same file. */
+/** Returns the latest version of the form if it came from the same file. */
 export function findDuplicateForm(
   processing: Processing,
   file: NamedResource,

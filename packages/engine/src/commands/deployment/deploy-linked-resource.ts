@@ -5,7 +5,7 @@ import type { Processing } from '../../kernel/processing.js';
 import { tenantScoped } from '../../state/process-definition.js';
 import { isSameFile, type NamedResource, type NewVersions } from './deployed-resource.js';
 
-/** The latest version, if it is the same file. */
+/** Returns the latest version of the resource if it came from the same file. */
 export function findDuplicateResource(
   { state }: Processing,
   file: NamedResource,

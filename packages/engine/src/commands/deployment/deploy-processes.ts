@@ -36,19 +36,19 @@ export function createProcess(
   return { ...metadata, duplicate: false };
 }
 
-/** What a definition that is made from the file now stores about its meaning (ADR 119). */
+/** Returns the fields that fix the execution semantics of a definition that is deployed now (ADR 119). */
 export function semanticsOf({
   semantics,
 }: BpmnResource): Pick<ProcessMetadata, 'semanticsLevel' | 'runsUserTasksAsJobs'> {
   return {
     semanticsLevel: semantics.requiredLevel,
-    // At the lowest level they are jobs anyway, and older brokers can read the record.
+    // At the lowest semantics level, user tasks are jobs anyway. Leaving the flag unset lets older brokers read the record.
     runsUserTasksAsJobs:
       semantics.hasDeclinedUserTasks && semantics.requiredLevel > SEMANTICS_LEVELS.ZEEBE_8_3,
   };
 }
 
-/** @throws UpgradeNotFinishedError if a broker would give the model another meaning than this one does */
+/** @throws UpgradeNotFinishedError if an older broker of the cluster would execute the model differently */
 function checkSemanticsLevel(processing: Processing, { resourceName, semantics }: BpmnResource): void {
   const highestLevel = highestSemanticsLevel(processing);
   if (semantics.requiredLevel <= highestLevel) return;
@@ -57,7 +57,7 @@ function checkSemanticsLevel(processing: Processing, { resourceName, semantics }
   throw new UpgradeNotFinishedError(`'${resourceName}', which has ${features},`);
 }
 
-/** @throws UpgradeNotFinishedError if a broker would take the signals for those of the default tenant */
+/** @throws UpgradeNotFinishedError if an older broker would assign the process's signals to the default tenant */
 function checkSignalsOfTenant({ state }: Processing, process: ExecutableProcess, tenantId: string): void {
   if (tenantId === DEFAULT_TENANT_ID || state.featureLevel.has('ENGINE_OF_8_9')) return;
   if (process.elements.some(({ eventType }) => eventType === 'SIGNAL')) {
@@ -65,7 +65,7 @@ function checkSignalsOfTenant({ state }: Processing, process: ExecutableProcess,
   }
 }
 
-/** @throws UpgradeNotFinishedError if a broker would take a name for a number, and fail to subscribe its partition */
+/** @throws UpgradeNotFinishedError if an older broker would read a start event's name as a number, and fail to subscribe to it */
 function checkNamesOfStartEvents({ state }: Processing, process: ExecutableProcess): void {
   if (state.featureLevel.has('HARDENING')) return;
   for (const { event } of process.startEvents) {
@@ -85,8 +85,8 @@ function highestSemanticsLevel({ state }: Processing): number {
 }
 
 /**
- * The latest version, if it came from the same bytes under the same file name. It is none if the file can have a newer meaning:
- * deploying it again is how a user gets that.
+ * Returns the latest version if it came from the same bytes and file name. A file that would get newer semantics is not a
+ * duplicate, because deploying it again is how a user opts in to them.
  */
 export function findDuplicateProcess(
   processing: Processing,

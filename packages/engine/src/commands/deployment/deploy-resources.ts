@@ -1,7 +1,4 @@
-/**
- * Writes what the resources of a deployment bring, in the order of the request (spec 14 §2.2), and tells what became of
- * each of them.
- */
+/** Writes the definitions of a deployment's resources in request order, and returns their metadata (spec 14 §2.2). */
 import type {
   DecisionRequirementsMetadata,
   DecisionValue,
@@ -23,7 +20,7 @@ import { findDuplicates } from './duplicates.js';
 /** The metadata of a deployment, duplicates included. */
 export type DeploymentMetadata = Omit<DeploymentValue, 'resources' | 'tenantId'>;
 
-/** What was deployed is taken back; the models of its keys must not stay behind. */
+/** Evicts the cached models of a deployment that was rolled back, because their keys are no longer valid. */
 export function forgetModels(
   { processModels, decisionModels }: EngineState,
   metadata: DeploymentMetadata,

@@ -20,7 +20,7 @@ export interface ResourceFile {
 
 export interface BpmnResource extends ResourceFile {
   readonly kind: 'bpmn';
-  /** The executable ones, in document order. */
+  /** The executable processes of the file, in document order. */
   readonly processes: readonly ExecutableProcess[];
   readonly semantics: Semantics;
   readonly computesTimes: boolean;
@@ -32,11 +32,11 @@ export interface DmnResource extends ResourceFile {
   readonly computesTimes: boolean;
 }
 
-/** A form, or what records call a resource: an RPA script or a generic file. */
+/** A form, an RPA script or a generic file. Records call the last two kinds a "resource". */
 export interface NamedResource extends ResourceFile {
   readonly kind: 'form' | 'resource';
   readonly id: string;
-  /** Empty if it has none. */
+  /** The version tag of the file, or an empty string if it has none. */
   readonly versionTag: string;
 }
 
@@ -62,7 +62,9 @@ function fileNameOf(path: string): string {
   return path.slice(Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1);
 }
 
-/** Why a resource is rejected: its block of the rejection's reason, and the same as single problems with their places. */
+/**
+ * The reason why a resource is rejected, both as a block of the rejection text and as a list of problems with their locations.
+ */
 export class RejectedResource implements ModelRejection {
   constructor(
     readonly block: string,
@@ -70,7 +72,7 @@ export class RejectedResource implements ModelRejection {
   ) {}
 }
 
-/** A resource that was not read to its end, because it or its deployment is too much work (ADR 185). */
+/** A resource that was not read to its end, because it or its deployment exceeded the read budget (ADR 185). */
 export class ResourceOverBudget extends RejectedResource {
   constructor(resourceName: string, message: string) {
     super(`'${resourceName}': ${message}`, [{ message }]);
@@ -79,7 +81,7 @@ export class ResourceOverBudget extends RejectedResource {
 
 /** What the readers of single resources need besides the file. */
 export interface ReadContext {
-  /** For the expressions of start events. */
+  /** The options for evaluating the expressions of start events. */
   readonly evaluation: ReadBpmnOptions;
   readonly meter: ReadMeter;
   /** The resources of this deployment that were accepted before. */

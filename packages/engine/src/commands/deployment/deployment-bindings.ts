@@ -2,11 +2,11 @@
 import { referencesOf, type Reference, type ReferenceKind } from '@grevy/bpmn';
 import { RejectedResource, type DeployedResource } from './deployed-resource.js';
 
-/** What a reference may lead to. */
+/** A deployed process, decision, form or resource that a reference can resolve to. */
 export interface ReferenceTarget {
   readonly kind: ReferenceKind;
   readonly id: string;
-  /** Empty if it has none. */
+  /** The version tag of the target, or an empty string if it has none. */
   readonly versionTag: string;
 }
 
@@ -14,7 +14,7 @@ export function hasDeploymentBinding(resource: DeployedResource): boolean {
   return deploymentBindingsOf(resource).length > 0;
 }
 
-/** The files that are bound to something which the deployment does not have. */
+/** Returns a rejection for each file with a `deployment` binding whose target is missing from the deployment. */
 export function missingBindingTargets(
   resources: readonly DeployedResource[],
 ): ReadonlyMap<DeployedResource, RejectedResource> {

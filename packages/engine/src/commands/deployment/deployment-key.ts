@@ -1,6 +1,6 @@
 /**
- * The key that a deployment is going to get. Every new version records it, but the deployment takes it only after the keys of
- * those versions and of their start timers (spec 14 §2.2), so these are counted beforehand.
+ * Predicts the key of a deployment. Every new version records that key, but it is generated only after the keys of those versions
+ * and of their start timers (spec 14 §2.2), so their number is counted beforehand.
  */
 import { NO_KEY, type Key } from '@grevy/protocol';
 import { planStartTimers } from '../../behaviours/events/start-timers.js';
@@ -9,7 +9,7 @@ import type { EngineState } from '../../state/engine-state.js';
 import type { DeployedResource } from './deployed-resource.js';
 import type { Duplicates } from './duplicates.js';
 
-/** NO_KEY while some broker cannot store the key of a deployment. */
+/** Returns the key that the deployment will get, or NO_KEY while some broker cannot store deployment keys. */
 export function upcomingDeploymentKey(
   { state }: Processing,
   resources: readonly DeployedResource[],

@@ -1,4 +1,6 @@
-/** What a deployment has that is deployed already, and keeps its key and version (spec 14 §3, spec 30 §6.3). */
+/**
+ * Finds the resources of a deployment that are already deployed, and so keep their key and version (spec 14 §3, spec 30 §6.3).
+ */
 import type { ExecutableProcess } from '@grevy/bpmn';
 import {
   NO_KEY,
@@ -15,7 +17,9 @@ import { findDuplicateProcess } from './deploy-processes.js';
 import type { DeployedResource } from './deployed-resource.js';
 import { hasDeploymentBinding } from './deployment-bindings.js';
 
-/** What is not found here, or is undefined, gets a new version. */
+/**
+ * The already deployed versions of a deployment's resources. A resource without an entry, or with undefined, gets a new version.
+ */
 export class Duplicates {
   readonly processes = new Map<ExecutableProcess, ProcessMetadata | undefined>();
   readonly graphs = new Map<DeployedResource, DeployedDecisions | undefined>();
@@ -46,7 +50,7 @@ export function findDuplicates(
         duplicates.resources.set(resource, findDuplicateResource(processing, resource, tenantId));
     }
   }
-  // A binding finds only what one deployment has created, so such a deployment creates all of its versions or none.
+  // A `deployment` binding finds only versions of the same deployment, so such a deployment creates all of its versions or none.
   const isBound = processing.state.featureLevel.has('ENGINE_OF_8_9') && resources.some(hasDeploymentBinding);
   return isBound && !areOfOneDeployment(duplicates) ? new Duplicates() : duplicates;
 }

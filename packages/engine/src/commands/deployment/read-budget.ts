@@ -40,7 +40,7 @@ export class ReadBudget implements ReadMeter {
   readonly #spent: Record<Work, number> = mapLimits(READ_BUDGET, () => 0);
   #spentBeforeFile: ReadLimits = this.#spent;
   #fileLimits: ReadLimits;
-  /** What `#spent` may reach while the current file is read. */
+  /** The maximum values of `#spent` while the current file is read. */
   #ceilings: ReadLimits;
 
   constructor(
@@ -71,7 +71,7 @@ export class ReadBudget implements ReadMeter {
     this.#reserve('elements', count);
   }
 
-  /** This is called millions of times, so it names its properties instead of computing them. */
+  /** Charges lookups to the budget. It is called millions of times, so it uses fixed property names instead of `#reserve`. */
   lookups(count: number): void {
     if (this.#spent.lookups + count > this.#ceilings.lookups) throw this.#exceeded('lookups', count);
     this.#spent.lookups += count;
@@ -94,13 +94,13 @@ export class ReadBudget implements ReadMeter {
     this.#reserve('errorCharacters', count);
   }
 
-  /** For work that is still to be done. If it is refused, the next file may use the budget. */
+  /** Charges work before it is done. Work that exceeds the budget is not charged, so the next file can still use the budget. */
   #reserve(work: Work, amount: number): void {
     if (this.#spent[work] + amount > this.#ceilings[work]) throw this.#exceeded(work, amount);
     this.#spent[work] += amount;
   }
 
-  /** For work that has been done. It counts even if it was too much, or each further file could do it again. */
+  /** Charges work that has been done. It counts even if it exceeded the budget, or else each further file could repeat it. */
   #spend(work: Work, amount: number): void {
     const error =
       this.#spent[work] + amount > this.#ceilings[work] ? this.#exceeded(work, amount) : undefined;

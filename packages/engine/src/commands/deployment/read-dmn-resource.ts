@@ -26,7 +26,7 @@ export function readDmnResource(file: ResourceFile, context: ReadContext): DmnRe
   return findDuplicateId(resource, context) ?? resource;
 }
 
-/** Ids must be unique in a deployment; within one file the schema takes care of it. */
+/** Finds an id that an earlier DMN file of the deployment also uses. The schema already ensures uniqueness within one file. */
 function findDuplicateId({ resourceName, model }: DmnResource, { earlier, meter }: ReadContext) {
   const graphs = earlier.filter((resource) => resource.kind === 'dmn');
   const sameGraph = graphs.find((graph) => graph.model.id === model.id);

@@ -23,7 +23,10 @@ export function readGenericResource(
   return new RejectedResource(`\n'${resourceName}': unknown resource type. ${message}`, [{ message }]);
 }
 
-/** A misnamed model must not be stored as a generic file, because its deployment would succeed and change no process. */
+/**
+ * Returns the extension that a misnamed model should have. Storing such a model as a generic file would let its deployment
+ * succeed without changing any process.
+ */
 function intendedExtension({ resourceName, resource }: ResourceFile): string | undefined {
   const given = /\.(\w{3,4})\s*$/.exec(resourceName)?.[1]?.toLowerCase() ?? '';
   if (given === 'rpa') return given;

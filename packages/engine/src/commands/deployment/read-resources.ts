@@ -47,27 +47,27 @@ export function readResources(
   return reason === undefined ? { ok: true, resources: accepted } : { ok: false, reason, accepted };
 }
 
-/** Undefined if no file is rejected. */
+/** Joins the errors of all rejected files into one rejection reason. Returns undefined if no file is rejected. */
 export function rejectionReasonOf(files: readonly ReadFile[]): string | undefined {
   const blocks = files.flatMap(({ rejection }) => rejection?.block ?? []);
   const introduction = 'Expected to deploy new resources, but encountered the following errors:';
   return blocks.length === 0 ? undefined : [introduction, ...blocks].join('\n');
 }
 
-/** What became of one file. One that is bound to something missing has been read, and is rejected all the same. */
+/** The outcome of reading one file. Both fields are set if the file was read, but is bound to a missing target. */
 export interface ReadFile {
   readonly resource?: DeployedResource;
   readonly rejection?: RejectedResource | undefined;
 }
 
 export interface ReadOptions extends Omit<ReadContext, 'earlier' | 'meter'> {
-  /** Instead of `READ_BUDGET`. */
+  /** Overrides the default limits, `READ_BUDGET`. */
   readonly limits?: ReadLimits | undefined;
 }
 
 /**
- * In the order of the files; if there are too many, the result ends with the first one that is too many. This needs no state,
- * so it also serves those who have no engine (ADR 185).
+ * Reads the files in order. If there are too many, the result ends with the first excess file. This needs no state, so it can
+ * also run outside an engine (ADR 185).
  */
 export function readEachResource(
   files: ValueOf<'DEPLOYMENT'>['resources'],
@@ -89,7 +89,7 @@ export function readEachResource(
       return { rejection: new ResourceOverBudget(resourceName, error.message) };
     }
   });
-  // The target of a binding may be in a file that could not be read.
+  // Bindings are not checked if any file was rejected, because their targets may be in that file.
   if (earlier.length < files.length) return results;
   const rejections = missingBindingTargets(earlier);
   return earlier.map((resource) => ({ resource, rejection: rejections.get(resource) }));

@@ -36,8 +36,8 @@ export function replaceStartTimers(processing: Processing, processDefinitionKey:
 }
 
 /**
- * A version that another one has overtaken on its way to this partition waits for nothing (spec 12 §12.7.1). One that is
- * distributed a second time closes its own subscriptions and opens them anew (spec 12 §12.12.2).
+ * Moves the start event subscriptions to this version, unless a newer version reached this partition first (spec 12 §12.7.1). A
+ * version that is distributed twice closes its own subscriptions and reopens them (spec 12 §12.12.2).
  */
 export function replaceStartEventSubscriptions(processing: Processing, processDefinitionKey: Key): void {
   const { state } = processing;
@@ -48,7 +48,10 @@ export function replaceStartEventSubscriptions(processing: Processing, processDe
   openStartEventSubscriptions(processing, definition);
 }
 
-/** The newest two. Each version has closed the start events of the one before it, so no older one has any. */
+/**
+ * Returns the keys of the two newest versions. Older versions have no start events, because each version closes its
+ * predecessor's.
+ */
 function versions({ state }: Processing, { bpmnProcessId, tenantId }: ValueOf<'PROCESS'>): readonly Key[] {
   return state.processVersions.get(tenantScoped(tenantId, bpmnProcessId))?.keys.slice(-2) ?? [];
 }

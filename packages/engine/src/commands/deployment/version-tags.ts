@@ -2,7 +2,10 @@
 import { UpgradeNotFinishedError } from '../../kernel/errors.js';
 import type { Processing } from '../../kernel/processing.js';
 
-/** Whether a version lacks the tag of its file and can get it: then deploying the file again makes a new version. */
+/**
+ * Whether the stored version lacks its file's tag and the cluster can store tags. If so, redeploying the file creates a new
+ * version.
+ */
 export function lacksVersionTag({ state }: Processing, stored: string, ofFile: string): boolean {
   return stored !== ofFile && state.featureLevel.has('ENGINE_OF_8_9');
 }

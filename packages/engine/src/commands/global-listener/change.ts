@@ -23,7 +23,7 @@ export function changeGlobalListener(change: Change): CommandHandler<'GLOBAL_LIS
       const { value } = command;
       const { globalListeners } = processing.state;
       if (isDistributed(processing, command)) {
-        // A change whose acknowledgement is late comes again, and must not undo those after it.
+        // A change is resent if its acknowledgement is late, and must then not undo later changes.
         if (globalListeners.hasApplied(command.key)) {
           processing.reject(
             'ALREADY_EXISTS',

@@ -1,11 +1,14 @@
-/** GROUP_NAMES CHANGE: partition 1 tells all partitions which groups there are, and what they are called (ADR 137). */
+/** GROUP_NAMES CHANGE: partition 1 distributes the IDs and names of groups to all partitions (ADR 137). */
 import { VALUE_TYPES, type GroupNamesValue, type Key, type NamedGroup } from '@grevy/protocol';
 import { acknowledgeDistribution, distribute } from '../../behaviours/partitions/command-distribution.js';
 import type { Processing } from '../../kernel/processing.js';
 import type { CommandHandler } from '../handler.js';
 import { beginResolvingOpenTasks } from './resolve-open-tasks.js';
 
-/** @param key ascends from one change to the next */
+/**
+ * Applies a change of group names, and distributes it.
+ * @param key the key of the change, which must be higher than that of the previous change
+ */
 export function distributeGroupNames(
   processing: Processing,
   key: Key,
@@ -23,7 +26,7 @@ export function distributeGroupNames(
 
 export const changeGroupNames: CommandHandler<'GROUP_NAMES'> = {
   process(processing, command) {
-    // A change whose acknowledgement is late comes again, and must not undo those after it.
+    // A change is resent if its acknowledgement is late, and must then not undo later changes.
     if (command.key > processing.state.groupNames.status.lastChangeKey)
       applyChange(processing, command.key, command.value);
     else processing.reject('ALREADY_EXISTS', 'This change of the names of groups has been applied before');

@@ -1,4 +1,4 @@
-/** Which entries of the table of group names follow from the identity data of partition 1 (ADR 137). */
+/** Derives the entries of the group names table from the identity data of partition 1 (ADR 137). */
 import {
   qualifiedId,
   type IdentityChange,
@@ -8,7 +8,7 @@ import {
 } from '@grevy/protocol';
 import type { EngineState } from '../../state/engine-state.js';
 
-/** The entry that a change of the identity data makes, after its event has been applied; undefined if it makes none. */
+/** Returns the group entry that results from an applied change of the identity data, or undefined if no entry changes. */
 export function changedGroup(
   state: EngineState,
   change: IdentityChange,
@@ -26,7 +26,7 @@ export function changedGroup(
   return group.name === knownName ? undefined : group;
 }
 
-/** The groups that were stored below the feature level, in the order of the identity data. */
+/** Yields the groups that an older version stored without publishing their names, in the order of the identity data. */
 export function* unpublishedGroups(state: EngineState, lastKey: Key): Generator<NamedGroup> {
   const seen = new Set<string>();
   for (const [key, { entity }] of state.identities.changedAfter(lastKey)) {
@@ -38,7 +38,10 @@ export function* unpublishedGroups(state: EngineState, lastKey: Key): Generator<
   }
 }
 
-/** The groups of a token's claim need not be stored. That a role, a tenant or an authorization names one shows that its ID exists. */
+/**
+ * Returns the ID of the group that an entity defines or refers to. A group from a token's claim need not be stored, so a
+ * reference from a role, tenant or authorization is enough to show that its ID exists.
+ */
 function groupIdIn({ type, value }: IdentityEntity): string | undefined {
   if (type === 'CONTAINER') return value.containerType === 'GROUP' ? value.id : undefined;
   if (type === 'MEMBERSHIP') return value.memberType === 'GROUP' ? value.memberId : undefined;

@@ -57,7 +57,7 @@ function resolveTask(processing: Processing, key: Key): void {
   const { userTasks, jobs, elementInstances } = processing.state;
   const native = userTasks.native.get(key);
   if (native !== undefined && native.state !== 'CREATED') return resolveChangingTask(processing, key, native);
-  // The job of an element that is gone would fail the whole page.
+  // Skip a job whose element no longer exists, because it would fail the whole page.
   if (native === undefined && !elementInstances.has(jobs.getOrThrow(key).value.elementInstanceKey)) return;
   const task = native?.value ?? jobBasedUserTask(processing, key);
   if (task === undefined) return;
@@ -71,7 +71,10 @@ function resolveTask(processing: Processing, key: Key): void {
   processing.event('USER_TASK', 'UPDATED', key, { ...task, ...changes });
 }
 
-/** USER_TASK UPDATED would drop the change that waits for listeners. The event that ends this change shows the IDs. */
+/**
+ * Resolves the group names of a task whose change waits for listeners. USER_TASK UPDATED would drop that change, so TASK_RESOLVED
+ * is written instead, and the change's final event shows the IDs.
+ */
 function resolveChangingTask(processing: Processing, key: Key, { value, change }: UserTask): void {
   const texts = new Set([...value.candidateGroupsList, ...change.value.candidateGroupsList]);
   const groups = [...texts].flatMap((name): NamedGroup[] => {

@@ -1,4 +1,6 @@
-/** HISTORY IMPORT: an administrator adds the past of another installation. Only read models keep it (spec 37 §8, ADR 213). */
+/**
+ * HISTORY IMPORT: an administrator imports the history of another installation. Only read models store it (spec 37 §8, ADR 213).
+ */
 import {
   counterOfKey,
   entriesOfItems,
@@ -33,7 +35,10 @@ export const importHistory: CommandHandler<'HISTORY'> = {
   },
 };
 
-/** Rows are found by their keys, so a key that this partition may issue would mix two instances. */
+/**
+ * Returns why an entry's key is unacceptable, if it is. Rows are found by key, so a key that this partition may still issue would
+ * mix up two instances.
+ */
 function keyViolation({ state, environment }: Processing, entry: HistoryEntry): string | undefined {
   const key = keyOfHistoryEntry(entry);
   if (!isDefinitionEntry(entry) && partitionOfKey(key) !== state.partitionId)

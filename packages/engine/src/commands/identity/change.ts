@@ -50,7 +50,10 @@ export function containerHandlers<V extends IdentityValueType>() {
   return { ...handlers, ADD_ENTITY: handlers.CREATE, REMOVE_ENTITY: handlers.DELETE };
 }
 
-/** Allowed only until the role has had a member, so that removing the last one does not open the cluster to a stranger. */
+/**
+ * Creates the first administrator. This is allowed only if the admin role has never had a member, so that removing the last
+ * administrator does not open the cluster to a stranger.
+ */
 export const createInitialAdmin: CommandHandler<'USER'> = {
   process(processing, { value }) {
     const { identities } = processing.state;
@@ -75,7 +78,7 @@ export const createInitialAdmin: CommandHandler<'USER'> = {
   },
 };
 
-/** Writes the event of a change that the rules allow, and returns its parts. */
+/** Writes the event of a validated change, and returns its value type, intent, key and value. */
 export function writeChange(processing: Processing, change: IdentityChange, entity: IdentityEntity) {
   const key = processing.newKey();
   const stored = processing.state.identities.get(idOfEntity(entity));

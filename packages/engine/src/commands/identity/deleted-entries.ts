@@ -1,11 +1,11 @@
-/** Whether a missing entry is new or has been deleted, which matters to the initial data (ADR 145) and to usernames (ADR 205). */
+/** Distinguishes new identity entries from deleted ones, for the initial data (ADR 145) and for usernames (ADR 205). */
 import { NO_KEY, qualifiedId, VALUE_TYPES, type IdentityEntity } from '@grevy/protocol';
 import type { Processing } from '../../kernel/processing.js';
 import type { EngineState } from '../../state/engine-state.js';
 import { initialIdOf, TRACKING_ID } from '../../state/initial-entries.js';
 import { formatChange, type Violation } from './rules.js';
 
-/** Whether an older version has deleted something. It has not recorded what, so any missing entry may be among it. */
+/** Whether an older version has deleted entries. It did not record which, so any missing entry may have been deleted. */
 export function hasUntrackedDeletions({ identities, initialEntries, purges }: EngineState): boolean {
   const { lastChangeKey, lastDeletionKey } = identities.summary;
   // A purge also sets the key of the last deletion.
@@ -13,12 +13,12 @@ export function hasUntrackedDeletions({ identities, initialEntries, purges }: En
   return hasDeletions && !initialEntries.has(TRACKING_ID);
 }
 
-/** Keeps a deletion by this version from being taken for one by an older version. */
+/** Marks deletions as tracked, so that a deletion by this version is not mistaken for an untracked one by an older version. */
 export function trackDeletions(processing: Processing): void {
   rememberEntries(processing, []);
 }
 
-/** Also remembers the name of a user, under which tasks and requests stay. */
+/** Tracks a deletion. For a user it also remembers the username, because tasks and requests remain under that name. */
 export function trackDeletion(processing: Processing, entity: IdentityEntity): void {
   rememberEntries(processing, entity.type === 'USER' ? [initialIdOf(entity)] : []);
 }
@@ -49,7 +49,10 @@ export function rememberEntries(processing: Processing, ids: readonly string[]):
   processing.event('IDENTITY_SETUP', 'REMEMBERED', NO_KEY, value);
 }
 
-/** For a missing entry. A new membership or authorization of a deleted entry counts too, because a namesake would inherit it. */
+/**
+ * Whether a missing entry was deleted. A new membership or authorization of a deleted entry counts too, because a new entry with
+ * the same name would inherit it.
+ */
 export function wasDeleted({ initialEntries, identities }: EngineState, entity: IdentityEntity): boolean {
   if (initialEntries.has(initialIdOf(entity))) return true;
   return partiesOf(entity).some((id) => initialEntries.has(id) && identities.get(id) === undefined);

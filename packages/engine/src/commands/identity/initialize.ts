@@ -36,7 +36,7 @@ export const initializeIdentities: CommandHandler<'IDENTITY_SETUP'> = {
     const tokenIds = restoreToken === '' ? [] : [idOfRestoreToken(restoreToken)];
     const isRestoring = tokenIds.some((id) => !state.initialEntries.has(id));
     const deletionOf = (entity: IdentityEntity): string | undefined => {
-      // The gateway has seen this user a moment ago.
+      // A user without a password hash still existed when the gateway built this command, so it has just been deleted.
       if (entity.type === 'USER' && entity.value.passwordHash === '') return DELETED;
       if (isRestoring) return undefined;
       if (isUncertain) return PERHAPS_DELETED;
@@ -87,7 +87,7 @@ export const initializeIdentities: CommandHandler<'IDENTITY_SETUP'> = {
   },
 };
 
-/** Returns the entry as it may be shown: with its key, and without the hash of a password. */
+/** Creates an entry, and returns it for the response: with its key, and without a password hash. */
 function create(processing: Processing, entity: IdentityEntity): IdentityEntry {
   const [, , creationKey] = writeChange(processing, 'CREATE', entity);
   const { type, value } = entity;
@@ -96,7 +96,9 @@ function create(processing: Processing, entity: IdentityEntity): IdentityEntry {
   return { creationKey, entity: { type, value: { ...value, authorizationKey: creationKey } } };
 }
 
-/** The response does not wait for the other partitions, because nobody could sign in while one of them is down. */
+/**
+ * Distributes the created groups. The response does not wait for that, or else nobody could sign in while a partition is down.
+ */
 function distributeGroups(processing: Processing, created: readonly IdentityEntry[]): void {
   const groups = new Map<string, NamedGroup>();
   for (const { entity, creationKey } of created) {

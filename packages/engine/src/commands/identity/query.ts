@@ -1,9 +1,14 @@
-/** IDENTITY_QUERY: what a gateway's copy of the identity data lacks. The leader answers from its state, without a record (ADR 145). */
+/**
+ * IDENTITY_QUERY: returns the changes that a gateway's copy of the identity data lacks. The leader writes no record (ADR 145).
+ */
 import { identityEntry, NO_KEY, type IdentityEntry, type IdentityQueryValue } from '@grevy/protocol';
 import { IDENTITY_PAGE_BYTES } from '../../limits.js';
 import type { EngineState } from '../../state/engine-state.js';
 
-/** @param leadership differs between all leaders, since another log may give the same keys to other changes */
+/**
+ * Returns the next page of changed identity entries.
+ * @param leadership unique to each leader, because another leader's log may use the same keys for other changes
+ */
 export function queryIdentities(
   { identities }: EngineState,
   leadership: string,

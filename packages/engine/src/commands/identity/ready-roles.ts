@@ -86,7 +86,7 @@ function changeReadyRole(
   });
 }
 
-/** Adds the new permissions to the authorizations that ready roles have made. One that was deleted by hand stays deleted. */
+/** Adds newly introduced permissions to the authorizations of ready roles. A manually deleted authorization stays deleted. */
 export const upgradeReadyRoles: CommandHandler<'READY_ROLE'> = {
   process(processing) {
     const { identities } = processing.state;
@@ -114,7 +114,10 @@ export function allAssignments(identities: Identities): readonly RoleAssignment[
   );
 }
 
-/** An installation without older roles never needs the upgrade, which would restore a permission that was taken away by then. */
+/**
+ * Whether the first ready role is being granted, at feature level ENGINE_OF_8_10. Such an installation needs no upgrade of its
+ * roles, and a later upgrade would restore permissions that were removed in the meantime.
+ */
 function isFirstRoleOf8_10({ identities, featureLevel }: EngineState): boolean {
   if (identities.summary.areReadyRolesUpgraded || !featureLevel.has('ENGINE_OF_8_10')) return false;
   return allAssignments(identities).length === 0;
@@ -124,7 +127,9 @@ function writeUpgraded(processing: Processing): void {
   processing.event('READY_ROLE', 'UPGRADED', NO_KEY, VALUE_TYPES.READY_ROLE.value.create({}));
 }
 
-/** Adds what is missing, so granting a role again restores the permissions that were taken from it one by one. */
+/**
+ * Plans the missing assignments and permissions of a role. Granting a role again thus restores individually removed permissions.
+ */
 export function planToGrant(identities: Identities, wanted: readonly RoleAssignment[]): RolePlan | Rejection {
   const isNew = (assignment: RoleAssignment): boolean =>
     identities.get(idOfEntity(entityOfAssignment(assignment))) === undefined;
@@ -155,14 +160,15 @@ function planToRevoke({ identities }: EngineState, request: Request): RolePlan |
   const named = ofRole.filter(({ scope }) =>
     scopes.some(({ kind, id }) => kind === scope.kind && id === scope.id),
   );
-  // Without this, the caller would believe that the owner has lost the role for a process for which it still has it.
+  // Reject revoking single scopes from an owner who has the role for all processes, because the owner would still have it for
+  // them.
   if (!isWhole && named.length < scopes.length && ofRole.some(({ scope }) => scope.kind === 'all')) {
     return new Rejection(
       'INVALID_STATE',
       `Expected to revoke the ready role '${role}' for ${formatScopes(scopes)}, but the ${formatIdentity(ownerType, ownerId)} has it for all processes. Revoke it without naming any, and grant it for those that remain`,
     );
   }
-  // The decisions and messages of a role belong to its processes, and go with the last of them.
+  // A role's decision and message scopes belong to its processes, and are revoked with the last process.
   const isForProcess = ({ scope }: RoleAssignment): boolean => ['all', 'process'].includes(scope.kind);
   const losesLastProcess =
     named.some(isForProcess) && !ofRole.some((each) => isForProcess(each) && !named.includes(each));

@@ -20,7 +20,10 @@ export interface Violation {
   readonly reason: string;
 }
 
-/** @param isExternal whether the member or the owner that the entity names need not exist */
+/**
+ * Returns the rule that a change violates, if any.
+ * @param isExternal whether the entity may name a member or owner that is not stored
+ */
 export function violationOf(
   identities: Identities,
   change: IdentityChange,
@@ -73,7 +76,7 @@ function missing(type: string, id: string): readonly [RejectionType, string] {
   return ['NOT_FOUND', `the ${formatIdentity(type, id)} does not exist`];
 }
 
-/** It follows "Expected to". */
+/** Describes a change in the words that follow "Expected to" in a rejection. */
 export function formatChange(change: IdentityChange, entity: IdentityEntity): string {
   const assignment = assignmentOfEntity(entity);
   if (assignment !== undefined) {

@@ -84,7 +84,10 @@ export const liftHold = holdStep('lift the hold of an export', {
   ...plainStep('LIFT', 'LIFTED'),
 });
 
-/** @param bundleId empty for whichever bundle */
+/**
+ * Returns a violation if the server is importing a different bundle.
+ * @param bundleId the expected bundle; an empty string matches any bundle
+ */
 export function otherBundle(
   status: ImportStatus,
   bundleId: string,

@@ -1,4 +1,7 @@
-/** The release derives the claims on unique business ids from the imported instances and messages (ADR 106). Nothing starts by that. */
+/**
+ * Derives the claims on unique business ids from imported instances and messages, when an import is released (ADR 106). This
+ * starts no instance.
+ */
 import {
   type BusinessIdClaimValue,
   type Key,
@@ -21,7 +24,7 @@ export function mayHaveClaims({ environment, state }: Processing): boolean {
   );
 }
 
-/** Writes the claim that the root instance with this key holds, or those with which the buffered message with this key waits. */
+/** Writes the claims for a key: the claim that an imported root instance holds, or the waiting claims of a buffered message. */
 export function restoreOwnClaims(processing: Processing, key: Key): readonly BusinessIdClaimValue[] {
   const { state, environment } = processing;
   const instance = state.elementInstances.get(key)?.value;
@@ -60,7 +63,10 @@ export function restoreOwnClaims(processing: Processing, key: Key): readonly Bus
     });
 }
 
-/** On the partition that owns the ids. A claim that is enqueued twice is granted once, because a grant removes both entries. */
+/**
+ * Restores claims on the partition that owns their ids. A claim that is enqueued twice is granted once, as a grant removes both
+ * entries.
+ */
 export function restoreForeignClaims(processing: Processing, claims: readonly BusinessIdClaimValue[]): void {
   for (const claim of claims)
     if (claim.ownerPartitionId === processing.environment.partitionId)

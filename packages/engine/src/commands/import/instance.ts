@@ -1,4 +1,7 @@
-/** IMPORT INSTANCE: a part of a call hierarchy. The last part validates the whole, and one event makes it exist (spec 37 §4). */
+/**
+ * IMPORT INSTANCE: receives one part of a call hierarchy. The last part validates the hierarchy and creates it with one event
+ * (spec 37 §4).
+ */
 import {
   entriesOfItems,
   estimateRecordSize,
@@ -63,7 +66,7 @@ export const importInstance = contentHandler((processing, value, hash) => {
     );
 });
 
-/** Writes nothing if a finding rejects the hierarchy. */
+/** Validates and imports a complete call hierarchy. It writes nothing if a finding rejects the hierarchy. */
 export function importHierarchy(processing: Processing, lastPart: ImportValue): Findings {
   const { rootKey, partCount } = lastPart;
   const stored = partCount === 1 ? [] : processing.state.imports.storedEntriesOf(rootKey);
@@ -79,7 +82,10 @@ export function importHierarchy(processing: Processing, lastPart: ImportValue): 
   return findings;
 }
 
-/** The one expression that an import evaluates: the input collection of a body of which the source knows only the started items. */
+/**
+ * Evaluates the input collection of a multi-instance body for which the source knew only the started items. An import evaluates
+ * no other expression.
+ */
 function evaluateCollection(processing: Processing, key: Key, findings: Findings): void {
   const { state, batch } = processing;
   const body = state.instanceOf(key);
@@ -112,7 +118,10 @@ function evaluateCollection(processing: Processing, key: Key, findings: Findings
     processing.event('IMPORT', 'COLLECTION_EVALUATED', key, value);
 }
 
-/** A long poll from before the hold would not hear of the release. It is rejected now instead, and its worker asks again. */
+/**
+ * Wakes the long polls that began before the hold, because the release would not notify them. They are rejected now, and their
+ * workers poll again.
+ */
 function wakeWaitingWorkers(processing: Processing, entries: readonly InstanceEntry[]): void {
   const types = entries.flatMap(({ type, value }) => (type === 'JOB' ? [value.value.type] : []));
   for (const jobType of new Set(types)) notifyJobsAvailable(processing, jobType);

@@ -19,7 +19,10 @@ export const importMessage = contentHandler((processing, value, hash) => {
   processing.respond('IMPORT', 'MESSAGE_IMPORTED', key, importValue.create({}));
 });
 
-/** Undefined if nothing has been imported under its key. A lock has no receipt, because its instance has the same key. */
+/**
+ * Whether the entry equals the one imported under its key; undefined if there is none. A lock has no receipt, because its
+ * instance has the same key, so it is compared with the state.
+ */
 function isSameAsImported(state: EngineState, entry: MessageEntry, hash: string): boolean | undefined {
   if (entry.type === 'BUFFERED_MESSAGE')
     return state.imports.receipts.get(entry.value.key)?.hashes.includes(hash);

@@ -85,7 +85,7 @@ export const finishRelease: CommandHandler<'IMPORT'> = {
     followStep(processing, command, () => processing.event('IMPORT', 'RELEASED', command.key, NOTHING)),
 };
 
-/** Every receiver has acknowledged a distributed IMPORT command. */
+/** Continues the release after every partition has acknowledged a distributed IMPORT command. */
 export function continueImport(processing: Processing, intent: string, value: ImportValue): void {
   if (intent === 'OPEN_SUBSCRIPTIONS') openNextPage(processing, value);
   else if (intent === 'PREPARE') endHold(processing);
@@ -115,7 +115,7 @@ function openNextPage(processing: Processing, { lastKey: afterKey, prepareKey }:
   );
 }
 
-/** Also writes this partition's side of the claims in the page. */
+/** Returns the next page of subscriptions and claims after `afterKey`, and writes this partition's side of those claims. */
 function pageAfter(
   processing: Processing,
   afterKey: Key,
@@ -146,7 +146,7 @@ function pageAfter(
   return page;
 }
 
-/** The lowest keys of several ascending sequences, as many as a page has. */
+/** Returns one page of the lowest keys from several ascending sequences. */
 function firstKeys(sequences: readonly Iterable<number>[]): readonly Key[] {
   const keys = new Set<number>();
   for (const sequence of sequences) {
@@ -162,7 +162,10 @@ function firstKeys(sequences: readonly Iterable<number>[]): readonly Key[] {
     .filter(isKey);
 }
 
-/** Only later records repeat the variables of the last message, so they are left out if they would not fit into a page. */
+/**
+ * Builds the subscription for the message partition. The last message's variables are only repeated in later records, so they are
+ * left out if they do not fit into a page.
+ */
 function messageSideOf(value: ValueOf<'PROCESS_MESSAGE_SUBSCRIPTION'>, pageBytes: number): Subscription {
   const subscription = subscriptionValue.create(value);
   return subscriptionValue.estimateSize(subscription) <= pageBytes

@@ -48,7 +48,7 @@ const fromClient = contentHandler((processing, value, hash) => {
     return answer(processing, 'REJECTED', { findings: [conflictingContent(entryName(entry))] });
   if (isSame === true) {
     processing.event('IMPORT', 'REPEATED', NO_KEY, importValue.create({}));
-    // The first distribution may still be under way. This empty one arrives behind it.
+    // The first distribution may still be under way. This empty distribution arrives after it, so the response waits for both.
     return distributeAndRespond(processing, 'REPEATED', [], hash);
   }
   const checked = checkResource(processing, entry);
@@ -88,7 +88,7 @@ function distributeAndRespond(
   processing.respond('IMPORT', intent, key, response);
 }
 
-/** Undefined if nothing has been imported under its key. */
+/** Whether the entry equals the resource that was imported under its key; undefined if there is none. */
 function isSameAsImported(state: EngineState, entry: ResourceEntry, hash: string): boolean | undefined {
   if (entry.type !== 'DELETED_VERSION')
     return state.imports.receipts.get(keyOfResource(entry))?.hashes.includes(hash);
@@ -101,7 +101,10 @@ function isSameAsImported(state: EngineState, entry: ResourceEntry, hash: string
   return highest !== undefined && highest >= version ? true : undefined;
 }
 
-/** The usual events, so that exporters and the read model know the definitions of the instances that they will hear of. */
+/**
+ * Writes a resource with the usual deployment events, so that exporters and the read model know the imported instances'
+ * definitions.
+ */
 export function writeResource(processing: Processing, entry: ResourceEntry, hash: string): void {
   const key = keyOfResource(entry);
   const { type, value } = entry;

@@ -1,4 +1,4 @@
-/** What the IMPORT commands share: how the first partition takes a step to the others, and how content is recognized. */
+/** Helpers for the IMPORT commands, which distribute a step from partition 1 and recognize repeated content. */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import {
@@ -37,12 +37,12 @@ export function distributeImport(
   distribute(processing, key, { valueType: 'IMPORT', intent, commandValue }, targets);
 }
 
-/** The rejection does not repeat the entries. */
+/** Rejects an IMPORT command with an empty value, so that the rejection does not repeat the entries. */
 export function rejectImport(processing: Processing, reason: string): void {
   processing.rejectWithValue(importValue.create({}), 'INVALID_STATE', reason);
 }
 
-/** Writes an event that needs no more than its findings, and responds with it. */
+/** Writes an IMPORT event that has only the given fields, and sends it as the response. */
 export function answer(
   processing: Processing,
   intent: EventIntentOf<'IMPORT'>,
@@ -53,13 +53,15 @@ export function answer(
   processing.respond('IMPORT', intent, NO_KEY, value);
 }
 
-/** A command that begins or ends a hold. Clients send it to the first partition, and see in the status when all have followed. */
+/**
+ * A command that begins or ends a hold. Clients send it to partition 1, and the status shows when all partitions have applied it.
+ */
 export interface HoldStep {
-  /** Why a client's command is rejected, as the end of a sentence; `done` if the step has been taken already. */
+  /** Validates a client's command. Returns the end of the rejection's sentence, or `done` if the step has already been taken. */
   check(processing: Processing, value: ImportValue): { readonly violation: string } | 'done' | undefined;
-  /** On the first partition. */
+  /** Applies the step on partition 1. */
   start(processing: Processing, value: ImportValue): void;
-  /** On the others. */
+  /** Applies the distributed step on every other partition. */
   follow?(processing: Processing, command: RecordOf<'IMPORT'>): void;
 }
 
@@ -80,14 +82,17 @@ export function holdStep(description: string, step: HoldStep): CommandHandler<'I
   };
 }
 
-/** A step that is sent again may arrive after a later one, and must not undo that. */
+/**
+ * Applies and acknowledges a distributed step. A resent step is rejected, because it may arrive after a later step and must not
+ * undo it.
+ */
 export function followStep(processing: Processing, command: RecordOf<'IMPORT'>, follow: () => void): void {
   if (command.key > processing.state.imports.status.lastStepKey) follow();
   else rejectImport(processing, 'Expected a new step of an import or export, but it has been taken here');
   acknowledgeDistribution(processing, command);
 }
 
-/** Whether a command of another partition belongs to the import that is running here. If not, it has been rejected. */
+/** Whether another partition's command belongs to the import that is running here. If not, this rejects the command. */
 export function belongsToImport(processing: Processing, command: RecordOf<'IMPORT'>): boolean {
   const { importKey, hold, lastStepKey } = processing.state.imports.status;
   if (command.value.importKey === importKey && (hold === 'IMPORT' || hold === 'RELEASING')) return true;
@@ -97,7 +102,7 @@ export function belongsToImport(processing: Processing, command: RecordOf<'IMPOR
   return false;
 }
 
-/** A command with which a client sends content. */
+/** Creates the handler for a command with which a client sends import entries. */
 export function contentHandler(
   process: (processing: Processing, value: ImportValue, hash: string) => void,
 ): CommandHandler<'IMPORT'> {

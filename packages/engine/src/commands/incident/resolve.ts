@@ -40,7 +40,7 @@ export const resolveIncident = guarded<'INCIDENT', KeyedIncident>({
     const { jobKey, elementInstanceKey, processInstanceKey } = incident.value;
     const job = state.jobs.get(jobKey);
     if (job !== undefined && job.value.retries <= 0) {
-      // The log and the client are told different rejection types: a quirk of the reference.
+      // As in Zeebe, the log and the client's response have different rejection types.
       processing.rejectAndRespond(
         'INVALID_STATE',
         `Expected to resolve incident with key '${keyToText(key)}', but job with key '${keyToText(jobKey)}' ` +
@@ -76,7 +76,7 @@ function retryFailedStep(
   instance: ElementInstance | undefined,
 ): void {
   const isProcess = instance?.value.bpmnElementType === 'PROCESS';
-  // The step of an active process instance is a deferred command, which has been released.
+  // For an active process instance, the failed step is a deferred command, which has already been released.
   if (isProcess && instance.state === 'ELEMENT_ACTIVATED') return;
   if (instance?.state === 'ELEMENT_TERMINATING') {
     const terminating = contextOf(processing, ELEMENTS, instance.key, instance.value);

@@ -68,7 +68,7 @@ export function sendReport(
   }
 }
 
-/** Takes the last activation of a job that has reached no worker out of the rates that have counted it. */
+/** Refunds the last activation of a job that reached no worker to the rate limits that counted it. */
 export function refundActivation(processing: Processing, jobKey: Key, job: JobValue): void {
   const { state, now } = processing;
   const activation = state.jobPolicies.recentActivations.take(jobKey);

@@ -39,7 +39,10 @@ export function changeJobPolicy(change: Change): CommandHandler<'JOB_POLICY'> {
   };
 }
 
-/** @returns the intent, key and value of the event */
+/**
+ * Applies a change of a job policy, and distributes it to the other partitions.
+ * @returns the intent, key and value of the event
+ */
 export function changeEverywhere(processing: Processing, change: Change, given: JobPolicyValue) {
   const key = processing.newKey();
   const stored = processing.state.jobPolicies.find(given) ?? emptyPolicy(given);
@@ -70,7 +73,7 @@ function writeChange(processing: Processing, change: Change, key: Key, value: Jo
   return event;
 }
 
-/** Rejects the command if it is not. */
+/** Returns whether the change is allowed, and rejects the command if it is not. */
 function isAccepted(processing: Processing, change: Change, value: JobPolicyValue): boolean {
   const { jobPolicies } = processing.state;
   const expected = `Expected to ${change.toLowerCase()} the job policy '${jobPolicyName(value)}'`;
@@ -92,7 +95,7 @@ function isAccepted(processing: Processing, change: Change, value: JobPolicyValu
 function reachedLimit(policies: JobPolicies, added: JobPolicyValue): string | undefined {
   if (policies.countOfTenant(added.tenantId) >= MAX_JOB_POLICIES_PER_TENANT)
     return `tenant has ${MAX_JOB_POLICIES_PER_TENANT}`;
-  // Narrower policies must not use up the place of the policy for the whole type.
+  // A policy for the whole job type is exempt from the limits below, so that narrower policies cannot crowd it out.
   if (added.bpmnProcessId === '') return undefined;
   if (policies.countOfProcess(added) >= MAX_JOB_POLICIES_PER_PROCESS)
     return `process has ${MAX_JOB_POLICIES_PER_PROCESS}`;

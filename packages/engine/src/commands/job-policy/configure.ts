@@ -1,4 +1,4 @@
-/** JOB_POLICY CONFIGURE (spec 38 §1): a policy takes those fields from the settings that were edited there. */
+/** JOB_POLICY CONFIGURE (spec 38 §1): updates those fields of a policy that were edited in the broker's configuration. */
 import { editedFields } from '../../job-policies/configured-policies.js';
 import { emptyPolicy } from '../../state/job-policies.js';
 import type { CommandHandler } from '../handler.js';

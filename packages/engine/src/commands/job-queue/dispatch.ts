@@ -1,4 +1,7 @@
-/** JOB_QUEUE DISPATCH: one bounded step of a queue's work. The leader writes it whenever checks/job-queues.ts finds some (spec 38 §3). */
+/**
+ * JOB_QUEUE DISPATCH: one bounded step of a queue's work. The leader writes it whenever checks/job-queues.ts finds work (spec 38
+ * §3).
+ */
 import { isKey, NO_KEY, VALUE_TYPES, type JobQueueValue, type Key } from '@grevy/protocol';
 import { notifyJobsAvailable } from '../../behaviours/jobs/jobs.js';
 import { QueueView } from '../../job-policies/queue-view.js';
@@ -37,8 +40,8 @@ function dispatch(processing: Processing, queue: JobQueue, command: JobQueueValu
 }
 
 /**
- * The waiting jobs come first, in the order of a poll. Activated jobs have no index by type, so all of them are examined. A job that
- * changes meanwhile joins the queue by itself.
+ * Returns the next page of jobs to add to a queue, with waiting jobs first, in poll order. Activated jobs have no index by type,
+ * so all of them are examined. A job that changes in the meantime joins the queue through its own event.
  */
 function nextPage(state: EngineState, queue: JobQueue): JobQueueValue {
   const { tenantId, jobType } = queue;

@@ -1,18 +1,21 @@
 /**
- * The jobs that a recovery examines. Their order does not depend on their state, so a job that fails again, or is activated again,
+ * Enumerates the jobs that a recovery examines. The order is independent of job state, so a job that fails or is activated again
  * between two steps is not visited twice.
  */
 import { isKey, type JobRecoveryValue, type Key, NO_KEY } from '@grevy/protocol';
 import type { EngineState } from '../../state/engine-state.js';
 
 interface Candidate {
-  /** NO_KEY for an element instance without a job. */
+  /** The key of the job, or NO_KEY for an element instance without a job. */
   readonly jobKey: Key;
-  /** Continues at this candidate. It is only valid until the next one is read. */
+  /** The cursor that resumes the iteration at this candidate. It is valid only until the next candidate is read. */
   readonly cursor: readonly Key[];
 }
 
-/** @param endKey the key of the recovery. Newer entities are left out, so that a recovery also ends on a busy partition. */
+/**
+ * Yields the candidates of a recovery, from its cursor on.
+ * @param endKey the key of the recovery. Newer entities are left out, so that a recovery also ends on a busy partition.
+ */
 export function* candidatesOf(
   state: EngineState,
   recovery: JobRecoveryValue,
@@ -46,7 +49,7 @@ function* inInstance(state: EngineState, path: Key[], endKey: Key): Generator<Ca
   }
 }
 
-/** Returns a key that is not above `afterKey` if there is no further child. */
+/** Returns the key of the next child or called instance. A result of at most `afterKey` means that there is none. */
 function nextChild(state: EngineState, scopeKey: Key, afterKey: Key): Key {
   for (const { key } of state.childrenOf(scopeKey, afterKey)) if (key > afterKey) return key;
   return state.elementInstances.get(scopeKey)?.calledChildInstanceKey ?? NO_KEY;

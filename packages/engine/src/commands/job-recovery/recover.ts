@@ -10,7 +10,10 @@ import type { CommandHandler } from '../handler.js';
 import { findJob } from '../job/job-precondition.js';
 import { candidatesOf } from './candidates.js';
 
-/** A job or an instance that is named by its key must be permitted. Other jobs are skipped unless they are, as in a poll. */
+/**
+ * Starts a recovery. The sender needs permission for a job or instance that it names by key. Otherwise, as in a poll, jobs that
+ * the sender may not update are skipped.
+ */
 export const startJobRecovery = guarded<'JOB_RECOVERY', readonly NeededPermission[]>({
   find(processing, { value: { jobKey, processInstanceKey } }) {
     if (jobKey !== NO_KEY) {
@@ -80,7 +83,7 @@ function isSelected({ state, backingOff, value }: Job, recovery: JobRecoveryValu
   );
 }
 
-/** A step changes at least one job. Half of the batch is kept for the record that ends the step. */
+/** Whether this step can change another job. A step changes at least one, and keeps half of the batch for its final record. */
 function hasCapacityFor({ batch, environment }: Processing, { value }: Job): boolean {
   const { length } = batch.records;
   const bytes = estimateRecordSize({ valueType: 'JOB', value, rejectionReason: '' });

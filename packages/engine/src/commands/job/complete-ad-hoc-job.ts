@@ -13,7 +13,10 @@ import {
   instructionViolation,
 } from '../ad-hoc-sub-process-instruction/instruct.js';
 
-/** @param completed the job with the variables and the result that the worker has sent */
+/**
+ * Completes the job of an ad-hoc sub-process, and applies its result.
+ * @param completed the job with the variables and the result that the worker has sent
+ */
 export function completeAdHocJob(processing: Processing, jobKey: Key, completed: JobValue): void {
   const { key, value } = processing.state.instanceOf(completed.elementInstanceKey);
   const context = contextOf(processing, ELEMENTS, key, value);
@@ -40,7 +43,10 @@ export function completeAdHocJob(processing: Processing, jobKey: Key, completed:
     instruct(processing, 'ACTIVATE', instruction);
 }
 
-/** A follow-up command could be put off to another batch and rejected there, after the worker has been told that it was accepted. */
+/**
+ * Processes the instruction inside the current command. A follow-up command could be postponed to another batch and be rejected
+ * there, after the worker has already received a success response.
+ */
 function instruct(
   processing: Processing,
   intent: 'ACTIVATE' | 'COMPLETE',

@@ -8,7 +8,10 @@ import type { Processing } from '../../kernel/processing.js';
 import type { UserTask } from '../../state/user-tasks.js';
 import { completeTaskListener, denyTaskListener } from '../user-task/task-listener.js';
 
-/** @param completed the job with the variables and the result that the worker has sent */
+/**
+ * Completes the job of a task listener, and applies its result.
+ * @param completed the job with the variables and the result that the worker has sent
+ */
 export function completeTaskListenerJob(processing: Processing, jobKey: Key, completed: JobValue): void {
   const task = processing.state.userTasks.ofElement(completed.elementInstanceKey);
   invariant(task !== undefined, 'Expected the job to belong to a user task');
@@ -34,7 +37,8 @@ export function completeTaskListenerJob(processing: Processing, jobKey: Key, com
     ...decision,
   });
   const { authorizedTenants, operationReference } = processing.command;
-  // A follow-up command could be put off to another batch, and then meet another change of the task.
+  // This is processed inline, because a follow-up command could be postponed to another batch and then find another change of the
+  // task.
   processing.processNested(
     {
       valueType: 'USER_TASK',

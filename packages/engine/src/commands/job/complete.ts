@@ -22,7 +22,10 @@ import { completeAdHocJob } from './complete-ad-hoc-job.js';
 import { completeTaskListenerJob } from './complete-task-listener-job.js';
 import { checkState, findJob, noSuchJob, REPORTABLE_STATES, type KeyedJob } from './job-precondition.js';
 
-/** Programs that complete a task as a job, with the key that a search has given them, also work with a native one. */
+/**
+ * The target of JOB COMPLETE. It may be a native user task, so that programs that complete tasks as jobs work with native tasks
+ * too.
+ */
 type Completed = KeyedJob | UserTaskValue;
 
 const NO_ID_WITH_USER_TASK =
@@ -35,13 +38,13 @@ export const completeJob = guarded<'JOB', Completed>({
       const task = findUserTask(processing, key, 'complete');
       return task instanceof Rejection ? noSuchJob(key, 'complete') : task;
     }
-    // A command that names a type is meant for such a job only: that is how a user task is completed.
+    // A command that names a job type may complete only a job of that type. Job-based user tasks are completed this way.
     if (value.type !== '' && jobs.get(key)?.value.type !== value.type) return noSuchJob(key, 'complete');
     return findJob(processing, key, 'complete', 'update retries for');
   },
   needs: (subject, _command, granted) =>
     isUserTask(subject) ? toChangeUserTask('COMPLETE', subject, granted) : toUpdateInstance(subject),
-  // Neither role has the permission to complete a job, so the subject is a user task.
+  // The task list's roles may not complete jobs, so only a user task needs this check.
   checkForTaskList: (processing, subject, { value }, granted) =>
     isUserTask(subject) ? completionRejection(processing, subject, value, granted) : undefined,
   process(processing, subject, { value }) {

@@ -8,13 +8,16 @@ export interface KeyedJob extends Pick<Job, 'state' | 'value'> {
   readonly key: Key;
 }
 
-/** States in which a worker may report an outcome; a job need not have been activated, nor released after a resumption. */
+/**
+ * The states in which a worker may report an outcome. The job need not be activated, and may still be suspended after a
+ * resumption.
+ */
 export const REPORTABLE_STATES: readonly JobState[] = ['ACTIVATABLE', 'ACTIVATED', 'SUSPENDED'];
 
 /**
- * The job, if it belongs to a tenant of the sender.
+ * Returns the job if it belongs to one of the sender's tenants, and a rejection otherwise.
  * @param verb as in `Expected to <verb> job with key …`
- * @param verbForForeignTenant for a job of another tenant, Zeebe 8.3 uses the text of another command
+ * @param verbForForeignTenant the verb for a job of another tenant, for which Zeebe 8.3 uses the text of another command
  */
 export function findJob(
   processing: Processing,

@@ -50,7 +50,8 @@ export const throwError = guarded<'JOB', KeyedJob>({
       return;
     }
     if (!canTriggerElement(processing, found.instance, found.event.id)) {
-      // The reference dumps its scope here. Ours holds variables of other events, which are not for this client.
+      // Zeebe dumps its event scope into this message. Grevy's scope holds variables of other events, which this client must not
+      // see.
       const { key: scopeKey, value: scope } = found.instance;
       processing.rejectAndRespond(
         'INVALID_STATE',
@@ -67,7 +68,7 @@ export const throwError = guarded<'JOB', KeyedJob>({
   },
 });
 
-/** Only an activity throws errors. Returns the kind of the job's owner if that is no activity. */
+/** Describes the job's owner if it cannot throw errors. Returns undefined for an activity, which can. */
 function ownerWithoutErrors(
   { jobKind }: ValueOf<'JOB'>,
   instance: ElementInstance | undefined,

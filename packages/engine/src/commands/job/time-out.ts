@@ -21,7 +21,7 @@ export const timeOutJob: CommandHandler<'JOB'> = {
     const { state, policyState } = processing.state.jobs.getOrThrow(key);
     if (policy === undefined || state === 'SUSPENDED' || policyState.timeouts < policy.maxTimeouts)
       return publishWork(processing, job.value);
-    // A failure without retries is the incident that every tool can resolve (spec 38 §2).
+    // The job fails without retries, because that raises an incident that every tool can resolve (spec 38 §2).
     const errorMessage =
       `The job has timed out as often as the job policy '${jobPolicyName(policy)}' allows (maxTimeouts: ${policy.maxTimeouts}). ` +
       `Check whether its worker crashes or needs a longer timeout.`;

@@ -17,7 +17,7 @@ export const updateJobRetries = guarded<'JOB', KeyedJob>({
   },
 });
 
-/** The job, if it may be given so many retries. */
+/** Returns the job, or a rejection if it is not found or `retries` is not positive. */
 export function findJobForRetries(processing: Processing, key: Key, retries: number): KeyedJob | Rejection {
   if (retries >= 1) return findJob(processing, key, 'update retries for');
   return new Rejection(

@@ -1,4 +1,4 @@
-/** JOB YIELD: nobody took a pushed job; workers that poll may have it (spec 13 §3.6, §5). */
+/** JOB YIELD: a pushed job reached no worker, and becomes available to polls again (spec 13 §3.6, §5). */
 import { checkLease } from '../../behaviours/jobs/job-leases.js';
 import { notifyJobsAvailable } from '../../behaviours/jobs/jobs.js';
 import type { CommandHandler } from '../handler.js';

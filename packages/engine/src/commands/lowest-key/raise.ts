@@ -1,4 +1,6 @@
-/** LOWEST_KEY RAISE: the lowest key of a broker's configuration then holds for every later leader of the partition (ADR 76). */
+/**
+ * LOWEST_KEY RAISE: records the lowest key from a broker's configuration, so that it applies to all later leaders too (ADR 76).
+ */
 import { NO_KEY } from '@grevy/protocol';
 import type { CommandHandler } from '../handler.js';
 

@@ -3,10 +3,10 @@ import { measureRecordSize, VALUE_TYPES, type AnyRecord } from '@grevy/protocol'
 import { dropClaim } from '../../behaviours/instances/business-id-claims.js';
 import type { CommandHandler } from '../handler.js';
 
-/** The events do not repeat the messages. */
+/** The empty value of EXPIRED events, which do not repeat the message. */
 export const NO_MESSAGE = VALUE_TYPES.MESSAGE.value.create({ name: '', correlationKey: '', timeToLive: -1 });
 
-/** What does not fit into the batch is left to a later run of the check. */
+/** Expires as many messages as fit into the batch. A later run of the scheduled check finds the remaining messages. */
 export const expireMessages: CommandHandler<'MESSAGE_BATCH'> = {
   process(processing, command) {
     const expired: AnyRecord = { ...command, valueType: 'MESSAGE', intent: 'EXPIRED', value: NO_MESSAGE };

@@ -1,6 +1,6 @@
 /**
- * MESSAGE_CORRELATION CORRELATE: publishes a message without time to live, and tells the client which process instance has
- * got it (spec 30 §11). An instance that it starts is named at once; otherwise the first one that acknowledges it.
+ * MESSAGE_CORRELATION CORRELATE: publishes a message without a time to live, and responds with the instance that received it
+ * (spec 30 §11). That is an instance that the message starts, or else the first instance that acknowledges the message.
  */
 import {
   EMPTY_DOCUMENT,
@@ -66,7 +66,10 @@ export const correlateMessageWithResult = guarded<'MESSAGE_CORRELATION', Deliver
   },
 });
 
-/** A queued message may find other receivers than those that have just been checked. */
+/**
+ * Returns the processes that the sender may reach. They are stored with a queued message, whose receivers may change before
+ * delivery.
+ */
 function limitsOfSender(processing: Processing, checked: Receivers): MessageQueueValue['limits'] {
   return requiredPermissions(checked).flatMap(([permission, subscriptions]) => {
     const permitted = processing.permittedProcessIds(permission);
@@ -78,7 +81,10 @@ function limitsOfSender(processing: Processing, checked: Receivers): MessageQueu
   });
 }
 
-/** The call of an MCP tool starts its own process, whatever else waits for a message of that name (ADR 50). */
+/**
+ * Selects the receiver of an MCP tool call: only the tool's own process starts, even if others wait for that message name (ADR
+ * 50).
+ */
 function deliveryOfToolCall(
   { state }: Processing,
   { toolName, processDefinitionKey }: MessageCorrelationValue,
@@ -92,7 +98,10 @@ function deliveryOfToolCall(
       );
 }
 
-/** A start event that has not taken the message is locked by an instance with its correlation key or its business id. */
+/**
+ * Explains why a message has no receiver. If it has a start event, an instance with its correlation key or business id blocks the
+ * start.
+ */
 function noReceiverReason({ state }: Processing, message: MessageValue): string {
   const [locked] = state.messageStartEventSubscriptions.ofMessage(message.tenantId, message.name);
   if (locked === undefined) {

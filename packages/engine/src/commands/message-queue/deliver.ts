@@ -1,4 +1,7 @@
-/** MESSAGE_QUEUE DELIVER and FLUSH: the first message of a queue is delivered once the earlier ones have been answered (ADR 106). */
+/**
+ * MESSAGE_QUEUE DELIVER and FLUSH: the first message of a queue is delivered once the earlier ones have been acknowledged (ADR
+ * 106).
+ */
 import { keyToText, type MessageQueueValue } from '@grevy/protocol';
 import {
   deliverCorrelation,
@@ -42,7 +45,10 @@ export const deliverQueuedMessage: CommandHandler<'MESSAGE_QUEUE'> = {
     dequeue(processing, head, isPermitted(head, receivers) ? receivers : NOBODY);
   },
 
-  /** The message has gained so many receivers in its queue that no compact batch holds them. It must not hold up the later ones. */
+  /**
+   * Dequeues, without delivery, a message whose receivers no longer fit into a compact batch, so that it does not block later
+   * messages.
+   */
   onTooLarge(processing, { value }) {
     processing.reject('EXCEEDED_BATCH_RECORD_SIZE', '');
     dequeue(processing, processing.state.messageQueues.table.getOrThrow(value.messageKey), NOBODY);

@@ -1,6 +1,6 @@
 /**
- * MESSAGE_SUBSCRIPTION DELETE: the element waits no longer (spec 12 §12.3.2). It is answered in any case, so that a
- * repeated command ends the waiting on the other side.
+ * MESSAGE_SUBSCRIPTION DELETE: the element no longer waits for the message (spec 12 §12.3.2). The command is always acknowledged,
+ * so that the partition of the process instance also stops waiting after a repeated command.
  */
 import { keyToText } from '@grevy/protocol';
 import { passUnbufferedMessageOn } from '../../behaviours/messages/message-correlation.js';

@@ -1,6 +1,6 @@
 /**
- * MESSAGE_SUBSCRIPTION MIGRATE: the element waits in another process definition now (spec 11 §11.21.2). It comes from the
- * own partition or is distributed, so it may come twice, and the subscription may be gone: its message has come.
+ * MESSAGE_SUBSCRIPTION MIGRATE: moves a subscription to another process definition (spec 11 §11.21.2). The command is local or
+ * distributed, so it may arrive twice, or after a message has already ended the subscription.
  */
 import { keyToText, type MessageSubscriptionValue } from '@grevy/protocol';
 import { acknowledgeDistribution, isDistributed } from '../../behaviours/partitions/command-distribution.js';
@@ -27,12 +27,15 @@ export const migrateMessageSubscription: CommandHandler<'MESSAGE_SUBSCRIPTION'> 
       if (fingerprint !== subscription.value.fingerprint && !subscription.correlating)
         correlateNextMessage(processing, { ...subscription, value: migrated });
     }
-    // Not to be sent again for ever, also when there is nothing left to migrate.
+    // Always acknowledge the command, even if there is nothing to migrate, so that it is not resent for ever.
     if (isDistributed(processing, command)) acknowledgeDistribution(processing, command);
   },
 };
 
-/** A process gets each message once, so the instance would get the buffered ones again in another process (spec 30 §8.5). */
+/**
+ * Whether buffered messages must be marked as received by the target process. Each process gets a message once, so the migrated
+ * instance would otherwise receive them again (spec 30 §8.5).
+ */
 function hasReceiptsToMigrate(
   state: EngineState,
   subscription: MessageSubscriptionValue,

@@ -39,7 +39,10 @@ export const publishMessage: CommandHandler<'MESSAGE'> = {
     else deliverMessage(processing, key, message, receivers);
   },
 
-  /** A message that fits into the buffer also fits into the queue: in this compact batch, its second copy takes no space. */
+  /**
+   * Retries an oversized message in a compact batch, where its copy in the queue takes no space. So any message that fits into
+   * the buffer also fits into the queue.
+   */
   onError(processing, command, error) {
     const { value } = command;
     if (!(error instanceof BatchSizeExceededError) || !mustBeQueued(processing, value)) return false;

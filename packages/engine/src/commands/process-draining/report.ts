@@ -1,8 +1,9 @@
 /**
- * PROCESS_DRAINING START and END: a partition reports that a deleted definition drains there, or has drained (spec 36 §8, ADR 119).
+ * PROCESS_DRAINING START and END: a partition reports that a deleted definition drains there, or has drained (spec 36 §8, ADR
+ * 119).
  *
- * A scheduled check writes the END of the own partition. It stands behind the commands that the last instance has left on the log,
- * which still need the model.
+ * A scheduled check writes this partition's END, so that it follows the last instance's remaining commands, which still need the
+ * model.
  */
 import { keyToText, NO_BYTES, NO_KEY, type ProcessDrainingValue, VALUE_TYPES } from '@grevy/protocol';
 import { otherPartitions } from '../../behaviours/partitions/command-distribution.js';
@@ -46,7 +47,7 @@ export const endDraining: CommandHandler<'PROCESS_DRAINING'> = {
   },
 };
 
-/** The outbox delivers each report once, and in order (ADR 106). */
+/** Sends a draining report to all other partitions. The outbox delivers each report once, and in order (ADR 106). */
 export function reportDraining(
   processing: Processing,
   intent: 'START' | 'END',

@@ -1,7 +1,7 @@
 /**
- * PROCESS_INSTANCE_BATCH ACTIVATE: activates the inner instances of a parallel multi-instance body, as many as one
- * batch holds and as are fair to other instances (spec 11 §11.8.1). A body that has ended meanwhile gets none; batch
- * commands have no rejections (spec 10 §3.5.1).
+ * PROCESS_INSTANCE_BATCH ACTIVATE: activates the inner instances of a parallel multi-instance body, in portions that fit into a
+ * batch and do not starve other instances (spec 11 §11.8.1). If the body has ended, the command is ignored, not rejected (spec 10
+ * §3.5.1).
  */
 import { VALUE_TYPES } from '@grevy/protocol';
 import { deferIfStopped } from '../../behaviours/incidents/endless-loops.js';
@@ -30,7 +30,7 @@ export const activateBatch: CommandHandler<'PROCESS_INSTANCE_BATCH'> = {
       BATCH_RESERVE_BYTES;
     const firstOfRest = value.index - MAX_CHILDREN_PER_BATCH_COMMAND;
     for (let remaining = value.index; remaining > 0; remaining -= 1) {
-      // An empty batch takes one whatever the reserve is: the next one would not have more capacity.
+      // An empty batch always takes one instance, regardless of the reserve, because the next batch would have no more capacity.
       const isFull = batch.records.length > 0 && !batch.hasCapacityFor(bytesPerCommand);
       if (remaining === firstOfRest || isFull) {
         const rest = { ...value, index: remaining };

@@ -1,4 +1,4 @@
-/** Rejects a start because of another instance. A restart can ask for the reason as data (spec 30 §7.6). */
+/** Rejects a start that conflicts with another instance. A restart can request the reason as structured data (spec 30 §7.6). */
 import { type Key, NO_KEY, type RestartInstruction, restartInstruction, VALUE_TYPES } from '@grevy/protocol';
 import type { Processing } from '../../kernel/processing.js';
 import type { Rejection } from '../../kernel/rejection.js';

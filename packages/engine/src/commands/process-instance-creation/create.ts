@@ -49,7 +49,7 @@ export const createProcessInstance = creationHandler((processing, { key, value }
   processing.respond('PROCESS_INSTANCE_CREATION', 'CREATED', key, value),
 );
 
-/** The client is answered when the process completes, not now. */
+/** Creates an instance, and responds to the client only when the instance completes. */
 export const createProcessInstanceWithResult = creationHandler((processing, { value }) =>
   processing.awaitResult(value.processInstanceKey, value.fetchVariables),
 );
@@ -67,7 +67,7 @@ function creationHandler(
     needs: (target) => [
       onProcess('CREATE_PROCESS_INSTANCE', 'earlier' in target ? target.earlier : target.value),
     ],
-    // The original has passed this check, which a newer version of the process would fail.
+    // A repeated start skips the form check. The original start passed it, and a newer process version could fail it.
     checkForTaskList: (processing, target, { value }) =>
       'earlier' in target ? undefined : startRejection(processing, target, value.variables),
     process(processing, target, { value }) {
@@ -85,7 +85,10 @@ function creationHandler(
   });
 }
 
-/** A scope of a start instruction that cannot subscribe to its events: the client's model or variables are wrong. */
+/**
+ * Rejects the command if a start instruction's scope cannot subscribe to its events, or a restart cannot be exact. Both are
+ * client errors.
+ */
 function rejectIfScopeCannotSubscribe(processing: Processing, _command: unknown, error: unknown): boolean {
   if (!(error instanceof ScopeSubscriptionError || error instanceof InexactRestartError)) return false;
   processing.rejectAndRespond('INVALID_ARGUMENT', error.message);

@@ -30,7 +30,7 @@ export function repeatStart(processing: Processing, earlier: IdempotencyKeyValue
   recordRepetition(processing, processInstanceKey);
   if (processing.command.intent === 'CREATE_WITH_AWAITING_RESULT')
     return joinWaitForResult(processing, processInstanceKey, value.fetchVariables);
-  // The requests are equal, so the repetition brings the business id and the tags, which the entry does not store.
+  // The stored entry lacks the business id and the tags. They are taken from the repeated request, which equals the original.
   const created = VALUE_TYPES.PROCESS_INSTANCE_CREATION.value.with(value, {
     bpmnProcessId,
     processDefinitionKey,

@@ -1,4 +1,7 @@
-/** PROCESS_INSTANCE_CREATION CHECK: a restart is applied and rolled back, so its preview has the engine's own verdict (spec 30 §7.6). */
+/**
+ * PROCESS_INSTANCE_CREATION CHECK: a dry run that applies a restart and rolls it back, so the preview matches the real outcome
+ * (spec 30 §7.6).
+ */
 import { NO_KEY, VALUE_TYPES } from '@grevy/protocol';
 import type { CommandHandler } from '../handler.js';
 
@@ -8,7 +11,10 @@ class DryRunSucceeded extends Error {
 
 type Handler = CommandHandler<'PROCESS_INSTANCE_CREATION'>;
 
-/** @param creationHandler makes a handler of CREATE, which calls its argument when the instance is created */
+/**
+ * Creates the handler of CHECK.
+ * @param creationHandler builds a CREATE handler that calls `onCreated` when the instance has been created
+ */
 export function checkingHandler(creationHandler: (onCreated: () => void) => Handler): Handler {
   const create = creationHandler(() => {
     throw new DryRunSucceeded();

@@ -1,7 +1,8 @@
 /**
- * Starts a new process instance in the place of an ended one: from its beginning, or where it stood (spec 30 §7.6, ADR 320).
+ * Starts a new process instance to replace an ended one, from the beginning or at its last elements (spec 30 §7.6, ADR 320).
  *
- * Invariant: every element and token exists before the first element goes on, so that no scope completes and no join fires early.
+ * Invariant: every element and token exists before the first element continues, so that no scope completes and no join fires
+ * early.
  */
 import { elementIn, type ExecutableProcess } from '@grevy/bpmn';
 import { CAMUNDA_VARIABLE } from '@grevy/feel';
@@ -34,7 +35,10 @@ import { continuationViolation } from '../process-instance/element-guard.js';
 
 type Restored = ElementContext & { readonly restored: RestoredElement };
 
-/** The whole command is taken back. The message quotes no value, because the sender may not be allowed to see the variables. */
+/**
+ * Thrown to roll back a restart that cannot reproduce its source. The message quotes no variable, as the sender may not be
+ * allowed to see it.
+ */
 export class InexactRestartError extends Error {
   override readonly name = 'InexactRestartError';
 }
@@ -45,7 +49,10 @@ export function isRestart({ sourceKey }: RestartInstruction): boolean {
   return sourceKey !== NO_KEY;
 }
 
-/** @param root has its first variables, and is not activated yet */
+/**
+ * Restores the elements of a restarted instance.
+ * @param root the new process instance, which has its initial variables but is not activated yet
+ */
 export function restartInstance(root: ElementContext<ExecutableProcess>, restart: RestartInstruction): void {
   const { processing, key, value } = root;
   const { sourceKey, hasFirstVariables, repeatedValues, startEventId, startEventVariables } = restart;
@@ -82,7 +89,8 @@ function restoreElement(
   processing.event('PROCESS_INSTANCE', 'ELEMENT_ACTIVATING', key, value);
   mergeLocal(processing, key, value, restored.variables, secretPlacesOf(context));
   for (const name of restored.removedVariables) {
-    // Exporters get no DELETED, so they are left with the value that expressions see (ADR 312).
+    // Exporters receive no DELETED event, so the variable is first set to null, which is the value that expressions see (ADR
+    // 312).
     setLocalVariable(processing, key, value, name, JSON_NULL);
     deleteVariable(processing, key, value, name);
   }
@@ -99,7 +107,10 @@ function restoreElement(
   return context;
 }
 
-/** Each activity gets a new key and the subscriptions that its completion has left in the source, but no element instance. */
+/**
+ * Restores the compensation subscriptions of the source's completed activities. Each activity gets a new key, but no element
+ * instance.
+ */
 function restoreCompensations(
   elements: readonly ElementContext[],
   activities: readonly CompletedActivity[],
@@ -138,8 +149,8 @@ function childOf(scope: ElementContext, elementId: string): ElementContext {
 }
 
 /**
- * A copy has only the text of a reference, which proves nothing (ADR 225). So the input mappings are evaluated for their places,
- * while the copied values stay.
+ * Locates the secrets in copied inputs. A copy has only the text of a reference, which any client could have set (ADR 225). So
+ * the input mappings are evaluated again to find the places, while the copied values are kept.
  */
 function secretPlacesOf(context: Restored): readonly SecretPlace[] | undefined {
   const { phase, variables } = context.restored;
@@ -178,7 +189,10 @@ function referencesIn(document: JsonDocument): readonly string[] {
   return found;
 }
 
-/** Each token asks for the activation of its join, as it did in the source, and the guard lets it wait. */
+/**
+ * Restores the tokens that wait at joins. As in the source, each token requests its join's activation, and the guard makes it
+ * wait.
+ */
 function restoreTokens(scope: Restored): void {
   for (const id of scope.restored.sequenceFlowIds) {
     const flow = scope.process.elementsById.get(id);

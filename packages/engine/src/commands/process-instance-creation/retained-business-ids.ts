@@ -1,4 +1,4 @@
-/** With a setting, a client's start keeps its business id taken for a period, as if that were an idempotency key (spec 30 §7.5). */
+/** If configured, a start reserves its business id for a period, in the same way as an idempotency key (spec 30 §7.5). */
 import { keyToText, upgradeNotFinishedMessage, utf8Bytes, type ValueOf } from '@grevy/protocol';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
@@ -29,7 +29,7 @@ export function retainedBusinessIdRejection(
     processDefinitionKey,
   });
   if (earlier === undefined) return undefined;
-  // A restart takes the id over from its source, which may have taken it over in the same way.
+  // A restart may reuse the business id of its source instance, even if that source was itself a restart.
   const holders = processing.state.idempotencyKeys.takenWith({ idempotencyHash, tenantId }, processing.now);
   if (holders.some(({ processInstanceKey }) => processInstanceKey === restart.sourceKey)) return undefined;
   const rejection = new Rejection(
@@ -53,7 +53,7 @@ function isRetained({ environment }: Processing, businessId: string): boolean {
   return businessId !== '' && (environment.businessIdRetentionMs ?? 0) > 0;
 }
 
-/** The entry outlasts an erasure of the instance, so it must not have the id itself. */
+/** Hashes a business id. The stored entry outlasts an erasure of the instance, so it must not contain the id itself. */
 function hashOf(businessId: string): string {
   return bytesToHex(sha256(utf8Bytes(businessId)).subarray(0, 16));
 }

@@ -1,4 +1,7 @@
-/** After which elements a new process instance may be terminated: those that a modification can activate (spec 30 §7.3). */
+/**
+ * Validates runtime instructions. An instance may be terminated only after an element that a modification could activate (spec 30
+ * §7.3).
+ */
 import type { ExecutableProcess } from '@grevy/bpmn';
 import type { ValueOf } from '@grevy/protocol';
 import {

@@ -1,4 +1,4 @@
-/** At which elements a new process instance may start (checks 6–9 of spec 10 §3.1). */
+/** Validates the elements at which a new process instance is to start (checks 6–9 of spec 10 §3.1). */
 import type { ExecutableProcess, FlowNode, SequenceFlow } from '@grevy/bpmn';
 import type { ValueOf } from '@grevy/protocol';
 import {

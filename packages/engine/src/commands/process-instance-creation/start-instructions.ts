@@ -10,8 +10,9 @@ import { isJoin, takeFlowInto } from '../process-instance-modification/moves-ont
 type StartInstructions = ValueOf<'PROCESS_INSTANCE_CREATION'>['startInstructions'];
 
 /**
- * Creates the process instance with the scopes of each element, and asks for the activation of the elements.
- * @returns the instructions of CREATED. A join that waits is named by a flow, for which the applier places no token.
+ * Creates the process instance with the scopes of each element, and requests the activation of the elements.
+ * @returns the instructions for the CREATED event. A waiting join is given as a flow id, so that the applier places no token for
+ * it.
  */
 export function activateStartInstructions(
   root: ElementContext<ExecutableProcess>,
@@ -43,7 +44,10 @@ export function activateStartInstructions(
   });
 }
 
-/** The incoming flows of a join that the other instructions can reach. An element in a sub-process has the paths of that sub-process. */
+/**
+ * Returns the incoming flows of a join that other start instructions can reach. An element in a sub-process reaches every flow
+ * that the sub-process reaches.
+ */
 function awaitedFlows(
   process: ExecutableProcess,
   join: FlowNode,

@@ -3,7 +3,10 @@ import { MAX_TAG_CHARACTERS, MAX_TAGS } from '../../limits.js';
 
 const TAG = /^[A-Za-z][A-Za-z0-9_\-:.]*$/;
 
-/** @param tags without repeats */
+/**
+ * Returns the reason why the tags are invalid, if they are.
+ * @param tags the tags, without duplicates
+ */
 export function tagViolation(tags: readonly string[]): string | undefined {
   if (tags.length > MAX_TAGS) return `Expected at most ${MAX_TAGS} different tags, but got ${tags.length}`;
   for (const tag of tags) {

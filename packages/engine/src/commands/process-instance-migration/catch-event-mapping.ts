@@ -1,4 +1,4 @@
-/** Which catch event of the target element takes the place of each catch event of an active element (spec 30 §8.2, §8.3). */
+/** Maps each catch event of an active element to its counterpart in the target process (spec 30 §8.2, §8.3). */
 import type { CatchEvent } from '@grevy/bpmn';
 import type { ExecutableElement } from '../../elements/element.js';
 import type { MappedInstance, Migration, Violation } from './migration.js';
@@ -9,7 +9,7 @@ export type CatchEventMapping = ReadonlyMap<string, CatchEvent>;
 export function mapCatchEvents(migration: Migration, mapped: MappedInstance): CatchEventMapping | Violation {
   const { source, target } = mapped;
   const mapping = new Map<string, CatchEvent>();
-  // What waits for an event by itself is mapped as an element.
+  // A receive task or intermediate catch event is its own catch event, so the element's mapping applies.
   if (target.elementType === 'RECEIVE_TASK' || target.elementType === 'INTERMEDIATE_CATCH_EVENT') {
     mapping.set(source.id, target);
   }
@@ -25,14 +25,15 @@ export function mapCatchEvents(migration: Migration, mapped: MappedInstance): Ca
       successor === undefined
         ? detached(mapped, event, targetId)
         : (changedEventType(event, successor) ?? merged(mapped, sourceIds.get(successor), event, successor));
-    // Earlier releases accept such an instruction, and ignore it where it leads to no event of the element.
+    // Earlier releases accept such an instruction, so until the upgrade is finished it is ignored if it names no event of the
+    // element.
     if (violation !== undefined && migration.isUpgraded) return violation;
     if (successor === undefined) continue;
     mapping.set(event.id, successor);
     sourceIds.set(successor, event.id);
   }
 
-  // An id that has moved to another element, or names another kind of event, stands for a new event.
+  // Equal ids are mapped only if the event stays on the same element and keeps its type. Otherwise it counts as a new event.
   for (const event of migration.mapsEqualIds ? events : []) {
     const successor = candidates.get(event.id);
     if (migration.targetIds.has(event.id) || successor?.eventType !== event.eventType) continue;
@@ -53,7 +54,7 @@ export function changedEventType(
   );
 }
 
-/** Also those without a subscription: errors, escalations and compensation. */
+/** Returns the element's catch events, including error, escalation and compensation events, which have no subscription. */
 function attachedEventsOf(element: ExecutableElement): readonly CatchEvent[] {
   if (element.elementType === 'EVENT_BASED_GATEWAY') return element.catchEvents;
   return [

@@ -1,8 +1,8 @@
 /**
- * PROCESS_INSTANCE_MIGRATION CHECK: a dry run. The instance is migrated and the batch is rolled back, so the client gets the
- * very answer that MIGRATE would get, and no state changes (ADR 135).
+ * PROCESS_INSTANCE_MIGRATION CHECK: a dry run. The instance is migrated and the batch is rolled back, so the client gets exactly
+ * the outcome of MIGRATE, and no state changes (ADR 135).
  *
- * The key of the command names the instance, and its value does not.
+ * The instance is named by the command's key, not by its value.
  */
 import type { MigrationReport, RecordOf } from '@grevy/protocol';
 import type { Processing } from '../../kernel/processing.js';
@@ -10,7 +10,7 @@ import { guarded } from '../../permissions/guarded.js';
 import { checkLargeMigration, migrateOrReject } from './migrate.js';
 import { findMigrationSubject, type MigrationSubject, toMigrate } from './migration-plan.js';
 
-/** The migration has succeeded; the whole command is taken back. */
+/** Thrown after a successful dry run, to roll back the whole command. */
 class DryRunSucceeded extends Error {
   override readonly name = 'DryRunSucceeded';
 

@@ -1,6 +1,6 @@
 /**
- * What becomes of the compensation subscriptions below an element instance (spec 30 §8.2). A completed activity can still be
- * compensated if its boundary event is mapped; neither it nor the completed scopes around it need a mapping.
+ * Plans the migration of the compensation subscriptions below an element instance (spec 30 §8.2). A completed activity can still
+ * be compensated if its boundary event is mapped; neither the activity nor the completed scopes around it need a mapping.
  */
 import type { BoundaryEvent, Compensation } from '@grevy/bpmn';
 import type { CompensationSubscriptionValue, Key } from '@grevy/protocol';
@@ -19,7 +19,7 @@ export function planCompensations(
   const subscriptions = migration.processing.state.compensationSubscriptions;
   if (subscriptions.isEmpty) return [];
   const changes = new Map<Key, CompensationChange>();
-  /** For each completed scope in which something is kept: the id of the scope around that in the target process. */
+  /** Maps each completed scope that keeps a subscription to the id of its enclosing scope in the target process. */
   const keptScopes = new Map<Key, string>();
 
   for (const { key, value } of subscriptions.openIn(elementInstanceKey)) {
@@ -43,7 +43,7 @@ export function planCompensations(
     );
   }
 
-  // The handlers of these are active elements, so the mapping of their own counts.
+  // Subscriptions that a throw event has taken have active handlers, so they follow the mapping of those elements.
   const inTarget = (id: string) => targetIdOf(migration, id) ?? id;
   for (const { key, value } of subscriptions.takenBy(elementInstanceKey)) {
     changes.set(
@@ -71,7 +71,10 @@ function migrated(
   };
 }
 
-/** Undefined for a scope without a handler, and if the boundary event is not mapped. */
+/**
+ * Returns the subscription's compensation in the target. Returns undefined for a scope without a handler, or an unmapped boundary
+ * event.
+ */
 function targetCompensation(
   migration: Migration,
   subscription: CompensationSubscriptionValue,
@@ -98,7 +101,10 @@ function boundaryEventOf(
     ?.boundaryEvent;
 }
 
-/** An inner instance of a multi-instance activity has completed in the body, which has the same id. */
+/**
+ * Returns the target id of the scope in which an activity completed. For a multi-instance activity that is its body, with the
+ * same id.
+ */
 function scopeIdOf(
   { processing, target }: Migration,
   subscription: CompensationSubscriptionValue,

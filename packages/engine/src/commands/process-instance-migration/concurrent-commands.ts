@@ -1,6 +1,7 @@
 /**
- * Whether a follow-up command of the process instance still waits in the log (spec 30 §8.3). It speaks of the source process,
- * so the client is to try again. The engine cannot see the log, and concludes it from a state in which no element rests.
+ * Detects follow-up commands of the instance that still wait in the log (spec 30 §8.3). They refer to the source process, so the
+ * client must retry the migration. The engine cannot see the log, so it infers such a command from a state that is not a wait
+ * state.
  */
 import { waitsForCancelListener } from '../../behaviours/jobs/execution-listeners.js';
 import { inclusiveJoinViolation } from '../../behaviours/tokens/inclusive-join.js';
@@ -14,7 +15,10 @@ import { isOpenScope, type MappedInstance, type Migration, type Violation } from
 export const CONCURRENT_COMMAND: Violation =
   'a concurrent command was executed on the process instance. Please retry the migration.';
 
-/** The deferred commands of timers and subscriptions go by keys alone. All others speak of the source process. */
+/**
+ * Returns a violation if a deferred command refers to the source process. Commands of timers and subscriptions are safe, because
+ * they use only keys.
+ */
 export function deferredStep({
   processing: { state },
   processInstanceKey,
@@ -35,7 +39,7 @@ export function hasCommandInFlight(migration: Migration, mapped: MappedInstance)
   if (isTerminating(instance)) return !waitsForCancelingListeners(state, instance);
   if (isInterruptedByInstruction(state, instance.key)) return true;
   if (!isActive(instance)) return false;
-  // An interruption or a completion condition has terminated the children, and goes on after their listeners.
+  // An interruption or a completion condition has terminated the children, and the scope continues after their listeners.
   const endsChildren =
     instance.interruptingElementId !== '' || instance.value.bpmnElementType === 'MULTI_INSTANCE_BODY';
   if (endsChildren && waitsForCancelingListeners(state, instance))
@@ -50,8 +54,8 @@ export function hasCommandInFlight(migration: Migration, mapped: MappedInstance)
 }
 
 /**
- * Whether the element's task or the process itself is at such a listener, or all that is in the element is terminating. Children are
- * checked in their turn.
+ * Whether the element or its user task waits for a cancel listener, or all of its children are terminating. The children
+ * themselves are checked separately.
  */
 export function waitsForCancelingListeners(state: EngineState, instance: ElementInstance): boolean {
   if (state.userTasks.ofElement(instance.key)?.state === 'CANCELING') return true;
@@ -61,7 +65,9 @@ export function waitsForCancelingListeners(state: EngineState, instance: Element
   return inner.length > 0 && inner.every(isTerminating);
 }
 
-/** Otherwise an interrupted scope rests only while the event sub-process that has interrupted it runs. */
+/**
+ * Whether an interruption is still in progress. It is finished when the interrupting event sub-process is the scope's only child.
+ */
 function isBeingInterrupted(state: EngineState, { key, interruptingElementId }: ElementInstance): boolean {
   if (interruptingElementId === '') return false;
   const [child, second] = state.childrenOf(key);
@@ -70,7 +76,7 @@ function isBeingInterrupted(state: EngineState, { key, interruptingElementId }: 
   return !isHandler || second !== undefined;
 }
 
-/** A token is on its way to an element, or waits at a gateway that is about to fire. */
+/** Whether a token is on its way to an element, or waits at a gateway that is about to fire. */
 function hasMovingToken({ processing: { state }, source }: Migration, scope: ElementInstance): boolean {
   if (!isOpenScope(scope)) return false;
   const flows = scope.takenSequenceFlows;
@@ -93,7 +99,7 @@ function isStartingHandlers(state: EngineState, thrower: ElementInstance): boole
   return false;
 }
 
-/** What the element contains or calls is still to be activated, or has just ended. */
+/** Whether the element's children or called process are still to be activated, or have just ended. */
 function isBetweenChildren(state: EngineState, { instance, source }: MappedInstance): boolean {
   switch (source.elementType) {
     case 'PROCESS':

@@ -18,7 +18,7 @@ import type {
 import type { KeptPropertyName } from '@grevy/protocol';
 import type { ExecutableElement } from '../../elements/element.js';
 
-/** One property in the words of its model. A model that lacks the property has no declaration, or one with an empty text. */
+/** One property as the model declares it. A model that lacks the property has no declaration, or one with an empty text. */
 export interface Declaration {
   readonly property: KeptPropertyName;
   /** Tells apart the headers, the inputs and other properties of which an element has several. */
@@ -26,7 +26,7 @@ export interface Declaration {
   readonly text: string;
 }
 
-/** Stands for a text that is withheld or not known, or for a part of one. */
+/** The placeholder for a text, or a part of one, that is withheld or unknown. */
 export const OMITTED = '…';
 
 /**
@@ -74,7 +74,7 @@ const declaredByTask = declaredBy<NativeUserTaskDefinition>({
   ...USER_TASK_RULES,
   priority: expression('TASK_PRIORITY'),
   headers,
-  // The listeners of other events have their turn later.
+  // Only `creating` listeners are compared, because the listeners of other events have not run yet.
   listeners: ({ creating }) => listeners('creating', creating),
 });
 
@@ -105,10 +105,10 @@ const declaredByEventParts = declaredBy<EventDefinition>({
   type: 'mapped',
   message: declaredByMessage,
   timer: ({ kind, expression }) => one('TIMER', `${TIMER_ELEMENTS[kind]} ${textOf(expression)}`),
-  // The name of a link is a string, and a part of the structure.
+  // A plain string is the name of a link, which belongs to the diagram's structure. Other names are signal names.
   name: (name) => (typeof name === 'string' ? [] : one('SIGNAL_NAME', textOf(name))),
   condition: expression('CONDITION'),
-  // `declaredByEvent` adds them to the condition.
+  // `declaredByEvent` adds the variable events to the condition's declaration.
   variableEvents: () => [],
   errorCode: 'applied',
   escalationCode: 'applied',
@@ -125,7 +125,7 @@ function declaredByEvent(event: ValueAt<ExecutableElement, 'event'>): readonly D
 const declaredByLoop = declaredBy<LoopCharacteristics>({
   isSequential: 'mapped',
   inputCollection: expression('INPUT_COLLECTION'),
-  // The inner instances have this variable: see `flowScope`.
+  // The input element is a variable of the inner instances; see the rule for `flowScope`.
   inputElement: 'applied',
   readsInputOnce: 'applied',
   protectsOutput: 'applied',
@@ -158,7 +158,7 @@ export const declaredByElement = declaredBy<ExecutableElement>({
   publication: 'passed',
   startFormId: 'passed',
 
-  // A job without a priority of its own is compared by this one (job-plan.ts).
+  // job-plan.ts uses the process's priority to compare a job that has no priority of its own.
   jobPriority: 'applied',
   cancelRemainingInstances: 'applied',
   completionCondition: 'applied',

@@ -1,4 +1,7 @@
-/** A task whose listener denies the update of a migration keeps its attributes, so later migrations must find them again (spec 30 §8.8). */
+/**
+ * Records the attributes that a task keeps when a listener denies a migration's update, so that later migrations find them (spec
+ * 30 §8.8).
+ */
 import { MIGRATION_ACTION, type KeptDeclaration } from '@grevy/protocol';
 import { differingAttributes } from '../../behaviours/user-tasks/user-task-attributes.js';
 import type { ElementContext } from '../../elements/element.js';
@@ -7,7 +10,10 @@ import { writeKeptDeclarations } from './differences.js';
 import { OMITTED } from './declared-properties.js';
 import { ATTRIBUTES } from './task-update-plan.js';
 
-/** The migration has dropped the old declarations, and an attribute may differ only through its inputs. So the notes have no texts. */
+/**
+ * Notes the denied attributes as kept declarations. The notes have no texts, because the migration has dropped the old
+ * declarations, and an attribute may differ only because of its inputs.
+ */
 export function noteDeniedUpdate(context: ElementContext, { value, change }: UserTask): void {
   if (change.value.action !== MIGRATION_ACTION) return;
   const { processing, key } = context;

@@ -22,13 +22,13 @@ export interface Difference extends KeptPropertyValue {
 
 export interface Comparison {
   readonly ownerKey: Key;
-  /** In the target. */
+  /** The id of the element in the target process. */
   readonly elementId: string;
   readonly source: readonly Declaration[];
   readonly target: readonly Declaration[];
-  /** The properties that the state itself shows, which also reveals what the migrations of earlier releases have kept. */
+  /** The properties as the state stores them. They also reveal values that migrations of earlier releases have kept. */
   readonly stored?: Partial<Record<KeptPropertyName, readonly Declaration[] | undefined>>;
-  /** Undefined if the difference does not matter, because the target's declaration applies or gives the same value. */
+  /** Returns the remedy for a difference, or undefined if the target's declaration already applies or gives the same value. */
   readonly remedyOf: (declaration: Declaration) => MigrationRemedy | undefined;
 }
 
@@ -78,8 +78,8 @@ export function isRemedied(migration: Migration, { remedy, elementId }: Differen
 }
 
 /**
- * After the migration no model shows the differences any more, and the source may be deleted. So the element instance notes
- * those that have a remedy. A job or a task has its headers itself.
+ * Stores on the element instance the kept differences that have a remedy, because no model shows them after the migration and the
+ * source may be deleted. Headers are left out, because a job or task stores its own.
  */
 export function noteKeptDeclarations(context: ElementContext, kept: readonly Difference[]): void {
   const notes = kept

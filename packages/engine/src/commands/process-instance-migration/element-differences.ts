@@ -1,4 +1,7 @@
-/** Which differences of two mapped elements matter at the stage that an element instance has reached, and their remedies (spec 30 §8.6). */
+/**
+ * Finds the differences between two mapped elements that matter at an instance's current stage, and their remedies (spec 30
+ * §8.6).
+ */
 import { EMBEDDED_FORM_PREFIX } from '@grevy/bpmn';
 import type { JobValue, KeptPropertyName, MigrationRemedy } from '@grevy/protocol';
 import type { ElementContext } from '../../elements/element.js';
@@ -43,10 +46,13 @@ const HOLDERS = {
   CONDITION: 'subscription',
 } as const satisfies Readonly<Record<KeptPropertyName, string>>;
 
-/** A holder that is missing has not been created yet, or is of no more use. */
+/** The remedy for each part in `HOLDERS`. A part is left out if it has not been created yet, or is no longer used. */
 type Remedies = Partial<Record<(typeof HOLDERS)[KeptPropertyName], MigrationRemedy | undefined>>;
 
-/** @param context the element instance as it is going to be */
+/**
+ * Returns the differences that matter for one element instance.
+ * @param context the element instance as it will be after the migration
+ */
 export function elementDifferences(
   migration: Migration,
   mapped: MappedInstance,

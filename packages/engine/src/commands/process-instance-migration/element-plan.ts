@@ -29,7 +29,7 @@ import { planTokens } from './token-plan.js';
 import { planUserTask, type UserTaskPlan } from './user-task-plan.js';
 
 export interface ElementPlan extends MappedInstance {
-  /** The element instance as it is going to be. */
+  /** The element instance as it will be after the migration. */
   readonly context: ElementContext;
   readonly references: readonly MappingInstruction[];
   readonly inputCollection: ValueOf<'MULTI_INSTANCE'> | undefined;
@@ -77,7 +77,7 @@ export function planElement(migration: Migration, mapped: MappedInstance): Eleme
   };
 }
 
-/** The job or the task of an element instance, with its inputs. */
+/** Plans the migration of an element instance's job or user task, and of its inputs. */
 function planWork(
   migration: Migration,
   mapped: MappedInstance,

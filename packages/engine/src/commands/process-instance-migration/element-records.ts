@@ -41,14 +41,20 @@ export function migrateElement(migration: Migration, plan: ElementPlan, skipped?
   for (const [name, step] of Object.entries(STEPS)) if (name !== skipped) step(migration, plan);
 }
 
-/** A new job may be pushed to a worker at once, so this comes last, and the inputs come before the job. */
+/**
+ * Applies the requested remedies. This runs last, with the inputs before the job, because a new job may be pushed to a worker at
+ * once.
+ */
 export function applyRemedies({ context, inputs, newJob, userTask }: ElementPlan): void {
   migrateInputs(context, inputs);
   recreateJob(context, newJob);
   updateTask(context, userTask);
 }
 
-/** A process gets each buffered message once, so later subscriptions have to name the ids under which the instance has run. */
+/**
+ * Records the process id that the instance leaves. Each process gets a buffered message once, so later subscriptions must name
+ * all ids under which the instance has run.
+ */
 function noteFormerProcess(
   { processing, source, target }: Migration,
   { instance, context }: ElementPlan,
@@ -74,7 +80,7 @@ function migrateReferences({ processing }: Migration, { context, references }: E
   });
 }
 
-/** A job keeps its type and its headers, except for the header of a replaced form. */
+/** Migrates the element's job. It keeps its type and its headers, except for the header of a replaced form. */
 function migrateJob(migration: Migration, { instance: { jobKey }, context, jobHeaders }: ElementPlan): void {
   const { processing } = migration;
   const job = processing.state.jobs.get(jobKey);
@@ -102,7 +108,7 @@ function migrateIncidents(migration: Migration, { instance, context }: ElementPl
   }
 }
 
-/** The variables of the element's own scope; their values would only make the records large. */
+/** Migrates the element's local variables. The records omit the values, which would only make them large. */
 function migrateVariables(migration: Migration, { instance: { key } }: ElementPlan): void {
   const variables = [...migration.processing.state.localVariables(key)];
   for (const variable of variables.sort((a, b) => compareStoredText(a.name, b.name)))

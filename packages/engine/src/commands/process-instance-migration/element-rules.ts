@@ -13,7 +13,10 @@ import {
 
 type MappedScope = Pick<MappedInstance, 'target'>;
 
-/** @param scope the flow scope instance, which has been mapped before; undefined for the process instance */
+/**
+ * Finds and validates the target element of an instance.
+ * @param scope the already mapped flow scope instance; undefined for the process instance
+ */
 export function mapInstance(
   migration: Migration,
   instance: ElementInstance,
@@ -33,7 +36,10 @@ export function mapInstance(
   );
 }
 
-/** An element that is not drawn by itself follows the mapping of its scope. */
+/**
+ * Returns the target of an inner instance, which has no element of its own in the diagram and so follows the mapping of its
+ * scope.
+ */
 function impliedTarget(source: ExecutableElement, { target }: MappedScope): FlowNode | undefined {
   if (target.elementType === 'MULTI_INSTANCE_BODY') return target.innerActivity;
   const isInner = source.elementType === 'AD_HOC_SUB_PROCESS_INNER_INSTANCE';
@@ -60,7 +66,7 @@ function instructedTarget(
   ) {
     return differentType(id, type, target);
   }
-  // A compensation handler runs beside its throw event, wherever it is drawn.
+  // A compensation handler runs in the flow scope of its throw event, wherever it is drawn.
   if (migration.processing.state.compensationSubscriptions.ofHandler(key) !== undefined) {
     return target.outgoing.length === 0
       ? target
@@ -88,7 +94,9 @@ function differentType(id: string, type: string, target: { id: string; elementTy
   );
 }
 
-/** A throw event that has not thrown yet may become any other: that is how an uncaught error is fixed. */
+/**
+ * Rejects a change of the event type. A throw event that has not thrown yet may change, so that an uncaught error can be fixed.
+ */
 function changedEvent({ instance, source, target }: MappedInstance): Violation | undefined {
   const isActivating = instance.state === 'ELEMENT_ACTIVATING';
   const isThrowEvent =
@@ -122,7 +130,10 @@ function kindOf({ loop }: MultiInstanceBody): string {
   return loop.isSequential ? 'sequential' : 'parallel';
 }
 
-/** Without a job no worker would ever be asked, and a job that is left would outlive a completion by the model. */
+/**
+ * Rejects switching an active ad-hoc sub-process to or from a job worker. It would either lack the job that asks a worker, or
+ * keep a job that outlives its completion.
+ */
 function changedSteering({ instance, source, target }: MappedInstance): Violation | undefined {
   if (source.elementType !== 'AD_HOC_SUB_PROCESS' || target.elementType !== 'AD_HOC_SUB_PROCESS')
     return undefined;

@@ -1,4 +1,4 @@
-/** What a subscription waits for, compared with the event of the target process that it is mapped to (spec 30 §8.6). */
+/** Compares what a subscription waits for with the target event that it is mapped to (spec 30 §8.6). */
 import type { CatchEvent } from '@grevy/bpmn';
 import type { KeptPropertyName } from '@grevy/protocol';
 import { evaluateAwaited } from '../../behaviours/events/event-subscriptions.js';
@@ -17,7 +17,10 @@ export interface MappedEvent {
   readonly target: CatchEvent;
 }
 
-/** @param context the element instance as it is going to be */
+/**
+ * Returns the differences between a subscription and its target event.
+ * @param context the element instance as it will be after the migration
+ */
 export function eventDifferences(
   instance: ElementInstance,
   context: ElementContext,
@@ -31,7 +34,8 @@ export function eventDifferences(
     elementId: target.id,
     source: declaredByElement(source),
     target: declaredByElement(target),
-    // A name that an expression gives is compared as that expression, whatever its variables are by now.
+    // Only a static name is read from the subscription. A computed name is compared by its expression, whatever its variables are
+    // now.
     stored: {
       ...(name !== undefined &&
         nameOf(source)?.kind === 'static' && { [nameProperty]: one(nameProperty, name) }),
@@ -43,7 +47,8 @@ export function eventDifferences(
         : undefined,
   });
   if (differences.some(({ property }) => property !== 'CORRELATION_KEY')) return differences;
-  // An element has one subscription for each message name, and the old one lasts until its partition has confirmed its end.
+  // The element must restart: it has one subscription per message name, and the old one lasts until its partition confirms the
+  // closing.
   return differences.map((each) => ({
     ...each,
     remedy: restartOf(context),
@@ -69,7 +74,7 @@ function givesSameValue(
   return name !== undefined && evaluateString(context.processing, name, context.key) === subscription.name;
 }
 
-/** Of the message or the signal. */
+/** Returns the name of the event's message or signal. */
 function nameOf(element: CatchEvent) {
   const definition = 'event' in element ? element.event : element;
   if ('message' in definition) return definition.message.name;

@@ -10,8 +10,8 @@ import type { ElementPlan } from './element-plan.js';
 const DIGEST_BYTES = 12;
 
 /**
- * Keys and numbers of tokens are left out, so a busy multi-instance activity keeps its fingerprint. So are the texts of kept
- * properties, which the definitions determine and the client may not be allowed to read.
+ * Computes the fingerprint. Keys and token counts are left out, so that a busy multi-instance activity keeps its fingerprint. The
+ * texts of kept properties are left out too: the definitions determine them, and the client may not be allowed to read them.
  */
 export function fingerprintOf(
   elements: readonly ElementPlan[],

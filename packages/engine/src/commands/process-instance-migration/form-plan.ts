@@ -13,7 +13,9 @@ import { isViolation, type MappedInstance, type Migration, type Violation } from
 
 const FORM_HEADER = `${RESERVED_HEADER_PREFIX}formKey`;
 
-/** An embedded form is a part of its definition, and is always replaced. A linked or external form is replaced only on request. */
+/**
+ * Returns the task's form after the migration. An embedded form is always replaced, a linked or external form only on request.
+ */
 export function formInTarget(
   { replacedFormIds }: Migration,
   context: ElementContext,
@@ -29,8 +31,8 @@ export function formInTarget(
 }
 
 /**
- * The headers of a job-based task that stays one, with the form that it is going to have; undefined if no header changes.
- * @param context the element instance as it is going to be
+ * Returns the headers of a task that stays job-based, with its new form. Returns undefined if no header changes.
+ * @param context the element instance as it will be after the migration
  */
 export function planJobHeaders(
   migration: Migration,
@@ -53,7 +55,7 @@ export function planJobHeaders(
   };
 }
 
-/** The headers of a job's successor, with the form of that job. */
+/** Returns the headers for a recreated job, with the form header of the job that it replaces. */
 export function withFormOf(jobHeaders: JsonDocument, successorHeaders: JsonDocument): JsonDocument {
   const form = documentEntries(jobHeaders).find(([name]) => name === FORM_HEADER);
   return form === undefined

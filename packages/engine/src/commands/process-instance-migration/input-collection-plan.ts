@@ -8,7 +8,10 @@ import { isFailure } from '../../failure.js';
 import { isActive } from '../../state/element-instance.js';
 import type { MappedInstance, Migration, Violation } from './migration.js';
 
-/** The event that stores the collection of a body that has so far read it anew for each item; undefined if none is needed. */
+/**
+ * Returns the event that stores the collection of a body that has so far re-evaluated it for each item; undefined if none is
+ * needed.
+ */
 export function planInputCollection(
   { processing }: Migration,
   { instance, source, target }: MappedInstance,
@@ -25,12 +28,15 @@ export function planInputCollection(
   if (stored !== undefined) return stored.isTooLarge ? tooLarge(source.id, target.id) : undefined;
   const body = { ...contextOf(processing, ELEMENTS, instance.key, instance.value), element: source };
   const collection = evaluateInputCollection(body, { stores: true });
-  // There is nothing to keep, and the new expression may be the cure.
+  // The old expression fails, so there is no collection to keep, and the target's expression may fix the failure.
   if (isFailure(collection)) return undefined;
   return collection.event?.isTooLarge === true ? tooLarge(source.id, target.id) : collection.event;
 }
 
-/** Such a collection is stored as the variables that its expression has read (ADR 271). */
+/**
+ * Describes the violation for a collection that is too large to store. Only the variables that its expression read are stored
+ * (ADR 271).
+ */
 function tooLarge(sourceId: string, targetId: string): Violation {
   return (
     `active element with id '${sourceId}' has an input collection that is too large to be stored, and is mapped to ` +

@@ -13,11 +13,11 @@ import type { MappedInstance } from './migration.js';
 export interface InputComparison {
   readonly kept: readonly MappedTarget[];
   readonly wanted: readonly MappedTarget[];
-  /** The wanted targets, at any depth, that are new or have another expression, other reads or other fields. */
+  /** The inputs and nested fields of the target process that are new, or differ in their expression, reads or fields. */
   readonly changed: ReadonlySet<MappedTarget>;
-  /** The kept target at the path of a wanted one. */
+  /** Maps an input or field of the target process to the existing one with the same path. */
   readonly formerOf: ReadonlyMap<MappedTarget, MappedTarget>;
-  /** One for each variable that differs by itself, and not only through an input that it reads. */
+  /** One finding for each variable that differs in itself, and not only through an input that it reads. */
   readonly findings: readonly Pick<Difference, 'name' | 'kept' | 'target'>[];
 }
 
@@ -28,7 +28,7 @@ interface KnownComparison {
   notesToWrite?: readonly Declaration[];
 }
 
-/** By the target element. The instances of a loop, and those of a batch, have the same comparison one after the other. */
+/** Caches the last comparison for each target element, because the instances of a loop or batch repeat the same comparison. */
 const LAST_COMPARISONS = new WeakMap<ExecutableElement, KnownComparison>();
 
 export function compareInputs(mapped: MappedInstance): InputComparison {
@@ -74,8 +74,8 @@ function inputsOf(element: ExecutableElement): readonly MappedTarget[] {
 }
 
 /**
- * The inputs that an instance really has, after earlier migrations. Notes that name every input of the model give the order too.
- * Otherwise the model gives it, and the inputs that the model lacks come first.
+ * Returns the inputs that an instance really has, by applying the notes of earlier migrations to the model. If the notes name
+ * every input of the model, they set the order. Otherwise the model does, after the inputs that it lacks.
  */
 function withNotes(model: readonly MappedTarget[], notes: readonly Declaration[]): readonly MappedTarget[] {
   if (notes.length === 0) return model;
@@ -114,7 +114,7 @@ function comparisonOf(kept: readonly MappedTarget[], wanted: readonly MappedTarg
 
   const isRewritten = (input: MappedTarget): boolean =>
     rewritten.has(input) || input.fields.some(isRewritten);
-  // An input that was added or removed is a finding already, so its readers are none.
+  // An input that was added or removed is already a finding, so the inputs that read it are not reported too.
   const isMoved = ({ name }: Redirection) => keptByName.has(name) === wantedByName.has(name);
   const findings = [...new Set([...keptByName.keys(), ...wantedByName.keys()])].flatMap((name) => {
     const [former, input] = [keptByName.get(name), wantedByName.get(name)];
@@ -130,21 +130,24 @@ function comparisonOf(kept: readonly MappedTarget[], wanted: readonly MappedTarg
   return { kept, wanted, changed: new Set([...rewritten, ...withOtherReads]), formerOf, findings };
 }
 
-/** The fields of a context are compared one by one, in whatever order they stand. */
+/** Whether two inputs have the same expression or, for contexts, the same field names in any order. */
 function hasSameForm(former: MappedTarget, input: MappedTarget): boolean {
   if (former.fields.length + input.fields.length === 0) return isSameExpression(former.source, input.source);
   const names = byName(former.fields);
   return names.size === input.fields.length && input.fields.every(({ name }) => names.has(name));
 }
 
-/** A name in an unchanged expression that has another meaning. */
+/** A name in an unchanged expression that refers to a different input or variable in the target. */
 interface Redirection {
   readonly name: string;
   readonly before: MappedRead;
   readonly after: MappedRead;
 }
 
-/** An input such as `iban` from `iban` only passes its variable on, so it makes no difference which of the two is read. */
+/**
+ * Returns the names that an input resolves differently in the target. An input such as `iban` from `iban` only copies its
+ * variable, so reading one instead of the other is not a difference.
+ */
 function redirectionsOf(former: MappedTarget, input: MappedTarget): readonly Redirection[] {
   return input.reads.flatMap((after, index) => {
     const before = former.reads[index] ?? after;

@@ -29,7 +29,10 @@ export interface InputPlan {
   readonly variables: EvaluationContext;
 }
 
-/** @param context the element instance as it is going to be */
+/**
+ * Evaluates the inputs that a migration changes.
+ * @param context the element instance as it will be after the migration
+ */
 export function planInputs(
   mapped: MappedInstance,
   context: ElementContext,
@@ -74,7 +77,10 @@ export function planInputs(
   return { values, secretPlaces: inputs?.secretPlaces ?? [], dropped, variables };
 }
 
-/** Exporters know no deleted variables. So a dropped input first takes the value that the element sees from now on. */
+/**
+ * Writes the new inputs. Exporters do not see deletions, so a dropped input is first set to the outer value that the element will
+ * see.
+ */
 export function migrateInputs(context: ElementContext, { values, secretPlaces, dropped }: InputPlan): void {
   const { processing, key, value } = context;
   if (values.size + dropped.length === 0) return;
@@ -89,7 +95,7 @@ export function migrateInputs(context: ElementContext, { values, secretPlaces, d
     });
 }
 
-/** The loop variables that have a new name, or that an input mapping has overwritten. Hides the old name of the item. */
+/** Returns the loop variables that were renamed, or overwritten by an input mapping. It adds the item's old name to `hidden`. */
 function loopVariablesOf(
   { target, instance }: MappedInstance,
   context: ElementContext,

@@ -14,7 +14,7 @@ export function ownJobOf(element: ExecutableElement): JobDefinition | undefined 
   return 'job' in owner ? owner.job : undefined;
 }
 
-/** A job without a priority of its own has that of its process. */
+/** Returns the process's job priority, which applies to a job without a priority of its own. */
 export function inheritedPriority(
   { jobPriority }: ExecutableProcess,
   job: JobDefinition | undefined,
@@ -22,7 +22,7 @@ export function inheritedPriority(
   return job === undefined ? [] : one('JOB_PRIORITY', textOf(jobPriority));
 }
 
-/** A type that an expression gives is compared as that expression, whatever its variables are by now. */
+/** Returns the type and headers that a job stores. A computed type is left out, because it is compared by its expression. */
 export function storedOfJob(
   job: JobValue,
   source: JobDefinition | undefined,
@@ -36,7 +36,7 @@ export function storedOfJob(
   };
 }
 
-/** Without those that the engine has added. */
+/** Returns the headers of a job, without the reserved headers that the engine has added. */
 export function declaredHeaders(headers: JsonDocument): readonly Declaration[] {
   return documentEntries(headers)
     .filter(([name]) => !name.startsWith(RESERVED_HEADER_PREFIX))
@@ -52,8 +52,9 @@ export function givesType(
 }
 
 /**
- * The definition that takes the place of a job's: the element's own, or a listener. Undefined if the target has none.
- * @param context the element instance as it is going to be
+ * Returns the target's definition for a job, which is the element's own or a listener's. Returns undefined if the target has
+ * none.
+ * @param context the element instance as it will be after the migration
  */
 export function targetDefinitionOf(
   job: JobValue,
@@ -65,7 +66,7 @@ export function targetDefinitionOf(
   const { sources, targets, position } = running;
   const target = targets[position];
   if (sources[position] === undefined || givesType(context, target, job)) return sources[position] && target;
-  // A listener that has only moved in its list is still the same, and one that has run must not run again.
+  // A listener that has only moved in its list is still the same listener, but a listener that has run must not run again.
   const moved = targets.find((each) => givesType(context, each, job));
   const hasRun = sources
     .slice(0, position)
@@ -73,7 +74,7 @@ export function targetDefinitionOf(
   return moved ?? (hasRun ? undefined : target);
 }
 
-/** The element's own job is compared with the element (element-differences.ts). */
+/** Returns the differences of a running listener and its predecessors. element-differences.ts compares the element's own job. */
 export function listenerDifferences(
   migration: Migration,
   mapped: MappedInstance,
@@ -85,7 +86,7 @@ export function listenerDifferences(
   if (job === undefined || running === undefined) return [];
   const { event, sources, targets, position } = running;
   const [source, target] = [sources[position], targetDefinitionOf(job, mapped, context)];
-  // The target's list goes on behind the running listener, so the listeners up to there are skipped or repeated if they differ.
+  // The target's list continues after the running listener, so a difference before that point skips or repeats a listener.
   const count = Math.max(0, target !== undefined && target === targets[position] ? position : position + 1);
   const declared = (
     process: ExecutableProcess,
@@ -106,7 +107,7 @@ export function listenerDifferences(
       if (property === 'LISTENERS') return event === 'start' ? restartOf(context) : 'NONE';
       if (target === undefined || (property === 'JOB_TYPE' && givesType(context, target, job)))
         return undefined;
-      // The headers of a task listener describe the change that waits for it.
+      // A task listener's headers describe the pending change of the task, so they are not compared with the model.
       return isTaskListener && property === 'HEADER' ? undefined : 'RECREATE_JOB';
     },
   });
@@ -116,7 +117,7 @@ interface RunningListener {
   readonly event: 'start' | 'end' | 'cancel' | TaskListenerEvent;
   readonly sources: readonly JobDefinition[];
   readonly targets: readonly JobDefinition[];
-  /** The position of a global listener lies outside the element's lists. */
+  /** The index of the running listener in the element's list. It is out of range for a global listener. */
   readonly position: number;
 }
 

@@ -10,8 +10,8 @@ import { givesType, targetDefinitionOf } from './job-differences.js';
 import { eventValue, type MappedInstance, type Migration, type Violation } from './migration.js';
 
 /**
- * The successor of the element's job; undefined if the job stays.
- * @param context the element instance as it is going to be
+ * Returns the job that replaces the element's job, or undefined if the job stays.
+ * @param context the element instance as it will be after the migration
  */
 export function planJob(
   { processing, recreatedJobIds }: Migration,
@@ -23,7 +23,7 @@ export function planJob(
   if (job === undefined || !recreatedJobIds.has(mapped.target.id)) return undefined;
   const target = targetDefinitionOf(job, mapped, context);
   if (target === undefined) return undefined;
-  // An expression that has not changed may give another type by now.
+  // An unchanged expression may now evaluate to a different job type, which also requires a new job.
   if (!remedied.some(({ remedy }) => remedy === 'RECREATE_JOB') && givesType(context, target, job))
     return undefined;
   const withoutForm = { ...target, userTask: target.userTask && { ...target.userTask, form: undefined } };
@@ -33,7 +33,9 @@ export function planJob(
     : evaluated;
 }
 
-/** The element instance stays as it is, with its subscriptions. The job of a user task keeps the form that the migration has given it. */
+/**
+ * Replaces the element's job, and leaves the element and its subscriptions unchanged. A user task's job keeps its migrated form.
+ */
 export function recreateJob(context: ElementContext, successor: EvaluatedJob | undefined): void {
   if (successor === undefined) return;
   const { processing, key } = context;
@@ -42,7 +44,7 @@ export function recreateJob(context: ElementContext, successor: EvaluatedJob | u
   cancelJobOf(context);
   if (job.jobKind === 'EXECUTION_LISTENER' || job.jobKind === 'TASK_LISTENER')
     processing.event('PROCESS_INSTANCE_MIGRATION', `${job.jobKind}_RESET`, key, eventValue(context));
-  // The headers of a task listener describe the change that waits for it.
+  // A task listener's headers describe the pending change of the task, so they are kept.
   const customHeaders =
     job.jobKind === 'TASK_LISTENER'
       ? job.customHeaders

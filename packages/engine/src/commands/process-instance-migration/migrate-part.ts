@@ -25,7 +25,7 @@ export function migratePart(
   for (let count = 0; ; count += 1) {
     const isFull = () => processing.batch.records.length > 0 && isPartFull(processing, repair, count);
     const scopeKey = migratedPath.at(-1) ?? NO_KEY;
-    // In the order of their keys, variables that are created between two parts come last.
+    // Variables are sorted by key, so that any that are created between two parts come last.
     const variables = state.localVariables(scopeKey).toSorted((a, b) => a.key - b.key);
     for (const variable of variables.slice(migratedVariables)) {
       if (isFull()) break;
@@ -42,7 +42,7 @@ export function migratePart(
   }
 }
 
-/** Shortens the path to the flow scopes of the element instance that it returns. */
+/** Returns the next element instance in depth-first order, and shortens `path` to the flow scopes of that instance. */
 function nextInstance(
   { processing, processInstanceKey }: Migration,
   path: Key[],

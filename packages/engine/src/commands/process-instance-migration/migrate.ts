@@ -65,7 +65,7 @@ export function migrateOrReject(
   // In the target process, a join may have nothing left to wait for.
   for (const { instance, tokens } of plan.elements)
     if (tokens.length > 0) fireInclusiveJoins(processing, instance.key);
-  // For the process that the instance has left, its business id is free.
+  // The instance's business id is now free in the source process.
   startByBufferedMessageWithId(processing, subject.instance.value);
   const { key } = subject.instance;
   const migrated = withReport(value, plan);
@@ -89,7 +89,10 @@ export function checkLargeMigration(
   return undefined;
 }
 
-/** The waiting tokens and the compensation subscriptions of one scope are migrated in one part. */
+/**
+ * Whether the migration can be applied in parts. The waiting tokens and compensation subscriptions of one scope must fit into one
+ * part.
+ */
 function canBeSplit(processing: Processing, { migration, elements }: MigrationPlan): boolean {
   return (
     canRepairInParts(processing, processing.state.instanceOf(migration.processInstanceKey)) &&
@@ -101,7 +104,7 @@ function canBeSplit(processing: Processing, { migration, elements }: MigrationPl
   );
 }
 
-/** MIGRATED is written at the start, because the audit log takes the outcome of a command from its own batch. */
+/** Starts a migration in parts. MIGRATED is written first, because the audit log reads a command's outcome from its own batch. */
 function migrateInParts(processing: Processing, instance: ElementInstance, value: MigrationValue): void {
   const { key } = instance;
   const valueType = 'PROCESS_INSTANCE_MIGRATION';

@@ -29,11 +29,11 @@ import { partThatNeedsUpgrade } from './upgrade-rules.js';
 
 export interface MigrationPlan {
   readonly migration: Migration;
-  /** Breadth first; called process instances are not among them. */
+  /** The plans of the element instances, breadth first. Called process instances are not included. */
   readonly elements: readonly ElementPlan[];
 }
 
-/** The subject on which a migration acts. */
+/** The process instance to migrate, and its target definition. */
 export interface MigrationSubject {
   readonly instance: ElementInstance;
   readonly targetDefinition: Migration['targetDefinition'];

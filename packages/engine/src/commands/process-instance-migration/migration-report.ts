@@ -14,7 +14,7 @@ import { tokenConflictsOf, tooLarge } from './token-conflicts/token-conflicts.js
 const CREDENTIAL = /passw|secret|token|credential|auth|api.?key|access.?key|private.?key|:\/\/[^/\s]*@/i;
 const CHARACTERS_BEFORE_DIFFERENCE = 30;
 
-/** Each entry appears once, however many instances of its element are active. */
+/** Adds the report to a migration's value. Each entry appears once, however many instances of its element are active. */
 export function withReport(
   value: ProcessInstanceMigrationValue,
   { migration, elements }: MigrationPlan,
@@ -40,7 +40,7 @@ export function withReport(
   };
 }
 
-/** An event is subscribed to if it is resubscribed, and also if it is new in the target. */
+/** Returns the events that trigger at once, among those that the migration resubscribes or that are new in the target. */
 function immediateEventsOf({ context, subscriptions }: ElementPlan): MigrationReport['immediateEvents'] {
   const { processing, key } = context;
   return subscriptions.opened
@@ -56,7 +56,9 @@ function distinct<Entry>(entries: readonly Entry[]): readonly Entry[] {
   return [...new Map(entries.map((entry) => [JSON.stringify(entry), entry])).values()];
 }
 
-/** Long texts are cut to the part in which they begin to differ. */
+/**
+ * Prepares a kept property for the report. Confidential texts are withheld, and long texts are cut to where they begin to differ.
+ */
 function reported({
   elementId,
   property,

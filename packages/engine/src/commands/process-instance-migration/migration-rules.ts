@@ -1,4 +1,4 @@
-/** Which migrations are legal, whatever is active in the process instance (checks 2 and 4 of spec 11 §11.21.1). */
+/** The rules for a migration that do not depend on the instance's active elements (checks 2 and 4 of spec 11 §11.21.1). */
 import type { ExecutableProcess } from '@grevy/bpmn';
 import { keyToText, type ValueOf } from '@grevy/protocol';
 import { catchEventsOf } from '../../behaviours/events/event-subscriptions.js';
@@ -91,7 +91,7 @@ export function unknownNativeTask({
   );
 }
 
-/** Of a multi-instance activity, the inner one. */
+/** Returns the element with this id. For a multi-instance activity it returns the inner activity rather than the body. */
 function activityById({ elementsById }: ExecutableProcess, id: string) {
   const element = elementsById.get(id);
   return element && 'innerActivity' in element ? element.innerActivity : element;

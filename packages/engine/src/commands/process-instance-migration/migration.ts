@@ -1,4 +1,4 @@
-/** A migration of a process instance while its command is processed: which element takes the place of which. */
+/** The context of a migration while its command is processed, which maps source elements to target elements. */
 import type { ExecutableProcess, FlowNode, SequenceFlow } from '@grevy/bpmn';
 import { VALUE_TYPES, type Key, type MigrationRemedy, type ValueOf } from '@grevy/protocol';
 import type { ElementContext, ExecutableElement } from '../../elements/element.js';
@@ -11,7 +11,7 @@ export interface Migration {
   readonly source: ExecutableProcess;
   readonly target: ExecutableProcess;
   readonly targetDefinition: ValueOf<'PROCESS'>;
-  /** Ids of the target process by ids of the source process, as instructed. An empty id excludes from `mapsEqualIds`. */
+  /** Maps source ids to target ids, as instructed. An empty target id excludes the element from `mapsEqualIds`. */
   readonly targetIds: ReadonlyMap<string, string>;
   /** Whether an element without an instruction is mapped to the element with the same id. */
   readonly mapsEqualIds: boolean;
@@ -35,7 +35,7 @@ const UNREACHABLE_TYPES: readonly ExecutableElement['elementType'][] = [
   'AD_HOC_SUB_PROCESS_INNER_INSTANCE',
 ];
 
-/** What follows `Expected to migrate process instance '…' but`. */
+/** The reason for rejecting a migration: the text after `Expected to migrate process instance '…' but`. */
 export type Violation = string;
 
 export function isViolation(result: unknown): result is Violation {
@@ -67,7 +67,7 @@ export function targetElementOf(
   return targetId === undefined ? undefined : elementById(migration.target, targetId);
 }
 
-/** The process, too, is an element that instructions may name. */
+/** Returns the element with this id, or the process itself, which instructions may also name. */
 export function elementById(
   process: ExecutableProcess,
   id: string,
@@ -75,7 +75,7 @@ export function elementById(
   return id === process.id ? process : process.elementsById.get(id);
 }
 
-/** What every record of the process instance says about its process. */
+/** Returns the fields that name the target definition in every record of the process instance. */
 export function definitionFields({ targetDefinition }: Migration) {
   const { bpmnProcessId, processDefinitionKey } = targetDefinition;
   return { bpmnProcessId, processDefinitionKey };
@@ -95,7 +95,7 @@ export function isOpenScope({ state, interruptingElementId }: ElementInstance): 
   return state === 'ELEMENT_ACTIVATED' && interruptingElementId === '';
 }
 
-/** The remedy that starts an element again, if a token can be moved to that element. */
+/** Returns the remedy RESTART if a token can be moved to the element, and NONE otherwise. */
 export function restartOf({ processing, element, key }: ElementContext): MigrationRemedy {
   const isHandler = processing.state.compensationSubscriptions.ofHandler(key) !== undefined;
   const isBehindGateway = 'isBehindEventBasedGateway' in element && element.isBehindEventBasedGateway;

@@ -6,7 +6,10 @@ import type { ElementContext, ExecutableElement } from '../../elements/element.j
 import { isActive } from '../../state/element-instance.js';
 import type { MappedInstance } from './migration.js';
 
-/** @param context the element instance as it has been migrated */
+/**
+ * Updates the local variables that the engine derives from the model.
+ * @param context the element instance after its migration
+ */
 export function migrateModelVariables(context: ElementContext, mapped: MappedInstance): void {
   const { processing, element, key } = context;
   if (
@@ -17,7 +20,9 @@ export function migrateModelVariables(context: ElementContext, mapped: MappedIns
   migrateOutputCollection(context, mapped);
 }
 
-/** A renamed collection takes over the results so far. A new one has none of them. */
+/**
+ * Creates the target's output collection. A renamed collection keeps the results so far; a new collection starts without results.
+ */
 function migrateOutputCollection(
   { processing, key, value }: ElementContext,
   { instance, source, target }: MappedInstance,

@@ -22,7 +22,7 @@ import { Failure, isFailure } from '../../failure.js';
 import type { InputComparison } from './input-differences.js';
 
 export interface NewInputs {
-  /** Only the variables in which something was evaluated. */
+  /** The new values of the variables in which at least one field was evaluated. */
   readonly values: ReadonlyMap<string, JsonText>;
   readonly secretPlaces: readonly SecretPlace[];
 }
@@ -31,7 +31,7 @@ export class PartialInputs {
   /** The targets that are evaluated again, and the contexts around them. */
   readonly #outdated = new Set<MappedTarget>();
   readonly #stored = new Map<MappedTarget, JsonText | undefined>();
-  /** By the names under which the expression reads their stored values. */
+  /** The targets that are not evaluated again, keyed by the name under which the expression reads their stored value. */
   readonly #kept = new Map<string, MappedTarget>();
 
   /** @param renamedVariables the variables of the element's own scope that have another meaning in the target */
@@ -43,7 +43,10 @@ export class PartialInputs {
     for (const input of comparison.wanted) this.#mark(input, this.#localOf(input)?.value);
   }
 
-  /** @param variables those that an activation would see */
+  /**
+   * Evaluates the outdated inputs.
+   * @param variables the variables that an activation of the element would see
+   */
   evaluate(whole: VariableMapping, variables: EvaluationContext): NewInputs | Failure {
     const written = this.comparison.wanted.filter((input) => this.#outdated.has(input));
     if (written.length === 0) return { values: new Map(), secretPlaces: [] };
@@ -66,8 +69,9 @@ export class PartialInputs {
   }
 
   /**
-   * A target reads only earlier ones, so one pass finds all that depend on a change.
-   * @param isForced somebody has replaced the context around the target by another value, so there are no fields to keep
+   * Marks a target as outdated if it has changed or depends on a change. Targets read only earlier targets, so one pass is
+   * enough.
+   * @param isForced whether the enclosing context has been overwritten by another value, so that it has no fields to keep
    */
   #mark(target: MappedTarget, stored: JsonText | undefined, isForced = false): void {
     const { fields } = target;
@@ -88,7 +92,10 @@ export class PartialInputs {
     return `{${targets.map((target) => `${feelTextOf(target.name)}:${this.#sourceOf(target)}`).join(',')}}`;
   }
 
-  /** A function has no stored value. Its readers get it from its source, which may end in a line comment. */
+  /**
+   * Returns the FEEL source for a target: its expression, or a reference to its stored value. A function has no stored value, so
+   * its expression is used. A newline follows, because an expression may end in a line comment.
+   */
   #sourceOf(target: MappedTarget): string {
     if (this.#outdated.has(target) && target.fields.length > 0) return this.#contextText(target.fields);
     if (this.#outdated.has(target) || this.#stored.get(target) === undefined) return `${target.source}\n`;
@@ -113,7 +120,9 @@ export class PartialInputs {
     };
   }
 
-  /** A stored date is a string, but the readers of its input expect a date. A fresh evaluation of the input shows the type. */
+  /**
+   * Restores the FEEL type of a stored input. A date is stored as a string, so a fresh evaluation of the input supplies the type.
+   */
   #typed(stored: JsonText, fresh: FeelValue | undefined): FeelValue {
     if (fresh === undefined) return fromJson(stored);
     if (resultText(this.context, fresh, 'IO_MAPPING_ERROR') === stored) return fresh;
@@ -123,7 +132,7 @@ export class PartialInputs {
     return value ?? fromJson(stored);
   }
 
-  /** Fields that a correction has added to the stored value, or removed from it, stay as they are. */
+  /** Merges re-evaluated fields into the stored value. Fields that a correction has added or removed stay added or removed. */
   #merged(target: MappedTarget, evaluated: JsonText | undefined): JsonText {
     const [stored, fresh] = [entriesOf(this.#stored.get(target)), entriesOf(evaluated)];
     if (target.fields.length === 0 || stored === undefined) return evaluated ?? JSON_NULL;
@@ -143,7 +152,7 @@ export class PartialInputs {
   }
 }
 
-/** Undefined unless the value is an object. */
+/** Returns the entries of a JSON object, or undefined for any other value. */
 function entriesOf(value: JsonText | undefined): ReadonlyMap<string, JsonText> | undefined {
   return value?.startsWith('{') === true ? new Map(documentEntries(value as JsonDocument)) : undefined;
 }

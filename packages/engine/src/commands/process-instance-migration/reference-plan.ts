@@ -1,6 +1,6 @@
 /**
- * The ids of other elements that an element instance holds: the events that have hit it and wait for their element, the event
- * sub-process that has interrupted it, and the runtime instructions of a process instance (spec 30 §8.2, §8.3).
+ * Migrates the element ids that an element instance stores: those of its pending triggers, of the event sub-process that has
+ * interrupted it, and of a process instance's runtime instructions (spec 30 §8.2, §8.3).
  */
 import type { EventSubProcess } from '@grevy/bpmn';
 import type { MappingInstruction } from '@grevy/protocol';
@@ -17,10 +17,10 @@ import {
   type Violation,
 } from './migration.js';
 
-/** An empty target drops the event. */
+/** The renaming of one stored element id. An empty target id drops the pending event. */
 type Rename = MappingInstruction;
 
-/** The ids that change. */
+/** Returns the stored element ids that the migration has to rename. */
 export function planReferences(
   migration: Migration,
   mapped: MappedInstance,
@@ -61,7 +61,7 @@ function triggeredEvent(
   const { instance, source } = mapped;
   const eventSubProcess = eventSubProcessesOf(source).find(({ startEvent }) => startEvent.id === eventId);
   if (eventSubProcess !== undefined) return startOfEventSubProcess(migration, mapped, eventSubProcess);
-  // An incident lets a gateway rest with its event, and a `canceling` listener an activity with its boundary event.
+  // A pending trigger is expected only on a gateway with an incident, or on an activity that waits for a `canceling` listener.
   const isRestingGateway =
     source.elementType === 'EVENT_BASED_GATEWAY' && instance.state === 'ELEMENT_COMPLETING';
   if (!isRestingGateway && !isTerminating(instance)) return CONCURRENT_COMMAND;
@@ -70,8 +70,9 @@ function triggeredEvent(
 }
 
 /**
- * The event waits in the scope while its event sub-process is activating. Without such an instance, that was terminated, or its
- * activation is still in the log and will find its element by id (commands/process-instance/current-value.ts).
+ * Maps the pending trigger of an event sub-process, which stays in the scope while that sub-process is activating. If there is no
+ * activating instance, it was terminated, or its activation is still in the log and will find its element by id
+ * (commands/process-instance/current-value.ts).
  */
 function startOfEventSubProcess(
   migration: Migration,
@@ -92,7 +93,10 @@ function startOfEventSubProcess(
   return rename(startEvent.id, successor?.startEvent.id ?? '');
 }
 
-/** After its `canceling` listeners, an interrupted scope goes on with the element that has interrupted it. */
+/**
+ * Returns a violation if the element that interrupted a scope has no counterpart, which the scope needs after its `canceling`
+ * listeners.
+ */
 function lostInterruption(migration: Migration, { instance, target }: MappedInstance): Violation | undefined {
   const { interruptingElementId: id } = instance;
   if (id === '' || !isActive(instance) || !waitsForCancelingListeners(migration.processing.state, instance))
@@ -111,7 +115,7 @@ function eventSubProcessesOf(element: MappedInstance['source']): readonly EventS
   return 'eventSubProcesses' in element ? element.eventSubProcesses : [];
 }
 
-/** A process that rests at its start listeners has not activated its start event yet. */
+/** Maps the start event of a process that still waits for its start listeners, and so has not activated that event yet. */
 function startEventOfProcess(
   migration: Migration,
   { instance, source }: MappedInstance,

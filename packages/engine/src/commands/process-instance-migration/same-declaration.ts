@@ -40,7 +40,10 @@ function partsOf({ property }: Omit<Declaration, 'text'>, text: string): readonl
   }
 }
 
-/** An expression may have commas of its own, so it ends where the parser stops. A line comment would hide the rest of the list. */
+/**
+ * Splits a comma-separated list of listener types. An expression may contain commas, so it ends where the parser stops. A list
+ * with a line comment is not split, because the comment would hide the remaining types.
+ */
 function listenerTypes(list: string): readonly string[] {
   if (list.includes('//')) return [`as written: ${list}`];
   const types: string[] = [];

@@ -22,7 +22,7 @@ export function planStartLock(
   );
 }
 
-/** For the process that it leaves, the instance has ended: a buffered message starts the next one. */
+/** Moves the start lock to the target process. In the source process, a buffered message can then start the next instance. */
 export function migrateStartLock(context: ElementContext, lock: MessageStartLock): void {
   context.processing.event(
     'PROCESS_INSTANCE_MIGRATION',

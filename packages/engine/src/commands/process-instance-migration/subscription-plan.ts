@@ -1,6 +1,6 @@
 /**
- * What becomes of the subscriptions of an element that is migrated (spec 30 §8.2): those of mapped events are kept for the
- * events that they are mapped to, the others are closed, and events that nothing is mapped to are subscribed to.
+ * Plans the migration of an element's subscriptions (spec 30 §8.2). Subscriptions of mapped events are kept and the others are
+ * closed. Target events that nothing is mapped to get new subscriptions.
  */
 import type { CatchEvent } from '@grevy/bpmn';
 import {
@@ -23,7 +23,7 @@ export interface SubscriptionPlan {
   readonly opened: readonly Awaited[];
   readonly closed: readonly Subscription[];
   readonly kept: readonly KeptSubscription[];
-  /** What the kept subscriptions wait for, although the target says otherwise. */
+  /** The differences between the kept subscriptions and their events in the target. */
   readonly differences: readonly Difference[];
 }
 
@@ -32,7 +32,10 @@ interface KeptSubscription {
   readonly event: CatchEvent;
 }
 
-/** @param context the element instance as it is going to be */
+/**
+ * Decides which subscriptions are kept, closed and opened.
+ * @param context the element instance as it will be after the migration
+ */
 export function planSubscriptions(
   migration: Migration,
   mapped: MappedInstance,
@@ -94,7 +97,10 @@ export function migrateSubscriptions(
   for (const { subscription, event } of kept) subscription.keepFor(event);
 }
 
-/** How a mapped event differs from its subscription; undefined if the client has that replaced by a new one (spec 30 §8.6). */
+/**
+ * Returns how a subscription differs from its mapped event, or undefined if it is replaced at the client's request (spec 30
+ * §8.6).
+ */
 function changesIfKept(
   migration: Migration,
   { instance, source }: MappedInstance,
@@ -107,7 +113,7 @@ function changesIfKept(
   if (event?.eventType !== target.eventType || !waitsForEvents(migration, instance)) return [];
   const changes = eventDifferences(instance, context, subscription, { source: event, target });
   if (!migration.resubscribedIds.has(target.id)) return changes;
-  // The migration of an earlier release may have kept the timer, and nothing would show that.
+  // A timer is always replaced, because a migration by an earlier release may have kept an outdated timer without recording that.
   if (subscription.kind === 'timer') return undefined;
   if (changes.length === 0) return changes;
   if (changes.some(({ remedy }) => remedy === 'RESUBSCRIBE')) return undefined;
@@ -118,7 +124,10 @@ function changesIfKept(
   );
 }
 
-/** A mapped event that has no subscription any more, such as a timer that has fired, gets no new one. */
+/**
+ * Returns the unmapped events to subscribe to. A mapped event without a subscription, such as a fired timer, gets no new
+ * subscription.
+ */
 function eventsToOpen(
   migration: Migration,
   instance: ElementInstance,
@@ -132,7 +141,10 @@ function eventsToOpen(
   return isInterrupted ? events.filter(({ elementType }) => elementType !== 'START_EVENT') : events;
 }
 
-/** An element subscribes by itself at the end of its activation, and a scope when its start event completes. */
+/**
+ * Whether the element has already subscribed to its events. It does so at the end of its activation; a scope, when its start
+ * event completes.
+ */
 function waitsForEvents({ processing, isUpgraded }: Migration, instance: ElementInstance): boolean {
   if (!isUpgraded) return instance.state !== 'ELEMENT_ACTIVATING';
   if (!isActive(instance)) return false;
@@ -140,7 +152,10 @@ function waitsForEvents({ processing, isUpgraded }: Migration, instance: Element
   return firstChild?.value.bpmnElementType !== 'START_EVENT';
 }
 
-/** An element instance has one subscription for each name. That of a message lasts until its partition has confirmed its end. */
+/**
+ * Returns a violation if the element already has a subscription with this name, because it can have only one per name. A message
+ * subscription lasts until its partition has confirmed the closing.
+ */
 function nameConflict(
   state: EngineState,
   { key, value: { elementId } }: ElementInstance,

@@ -13,18 +13,23 @@ import { conditionText } from './declared-properties.js';
 export interface Subscription {
   readonly kind: Awaited['kind'];
   readonly key: Key;
-  /** Of the source process. */
+  /** The id of the catch event in the source process. */
   readonly eventId: string;
-  /** What the subscription waits for, as far as it knows that itself. A timer has only its due date. */
+  /**
+   * The message or signal name that the subscription stores. A timer stores only its due date, so it has none of these fields.
+   */
   readonly name?: string;
   readonly correlationKey?: string;
   readonly condition?: string;
   close(): void;
-  /** What it waits for stays: due date and repetitions, name, correlation key and condition. */
+  /** Moves the subscription to a target event. It keeps its due date, repetitions, name, correlation key and condition. */
   keepFor(event: CatchEvent): void;
 }
 
-/** @param context the element instance as it is going to be */
+/**
+ * Returns the open subscriptions of an element instance.
+ * @param context the element instance as it will be after the migration
+ */
 export function subscriptionsOf(context: ElementContext): readonly Subscription[] {
   return [
     ...messageSubscriptionsOf(context),

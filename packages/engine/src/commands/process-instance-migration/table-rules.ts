@@ -25,7 +25,7 @@ export const MIGRATION_RULES = {
   'input-collections': 'inputCollection',
   'process-message-subscriptions': 'subscriptions',
   'message-subscriptions': 'subscriptions',
-  // A buffered message knows the processes that have received it. The start lock and later subscriptions move those marks too.
+  // A buffered message lists the processes that have received it. The start lock and later subscriptions also update that list.
   messages: 'subscriptions',
   timers: 'subscriptions',
   'signal-subscriptions': 'subscriptions',
@@ -46,7 +46,7 @@ export const MIGRATION_RULES = {
 
   'batch-operation-chunks': 'keys only',
   'history-deletions': 'keys only',
-  // A repetition gets the original response, which names the version that was started.
+  // A repeated start gets the original response, which names the version that was started, so the row is not migrated.
   'idempotency-keys': 'keys only',
   'catch-ups': 'keys only',
   'missed-events': 'keys only',

@@ -1,4 +1,4 @@
-/** What a migration does to the completions of user tasks that a scope knows (spec 31 §11). */
+/** Migrates the user task completions that a scope has recorded (spec 31 §11). */
 import { VALUE_TYPES } from '@grevy/protocol';
 import type { ElementContext } from '../../elements/element.js';
 import { targetIdOf, type Migration } from './migration.js';
@@ -15,7 +15,10 @@ export function migrateCompletions(migration: Migration, { processing, key, valu
   processing.event('USER_TASK_ACTOR', 'MIGRATED', key, migrated);
 }
 
-/** Clients rarely map a task that has ended, so it keeps its id, unless it is excluded or another element takes that id. */
+/**
+ * Returns the target id of a completed task. Clients rarely map such a task, so it keeps its id, unless it is excluded or another
+ * element is mapped to that id.
+ */
 function successorOf(migration: Migration, elementId: string): string | undefined {
   const { targetIds } = migration;
   const isDropped = targetIds.has(elementId) || [...targetIds.values()].includes(elementId);

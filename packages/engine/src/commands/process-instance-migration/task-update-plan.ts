@@ -47,12 +47,15 @@ export function hasTargetAttribute(
   return !isFailure(evaluated) && !differingAttributes(task, keepingAssignee(task, evaluated)).includes(name);
 }
 
-/** A task without an assignee in its model may be claimed, so a target that names nobody takes the task from nobody. */
+/** Keeps the task's current assignee if the target names none, because somebody may have claimed the task. */
 function keepingAssignee(task: UserTaskValue, target: UserTaskProperties): UserTaskProperties {
   return target.assignee === '' ? { ...target, assignee: task.assignee } : target;
 }
 
-/** An input may have changed only in fields that the attribute does not read. */
+/**
+ * Whether the new inputs change an attribute's value. It is evaluated, because an input may differ only in fields that it does
+ * not read.
+ */
 function followsInputs(
   context: ElementContext,
   definition: NativeUserTaskDefinition,
@@ -68,8 +71,8 @@ function followsInputs(
 }
 
 /**
- * The plan with the update. An attribute stays as people have left it, unless its expression or the inputs that it reads have changed.
- * @param context the element instance as it is going to be
+ * Adds the requested task update to the plan. An attribute keeps its current value, unless its expression or inputs have changed.
+ * @param context the element instance as it will be after the migration
  */
 export function planTaskUpdate(
   plan: UserTaskPlan,
@@ -105,7 +108,9 @@ export function planTaskUpdate(
   return { ...plan, task, update: { attributes: updated, changedAttributes } };
 }
 
-/** The change is an ordinary one, so listeners can deny it, and the new people are notified. */
+/**
+ * Applies the planned update as an ordinary task change, so listeners can deny it, and new assignees and candidates are notified.
+ */
 export function updateTask(context: ElementContext, plan: UserTaskPlan | undefined): void {
   const task = context.processing.state.userTasks.ofElement(context.key)?.value;
   if (plan?.update === undefined || task === undefined) return;
@@ -122,7 +127,7 @@ export function updateTask(context: ElementContext, plan: UserTaskPlan | undefin
   );
 }
 
-/** The other expressions are not evaluated, because their variables may be gone. */
+/** Evaluates only the given attributes, because the variables that the other expressions read may be gone. */
 function evaluateOnly(
   context: ElementContext,
   definition: NativeUserTaskDefinition,

@@ -1,4 +1,4 @@
-/** Where the tokens go that wait at the joining gateways of a scope (spec 30 §8.2, §8.3). */
+/** Migrates the tokens that wait at the joining gateways of a scope (spec 30 §8.2, §8.3). */
 import type { FlowNode } from '@grevy/bpmn';
 import type { ElementContext, ProcessInstanceValue } from '../../elements/element.js';
 import { valueFor } from '../../elements/transitions.js';
@@ -45,7 +45,7 @@ export function planTokens(
 }
 
 /**
- * Each token leaves its flow and takes the new one, without a command to activate the gateway.
+ * Moves each waiting token from its source flow to its target flow, without a command to activate the gateway.
  * @param before the scope instance before its migration
  */
 export function migrateTokens(
@@ -103,7 +103,10 @@ function mapToIncoming({ id, incoming }: FlowNode): string {
   return `Please map it to an incoming sequence flow of '${id}': ${flowIds.join(', ')}.`;
 }
 
-/** @param sources the source ids by the target ids that have been claimed so far */
+/**
+ * Reserves a target id for a source id, and returns a violation if another source has it.
+ * @param sources maps the target ids that are reserved so far to their source ids
+ */
 function claim(
   sources: Map<string, string>,
   sourceId: string,

@@ -1,4 +1,6 @@
-/** During a rolling upgrade only what the brokers of earlier releases can replay is migrated (spec 11 §11.21.1, ADR 107). */
+/**
+ * Restricts migrations during a rolling upgrade to those that brokers of earlier releases can replay (spec 11 §11.21.1, ADR 107).
+ */
 import type { ExecutableProcess } from '@grevy/bpmn';
 import type { ExecutableElement } from '../../elements/element.js';
 import type { ElementPlan } from './element-plan.js';
@@ -12,7 +14,7 @@ const EARLIER_TYPES: ReadonlySet<string> = new Set([
   'CALL_ACTIVITY',
 ]);
 
-/** What has to wait for the end of the upgrade; undefined if nothing does. */
+/** Names the part of the migration that must wait for the end of the upgrade, or returns undefined if there is none. */
 export function partThatNeedsUpgrade(
   migration: Migration,
   elements: readonly ElementPlan[],

@@ -1,4 +1,4 @@
-/** What a migration does to the user task of an element instance (spec 31 §9). */
+/** Plans and applies the migration of an element instance's user task (spec 31 §9). */
 import type { NativeUserTask } from '@grevy/bpmn';
 import type { UserTaskAttributes, UserTaskValue } from '@grevy/protocol';
 import { cancelJobOf } from '../../behaviours/jobs/jobs.js';
@@ -26,8 +26,9 @@ export interface UserTaskPlan {
 }
 
 /**
- * @param context the element instance as it is going to be
- * @returns undefined if it has no task, or keeps its job
+ * Plans the migration of an element's user task.
+ * @param context the element instance as it will be after the migration
+ * @returns undefined if the element has no task, or keeps its job
  */
 export function planUserTask(
   migration: Migration,
@@ -63,7 +64,7 @@ export function planUserTask(
   return { task: { ...native.value, ...form }, replacesJob: false };
 }
 
-/** No listener runs: for people it is the same task. */
+/** Migrates a user task. No listener runs, because it remains the same task for its users. */
 export function migrateUserTask(context: ElementContext, { task, replacesJob }: UserTaskPlan): void {
   const { processing } = context;
   if (!replacesJob) {
@@ -90,7 +91,7 @@ export function migrateUserTask(context: ElementContext, { task, replacesJob }: 
   processing.event('USER_TASK', 'ASSIGNED', key, assigned);
 }
 
-/** Assignee and priority are the target's. */
+/** Plans a native task that replaces a job-based task. Its assignee and priority come from the target. */
 function replaceJob(
   migration: Migration,
   context: ElementContext,

@@ -19,7 +19,7 @@ import {
   type ResolvedInstructions,
 } from './resolve-instructions.js';
 
-/** What follows `it contains one or more`, or undefined. */
+/** A rule returns the rejection text that follows `it contains one or more`, or undefined if it is satisfied. */
 type Rule = (modification: Modification, moves: readonly Move[]) => string | undefined;
 
 const terminationsHaveOneSource: Rule = ({ value }) =>
@@ -198,7 +198,7 @@ const ancestorsEncloseElement: Rule = ({ state, process, value }) => {
   );
 };
 
-/** For the instructions as the client has given them. */
+/** The rules for the instructions as the client has sent them. */
 const INSTRUCTION_RULES: readonly Rule[] = [
   terminationsHaveOneSource,
   movesHaveOneSource,
@@ -209,7 +209,7 @@ const INSTRUCTION_RULES: readonly Rule[] = [
   sourcesAreMovedOnce,
 ];
 
-/** For the activations and terminations that they stand for. */
+/** The rules for the activations and terminations that the instructions resolve to. */
 const RESOLVED_RULES: readonly Rule[] = [
   elementsExist,
   notBehindEventBasedGateway,
@@ -299,7 +299,7 @@ function quotedKeys(keys: readonly Key[]): string {
   return quoted(keys.map(keyToText));
 }
 
-/** Every text once, in the order of the instructions. */
+/** Quotes and joins the distinct texts, in the order of the instructions. */
 function quoted(texts: readonly string[]): string {
   return [...new Set(texts)].map((text) => `'${text}'`).join(', ');
 }

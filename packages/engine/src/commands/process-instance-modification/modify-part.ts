@@ -17,7 +17,10 @@ import { isPartFull, referenceTo } from '../process-instance-repair/repair.js';
 import { applyModification } from './modify.js';
 import { type Modification, type ResolvedInstructions, resolveInstructions } from './resolve-instructions.js';
 
-/** Resolving visits the whole instance. The result stays valid while the instance is suspended, so the parts share it. */
+/**
+ * Caches the resolved instructions across parts. Resolving visits the whole instance, and stays valid while the instance is
+ * suspended.
+ */
 const resolvedRequests = new WeakMap<Modification['value'], ResolvedInstructions>();
 
 /** Returns the repair with the instructions that are left, or undefined after the last part. */
@@ -53,8 +56,8 @@ export function modifyPart(
 }
 
 /**
- * An activation is deferred until the last part. Meanwhile it counts as a token on a sequence flow, so that its scope is neither
- * terminated as empty nor completed. Returns the scope if no flow leads to the element.
+ * Counts a deferred activation as a token on a sequence flow until the last part, so that its scope is neither terminated as
+ * empty nor completed. If no flow leads to the element, it returns the key of the scope instead.
  */
 function countToken(
   { processing, process, key }: ElementContext,
@@ -69,13 +72,16 @@ function countToken(
   return [];
 }
 
-/** The terminations begin with the sources of the moves, in the same order. Scopes that earlier parts have created are left out. */
+/**
+ * Returns the moves and terminations that remain, ignoring scopes that earlier parts have created. The terminations begin with
+ * the sources of the moves, in the same order.
+ */
 function pendingInstructions(modification: Modification, repairKey: Key): ResolvedInstructions {
   const isPending = (key: Key) => key < repairKey && modification.state.elementInstances.has(key);
   const resolved = resolvedRequests.get(modification.value) ?? resolveInstructions(modification);
   resolvedRequests.set(modification.value, resolved);
-  // The move that activates the target for merged ones comes after them, or the next part would choose another to activate it again.
-  // Inner elements have higher keys, and are moved before their scopes.
+  // Merged moves come before the move that activates their target, or else the next part would activate the target again. Inner
+  // elements have higher keys, and are moved before their scopes.
   const moves = resolved.moves
     .filter(({ source }) => isPending(source.key))
     .sort((a, b) => Number(b.isMerged) - Number(a.isMerged) || b.source.key - a.source.key);

@@ -44,7 +44,7 @@ import { CalledInstanceTerminationError, isEmpty, terminateInstances } from './t
 
 type Modification = ValueOf<'PROCESS_INSTANCE_MODIFICATION'>;
 
-/** A new or moved token would be lost with the scope that it is put into; the whole command is taken back. */
+/** Thrown if a new or moved token would be terminated with its target scope. The whole command is rolled back. */
 class TerminatedTargetScopeError extends Error {
   override readonly name = 'TerminatedTargetScopeError';
 
@@ -55,7 +55,7 @@ class TerminatedTargetScopeError extends Error {
 
 interface ModifiedInstances {
   readonly root: ElementContext<ExecutableProcess>;
-  /** Those that terminate instructions name by key. They may belong to other process instances of the tenant. */
+  /** The element instances that terminate instructions name by key. They may belong to other process instances of the tenant. */
   readonly named: readonly ElementInstance[];
 }
 
@@ -114,7 +114,8 @@ export const modifyProcessInstance: CommandHandler<'PROCESS_INSTANCE_MODIFICATIO
       return true;
     }
     const valueType = 'PROCESS_INSTANCE_MODIFICATION';
-    // The audit log takes the outcome of a command from its own batch. Each part has a MODIFIED with its instructions.
+    // MODIFIED is written now, because the audit log reads a command's outcome from its own batch. Each part writes another
+    // MODIFIED with its instructions.
     processing.event(valueType, 'MODIFIED', key, {
       ...value,
       activateInstructions: [],
@@ -130,7 +131,7 @@ export const modifyProcessInstance: CommandHandler<'PROCESS_INSTANCE_MODIFICATIO
   },
 });
 
-/** Some violations show only while a modification is applied, so a dry run precedes the first part. */
+/** Validates a large modification by a dry run before its first part, because some violations show only while it is applied. */
 function largeModificationViolation(
   processing: Processing,
   command: RecordOf<'PROCESS_INSTANCE_MODIFICATION'>,
@@ -154,7 +155,7 @@ function largeModificationViolation(
   );
 }
 
-/** The variables of one instruction are written in one part. */
+/** Whether the variables of one instruction fit into a batch, because they must be written in one part. */
 function fitsIntoPart(
   { batch }: Processing,
   { variableInstructions }: Pick<ActivateInstruction, 'variableInstructions'>,
@@ -211,8 +212,8 @@ export function applyModification(
 }
 
 /**
- * An activation whose scope has been terminated. The reference drops it, which is tolerated for an activate instruction unless a
- * scope has stayed only for it: that scope would have no token, and would never end.
+ * Finds an activation that was lost with its terminated scope. Zeebe silently drops it. Grevy tolerates that only for an activate
+ * instruction, and only if no scope is left without a token, because such a scope would never end.
  */
 function findLostActivation(
   { state }: Processing,
@@ -227,7 +228,7 @@ function findLostActivation(
   return lost.find(({ source }) => source !== undefined || [...scopesLeft].some(hasNoToken));
 }
 
-/** Nothing can be activated in a process instance that is ending. */
+/** Returns a rejection reason if the process instance is ending, because no element can be activated in it then. */
 function whyEnding({ processing: { state }, process, key }: ElementContext): string | undefined {
   const instance = state.instanceOf(key);
   if (isTerminating(instance) || isInterruptedByInstruction(state, key)) {
@@ -255,7 +256,7 @@ function findProcessInstance(
   return { processing, process, element: process, key, value, elements: ELEMENTS };
 }
 
-/** The instruction of the result has the keys of the scopes around the activated element. */
+/** Activates one element. The returned instruction has the keys of the scopes around that element. */
 function activate(
   root: ElementContext<ExecutableProcess>,
   instruction: ActivateInstruction,

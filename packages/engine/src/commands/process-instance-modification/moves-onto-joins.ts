@@ -14,7 +14,7 @@ export interface Activation {
   readonly element: FlowNode;
   /** The flow scope instance of the element. */
   readonly scopeKey: Key;
-  /** Undefined for an activate instruction. */
+  /** The element instance that a move takes the token from. It is undefined for an activate instruction. */
   readonly source: ElementInstance | undefined;
 }
 
@@ -79,15 +79,18 @@ function joinOf(
 }
 
 /**
- * A client without move instructions activates the join and terminates an element before it. A parallel gateway then fires at
- * once, as in Zeebe 8.3; an inclusive one would fire a second time for the tokens that wait.
+ * Finds the terminated token that an activation of an inclusive join replaces, which is how a client without move instructions
+ * moves it. The join would otherwise fire again for the waiting tokens. A parallel gateway fires at once, as in Zeebe 8.3.
  */
 function replacedToken(join: Join, terminated: readonly ElementInstance[]): ElementInstance | undefined {
   if (join.gateway.elementType !== 'INCLUSIVE_GATEWAY') return undefined;
   return terminated.find((instance) => flowsAhead(join, instance).length > 0);
 }
 
-/** The flow that the token would have taken by itself, if there is one; an empty flow first, and one that no other token can take. */
+/**
+ * Chooses the flow on which a moved token arrives, among those on its own path if there are any. It prefers an empty flow that no
+ * other token can reach, and then any empty flow.
+ */
 function flowOfArrival(join: Join, source: ElementInstance): SequenceFlow | undefined {
   const ahead = flowsAhead(join, source);
   const candidates = ahead.length > 0 ? ahead : join.gateway.incoming;
@@ -95,7 +98,10 @@ function flowOfArrival(join: Join, source: ElementInstance): SequenceFlow | unde
   return empty.find((flow) => !join.awaited.has(flow)) ?? empty[0] ?? candidates[0];
 }
 
-/** An element inside a sub-process has the paths of that sub-process. */
+/**
+ * Returns the join's incoming flows that an element can reach. An element in a sub-process reaches the flows that the sub-process
+ * does.
+ */
 function flowsAhead({ root, reachable }: Join, { value }: ElementInstance): readonly SequenceFlow[] {
   if (value.processInstanceKey !== root.key) return [];
   const element = root.processing.state.modelElement(value);
@@ -105,7 +111,10 @@ function flowsAhead({ root, reachable }: Join, { value }: ElementInstance): read
   );
 }
 
-/** A parallel join would wait for ever on a flow that no token can reach, as after a move from before the fork. */
+/**
+ * Puts tokens on the incoming flows that no token can reach, as after a move from before the fork. A parallel join would wait for
+ * ever.
+ */
 function takeAbandonedFlows(join: Join): void {
   if (join.gateway.elementType !== 'PARALLEL_GATEWAY') return;
   const scope = join.root.processing.state.instanceOf(join.scopeKey);

@@ -6,8 +6,8 @@ import { contextOfInstance } from '../../elements/transitions.js';
 import { isTerminating, type ElementInstance } from '../../state/element-instance.js';
 
 /**
- * An interrupting event sub-process waits for the `canceling` listeners of the scope's children, or for its own start listeners.
- * If its trigger stayed, that of a conditional event would keep the scope from ever completing.
+ * Drops the trigger of an interrupting event sub-process that still waits for listeners (the `canceling` listeners of the scope's
+ * children, or its own start listeners). A leftover conditional trigger would keep the scope from ever completing.
  */
 export function dropReplacedInterruptions(
   root: ElementContext,
@@ -33,7 +33,10 @@ export function dropReplacedInterruptions(
   }
 }
 
-/** The next instance of a terminated event sub-process would take the old trigger, and so the variables of another event. */
+/**
+ * Drops the triggers of event sub-processes that were terminated before they started. The next instance would otherwise consume
+ * such a trigger, and get the variables of another event.
+ */
 export function dropUntakenTriggers(
   root: ElementContext,
   activations: readonly ActivateInstruction[],

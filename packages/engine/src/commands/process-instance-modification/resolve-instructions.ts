@@ -21,17 +21,19 @@ export interface Modification {
 export interface Move {
   readonly source: ElementInstance;
   readonly activation: ActivateInstruction;
-  /** It leaves a multi-instance activity together with an earlier one, whose activation stands for both. */
+  /** Whether the token leaves a multi-instance activity together with an earlier token, whose activation covers both. */
   readonly isMerged: boolean;
 }
 
 export interface ResolvedInstructions {
   readonly moves: readonly Move[];
-  /** All by key, the sources of the moves included. */
+  /** All terminations by element instance key, including the sources of the moves. */
   readonly terminations: readonly TerminateInstruction[];
 }
 
-/** A source or an element that does not exist stands for nothing here; the rules reject it. */
+/**
+ * Resolves the instructions to element instances. Sources and elements that do not exist are ignored here; the rules reject them.
+ */
 export function resolveInstructions(modification: Modification): ResolvedInstructions {
   const { state, value } = modification;
   const byElementId = activeInstancesOfNamedElements(modification);
@@ -62,7 +64,10 @@ export function activationOf(move: MoveInstruction, ancestorScopeKey: Key): Acti
   return { elementId, ancestorScopeKey, variableInstructions, ancestorScopeKeys: [] };
 }
 
-/** Of a multi-instance activity only the body counts. Called processes are instances of their own. */
+/**
+ * Collects the active instances of each named element. A multi-instance activity counts as its body; called processes are not
+ * searched.
+ */
 function activeInstancesOfNamedElements({
   state,
   value,
@@ -87,7 +92,10 @@ function ancestorKeyOf(modification: Modification, move: MoveInstruction, source
   return (scopesLeft(modification, move, source).at(-1) ?? source).value.flowScopeKey;
 }
 
-/** One token has entered a multi-instance activity, so one leaves it, however many instances it has. */
+/**
+ * Returns the outermost multi-instance body that a move leaves. One token entered that body, so all moves out of it merge into
+ * one.
+ */
 function outermostBodyLeft(
   modification: Modification,
   move: MoveInstruction,

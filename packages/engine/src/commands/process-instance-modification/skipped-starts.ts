@@ -1,4 +1,4 @@
-/** What a modification has to make up for when it takes a scope past its start listeners or its start event (spec 30 §5.3). */
+/** Performs the steps that a scope misses when a modification skips its start listeners or its start event (spec 30 §5.3). */
 import type { ExecutableProcess } from '@grevy/bpmn';
 import { subscribeWithoutStartEvent, waitsForListeners } from '../../behaviours/tokens/element-activation.js';
 import { resolveElementIncident } from '../../behaviours/incidents/incidents.js';
@@ -9,7 +9,10 @@ import type { ElementContext } from '../../elements/element.js';
 import { contextOfInstance, writeActivated } from '../../elements/transitions.js';
 import { isActive, type ElementInstance } from '../../state/element-instance.js';
 
-/** A process that rests at its start listeners is activated without them and without its start event, whose variables it keeps. */
+/**
+ * Activates a process that waits for its start listeners. It skips the listeners and the start event, but keeps the event's
+ * variables.
+ */
 export function skipStartListeners(root: ElementContext<ExecutableProcess>): void {
   const { processing, key, value } = root;
   const instance = processing.state.instanceOf(key);
@@ -25,7 +28,7 @@ export function skipStartListeners(root: ElementContext<ExecutableProcess>): voi
   subscribeWithoutStartEvent(root);
 }
 
-/** A start event opens the subscriptions of its scope when it completes. A scope that continues without it needs them too. */
+/** Opens the subscriptions of scopes whose start event was terminated. The start event would have opened them on completion. */
 export function subscribeForTerminatedStartEvents(
   root: ElementContext,
   terminated: readonly ElementInstance[],

@@ -13,22 +13,21 @@ import { contextOf } from '../../elements/transitions.js';
 import type { Processing } from '../../kernel/processing.js';
 import { isTerminating, type ElementInstance } from '../../state/element-instance.js';
 
-/** A process instance that a call activity waits for would be terminated; the whole modification is taken back. */
+/** Thrown if a process instance that a call activity waits for would be terminated. The whole modification is rolled back. */
 export class CalledInstanceTerminationError extends Error {
   override readonly name = 'CalledInstanceTerminationError';
 }
 
-/** A failing listener must not hold up a repair (spec 31 §5.1). */
+/** Modifications skip listeners, because a failing listener must not block a repair (spec 31 §5.1). */
 const WITHOUT_LISTENERS: DirectTermination = { callsListeners: false };
 
 /**
- * Terminates the instances, and on the way outwards every scope in which nothing is left.
+ * Terminates the instances, and every enclosing scope that is left empty.
  *
- * An instance that is terminating already has something that waits for its end, such as an interrupting event. That goes on,
- * unless the modification activates elements: then the client has chosen how the process instance continues.
- *
- * @param required scopes that elements are going to be activated in; they stay
- * @returns the scopes that have lost a token and go on
+ * If an instance is already terminating, the step that waits for it, such as an interrupting event, continues. That step is
+ * dropped if the modification activates elements, because the client has then chosen how the process instance continues.
+ * @param required the scopes in which elements will be activated; they are not terminated
+ * @returns the scopes that have lost a token and continue
  */
 export function terminateInstances(
   processing: Processing,
@@ -65,7 +64,7 @@ export function isEmpty(scope: ElementInstance): boolean {
   return activeSequenceFlows === 0 && !awaitsWorker;
 }
 
-/** The element ends as if its listeners were done. */
+/** Finishes the termination of an element as if its listeners had completed. */
 function finishTermination(processing: Processing, { key, value }: ElementInstance): void {
   const context = contextOf(processing, ELEMENTS, key, value);
   terminateContents(context, WITHOUT_LISTENERS);

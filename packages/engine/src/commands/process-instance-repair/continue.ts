@@ -36,7 +36,10 @@ export const continueRepair: CommandHandler<'PROCESS_INSTANCE_REPAIR'> = {
     processing.releaseResponse(command.key);
   },
 
-  /** A variable update or a called instance has changed the process instance since the whole request was checked. */
+  /**
+   * Fails the repair. An error here means that a variable update or a called instance has changed the instance since it was
+   * checked.
+   */
   onError(processing, command, error) {
     if (error instanceof BatchSizeExceededError) return false;
     fail(processing, command, messageOf(error));
@@ -52,7 +55,7 @@ export const continueRepair: CommandHandler<'PROCESS_INSTANCE_REPAIR'> = {
   },
 };
 
-/** A partly modified instance can run. A partly migrated one cannot, and stays suspended. */
+/** Fails a repair with an incident. A partly modified instance can run again; a partly migrated instance stays suspended. */
 function fail(processing: Processing, command: Command, cause: string): void {
   const repair = processing.state.suspensions.repairs.getOrThrow(command.value.processInstanceKey);
   const isPartlyMigrated = repair.migratedPath.length > 0;

@@ -18,12 +18,12 @@ import { RESUMING, SUSPENDING } from '../process-instance-suspension/change.js';
 
 const BY_THE_ENGINE = { actor: '', includesCalledInstances: false };
 
-/** A terminating instance cannot be suspended. */
+/** Whether a repair can be applied in parts. That requires a suspension, which is impossible for a terminating instance. */
 export function canRepairInParts({ state }: Processing, instance: ElementInstance): boolean {
   return state.featureLevel.has('GREVY_1_1') && !isTerminating(instance);
 }
 
-/** A repair that has failed goes on where it stopped, with the new request. */
+/** Suspends the instance and starts a repair. After a failed repair, the new request continues where that repair stopped. */
 export function startRepair(
   processing: Processing,
   instance: ElementInstance,
@@ -66,7 +66,7 @@ export function endRepair(
   if (!wasSuspended) RESUMING.write(processing, instance, BY_THE_ENGINE);
 }
 
-/** The size of the next element's records is not known, so half of the batch is left for them. */
+/** Whether a part must end. Half of the batch is kept free, because the size of the next element's records is not known. */
 export function isPartFull(
   { batch, environment }: Processing,
   { partSize }: Repair,

@@ -119,7 +119,10 @@ export function changedInstances(
   return instances.filter((instance) => change.obstacle(state, instance) === undefined);
 }
 
-/** Half of the batch is left for what follows from the changes. A further command goes on with the rest. */
+/**
+ * Suspends or resumes instances until half of the batch is full, which leaves space for the effects. A follow-up command does the
+ * rest.
+ */
 function writeChanges(
   processing: Processing,
   change: SuspensionChange,

@@ -1,9 +1,9 @@
 /**
- * PROCESS_INSTANCE_SUSPENSION RELEASE: hands out the jobs of a resumed instance and writes its deferred commands, as many as one
- * batch holds and as are fair to other instances (ADR 221).
+ * PROCESS_INSTANCE_SUSPENSION RELEASE: offers the jobs of a resumed instance and writes its deferred commands, in portions that
+ * fit into a batch and do not starve other instances (ADR 221).
  *
- * Invariant: a deferred command starts a batch of its own, behind all that is on the log. A subscription is therefore reopened only
- * after the command that has closed it.
+ * Invariant: a deferred command starts its own batch at the end of the log. A subscription is therefore reopened only after the
+ * command that closed it.
  */
 import { isKey, type Key, NO_KEY, type ProcessInstanceSuspensionValue } from '@grevy/protocol';
 import { publishWork } from '../../behaviours/jobs/jobs.js';
@@ -37,7 +37,8 @@ export const releaseSuspendedWork: CommandHandler<'PROCESS_INSTANCE_SUSPENSION'>
     // The instance is being canceled, or has been suspended again.
     if (state.suspensions.has(processInstanceKey)) return;
     for (const [key, command] of state.suspensions.commandsOf(processInstanceKey)) {
-      // A released command may be deferred again, behind a new incident. Without a last key, the release would never end.
+      // A released command may be deferred again because of a new incident. Without this upper bound, the release would never
+      // end.
       if (value.commandKey > 0 && key > value.commandKey) return;
       // A catch-up releases the commands itself, between the timers.
       if (state.catchUps.missedEvents.has(key)) continue;

@@ -1,4 +1,4 @@
-/** PROCESS_INSTANCE ACTIVATE_ELEMENT: an element comes to life (spec 10 §2.3). */
+/** PROCESS_INSTANCE ACTIVATE_ELEMENT: creates and activates an element instance (spec 10 §2.3). */
 import { NO_KEY } from '@grevy/protocol';
 import { deferIfStopped, stopIfLooping } from '../../behaviours/incidents/endless-loops.js';
 import { fireInclusiveJoins } from '../../behaviours/tokens/inclusive-join.js';
@@ -18,7 +18,7 @@ export const activateElement: CommandHandler<'PROCESS_INSTANCE'> = {
     const violation = activationViolation(processing.state, value);
     if (violation !== undefined) {
       processing.reject('INVALID_STATE', violation);
-      // The token may have come to rest at another join.
+      // The token may now wait at this join, which can let an inclusive join fire.
       fireInclusiveJoins(processing, value.flowScopeKey);
       return;
     }

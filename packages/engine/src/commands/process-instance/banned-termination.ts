@@ -15,7 +15,7 @@ export function terminateBanned(processing: Processing, { key, value }: ElementI
   const { records } = processing.batch;
   const before = records.length;
   const process = contextOf(processing, ELEMENTS, key, value);
-  // Records are counted instead of elements, because an element that waits for a listener is no progress.
+  // Count records rather than elements, because an element that waits for a listener writes nothing and so makes no progress.
   const isFull = () => records.length > before && isBatchFull(processing, records.length - before);
   if (terminateContents(process, { callsListeners: true, pausesAfterElement: isFull }))
     endTerminatingProcess(process);
@@ -27,7 +27,10 @@ export function terminateBanned(processing: Processing, { key, value }: ElementI
     );
 }
 
-/** A ban may have interrupted the termination of a called instance. A cancellation would not reach that instance a second time. */
+/**
+ * Requests the termination of banned called instances again. A ban may have interrupted it, and a cancellation does not reach
+ * them twice.
+ */
 export function continueBannedTerminations(processing: Processing, root: ElementInstance): void {
   const { state } = processing;
   if (state.bannedInstances.size === 0) return;

@@ -1,4 +1,7 @@
-/** PROCESS_INSTANCE CANCEL: a client ends a process instance (spec 10 §3.5). Repeating it skips only listeners that have an incident. */
+/**
+ * PROCESS_INSTANCE CANCEL: a client ends a process instance (spec 10 §3.5). A repeated cancellation skips listeners that have an
+ * incident.
+ */
 import { keyToText, NO_KEY } from '@grevy/protocol';
 import { notFound } from '../../kernel/rejection.js';
 import { guarded, onProcess } from '../../permissions/guarded.js';
@@ -20,7 +23,7 @@ export const cancel = guarded<'PROCESS_INSTANCE', ElementInstance>({
   needs: ({ value }) => [onProcess('CANCEL_PROCESS_INSTANCE', value)],
   process(processing, instance, command) {
     const { key, value } = instance;
-    // The call activity of a terminating called instance has asked for the termination, and goes on afterwards.
+    // A called instance may be canceled only if it is already terminating, because its call activity then waits for its end.
     if (value.parentProcessInstanceKey > 0 && !isTerminating(instance)) {
       const root = keyToText(processing.state.rootOf(value.parentProcessInstanceKey));
       processing.rejectAndRespond(

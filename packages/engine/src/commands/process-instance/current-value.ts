@@ -7,7 +7,10 @@ import type { ProcessInstanceValue } from '../../elements/element.js';
 import { valueFor } from '../../elements/transitions.js';
 import type { EngineState } from '../../state/engine-state.js';
 
-/** The value of a command for an element instance that exists. A process may also have got its business id meanwhile. */
+/**
+ * Returns the up-to-date value for a command on an existing element instance, which may have been migrated or given a business
+ * id.
+ */
 export function currentValue(
   state: EngineState,
   key: Key,
@@ -19,7 +22,10 @@ export function currentValue(
   return isMigrated || stored.businessId !== value.businessId ? stored : value;
 }
 
-/** The value of a command that activates an element: the one with the same id, if the migrated scope has it. */
+/**
+ * Returns the value for an activation command. If the scope has been migrated, it refers to the target's element with the same
+ * id.
+ */
 export function currentActivation(state: EngineState, value: ProcessInstanceValue): ProcessInstanceValue {
   const scope = state.elementInstances.get(value.flowScopeKey);
   if (scope === undefined || scope.value.processDefinitionKey === value.processDefinitionKey) return value;

@@ -1,6 +1,6 @@
 /**
- * Decides whether an element command is legal in the present state (the table of spec 10 §2.4).
- * Violations are normal: commands of a branch that was interrupted meanwhile are still in the queue.
+ * Decides whether an element command is legal in the current state (the table of spec 10 §2.4). Violations are normal, because
+ * the commands of an interrupted branch may still be queued.
  */
 import { waitsForCancelListener } from '../../behaviours/jobs/execution-listeners.js';
 import { inclusiveJoinViolation } from '../../behaviours/tokens/inclusive-join.js';
@@ -13,7 +13,10 @@ import { keyToText, type Key, type ValueOf } from '@grevy/protocol';
 
 type Value = ValueOf<'PROCESS_INSTANCE'>;
 
-/** The reason why the element may not be activated now, or undefined. The scope comes first: without it, the model may be deleted. */
+/**
+ * Returns why the element may not be activated, if so. The scope is checked first, because its model may be deleted once it is
+ * gone.
+ */
 export function activationViolation(state: EngineState, value: Value): string | undefined {
   return flowScopeViolation(state, value) ?? missingTokens(state, value, state.modelElement(value));
 }
@@ -31,7 +34,7 @@ export function completionViolation(state: EngineState, key: Key, value: Value):
   return flowScopeViolation(state, value) ?? liveChildren(instance) ?? triggeredCondition(state, instance);
 }
 
-/** The reason why an element that rests at a listener or an incident may not go on. */
+/** Returns why an element that waits for a listener or an incident may not continue, or undefined if it may. */
 export function continuationViolation(state: EngineState, key: Key): string | undefined {
   const instance = state.elementInstances.get(key);
   if (instance === undefined) return noInstance(key);
@@ -84,9 +87,8 @@ function flowScopeViolation(state: EngineState, value: Value): string | undefine
 }
 
 /**
- * A scope was asked to complete when its last path had ended, but meanwhile an event has started an event sub-process in
- * it, or a client has activated several elements at once. The end of the last one asks again. The reference completes the
- * scope and loses what is in it.
+ * Returns a violation if a completing scope has children, because an event sub-process or a client's activations began after its
+ * completion was requested. The last child requests the completion again. Zeebe completes the scope and loses its children.
  */
 function liveChildren(instance: ElementInstance): string | undefined {
   if (instance.childCount === 0) return undefined;
@@ -94,8 +96,8 @@ function liveChildren(instance: ElementInstance): string | undefined {
 }
 
 /**
- * The last element of a scope may write the variable that triggers a conditional event of that scope. The event's command
- * then stands behind the scope's completion, and must not find the scope gone.
+ * Returns a violation if a conditional event of the scope has been triggered, for example by a variable of its last element. The
+ * event's command is then queued after the scope's completion, and still needs the scope.
  */
 function triggeredCondition(state: EngineState, instance: ElementInstance): string | undefined {
   const { eventScope, interruptingElementId, value } = instance;

@@ -9,8 +9,8 @@ import { MAX_CHILDREN_PER_BATCH_COMMAND } from '../../limits.js';
 import type { ElementInstance } from '../../state/element-instance.js';
 
 /**
- * A batch command goes on with the elements that do not fit into this batch. During a rolling upgrade that command cannot be
- * written, and each further cancellation ends the next part.
+ * Terminates an instance without listeners. A batch command continues with the elements that do not fit into this batch. During a
+ * rolling upgrade that command cannot be written, so each further cancellation terminates the next part.
  */
 export function forceTermination(processing: Processing, { key, value }: ElementInstance): void {
   const { state } = processing;
@@ -30,7 +30,10 @@ export function forceTermination(processing: Processing, { key, value }: Element
   }
 }
 
-/** The size of the next element's records is not known, so half of the batch is left for them. */
+/**
+ * Whether the termination must pause. Half of the batch is kept free, because the size of the next element's records is not
+ * known.
+ */
 export function isBatchFull({ batch, environment }: Processing, elementCount: number): boolean {
   return (
     elementCount >= MAX_CHILDREN_PER_BATCH_COMMAND ||

@@ -1,4 +1,4 @@
-/** An element whose own records do not fit a batch: an incident instead of a ban (spec 10 §1.5.2). */
+/** Raises an incident, instead of a ban, for an element whose own records do not fit into a batch (spec 10 §1.5.2). */
 import { NO_KEY, type EventIntentOf, type RecordOf } from '@grevy/protocol';
 import { raiseIncident } from '../../behaviours/incidents/incidents.js';
 import { ELEMENTS } from '../../elements/registry.js';
@@ -7,7 +7,10 @@ import { Failure } from '../../failure.js';
 import { BatchSizeExceededError } from '../../kernel/errors.js';
 import type { Processing } from '../../kernel/processing.js';
 
-/** Returns false for any other error, and for the process element, which is retried in a compact batch. */
+/**
+ * Raises the incident for a batch size error. Returns false for other errors, and for the process element, which is retried in a
+ * compact batch.
+ */
 export function raiseMessageSizeIncident(
   processing: Processing,
   command: RecordOf<'PROCESS_INSTANCE'>,

@@ -18,8 +18,9 @@ import type { EngineState } from '../../state/engine-state.js';
 import { isBatchFull } from './forced-termination.js';
 
 /**
- * Returns whether the instance, or one that it has called, had such a listener. A batch command goes on with those that do not fit
- * into this batch. During a rolling upgrade that command cannot be written, and each further cancellation skips the next part.
+ * Skips the listeners with an incident in the instance and its called instances, and returns whether there were any. A batch
+ * command continues when the batch is full. During a rolling upgrade it cannot be written, so each further cancellation skips the
+ * next part.
  */
 export function skipStuckListeners(processing: Processing, instance: ElementInstance): boolean {
   const { state } = processing;
@@ -44,7 +45,10 @@ export function skipStuckListeners(processing: Processing, instance: ElementInst
   return skipped > 0;
 }
 
-/** Listeners are counted by their jobs, so one that never got a job is skipped together with the element's later listeners. */
+/**
+ * Skips one listener. Listeners are counted by their jobs, so skipping one that never got a job also skips the element's later
+ * listeners.
+ */
 function skipListener(context: ElementContext, hasJob: boolean): void {
   const { processing, key, value } = context;
   cancelJobOf(context);

@@ -47,13 +47,13 @@ export const correlateMessage: CommandHandler<'PROCESS_MESSAGE_SUBSCRIPTION'> = 
       return;
     }
     if (state.isBanned(value.processInstanceKey)) return declineMessage(processing, subscription, value);
-    // The other side repeats an unanswered command, so a message without a time to live outlasts the repair.
+    // The message partition resends an unacknowledged command, so even a message without a time to live outlasts the repair.
     if (state.suspensions.isOnlyForRepair(value.processInstanceKey))
       return processing.reject(
         'INVALID_STATE',
         `Expected to correlate ${target}, but its process instance is being migrated or modified`,
       );
-    // A message that was under way while the instance was migrated speaks of the old process.
+    // These fields come from the subscription, because a message that was sent before a migration names the old process.
     const { elementId, interrupting, bpmnProcessId, businessId } = subscription.value;
     const instance = state.elementInstances.get(elementInstanceKey);
     if (instance === undefined || !canTriggerElement(processing, instance, elementId)) {
@@ -101,7 +101,7 @@ export const correlateMessage: CommandHandler<'PROCESS_MESSAGE_SUBSCRIPTION'> = 
   },
 };
 
-/** The other side is told, so that another instance can have the message. */
+/** Rejects the command, and notifies the message partition so that another instance can receive the message. */
 function rejectCorrelation(
   processing: Processing,
   command: ValueOf<'PROCESS_MESSAGE_SUBSCRIPTION'>,
@@ -112,7 +112,10 @@ function rejectCorrelation(
   send(processing, rejectCommand(command));
 }
 
-/** The instance is suspended or catching up. The other side closes the subscription, which is reopened later (ADR 221). */
+/**
+ * Declines a message while the instance is suspended or catching up. The message partition closes the subscription, which is
+ * reopened later (ADR 221).
+ */
 function declineMessage(
   processing: Processing,
   { key, state, value }: ProcessMessageSubscription,
@@ -134,8 +137,9 @@ function declineMessage(
 }
 
 /**
- * A connector has made the message for other settings than the element has (ADR 160). The other side did not know them, because the
- * instance was migrated while the message was under way, or its subscription was imported or is older than feature level 5.
+ * Declines a message that a connector made for other element settings, and resubscribes with the current fingerprint (ADR 160).
+ * The message partition lacked that fingerprint because the instance was migrated meanwhile, or the subscription was imported or
+ * predates feature level 5.
  */
 function subscribeAgain(
   processing: Processing,

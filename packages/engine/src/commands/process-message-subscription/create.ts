@@ -13,7 +13,8 @@ export const acknowledgeOpening: CommandHandler<'PROCESS_MESSAGE_SUBSCRIPTION'> 
     switch (subscription?.state) {
       case undefined:
         processing.reject('NOT_FOUND', `${prefix}no such subscription was found`);
-        // It was opened by a command that another one has overtaken, or that has come twice: nobody else would close it.
+        // A reordered or duplicated command has opened the subscription on the message partition, and nothing else would close
+        // it.
         send(processing, closeCommand(value));
         break;
       case 'OPENED':

@@ -1,6 +1,6 @@
 /**
- * PROCESS_MESSAGE_SUBSCRIPTION REOPEN: the instance has declined a message while it was suspended, which has closed the side of the
- * messages. It subscribes again, and gets the oldest message that is still buffered (ADR 221).
+ * PROCESS_MESSAGE_SUBSCRIPTION REOPEN: reopens a subscription that the message partition closed when the suspended instance
+ * declined a message. The element then gets the oldest message that is still buffered (ADR 221).
  */
 import { EMPTY_DOCUMENT, keyToText, NO_KEY } from '@grevy/protocol';
 import { openCommand, send } from '../../behaviours/messages/message-protocol.js';

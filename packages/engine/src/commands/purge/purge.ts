@@ -70,7 +70,7 @@ export const startPurge: CommandHandler<'PURGE'> = {
 export const clearPartition = distributedStep((processing, command) => {
   const { key: clearKey, value } = command;
   deleteState(processing, 'CLEARED', clearKey, value.changeId);
-  // The acknowledgement flushes the link to the first partition.
+  // Partition 1 needs no FLUSH, because the acknowledgement arrives after all earlier commands to it.
   const others = otherPartitions(processing).filter((partitionId) => partitionId !== PURGE_PARTITION_ID);
   if (others.length === 0) acknowledgeDistribution(processing, command);
   else distributeStep(processing, 'FLUSH', processing.newKey(), { ...value, clearKey }, others);
@@ -86,7 +86,7 @@ export const finishPurge = distributedStep((processing, command) => {
   acknowledgeDistribution(processing, command);
 });
 
-/** Every receiver has acknowledged the step that was distributed under this key. */
+/** Takes the next step of a purge, after every partition has acknowledged the step with this key. */
 export function continuePurge(processing: Processing, key: Key, step: string, value: PurgeValue): void {
   const { changeId, clearKey } = value;
   if (step === 'FLUSH') {
@@ -108,7 +108,7 @@ export function runningPurge({ purges }: EngineState): PurgeValue {
   return purgeValue.create({ changeId: clearedId > completedId ? clearedId : 0 });
 }
 
-/** A step that is sent again may arrive after the end of its purge, and must not delete anything then. */
+/** Wraps the handler of a distributed step. A resent step may arrive after its purge has ended, and must then delete nothing. */
 function distributedStep(
   process: (processing: Processing, command: RecordOf<'PURGE'>) => void,
 ): CommandHandler<'PURGE'> {

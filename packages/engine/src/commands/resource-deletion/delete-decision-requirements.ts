@@ -5,7 +5,9 @@
 import { DEFAULT_TENANT_ID, type DecisionRequirementsValue } from '@grevy/protocol';
 import type { Processing } from '../../kernel/processing.js';
 
-/** The records of both have the default tenant, whatever tenant they belong to. */
+/**
+ * Writes the DELETED events of a graph and its decisions. These records have the default tenant, regardless of the real tenant.
+ */
 export function deleteDecisionRequirements(processing: Processing, graph: DecisionRequirementsValue): void {
   for (const decision of processing.state.decisionsOf(graph.decisionRequirementsKey)) {
     processing.newEvent('DECISION', 'DELETED', { ...decision.value, tenantId: DEFAULT_TENANT_ID });

@@ -1,6 +1,6 @@
 /**
- * RESOURCE_DELETION DELETE: a client deletes a process definition, a decision requirements graph or, as later versions of
- * the protocol allow (spec 01 §1.4), a form or a resource (spec 30 §6.4); or another partition has distributed that (spec 14 §5).
+ * RESOURCE_DELETION DELETE: deletes a process definition or a decision requirements graph, for a client or as a distributed
+ * command (spec 14 §5). Later versions of the protocol (spec 01 §1.4) also allow forms and resources (spec 30 §6.4).
  */
 import {
   isKey,
@@ -64,15 +64,18 @@ export const deleteResource: CommandHandler<'RESOURCE_DELETION'> = {
   },
 };
 
-/** A rejected command is not acknowledged, so it comes again: until the resource is there, and may drain or has no instances left. */
+/**
+ * Applies a distributed deletion. A rejected command is not acknowledged, so it is resent until the resource exists here, and
+ * either may drain or has no instances left.
+ */
 function deleteDistributed(processing: Processing, command: RecordOf<'RESOURCE_DELETION'>): void {
   const { resourceKey } = command.value;
   if (!processing.state.deletedResources.has(resourceKey)) {
-    // What has not been copied to a new partition by now never will be.
+    // A new partition skips these checks, because a resource that has not been copied to it by now never will be.
     if (!awaitsDefinitions(processing)) {
       const resource = findResource(processing.state, resourceKey);
       if (resource === undefined) return processing.rejectWith(noSuchResource(resourceKey));
-      // The client has been told that the definition is deleted, so it drains here instead of getting further instances.
+      // The client has already received a success response, so the definition drains here rather than getting further instances.
       const alwaysDrains = processing.state.featureLevel.has('GREVY_1_1');
       if (!alwaysDrains && !checkUnused(processing, command.value)) return;
     }
@@ -81,7 +84,7 @@ function deleteDistributed(processing: Processing, command: RecordOf<'RESOURCE_D
   acknowledgeDistribution(processing, command);
 }
 
-/** Tells the other partitions which earlier deletions they may forget. */
+/** Returns the key of the oldest pending distribution. The other partitions may forget the deletions before that key. */
 function oldestPendingKeyOf(state: EngineState, deletionKey: Key): Key {
   if (!state.featureLevel.has('GREVY_1_1')) return NO_KEY;
   const [oldest = deletionKey] = state.pendingDistributions.keys();
@@ -127,7 +130,7 @@ function stillRunning(key: Key): string {
   return `Expected to delete resource with key \`${keyToText(key)}\` but there are still running instances`;
 }
 
-/** The definition is draining already, so nothing changes. */
+/** Responds to the repeated deletion of a definition that is already draining. The definition does not change. */
 function repeatDeletion(processing: Processing, value: ValueOf<'RESOURCE_DELETION'>): void {
   if (!value.mayDrain) return processing.rejectAndRespond('INVALID_STATE', stillRunning(value.resourceKey));
   if (value.deletesHistory) {

@@ -21,15 +21,15 @@ type Page = Pick<ScaleValue, 'entities' | 'lastKey'>;
 /** A table whose keys come from the first partition. */
 interface CopiedTable {
   keys(): Iterable<number>;
-  /** None if it does not have the key. */
+  /** Returns the entities to copy for a key, or an empty list if the table does not have the key. */
   entitiesOf(key: Key): readonly CopiedEntity[];
 }
 
-/** What is small enough to travel with the announcement. */
+/** Returns the part of the global state that is small enough to be sent with ANNOUNCE. */
 export function announcedState(state: EngineState, key: Key): Partial<ScaleValue> {
   const { purgedId: purgeId, purgedKey: purgeKey } = state.purges.status;
   const { key: clockKey, isPinned: isClockPinned, valueMs: clockMs } = state.clock.setting;
-  // Each partition takes the other listeners from the settings of its broker.
+  // Only listeners from the API are copied. Each partition reads the configured listeners from its own broker's settings.
   const entities = state.globalListeners.all
     .filter(({ source }) => source === 'API')
     .map((value): CopiedEntity => ({ key, content: { type: 'GLOBAL_LISTENER', value } }));
@@ -37,7 +37,10 @@ export function announcedState(state: EngineState, key: Key): Partial<ScaleValue
   return { purgeId, purgeKey, clockKey, isClockPinned, clockMs, lowestKeyCounter, entities };
 }
 
-/** What has a key between the two, ascending, as far as one page takes it. The `lastKey` of the last page is `endKey`. */
+/**
+ * Returns the next page of entities with keys between `afterKey` and `endKey`, ascending. The `lastKey` of the last page is
+ * `endKey`.
+ */
 export function nextPage(
   { state, environment }: Processing,
   pass: CopyPass,
@@ -97,7 +100,10 @@ function copied<Row>(
   };
 }
 
-/** By process definition. They are copied and not derived, because a name may come from a cluster variable that has changed. */
+/**
+ * Lists the start event subscriptions by definition. They are copied, not derived, because a name may come from a changed cluster
+ * variable.
+ */
 function startEvents(state: EngineState): CopiedTable {
   return {
     keys: () => state.processDefinitions.keys(),
@@ -117,8 +123,8 @@ function startEvents(state: EngineState): CopiedTable {
 }
 
 /**
- * Ascending. A list is made once for each pass. It may keep keys that were deleted since, and a new leader makes it without
- * them; nothing is added before its end.
+ * Caches the ascending keys of the current copy pass. The list may have keys that were deleted since, which a new leader's list
+ * lacks. No key below `endKey` is ever added.
  */
 const KEYS_OF_PASS = new WeakMap<EngineState, { readonly endKey: Key; readonly keys: readonly Key[] }>();
 

@@ -13,7 +13,7 @@ export const announcePartitions = distributedStep('ANNOUNCED', (processing, valu
   const { purgeId, purgeKey, clockKey: key, isClockPinned: isPinned, clockMs: valueMs } = value;
   if (value.lowestKeyCounter > 0)
     processing.event('LOWEST_KEY', 'RAISED', NO_KEY, { counter: value.lowestKeyCounter, previousCounter: 0 });
-  // Read models ignore the records of a partition until it has come to the last purge.
+  // Repeat the last purge here, because read models ignore a partition's records until it has reached that purge.
   if (purgeId > 0) purgePartition(processing, purgeKey, purgeId);
   if (key !== NO_KEY || isPinned || valueMs !== 0) adoptClock(processing, { key, isPinned, valueMs });
   create(processing, value.entities);
@@ -21,7 +21,7 @@ export const announcePartitions = distributedStep('ANNOUNCED', (processing, valu
 
 export const copyDefinitions = distributedStep('DEFINITIONS_COPIED', (processing, { entities }) => {
   const { deletedResources } = processing.state;
-  // A page that was rejected comes again, behind the deletions that have followed it.
+  // Skip deleted entities, because a rejected page is resent and may then arrive after later deletions.
   const isDeleted = ({ key, content }: CopiedEntity): boolean =>
     deletedResources.has(content?.type === 'DECISION' ? content.value.decisionRequirementsKey : key);
   create(
@@ -34,7 +34,7 @@ export const copyStartEvents = distributedStep('START_EVENTS_COPIED', (processin
   const definitionKeys = entities.flatMap(({ content }) =>
     content !== null && 'processDefinitionKey' in content.value ? [content.value.processDefinitionKey] : [],
   );
-  // The deletion of a later version may have opened them already.
+  // The deletion of a later version may already have opened these subscriptions.
   closeStartEventSubscriptions(processing, [...new Set(definitionKeys)]);
   create(processing, entities);
 });
@@ -66,7 +66,7 @@ function distributedStep(
   };
 }
 
-/** The events are those of a deployment or of a client's change, so read models and exporters need nothing else. */
+/** Writes the copied entities with ordinary CREATED events, so that read models and exporters need no special handling. */
 function create(processing: Processing, entities: readonly CopiedEntity[]): void {
   for (const { key, content } of entities) {
     if (content === null) continue;

@@ -48,7 +48,7 @@ export const scaleUp: CommandHandler<'SCALE'> = {
   },
 };
 
-/** What SCALE QUERY responds with. */
+/** Builds the response to SCALE QUERY. */
 export function scalingProgress(partition: Pick<Processing, 'state' | 'environment'>): ScaleValue {
   return scaleValue.create({
     partitionCount: currentPartitionCount(partition),
@@ -56,7 +56,7 @@ export function scalingProgress(partition: Pick<Processing, 'state' | 'environme
   });
 }
 
-/** Every receiver has acknowledged the step that was distributed under this key. */
+/** Takes the next step of a scale-up, after every receiver has acknowledged the step with this key. */
 export function continueScaleUp(processing: Processing, key: Key, step: string, value: ScaleValue): void {
   const { partitionCount, lastKey, endKey } = value;
   const counts = { partitionCount, readyPartitionCount: value.readyPartitionCount };
@@ -73,7 +73,8 @@ export function continueScaleUp(processing: Processing, key: Key, step: string, 
       endKey,
     );
   } else if (step === 'COPY_DEFINITIONS') {
-    // It also covers what was deployed since the announcement, for which the receivers have opened no subscriptions.
+    // The new end key also covers definitions deployed since the announcement, for which the receivers have opened no
+    // subscriptions.
     distributePage(processing, 'COPY_START_EVENTS', counts, NO_KEY, processing.newKey());
   } else {
     distributeStep(processing, 'FINISH', processing.newKey(), counts, newPartitions(counts));

@@ -49,7 +49,10 @@ export const resumeSchedule: CommandHandler<'SCHEDULE'> = {
   },
 };
 
-/** Rejects the command unless it names a timer start event, or a pause that an earlier version has left. */
+/**
+ * Finds the schedules of a process. It rejects the command unless it names a timer start event, or a pause from an earlier
+ * version.
+ */
 function findSchedules(processing: Processing, value: ScheduleValue, verb: string): Schedules | undefined {
   const { state } = processing;
   const { bpmnProcessId, tenantId, elementId } = value;

@@ -78,7 +78,9 @@ function entryOf(evaluator: Evaluator, { key, value, isSuspended }: Timer): Sche
   };
 }
 
-/** Without a cycle that can be evaluated, only the waiting run is known. A parked timer has none. */
+/**
+ * Lists the next runs of a timer. If its cycle cannot be evaluated, only the pending run is listed; a parked timer has no runs.
+ */
 function nextRuns(
   { dueDate, repetitions }: Timer['value'],
   cycle: Cycle | undefined,

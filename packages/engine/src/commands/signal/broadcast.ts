@@ -19,7 +19,7 @@ import type { CommandHandler } from '../handler.js';
 
 type Signal = ValueOf<'SIGNAL'>;
 
-/** When the waiting elements are triggered. */
+/** Selects whether the waiting elements are triggered in this batch or in later batches. */
 type Triggering = 'at once' | 'in further batches';
 
 const broadcastInFurtherBatches = broadcasting('in further batches');
@@ -54,12 +54,12 @@ function broadcasting(triggering: Triggering): CommandHandler<'SIGNAL'> {
   };
 }
 
-/** A signal stays within its tenant (spec 12 §12.13). */
+/** Returns the subscriptions to a signal, which reaches only its own tenant (spec 12 §12.13). */
 function subscriptionsTo({ state }: Processing, signal: Signal): readonly SignalSubscription[] {
   return state.signalSubscriptions.ofSignal(signal.signalName, signal.tenantId);
 }
 
-/** Only the partition that was asked first starts processes. */
+/** Delivers a distributed signal to waiting elements. Only the partition that first received the signal starts processes. */
 function broadcastDistributed(
   processing: Processing,
   command: RecordOf<'SIGNAL'>,
@@ -110,7 +110,10 @@ function startBySignal(processing: Processing, { value }: SignalSubscription, si
   );
 }
 
-/** The client has its response before other partitions get the signal, so they skip the instances that it may not update. */
+/**
+ * Distributes a signal with the sender's permitted processes. The client already has its response, so other partitions skip the
+ * instances that it may not update instead of rejecting the signal.
+ */
 function distributeSignal(processing: Processing, signalKey: Key, signal: Signal): void {
   const permittedProcessIds = processing.permittedProcessIds('UPDATE_PROCESS_INSTANCE');
   const value =

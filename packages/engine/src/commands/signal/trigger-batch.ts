@@ -18,7 +18,7 @@ export const triggerSignalBatch: CommandHandler<'SIGNAL'> = {
       triggerWaitingElement(processing, subscription, value);
   },
 
-  /** Large variables: the part is divided again. */
+  /** Splits the subscriptions again if the batch overflows, which large variables can cause. */
   onError(processing, { key, value }, error) {
     const subscriptions = stillWaiting(processing, value);
     if (!(error instanceof BatchSizeExceededError) || subscriptions.length < 2) return false;

@@ -9,18 +9,18 @@ import type { EngineState } from '../../state/engine-state.js';
 import { isPausedStartTimer, type Timer } from '../../state/timers.js';
 import { trigger } from './trigger.js';
 
-/** Timers that the rejection of an ambiguous command names. */
+/** The maximum number of timers that the rejection of an ambiguous command lists. */
 const LISTED_TIMERS = 5;
 
 /** The timers that a command matches. All of them belong to one process. */
 interface MatchingTimers {
   readonly timers: readonly Timer[];
   readonly bpmnProcessId: string;
-  /** How a rejection begins. */
+  /** The beginning of a rejection message for this command. */
   readonly expected: string;
 }
 
-/** In a cycle it takes the place of the waiting occurrence, and the later ones keep their times. */
+/** Fires a timer at once. In a cycle this replaces the pending occurrence, and later occurrences keep their times. */
 export const fireTimer = guarded<'TIMER', MatchingTimers>({
   find: (processing, command) => findTimers(processing, command, 'fire'),
   needs: toOperateTimer,
@@ -75,13 +75,15 @@ function noSuchTimer(expected: string): Rejection {
   return notFound(`${expected} no such timer was found`);
 }
 
-/** The timer of a start event starts an instance. */
+/** Returns the permission to operate a timer. A start timer needs the permission to create instances, because it starts one. */
 function toOperateTimer(matching: MatchingTimers): readonly NeededPermission[] {
   const isOfStartEvent = matching.timers[0]?.value.elementInstanceKey === NO_KEY;
   return [onProcess(isOfStartEvent ? 'CREATE_PROCESS_INSTANCE' : 'UPDATE_PROCESS_INSTANCE', matching)];
 }
 
-/** Rejects the command unless it matches one timer. The rejection names the timers, so permissions are checked before. */
+/**
+ * Returns the single matching timer, or rejects the command. The rejection lists timers, so permissions must be checked first.
+ */
 function onlyTimer(processing: Processing, { timers, expected }: MatchingTimers): Timer | undefined {
   if (timers.length === 1) return timers[0];
   if (timers.length === 0) {
@@ -98,7 +100,10 @@ function onlyTimer(processing: Processing, { timers, expected }: MatchingTimers)
   return undefined;
 }
 
-/** The element is the timer event, or the activity, gateway or scope that waits for it. Without one, all timers match. */
+/**
+ * Returns the timers that a command matches. Its element id may name the timer event, or the activity, gateway or scope that
+ * waits for it. An empty id matches all timers of the instance.
+ */
 function matchingTimers(state: EngineState, { key, value }: RecordOf<'TIMER'>): readonly Timer[] {
   if (key !== NO_KEY) {
     const timer = state.timers.get(key);

@@ -32,7 +32,7 @@ export const triggerTimer: CommandHandler<'TIMER'> = {
     } else if (isTimerOutOfTurn(processing.state, timer)) {
       noteMissedEvent(processing, timer.value.processInstanceKey, key);
     } else if (trigger(processing, timer, processing.now) === undefined) {
-      // The timer stays, and rests until its element can take the event (ADR 266).
+      // The timer stays in the state, and is not triggered again until its element can accept the event (ADR 266).
       processing.reject(
         'INVALID_STATE',
         `Expected to trigger a timer with key '${keyToText(key)}', but the timer is not active anymore`,
@@ -42,8 +42,9 @@ export const triggerTimer: CommandHandler<'TIMER'> = {
 };
 
 /**
- * Returns the value of TRIGGERED; undefined, with nothing written, if the element cannot take the event.
- * @param firedAtMs a cycle goes on with its first occurrence after this time
+ * Triggers a timer, and returns the value of TRIGGERED. If the element cannot accept the event, it writes nothing and returns
+ * undefined.
+ * @param firedAtMs a cycle continues with its first occurrence after this time
  */
 export function trigger(
   processing: Processing,

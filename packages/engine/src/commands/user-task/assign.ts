@@ -1,4 +1,4 @@
-/** USER_TASK ASSIGN and CLAIM: somebody gets the task, or, with an empty assignee, nobody has it any more (spec 31 §4). */
+/** USER_TASK ASSIGN and CLAIM: assigns a task, or unassigns it if the assignee is empty (spec 31 §4). */
 import type { UserTaskValue } from '@grevy/protocol';
 import { guarded } from '../../permissions/guarded.js';
 import { assignmentRejection } from '../../permissions/task-list-commands.js';
@@ -8,7 +8,7 @@ import { changeAttributes, checkUnchanging, expected, findUserTask } from './req
 export const assignUserTask = guarded<'USER_TASK', UserTaskValue>({
   find: (processing, { key }) => findUserTask(processing, key, 'assign'),
   needs(task, { value }, granted) {
-    // Whoever may claim a task may also give it back.
+    // The permission to claim a task also allows users to unassign themselves.
     const isOwnReturn = value.assignee === '' && task.assignee === granted.username;
     return toChangeUserTask(isOwnReturn ? 'CLAIM' : 'UPDATE', task, granted);
   },
@@ -21,7 +21,7 @@ export const assignUserTask = guarded<'USER_TASK', UserTaskValue>({
   },
 });
 
-/** Of several claims at once the first one wins. */
+/** Claims an unassigned task. Of several concurrent claims, the first wins. */
 export const claimUserTask = guarded<'USER_TASK', UserTaskValue>({
   find: (processing, { key }) => findUserTask(processing, key, 'claim'),
   // The permission to claim allows a claim only for oneself.

@@ -26,7 +26,10 @@ export const completeUserTask = guarded<'USER_TASK', UserTaskValue>({
   },
 });
 
-/** A gateway cannot tell the two kinds of tasks apart. For a job-based one the log gets the records of a completed job. */
+/**
+ * Completes a job-based task as a job. A gateway cannot distinguish the two kinds of task, so it sends USER_TASK COMPLETE for
+ * both.
+ */
 function completeJobOfTask(
   processing: Processing,
   command: CheckedCommand<'USER_TASK'>,

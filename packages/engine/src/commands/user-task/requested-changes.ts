@@ -46,7 +46,7 @@ export function expected(verb: string, key: Key): string {
   return `Expected to ${verb} user task with key '${keyToText(key)}'`;
 }
 
-/** The task that a job stands for, with what people have changed in it; it has the key of the job. */
+/** Returns the user task that a job represents, including later changes to its attributes. The task has the key of the job. */
 export function jobBasedUserTask(processing: Processing, jobKey: Key): UserTaskValue | undefined {
   const { state } = processing;
   const job = state.jobs.get(jobKey)?.value;
@@ -74,7 +74,7 @@ export function changeAttributes(
   processing.respond('USER_TASK', finalIntent, userTaskKey, value);
 }
 
-/** Begins the change of a native task. The client is answered when it has ended. */
+/** Begins the change of a native task. The client gets its response when the change has ended. */
 export function requestChange(
   processing: Processing,
   intent: 'ASSIGNING' | 'CLAIMING' | 'UPDATING' | 'COMPLETING',

@@ -1,6 +1,6 @@
 /**
- * USER_TASK COMPLETE_TASK_LISTENER and DENY_TASK_LISTENER: what a listener has decided takes effect (spec 31 §5). Both are
- * processed inside the completion of its job, so the change that they are for is still under way.
+ * USER_TASK COMPLETE_TASK_LISTENER and DENY_TASK_LISTENER: apply a listener's result (spec 31 §5). Both are processed inside the
+ * completion of the listener's job, so the task's change is still pending.
  */
 import { withAddedGroupsResolved } from '../../behaviours/user-tasks/candidate-groups.js';
 import { differingAttributes, withAttributes } from '../../behaviours/user-tasks/user-task-attributes.js';

@@ -36,7 +36,8 @@ export const correctVariables = guarded<'VARIABLE_DOCUMENT', ReadonlyMap<Key, In
     if (plan instanceof Rejection) return reject(processing, value, plan);
     const redirection = redirectionIn(processing, allWritesOf(plan));
     if (redirection !== undefined) return reject(processing, value, redirection);
-    // Neither the report, nor the conditions and the loops that read the new values, must pay for the plan.
+    // Renew the budget, so that planning does not use up the budget of the report, or of conditions and loops that read the new
+    // values.
     processing.expressionBudget.renew();
     const report = value.reportsResult ? reportOn(processing, plan, edits.compared) : '';
     processing.expressionBudget.renew();

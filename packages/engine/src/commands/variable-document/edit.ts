@@ -29,7 +29,10 @@ import { reject } from './typed-rejections.js';
 
 type Request = ValueOf<'VARIABLE_DOCUMENT'>;
 
-/** @param variables those of the request, with the stored values in place of their placeholders */
+/**
+ * Applies an edit to the variables of a scope.
+ * @param variables the request's variables, with the stored values in place of their placeholders
+ */
 export function editVariables(
   processing: Processing,
   instance: ElementInstance,
@@ -137,7 +140,10 @@ function findVariables(
   return found instanceof Rejection ? found : { ...found, skipped };
 }
 
-/** As in an ordinary update: the innermost scope that has the variable, or else the process instance. */
+/**
+ * Returns the scope that an ordinary update would write a variable to: the innermost scope that has it, or else the process
+ * instance.
+ */
 function ownerOf(
   name: string,
   scope: ElementContext,
@@ -148,7 +154,7 @@ function ownerOf(
   return scopes.findLast((each) => localValue(each, name) !== undefined) ?? scopes[0] ?? scope;
 }
 
-/** If the request were sent twice, its repetition would remove the outer variable that the first removal has uncovered. */
+/** Whether a removal names a variable that several scopes have. A repeated request would then remove the outer variable too. */
 function isAmbiguousRemoval(
   { path, value, scopeKey }: ScopedEdit,
   scopes: readonly ElementContext[],

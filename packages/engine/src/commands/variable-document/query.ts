@@ -1,6 +1,6 @@
 /**
- * VARIABLE_DOCUMENT QUERY: a dry run. The leader processes the real command and rolls it back, so the sender gets the very response
- * that the command would get. Nothing is written to the log, which would keep the values that a person only tries out (ADR 312).
+ * VARIABLE_DOCUMENT QUERY: a dry run. The leader processes the real command and rolls it back, so the sender gets exactly the
+ * command's response. Nothing is logged, because the log would keep values that a user only tries out (ADR 312).
  */
 import { type CommandRequest, NO_KEY, type RecordOf } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
@@ -14,7 +14,10 @@ import type { EngineResponse, RequestId } from '../../kernel/responses.js';
 import { correctVariables } from './correct.js';
 import { updateVariables } from './update.js';
 
-/** @param position the position that the command would have */
+/**
+ * Runs a variable change as a dry run, and returns its response.
+ * @param position the log position that the command would have
+ */
 export function queryVariableChange(
   { state, environment, chains }: Engine,
   {
@@ -75,7 +78,7 @@ export function queryVariableChange(
     } finally {
       state.rollback();
     }
-    // The listeners of a user task would have their turn first.
+    // For a user task with listeners, the response is stored until they have run, so it is read from the awaited results.
     const [record] = [...(processing.newAwaitedResults?.values() ?? [])].flatMap(
       ({ response }) => response ?? [],
     );

@@ -4,12 +4,18 @@ import type { Processing } from '../../kernel/processing.js';
 import type { UserTask } from '../../state/user-tasks.js';
 import { checkUnchanging, requestChange } from '../user-task/requested-changes.js';
 
-/** The variables that an incident asks for cannot wait for the listeners, which wait for the incident. */
+/**
+ * Returns the user task whose listeners must approve an update. A scope with an incident is exempt, because the listeners wait
+ * for the incident, and the incident may need the variables.
+ */
 export function taskToUpdate({ state }: Processing, scopeKey: Key): UserTask | undefined {
   return state.incidentOfElement(scopeKey) === undefined ? state.userTasks.ofElement(scopeKey) : undefined;
 }
 
-/** @param report for the response, which is sent when the listeners are done */
+/**
+ * Sets variables through an update of the user task.
+ * @param report the report for the response, which is sent when the listeners are done
+ */
 export function updateVariablesOfTask(
   processing: Processing,
   { value: task }: UserTask,

@@ -1,4 +1,7 @@
-/** Rejects a correction or an edit. The log has the reason in words, and a sender that asks for it gets a typed one (spec 13 §9.7). */
+/**
+ * Rejects a correction or an edit. The log gets the reason as text, and a sender can also request a structured reason (spec 13
+ * §9.7).
+ */
 import { NO_KEY, type RecordOf, VALUE_TYPES, type ValueOf } from '@grevy/protocol';
 import { encodeCorrectionReason } from '@grevy/protocol/correction-reason';
 import { CorrectionRejection } from '../../corrections/rejection.js';

@@ -21,7 +21,7 @@ import { reject, rejectIfBudgetSpent, rejectTooLarge } from './typed-rejections.
 
 export const updateVariables = guarded<'VARIABLE_DOCUMENT', ElementInstance>({
   find(processing, { value: { scopeKey } }) {
-    // A terminating scope counts: the incident of a `canceling` listener may need a variable in it (spec 31 §5).
+    // A terminating scope is accepted, because the incident of a `canceling` listener may need a variable in it (spec 31 §5).
     const scope = processing.state.elementInstances.get(scopeKey);
     if (scope !== undefined && processing.isAuthorizedFor(scope.value.tenantId)) return scope;
     return notFound(
@@ -47,7 +47,7 @@ export const updateVariables = guarded<'VARIABLE_DOCUMENT', ElementInstance>({
   onTooLarge: (processing, command) => command.value.reportsResult && rejectTooLarge(processing, command),
 });
 
-/** Each variable with the scope that already has it. */
+/** Yields each variable of an update with the scope that already has it, or else with the update's own scope. */
 function* writesOf(
   { state }: Processing,
   { scopeKey, updateSemantics, variables }: ValueOf<'VARIABLE_DOCUMENT'>,

@@ -1,6 +1,6 @@
 /**
- * Throwing an escalation (spec 11 §11.12). The event goes on unless an interrupting event catches the escalation, even
- * if that one can no longer be triggered: then it stays until it is terminated with its scope.
+ * Throws an escalation (spec 11 §11.12). The throw event continues unless an interrupting event catches the escalation. In that
+ * case it stays until it is terminated with its scope, even if the catch event can no longer be triggered.
  */
 import type { EscalationThrowDefinition } from '@grevy/bpmn';
 import { EMPTY_DOCUMENT, type ValueOf } from '@grevy/protocol';
@@ -14,7 +14,7 @@ import type { ThrowEvent } from './throw-event.js';
 export const throwEscalation: ElementProcessor<ThrowEvent<EscalationThrowDefinition>, string> = {
   evaluate: ({ processing, element, key }) => evaluateString(processing, element.event.escalationCode, key),
 
-  /** The ESCALATION record comes behind the records of the trigger. */
+  /** Triggers the catch event, and then writes the ESCALATION record. */
   afterActivated(context, escalationCode) {
     const { processing, value } = context;
     const found = findEscalationCatchEvent(processing.state, escalationCode, value.flowScopeKey);

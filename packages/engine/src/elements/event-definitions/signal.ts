@@ -7,7 +7,7 @@ import { localDocument } from '../../state/variable-scopes.js';
 import type { ElementProcessor } from '../element.js';
 import type { ThrowEvent } from './throw-event.js';
 
-/** The records that start a process instance, without its variables. */
+/** The estimated size of the records that start a process instance, without its variables. */
 const START_RECORDS_BYTES = 1024;
 
 export const throwSignal: ElementProcessor<ThrowEvent<SignalEventDefinition>, string> = {
@@ -16,7 +16,7 @@ export const throwSignal: ElementProcessor<ThrowEvent<SignalEventDefinition>, st
   /** The signal carries the variables that are local to the event: the results of its input mappings. */
   beforeActivated({ processing, key, value }, signalName) {
     const variables = localDocument(processing.state, key);
-    // One compact batch starts all processes, after the event has gone on. If that would not fit, the event gets the incident now.
+    // A later compact batch starts all subscribed processes. If they would not fit into it, this event gets the incident now.
     const starts = processing.state.signalSubscriptions
       .ofSignal(signalName, value.tenantId)
       .filter((each) => each.value.catchEventInstanceKey === NO_KEY);

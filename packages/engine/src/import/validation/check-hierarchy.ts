@@ -8,7 +8,7 @@ import { checkEntry } from './entry-rules.js';
 import { Hierarchy } from './hierarchy.js';
 import { checkRest } from './rest-rules.js';
 
-/** Each pass relies on the one before, and runs only if that has found nothing. */
+/** The validation passes. Each relies on the earlier passes, and runs only if they have not rejected the hierarchy. */
 const PASSES: readonly ((hierarchy: Hierarchy) => void)[] = [
   checkElements,
   (hierarchy) => hierarchy.entries.forEach(({ type, value }) => checkEntry(hierarchy, type, value)),

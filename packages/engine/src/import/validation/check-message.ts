@@ -10,7 +10,10 @@ import type { Processing } from '../../kernel/processing.js';
 import { Findings } from '../findings.js';
 import { areDates, isTenantId, keyViolation } from './source-values.js';
 
-/** @param knowsInstances false in a dry run, which keeps no hierarchy */
+/**
+ * Returns the findings for a buffered message or a start lock.
+ * @param knowsInstances false in a dry run, which keeps no hierarchy
+ */
 export function checkMessage(
   { state, environment }: Processing,
   entry: MessageEntry,

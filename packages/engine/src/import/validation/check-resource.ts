@@ -51,7 +51,7 @@ export function keyOfResource({ type, value }: ResourceEntry): Key {
   }
 }
 
-/** The entry as it is to be written, with its checksum and semantics level; or why it is rejected. */
+/** Returns the entry completed with its checksum and semantics level, or the findings that reject it. */
 export function checkResource(processing: Processing, entry: ResourceEntry): ResourceEntry | Findings {
   try {
     if (entry.type !== 'DELETED_VERSION') return completedFile(processing, entry);
@@ -105,7 +105,10 @@ function completedFile(processing: Processing, entry: FileEntry): FileEntry {
   }
 }
 
-/** A partition that is added gets its copies by ascending keys of the first partition (ADR 165). */
+/**
+ * Checks that a resource's keys are unused keys of partition 1, because added partitions copy resources in the order of those
+ * keys (ADR 165).
+ */
 function checkKey(state: EngineState, key: Key, deploymentKey: Key): void {
   for (const each of deploymentKey === NO_KEY ? [key] : [key, deploymentKey]) {
     const violation = keyViolation(state, each, IMPORT_PARTITION_ID);
@@ -129,7 +132,8 @@ function readFile({ state, environment, feelRuntime }: Processing, entry: FileEn
   // A file that is bound to others of its deployment has both a resource and a rejection, because it is read alone.
   if (read?.resource !== undefined) return read.resource;
   const problem = read?.rejection?.block.trim();
-  // Without any cluster variables, the expressions that read them are not judged.
+  // Without cluster variables, expressions that read them are not checked. So a second read shows whether these variables cause
+  // the error.
   throw readWith({})?.resource === undefined
     ? new ResourceViolation('rejected-model', `cannot be deployed: ${problem}`)
     : new ResourceViolation(

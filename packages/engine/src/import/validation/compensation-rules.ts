@@ -7,7 +7,10 @@ type Subscription = EntryOf<'COMPENSATION_SUBSCRIPTION'>;
 
 const SUBJECT = 'The compensation subscription';
 
-/** @param instance the process instance of the subscription */
+/**
+ * Validates one compensation subscription.
+ * @param instance the process instance of the subscription
+ */
 export function checkCompensation(hierarchy: Hierarchy, instance: Node, { key, value }: Subscription): void {
   const { state, environment, nodes, findings } = hierarchy;
   const { compensableActivityId, compensableActivityInstanceKey: activityKey, compensationHandlerId } = value;

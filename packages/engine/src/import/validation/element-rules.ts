@@ -97,7 +97,7 @@ function elementIn(
   if (found === undefined || found.elementType === 'SEQUENCE_FLOW') return undefined;
   const isInner = found.elementType === 'MULTI_INSTANCE_BODY' && bpmnElementType !== 'MULTI_INSTANCE_BODY';
   const element = isInner ? found.innerActivity : found;
-  // Versions of Zeebe differ in the event types of their records. The engine acts only on these two.
+  // Versions of Zeebe record different event types, so only the two types that the engine acts on are compared.
   const agrees = (['TERMINATE', 'LINK'] as const).every(
     (type) => (bpmnEventType === type) === (element.eventType === type),
   );
@@ -146,7 +146,10 @@ function checkProcessInstance(hierarchy: Hierarchy, node: Node, caller: Node | u
     hierarchy.report('call-depth', entry, `is more than ${maxCallDepth} calls deep`);
 }
 
-/** @param isHandler a compensation handler runs in the scope of its throw event, wherever it is drawn */
+/**
+ * Checks that an element instance lies in the right scope.
+ * @param isHandler whether it is a compensation handler, which runs in the scope of its throw event, wherever it is drawn
+ */
 function checkPlace(
   hierarchy: Hierarchy,
   node: Node,

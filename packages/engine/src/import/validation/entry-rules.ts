@@ -32,7 +32,7 @@ export function checkEntry<T extends InstanceEntry['type']>(
 }
 
 const RULES: Rules = {
-  // element-rules.ts has checked them before all other entries.
+  // element-rules.ts has checked the element instances before all other entries.
   ELEMENT_INSTANCE: () => undefined,
 
   WAITING_TOKENS(hierarchy, { scopeKey, sequenceFlowId, count }) {
@@ -258,7 +258,7 @@ function ownerOfEntity(
     : undefined;
 }
 
-/** Clients complete a job and a user task with the same command. */
+/** Whether a job or a user task has this key. They must not share a key, because clients complete both with the same command. */
 function isWorkKey({ state }: Hierarchy, key: Key): boolean {
   return state.jobs.has(key) || state.userTasks.native.has(key);
 }
@@ -333,7 +333,9 @@ function areTextHeaders(headers: JsonDocument): boolean {
   return documentEntries(headers).every(([, text]) => text.startsWith('"'));
 }
 
-/** The lists of a job-based task are parsed from its headers, and may be any JSON. */
+/**
+ * Whether the priority and candidate lists are valid. A job-based task's lists are parsed from its headers, and may be any JSON.
+ */
 function areTaskAttributes({
   priority,
   candidateGroupsList,
@@ -345,7 +347,7 @@ function areTaskAttributes({
   return isPriority && areNames(candidateGroupsList) && areNames(candidateUsersList);
 }
 
-/** A form that does not exist may have been deleted. */
+/** Whether the form belongs to another tenant. A missing form is accepted, because it may have been deleted. */
 function isForeignForm({ state }: Hierarchy, formKey: Key, tenantId: string): boolean {
   return (state.forms.get(formKey)?.value.tenantId ?? tenantId) !== tenantId;
 }

@@ -12,7 +12,7 @@ export interface Node {
   readonly entry: ImportedElementInstance;
   readonly process: ExecutableProcess;
   readonly element: ExecutableProcess | FlowNode;
-  /** 1 within the root instance. */
+  /** The depth in the call hierarchy, which is 1 within the root instance. */
   readonly callDepth: number;
   readonly children: Node[];
   /** The process instance that a call activity has started. */
@@ -24,7 +24,7 @@ export interface Node {
   jobIncident?: EntryOf<'INCIDENT'>;
   /** Whether it is a throw event that waits for compensation handlers. */
   isCompensating?: true;
-  /** By sequence flow. */
+  /** The number of waiting tokens, by sequence flow id. */
   tokens?: Map<string, number>;
   subscribedEventIds?: Set<string>;
   triggeredElementIds?: Set<string>;
@@ -63,7 +63,9 @@ export class Hierarchy {
     );
   }
 
-  /** Whether the key is valid, and has been used neither by this hierarchy nor in the state. If not, there is a finding. */
+  /**
+   * Reserves a key, and returns whether it is valid and unused in both this hierarchy and the state. If not, it adds a finding.
+   */
   claimKey(subject: string, key: Key, isInState: boolean): boolean {
     const violation = keyViolation(this.state, key, this.environment.partitionId);
     const isTaken = isInState || this.#keys.has(key);
@@ -73,13 +75,16 @@ export class Hierarchy {
     return violation === undefined && !isTaken;
   }
 
-  /** Whether nothing else of this type has this name in the element instance. */
+  /** Reserves a name in an element instance, and returns whether no other entry of this type has it. */
   claimName(type: InstanceEntry['type'], scopeKey: Key, name: string): boolean {
     const count = this.#names.size;
     return this.#names.add(`${type} ${scopeKey} ${name}`).size > count;
   }
 
-  /** The element instance that an entry belongs to. Undefined, with a finding, if the entry reaches beyond the hierarchy. */
+  /**
+   * Returns the element instance that owns an entry. If the owner is not in the hierarchy, it adds a finding and returns
+   * undefined.
+   */
   ownerOf(subject: string, key: Key, ownerKey: Key, named: OwnerFields): Node | undefined {
     const node = this.nodes.get(ownerKey);
     if (node === undefined) {

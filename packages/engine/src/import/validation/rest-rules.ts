@@ -36,7 +36,7 @@ function listenerStatesOf({ element }: Node): Partial<Record<JobListenerEventTyp
   return element.elementType === 'PROCESS' ? { ...states, CANCEL: 'ELEMENT_TERMINATING' } : states;
 }
 
-/** The `cancel` listeners of a process run after its last child has ended. */
+/** Whether a process is at its `cancel` listeners, which run after its last child has ended. */
 function isAtCancelListeners({ entry, element, children }: Node): boolean {
   return (
     entry.state === 'ELEMENT_TERMINATING' && element.listeners.cancel.length > 0 && children.length === 0
@@ -57,14 +57,14 @@ function jobViolation(node: Node): Violation {
 
   if (jobKind === 'EXECUTION_LISTENER') {
     const state = listenerStatesOf(node)[jobListenerEventType];
-    // Without the count, the listener would run once more.
+    // The running listener must be counted in `startedListeners`, or else it would run again.
     const isAwaited = entry.state === state && entry.startedListeners > 0;
     return isAwaited
       ? undefined
       : ['inconsistent-entry', 'has the job of an execution listener that it does not wait for'];
   }
   if (jobKind === 'TASK_LISTENER') {
-    // A migration to a task without listeners leaves the job, and no count.
+    // After a migration to a task without listeners, the listener's job remains but the count is zero.
     const event = jobListenerEventType.toLowerCase();
     const hasListeners =
       'task' in element &&
@@ -100,7 +100,7 @@ function userTaskViolation({ entry, element, userTask, job, incident }: Node): V
     : ['not-at-rest', `is in state ${entry.state}, and its user task goes on from ${userTask.state}`];
 }
 
-/** Resolving an incident repeats the step that has failed, so there must be one. */
+/** Returns a violation if an element has an incident, but no failed step that resolving the incident could repeat. */
 function incidentViolation(node: Node): Violation {
   const { entry, element, incident, userTask, job } = node;
   if (incident === undefined) return undefined;

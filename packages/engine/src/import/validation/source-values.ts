@@ -8,7 +8,10 @@ import {
 } from '@grevy/protocol';
 import type { EngineState } from '../../state/engine-state.js';
 
-/** A higher counter could be issued by the target as well. Undefined if the key is valid. */
+/**
+ * Returns why a key is invalid, or undefined. A counter above the source's highest is invalid, because the target could issue it
+ * too.
+ */
 export function keyViolation({ imports }: EngineState, key: Key, partitionId?: number): string | undefined {
   if (partitionOfKey(key) < 1 || counterOfKey(key) < 1) return 'has no valid key';
   if (partitionId !== undefined && partitionOfKey(key) !== partitionId)
@@ -18,12 +21,15 @@ export function keyViolation({ imports }: EngineState, key: Key, partitionId?: n
     : undefined;
 }
 
-/** Whether every one of these can be shown as a date. */
+/** Whether all of the timestamps lie in the range of valid dates. */
 export function areDates(...epochMs: readonly number[]): boolean {
   return epochMs.every((time) => time >= -MAX_EPOCH_MS && time <= MAX_EPOCH_MS);
 }
 
-/** The source's `id-validation-pattern` is unknown here and may allow any printable character (spec 32 §1). */
+/**
+ * Whether a tenant id is acceptable. The source's `id-validation-pattern` is unknown, so any printable character is allowed (spec
+ * 32 §1).
+ */
 export function isTenantId(tenantId: string): boolean {
   return tenantId.length <= MAX_IDENTITY_ID_LENGTH && /^\P{Cc}+$/u.test(tenantId);
 }

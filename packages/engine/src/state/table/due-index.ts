@@ -1,4 +1,4 @@
-/** The entities that become due, in the order in which they do: timers, job deadlines, message expiry, … */
+/** An index of entities by the time at which they become due, such as timers, job deadlines and message expiry. */
 
 import { NO_TUPLE, SortedTuples, type TuplePosition } from './sorted-tuples.js';
 import type { TableIndex } from './table-index.js';
@@ -38,9 +38,9 @@ export class DueIndex<V extends Entity> implements TableIndex<V> {
   }
 
   /**
-   * The keys whose first order number is at most `bound`, in due order, one at a time. The table may change
-   * between two steps: what is added further on is visited, what was removed is not.
-   * @param after where to continue, in an index whose order is one number
+   * Yields the keys whose first order number is at most `bound`, in due order. The table may change during the iteration: entries
+   * added ahead of the cursor are visited, and removed entries are not.
+   * @param after the position to continue after, in an index whose order is one number
    */
   *dueKeys(bound: number, after?: readonly [order: number, key: number]): Generator<number, void, undefined> {
     const members = this.#members;

@@ -19,12 +19,12 @@ import type { Entity, TableCodec } from './table-codec.js';
 import type { TableContext } from './table-context.js';
 import type { Undoable } from './undo-journal.js';
 
-/** What an entity takes of the heap besides its documents, with its place in a page: the mean of a waiting instance. */
+/** The estimated heap size of an entity and its slot, without its documents. It is the mean for a waiting instance. */
 const ENTITY_BYTES = 350;
 
 /**
- * A large document counts several times. Until a checkpoint is committed, the store has a copy of it, and the buffers in which it
- * got there are freed late, because the garbage collector sees little of them.
+ * Documents of this size count several times against the memory budget. The store holds a copy until a checkpoint is committed,
+ * and the buffers used for the transfer are freed late, because the garbage collector barely sees their size.
  */
 const LARGE_DOCUMENT_BYTES = 32 * 1024;
 const LARGE_DOCUMENT_WEIGHT = 3;
@@ -41,7 +41,7 @@ export abstract class EntityTable<K extends number | string, S extends number | 
   readonly #codec: TableCodec<V>;
   readonly #pages = new Map<number, Page<S, V>>();
   readonly #pageParts: PageParts<S, V>;
-  /** Undefined for a table whose pages all stay in memory. */
+  /** Records which keys the checkpoint has. It is undefined for a table whose pages all stay in memory. */
   readonly #storage: PageStorage<S> | undefined;
   #recentPage: Page<S, V> | undefined;
   #keptPage: Page<S, V> | undefined;
@@ -56,7 +56,7 @@ export abstract class EntityTable<K extends number | string, S extends number | 
   readonly #dirtyPages: [Page<S, V>[], Page<S, V>[]] = [[], []];
   /** Index of the next frozen page to encode; `undefined` when no checkpoint is being written. */
   #nextFrozenPage: number | undefined;
-  /** What is left to encode of the page before it, the last entity first. */
+  /** The entities of the current frozen page that are still to be encoded, in reverse order. */
   #frozenEntities: (readonly [K, V | undefined])[] = [];
 
   protected constructor(
@@ -124,7 +124,7 @@ export abstract class EntityTable<K extends number | string, S extends number | 
     if (previous !== value) this.#change(key, previous, value);
   }
 
-  /** Replaces an entity that must exist by what `change` makes of it, and returns that. */
+  /** Replaces an existing entity by the result of `change`, and returns that result. */
   update(key: K, change: (value: V) => V): V {
     const previous = this.getOrThrow(key);
     const value = change(previous);
@@ -148,7 +148,7 @@ export abstract class EntityTable<K extends number | string, S extends number | 
     for (const key of this.keys()) yield [key, this.getOrThrow(key)];
   }
 
-  /** Numeric keys ascend. It reads no evicted entity back. */
+  /** Yields all keys without reading evicted entities back. Numeric keys come in ascending order. */
   keys(): Generator<K> {
     return this.keysFromPage(-Infinity);
   }
@@ -333,7 +333,7 @@ export abstract class EntityTable<K extends number | string, S extends number | 
     else this.#keepPage(page);
   }
 
-  /** An empty page is kept while it is the last one written to: the next key will most likely need it. */
+  /** Keeps the page that was last written to, even if it is empty, because the next key will most likely need it. */
   #keepPage(page: Page<S, V>): void {
     const kept = this.#keptPage;
     if (kept === page) return;
@@ -350,7 +350,7 @@ export abstract class EntityTable<K extends number | string, S extends number | 
     }
     const dirty = page.dirty[this.#generation];
     if (value === undefined && !isFrozen && !page.stored.has(slot)) {
-      // Born and gone between two checkpoints: the store never hears of it.
+      // The entity was created and deleted between two checkpoints, so the store needs no change.
       dirty.delete(slot);
       return;
     }
@@ -364,7 +364,10 @@ export abstract class EntityTable<K extends number | string, S extends number | 
     this.#dirtyPages[generation].push(page);
   }
 
-  /** Most pages are empty again soon after they were listed, and need not be kept until the next checkpoint. */
+  /**
+   * Removes an empty page from the dirty list, if it was listed recently. Most pages become empty that soon, and need not be
+   * kept.
+   */
   #unlist(page: Page<S, V>): void {
     const pages = this.#dirtyPages[this.#generation];
     const place = page.listed[this.#generation] ? pages.indexOf(page, -RECENTLY_LISTED_PAGES) : -1;
@@ -391,7 +394,7 @@ export abstract class EntityTable<K extends number | string, S extends number | 
   #refreeze(page: Page<S, V>): void {
     for (const slot of page.dirty[this.#frozenGeneration]) {
       page.dirty[this.#generation].add(slot);
-      // The store may or may not have it; taking it for stored makes a later deletion reach the store.
+      // The store may or may not have the entity. Treating it as stored ensures that a later deletion reaches the store.
       page.stored.add(slot);
     }
     this.#list(page, this.#generation);

@@ -1,18 +1,20 @@
-/** The first entity of every subgroup of a group: of every process, the subscription that has waited the longest, … */
+/** An index that finds the first entity of each subgroup of a group, such as each process's oldest waiting subscription. */
 
 import { NO_TUPLE, SortedTuples } from './sorted-tuples.js';
 import { StringIds } from './string-ids.js';
 import type { Entity } from './table-codec.js';
 import type { TableIndex } from './table-index.js';
 
-/** Where an entity stands: its group, the subgroup in it, and its order within the subgroup. */
+/** The position of an entity in the index: its group, its subgroup, and its order within the subgroup. */
 export interface GroupPlace {
   readonly group: string;
   readonly subgroup: string;
   readonly order: number;
 }
 
-/** Finding the heads costs as much as there are subgroups, however many entities they have. */
+/**
+ * Indexes entities by group and subgroup. Finding a group's heads takes time proportional to its subgroups, not to its entities.
+ */
 export class GroupHeadsIndex<V extends Entity> implements TableIndex<V> {
   readonly #place: (value: V, key: number) => GroupPlace | undefined;
   readonly #members = new SortedTuples(4);
@@ -45,13 +47,13 @@ export class GroupHeadsIndex<V extends Entity> implements TableIndex<V> {
       heads.push({ order: members.at(position, 2), key: members.at(position, 3) });
       position = members.seek(groupId, members.at(position, 1) + 1, -Infinity);
     }
-    // Subgroup numbers depend on history, the order does not.
+    // Sort by order, because the ids of subgroups depend on the history of insertions and must not affect the result.
     return heads.sort((a, b) => a.order - b.order || a.key - b.key).map(({ key }) => key);
   }
 
   /**
-   * The keys of one subgroup from an order on, by their order, one at a time. The table may change between two steps: what is added
-   * further on is visited, what was removed is not.
+   * Yields the keys of one subgroup in order, starting at `fromOrder`. The table may change during the iteration: entries added
+   * ahead of the cursor are visited, and removed entries are not.
    */
   *keysOf(group: string, subgroup: string, fromOrder = -Infinity): Generator<number, void, undefined> {
     const groupId = this.#groups.find(group);

@@ -1,4 +1,4 @@
-/** The entities that share a property: the jobs of a type, the children of an element instance, … */
+/** An index of the entities that share a property, such as the jobs of a type or the children of an element instance. */
 
 import { NO_TUPLE, SortedTuples } from './sorted-tuples.js';
 import { StringIds } from './string-ids.js';

@@ -1,6 +1,6 @@
 /**
- * A structure that follows from the entities of a table and that checkpoints keep beside them, so that a start need not build it
- * and memory need not hold all of it (ADR 4).
+ * An index part is a structure that is derived from a table's entities. Checkpoints store it with them, so that it need not be
+ * rebuilt at a start or be held in memory completely (ADR 4).
  */
 import { InvariantError } from '../../failure.js';
 import type { TableChange } from './table-change.js';
@@ -11,33 +11,39 @@ export type PartReader = (key: number | string) => Uint8Array | undefined;
 export type PartChanges = Iterator<TableChange<number | string>, void, undefined>;
 
 export interface IndexPart {
-  /** About how much memory it takes that eviction could free. */
+  /** An estimate of the memory that eviction could free in this part, in bytes. */
   readonly hotBytes: number;
-  /** Called once, before anything else. Without it, all of the part stays in memory. */
+  /**
+   * Connects the part to the checkpoint. It is called once, before any other method; a part that is never attached stays in
+   * memory.
+   */
   attach(read: PartReader): void;
-  /** Continues from the newest checkpoint, which has entries of this part. It reads only what leads to the others. */
+  /**
+   * Restores the part from the newest checkpoint, which must have entries of it. It reads only the entries needed to find the
+   * others.
+   */
   restore(): void;
-  /** Freezes the changes since the last checkpoint. They are taken after those of the entities. */
+  /** Freezes the changes since the last checkpoint. The caller consumes them after the changes of the entities. */
   beginCheckpoint(): PartChanges;
-  /** When the checkpoint has failed, everything that was frozen counts as changed again. */
+  /** Ends the checkpoint. If it has failed, all frozen changes count as dirty again. */
   endCheckpoint(succeeded: boolean): void;
-  /** As `StoredTable.evict`. */
+  /** Drops unused entries from memory, like `StoredTable.evict`. */
   evict(epoch: number): Iterable<number>;
 }
 
 export const NOTHING_STORED: PartReader = () => undefined;
 
-/** Copies them. */
+/** Returns a copy of the numbers as the bytes of a Float64Array. */
 export function bytesOfNumbers(numbers: ArrayLike<number>): Uint8Array {
   return new Uint8Array(new Float64Array(numbers).buffer);
 }
 
 export function numbersOfBytes(bytes: Uint8Array): Float64Array {
-  // The copy is aligned, whatever the bytes are a view of.
+  // Copy the bytes, because a Float64Array needs an aligned buffer, and the view may start at any offset.
   return new Float64Array(new Uint8Array(bytes).buffer);
 }
 
-/** An entry that the checkpoint must have. */
+/** Reads an entry that the checkpoint must have, and throws if it is missing. */
 export function requireEntry(read: PartReader, key: number | string): Uint8Array {
   const bytes = read(key);
   if (bytes === undefined) throw new InvariantError(`The checkpoint lacks entry ${key} of an index`);

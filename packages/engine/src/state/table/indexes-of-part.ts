@@ -1,11 +1,11 @@
-/** Indexes that look at one part of their entities only, and need not hear of changes that leave it as it is. */
+/** Groups indexes that read only one part of their entities, so that changes which leave that part unchanged skip them. */
 
 import type { IndexPart } from './index-part.js';
 import type { Entity } from './table-codec.js';
 import type { TableIndex } from './table-index.js';
 
 export class IndexesOfPart<V extends Entity> implements TableIndex<V> {
-  /** @param partOf all that the indexes read of an entity */
+  /** @param partOf returns the part of an entity that the indexes read */
   constructor(
     private readonly partOf: (value: V) => object,
     private readonly indexes: readonly TableIndex<V>[],

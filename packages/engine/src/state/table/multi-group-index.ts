@@ -13,7 +13,7 @@ export class MultiGroupIndex<V extends Entity> implements TableIndex<V> {
     this.#groups = groups;
   }
 
-  /** Ascending. */
+  /** Returns the keys of a group in ascending order. */
   keysOf(group: string): Iterable<number> {
     return this.#members.keysOf(group);
   }

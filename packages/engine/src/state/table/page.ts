@@ -30,11 +30,13 @@ export class Page<S, V extends Entity> {
   readonly dirty: readonly [SlotSet<S>, SlotSet<S>];
   /** Whether the page stands in the table's list of dirty pages, by generation. */
   readonly listed: [boolean, boolean] = [false, false];
-  /** Values at the freeze, of frozen slots that changed before they were encoded; `undefined`: deleted. */
+  /**
+   * The frozen values of slots that changed before they were encoded. `undefined` means that the slot was deleted at the freeze.
+   */
   preserved: Map<S, V | undefined> | undefined;
   /** Whether the frozen slots have been taken for the running checkpoint. */
   encoded = false;
-  /** Epoch of the last access; what was not touched for a while may be evicted. */
+  /** The epoch of the last access. A page that has not been used for a while may be evicted. */
   lastUse = 0;
 
   constructor(number: number, parts: PageParts<S, V>) {
@@ -53,7 +55,7 @@ export class Page<S, V extends Entity> {
     return this.stored.has(slot) && this.hot.get(slot) === undefined && !this.isDirty(slot);
   }
 
-  /** Whether nothing at all would be lost with this page. */
+  /** Whether the page has no hot, stored or dirty slot, and so can be dropped. */
   get isEmpty(): boolean {
     return (
       this.hot.size === 0 && this.stored.size === 0 && this.dirty[0].size === 0 && this.dirty[1].size === 0

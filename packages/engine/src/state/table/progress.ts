@@ -1,4 +1,4 @@
-/** Tells the engine's host that a command is still at work. The host cannot change the result (ADR 35). */
+/** Reports to the engine's host that a command is still being processed. The host cannot change the result (ADR 35). */
 import { READS_PER_PROGRESS_REPORT } from '../../limits.js';
 
 export class Progress {

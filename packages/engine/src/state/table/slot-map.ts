@@ -7,7 +7,7 @@ export interface SlotMap<S, V> {
   get(slot: S): V | undefined;
   set(slot: S, value: V): unknown;
   delete(slot: S): unknown;
-  /** Slots may be deleted meanwhile. */
+  /** Returns the slots in use. Slots may be deleted during the iteration. */
   keys(): Iterable<S>;
 }
 
@@ -61,7 +61,10 @@ export class SlotArray<V extends Entity> implements SlotMap<number, V> {
     }
   }
 
-  /** @returns how many the block holds now */
+  /**
+   * Adjusts the size of a block and of the map.
+   * @returns the number of entities that the block now holds
+   */
   #count(index: number, change: number): number {
     this.#size += change;
     return (this.#sizes[index] = (this.#sizes[index] ?? 0) + change);

@@ -14,7 +14,10 @@ const BITS_PER_WORD = 32;
 /** A `SlotSet` of the numbers below a fixed capacity, one bit each; iterates in ascending order. */
 export class SlotBitmap implements SlotSet<number> {
   readonly #capacity: number;
-  /** Allocated with the first slot: most sets of most pages stay empty. A typed array would cost a call of the allocator. */
+  /**
+   * The bitmap, allocated with the first slot, because most sets stay empty. It is a plain array, as a typed array costs an
+   * allocator call.
+   */
   #words: number[] | undefined;
   #size = 0;
 

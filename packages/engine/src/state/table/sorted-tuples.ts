@@ -25,14 +25,14 @@ const SPARSE_SIZE = CHUNK_SIZE / 8;
 /** Chunks for which the directory has capacity at first; it doubles when it is full. */
 const INITIAL_DIRECTORY_SIZE = 4;
 
-/** Up to so many numbers a loop moves faster than the built-in function, which takes a while to begin. */
+/** Up to this many numbers, a loop moves them faster than `copyWithin`, which has a fixed start-up cost. */
 const SHORT_MOVE = 64;
 
 /** A position in the order; valid until the next change. `NO_TUPLE` when there is none. */
 export type TuplePosition = number;
 export const NO_TUPLE: TuplePosition = -1;
 
-/** Components beyond the width are ignored everywhere. */
+/** An ordered set of tuples. All methods ignore components beyond the tuple width. */
 export class SortedTuples implements IndexPart {
   readonly #width: TupleWidth;
   readonly #storage: TupleChunks;
@@ -52,7 +52,7 @@ export class SortedTuples implements IndexPart {
     return this.#size;
   }
 
-  /** Changes with every change of the set: positions taken under another version are void. */
+  /** A counter that changes with every change of the set. Positions from another version are invalid. */
   get version(): number {
     return this.#version;
   }
@@ -236,9 +236,9 @@ export class SortedTuples implements IndexPart {
   }
 
   /**
-   * Splits a full chunk and returns the size of its left part. Keys mostly ascend, so an insertion at the end
-   * leaves a full chunk behind at the end of the order, and a nearly full one elsewhere: a chunk that the next
-   * removal would empty again, in the midst of thousands, would cost more than the memory it saves.
+   * Splits a full chunk and returns the size of its left part. Keys mostly ascend, so an insertion at the end of a chunk leaves
+   * the left part full if it is the last chunk, and nearly full otherwise. In the middle, a tiny right part could be emptied by
+   * the next removal, and deleting it among thousands of chunks would cost more than the memory saved.
    */
   #split(chunkIndex: number, insertAt: number): number {
     const chunk = this.#chunkAt(chunkIndex);

@@ -1,7 +1,7 @@
 /**
- * The indexes of all tables as checkpoints keep them: a table of its own for each part, and one entry that lists these (ADR 4).
+ * Stores the indexes of all tables in checkpoints: one table for each index part, and a layout entry that lists them (ADR 4).
  *
- * Invariant: a checkpoint that has this entry has indexes that agree with its entities.
+ * Invariant: a checkpoint that has the layout entry has indexes that agree with its entities.
  */
 import { decodeUtf8, utf8Bytes } from '@grevy/protocol';
 import type { ColdReader } from './cold-reader.js';
@@ -9,18 +9,18 @@ import type { IndexPart, PartChanges } from './index-part.js';
 import type { TableChange, TableChanges } from './table-change.js';
 
 /**
- * Raise it when an index of a released table changes its meaning, its place among those of the table, or its stored form. The next
- * start then builds all indexes anew. New tables, and more or fewer indexes of a table, are noticed without it.
+ * Raise this version when an index of a released table changes its meaning, its position in the table's list, or its stored form.
+ * The next start then rebuilds all indexes. New tables, and added or removed indexes, are detected without it.
  */
 const INDEX_VERSION = 2;
 
-/** The store knows tables of indexes by this first character. */
+/** The name of the layout table. The store recognizes all index tables by this first character. */
 const LAYOUT_TABLE = '#';
 const LAYOUT_KEY = 0;
 
 interface Layout {
   readonly version: number;
-  /** By the name of the table. */
+  /** The number of index parts, by table name. */
   readonly partCounts: Readonly<Record<string, number>>;
   /** The parts that have entries. */
   readonly usedParts: readonly string[];
@@ -31,7 +31,7 @@ export class StoredIndexes {
   readonly #parts = new Map<string, IndexPart>();
   readonly #partCounts: Record<string, number> = {};
   readonly #usedParts = new Set<string>();
-  /** The frozen changes that have not all been given, the layout last. */
+  /** The frozen changes that have not been fully returned by `nextChanges` yet. The layout comes last. */
   #unwritten: { readonly table: string; readonly changes: PartChanges }[] = [];
 
   constructor(read: ColdReader) {
@@ -57,7 +57,10 @@ export class StoredIndexes {
     });
   }
 
-  /** @returns false if the newest checkpoint has no indexes, or those of another version */
+  /**
+   * Restores the indexes from the newest checkpoint.
+   * @returns false if that checkpoint has no indexes, or indexes of another version
+   */
   restore(): boolean {
     const bytes = this.#read(LAYOUT_TABLE, LAYOUT_KEY);
     if (bytes === undefined) return false;

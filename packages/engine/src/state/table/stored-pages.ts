@@ -17,14 +17,14 @@ import type { TableChange } from './table-change.js';
 /** The entry with the number of entities, followed by the numbers of the pages. */
 const SUMMARY_KEY = 'summary';
 
-/** What a table needs to keep pages outside the memory. */
+/** The storage that lets a table evict its pages from memory. */
 export interface PageStorage<S> {
   /** The pages of which the checkpoint has entities. */
   readonly numbers: ReadonlySet<number>;
-  /** How many entities it has. The table sets it when a checkpoint begins. */
+  /** The number of entities in the checkpoint. The table sets it when a checkpoint begins. */
   entityCount: number;
   readInto(pageNumber: number, slots: SlotSet<S>): void;
-  /** The running checkpoint has these slots of the page. */
+  /** Records which slots of the page the running checkpoint has. */
   written(pageNumber: number, slots: SlotSet<S>): void;
 }
 
@@ -32,7 +32,7 @@ export class StoredPages implements IndexPart, PageStorage<number> {
   readonly hotBytes = 0;
   readonly numbers = new Set<number>();
   entityCount = 0;
-  /** Added to the number of a page, which is negative for keys of lower partitions. */
+  /** The offset that is added to a page's number, which is negative for keys of lower partitions. */
   readonly #firstKey: number;
   readonly #pageSize: number;
   #read = NOTHING_STORED;
@@ -78,17 +78,19 @@ export class StoredPages implements IndexPart, PageStorage<number> {
     return this.#changesOf(this.#changes);
   }
 
-  /** After a failure, the table writes the same pages again. */
+  /** Discards the frozen changes. After a failed checkpoint, the table writes the same pages again. */
   endCheckpoint(): void {
     this.#changes = undefined;
   }
 
-  /** The table drops its pages itself. */
+  /** Evicts nothing, because the table drops its pages itself. */
   evict(): Iterable<number> {
     return [];
   }
 
-  /** Begins to run when the table has written its pages. */
+  /**
+   * Yields the changed pages and then the summary. The generator is lazy, so it runs only after the table has written its pages.
+   */
   *#changesOf(changes: readonly TableChange<number>[]): PartChanges {
     yield* changes;
     if (changes.length > 0)

@@ -5,17 +5,17 @@ import type { TableChange } from './table-change.js';
 
 export interface StoredTable {
   readonly name: string;
-  /** What checkpoints keep besides its entities. A table without any has to be loaded whole at a start. */
+  /** The index parts that checkpoints store besides the entities. A table without any has to be loaded completely at a start. */
   readonly indexParts: readonly IndexPart[];
   /** How many entities the table holds, evicted ones included. */
   readonly size: number;
-  /** About how much memory the entities take that are not evicted. */
+  /** An estimate of the memory that the entities use, excluding evicted entities. */
   readonly hotBytes: number;
   /** Deletes every entity, as a change like any other. */
   clear(): void;
   /** Freezes the changes since the last checkpoint, in constant time. */
   beginCheckpoint(): void;
-  /** The next frozen changes, until one of the limits is reached; empty when all have been given. */
+  /** Returns the next frozen changes, up to one of the limits. The result is empty when none are left. */
   nextChanges(maxEntries: number, maxBytes: number): TableChange<number | string>[];
   /** Ends the checkpoint. When it failed, everything that was frozen is dirty again. */
   endCheckpoint(succeeded: boolean): void;
@@ -24,8 +24,8 @@ export interface StoredTable {
   /** Takes an entity of a checkpoint at recovery; `keep` tells whether it stays in memory. */
   load(key: number | string, bytes: Uint8Array, keep: boolean): void;
   /**
-   * Drops clean entities that were last used before `epoch` from memory, a page with each step, and yields how many
-   * went. They are read back when they are asked for. The table may change between two steps.
+   * Evicts clean entities that were last used before `epoch`, one page per step, and yields how many were evicted. They are read
+   * back on demand. The table may change between two steps.
    */
   evict(epoch: number): Iterable<number>;
   /** Every entity as bytes, in ascending order of keys. */

@@ -1,4 +1,4 @@
-/** A quick hash that spreads strings over pages. It decides where something lies, never what it is. */
+/** A fast hash that spreads strings over pages. It decides only where a string is stored, and is never used as its identity. */
 
 const FNV_OFFSET_BASIS = 0x811c9dc5;
 const FNV_PRIME = 0x01000193;

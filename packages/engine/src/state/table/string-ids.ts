@@ -1,9 +1,10 @@
 /**
- * Numbers for strings that index entries refer to, for as long as they do.
+ * Interns the strings that index entries refer to as reference-counted numbers.
  *
  * Invariants
- *  1. The numbers depend on history, so nothing visible may depend on their order.
- *  2. A string that is not in memory has the use that the newest checkpoint has for it, or none.
+ *
+ * 1. The numbers depend on history, so nothing visible may depend on their order.
+ * 2. A string that is not in memory has the id and count that the newest checkpoint has for it, or is unused.
  */
 
 import {
@@ -21,19 +22,19 @@ import { stringHash } from './string-hash.js';
 const SHARD_COUNT = 256;
 
 /**
- * A few names come and go with every instance. Short ones stay in memory while nothing refers to them, as long as their map is
- * small: that spares making the map anew, and asking the checkpoint for them.
+ * Unreferenced strings up to this length stay in memory while their shard is small, because a few names come and go with every
+ * instance. That avoids recreating the shard's map and reading the checkpoint for them.
  */
 const KEPT_LENGTH = 256;
 const KEPT_SHARD_SIZE = 2;
 
-/** What a string takes of the heap besides its characters. */
+/** The estimated heap bytes of a string entry, apart from its characters. */
 const USE_BYTES = 120;
 
 /** The entry with the next number, and the count of the strings. */
 const SUMMARY_KEY = 0;
 
-/** In place of `storedCount` while a checkpoint is being written, and after one has failed. */
+/** The value of `storedCount` while a checkpoint is being written, and after a checkpoint has failed. */
 const UNKNOWN = -1;
 
 interface StringUse {
@@ -55,11 +56,11 @@ export class StringIds implements IndexPart {
   readonly #shards: (Shard | undefined)[] = [];
   #nextId = 0;
   #read = NOTHING_STORED;
-  /** Strings that only the checkpoint has. While there are none, it is never asked. */
+  /** The number of strings that only the checkpoint has. While it is 0, lookups never read the checkpoint. */
   #evictedCount = 0;
   #hotBytes = 0;
   #frozen: readonly FrozenUse[] = [];
-  /** One change asks several times for the same string. */
+  /** The most recently hashed string and its shard, because one change looks up the same string several times. */
   #recentText = '';
   #recentShard = stringHash('') % SHARD_COUNT;
 
@@ -67,7 +68,7 @@ export class StringIds implements IndexPart {
     return this.#hotBytes;
   }
 
-  /** The number of `text`; it may have none when nothing refers to it. */
+  /** Returns the id of `text`. A string that nothing refers to may have no id. */
   find(text: string): number | undefined {
     return this.#useOf(text)?.id;
   }
@@ -108,7 +109,8 @@ export class StringIds implements IndexPart {
           this.#remove(shard, text);
         }
       });
-      // Over the months, passing names would leave every index with all of its maps, which take 50 KB when they are empty.
+      // Drop empty shards. Short-lived names would otherwise leave every index with all of its maps, which take 50 KB even when
+      // empty.
       if (shard?.size === 0) this.#shards[index] = undefined;
     }
     this.#frozen = frozen;
@@ -120,7 +122,7 @@ export class StringIds implements IndexPart {
     this.#frozen = [];
   }
 
-  /** Strings go whenever they were last used: one is read back quickly. */
+  /** Evicts all unchanged strings, however recently they were used, because reading one back is fast. */
   *evict(): Generator<number, void, undefined> {
     for (const shard of this.#shards) {
       if (shard === undefined) continue;

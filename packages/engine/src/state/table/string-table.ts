@@ -32,6 +32,6 @@ export class StringTable<V extends Entity> extends EntityTable<string, string, V
   }
 
   protected override changed(): void {
-    // Nothing is derived from these entities.
+    // A string table has no indexes to update.
   }
 }

@@ -1,4 +1,4 @@
-/** What tables and indexes give to a checkpoint. */
+/** The types of the changes that tables and indexes write to a checkpoint. */
 
 /** One entry of a checkpoint: its bytes, or `undefined` when it was deleted. */
 export interface TableChange<K extends number | string> {

@@ -12,6 +12,9 @@ export type Entity = NonNullable<unknown>;
 export interface TableCodec<V extends Entity> {
   encode(value: V): Uint8Array;
   decode(bytes: Uint8Array): V;
-  /** Length of the variables in an entity, for kinds whose size users decide. It counts against the budget of memory. */
+  /**
+   * Returns the length of an entity's variables, for kinds of entity whose size depends on users. It counts against the memory
+   * budget.
+   */
   readonly documentBytes?: ((value: V) => number) | undefined;
 }

@@ -12,6 +12,6 @@ export interface TableContext {
   /** Whether changes are collected for checkpoints. Off for a state that is never stored. */
   readonly tracksChanges: boolean;
   readonly coldReader: ColdReader | undefined;
-  /** Counts checkpoints; the measure of how long an entity was not used. */
+  /** The number of checkpoints so far. It serves as the clock for how long an entity has been unused. */
   readonly epoch: number;
 }

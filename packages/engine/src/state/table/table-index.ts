@@ -1,4 +1,4 @@
-/** What a table tells its secondary indexes. */
+/** The interface through which a table updates its secondary indexes. */
 
 import type { IndexPart } from './index-part.js';
 import type { Entity } from './table-codec.js';

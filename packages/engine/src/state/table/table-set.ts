@@ -17,11 +17,11 @@ import { UndoJournal } from './undo-journal.js';
 export interface TableSetOptions {
   /** The key just below the first key of the partition: `partition * 2^45`. */
   readonly partitionBase: number;
-  /** Collects changes for checkpoints. Without it nothing can be stored or evicted. Default: false. */
+  /** Whether changes are collected for checkpoints, which storing and evicting require. Default: false. */
   readonly tracksChanges?: boolean;
-  /** Where evicted entries are read back from. Without it nothing is evicted, and checkpoints get no indexes. */
+  /** Reads evicted entries back. If it is absent, nothing is evicted, and checkpoints get no indexes. */
   readonly coldReader?: ColdReader;
-  /** About how much memory entities and indexes may take; what is beyond it is evicted (ADR 4). Default: no limit. */
+  /** The approximate memory that entities and indexes may use before they are evicted (ADR 4). Default: no limit. */
   readonly budgetBytes?: number | undefined;
   /** Called every few milliseconds while commands read the state or evaluate expressions. */
   readonly onProgress?: (() => void) | undefined;
@@ -30,17 +30,17 @@ export interface TableSetOptions {
 /**
  * All tables of one partition.
  *
- * A checkpoint goes `beginCheckpoint`, `nextChanges` until it gives nothing, `endCheckpoint`. All three are
- * called between batches; any number of batches may run in between.
+ * To write a checkpoint, call `beginCheckpoint`, then `nextChanges` until it returns undefined, then `endCheckpoint`. All three
+ * are called between batches; any number of batches may run in between.
  */
 export class TableSet {
   readonly journal = new UndoJournal();
   readonly progress: Progress;
-  /** Infinite when nothing can be evicted. */
+  /** The memory budget in bytes. It is infinite if nothing can be evicted. */
   readonly budgetBytes: number;
   readonly #context: TableContext & { epoch: number };
   readonly #tables = new Map<string, StoredTable>();
-  /** The tables whose frozen changes have not all been given; `undefined` when no checkpoint is written. */
+  /** The tables that still have frozen changes to write. It is `undefined` while no checkpoint is being written. */
   #unwritten: StoredTable[] | undefined;
   readonly #indexes: StoredIndexes | undefined;
   #keepsLoaded = true;
@@ -60,7 +60,7 @@ export class TableSet {
     this.budgetBytes = options.coldReader === undefined ? Infinity : (options.budgetBytes ?? Infinity);
   }
 
-  /** Adds a table with numeric keys. Its name is its name in checkpoints for ever. */
+  /** Adds a table with numeric keys. The name is stored in checkpoints, so it must never change. */
   table<V extends Entity>(
     name: TableName,
     codec: TableCodec<V>,
@@ -69,12 +69,12 @@ export class TableSet {
     return this.#register(new Table(this.#context, name, codec, indexes));
   }
 
-  /** Adds a table with string keys. Its name is its name in checkpoints for ever. */
+  /** Adds a table with string keys. The name is stored in checkpoints, so it must never change. */
   stringTable<V extends Entity>(name: TableName, codec: TableCodec<V>): StringTable<V> {
     return this.#register(new StringTable(this.#context, name, codec));
   }
 
-  /** About how much memory the entities and indexes take that are not evicted. */
+  /** An estimate of the memory that entities and indexes use, excluding evicted ones. */
   get hotBytes(): number {
     let bytes = this.#indexes?.hotBytes ?? 0;
     for (const table of this.#tables.values()) bytes += table.hotBytes;
@@ -99,7 +99,7 @@ export class TableSet {
     this.#context.epoch++;
   }
 
-  /** The next frozen changes, until one of the limits is reached; `undefined` when all were given. */
+  /** Returns the next frozen changes, up to one of the limits, or `undefined` when none are left. */
   nextChanges(maxEntries: number, maxBytes = Infinity): TableChanges | undefined {
     if (this.#unwritten === undefined) throw new InvariantError('No checkpoint is being written');
     for (let table = this.#unwritten[0]; table !== undefined; table = this.#unwritten[0]) {
@@ -120,9 +120,9 @@ export class TableSet {
   }
 
   /**
-   * Continues from the newest checkpoint with the indexes that it has, if this version can use them.
+   * Restores the state from the newest checkpoint, including its indexes if this version can use them.
    * @param storedTables the tables of that checkpoint
-   * @returns those whose entities have to be loaded: all of them, if the indexes have to be built
+   * @returns the tables whose entities have to be loaded, which is all of them if the indexes have to be rebuilt
    */
   restore(storedTables: readonly string[]): readonly string[] {
     this.#hasUnstoredIndexes = this.#indexes?.restore() !== true;
@@ -145,8 +145,8 @@ export class TableSet {
   }
 
   /**
-   * Drops what the newest checkpoint has from memory until half of the budget is free, those first that were not
-   * used for longest. Each step takes one page and yields how many went; batches may run between two steps.
+   * Evicts entries that the newest checkpoint has, least recently used first, until half of the budget is free. Each step handles
+   * one page and yields how many entries were evicted; batches may run between two steps.
    */
   *evict(): Generator<number, void, undefined> {
     const { epoch } = this.#context;

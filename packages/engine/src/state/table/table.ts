@@ -40,7 +40,7 @@ export class Table<V extends Entity> extends EntityTable<number, number, V> {
     this.#indexes = indexes;
   }
 
-  /** The keys above one, ascending. */
+  /** Yields the keys above `lastKey` in ascending order. */
   *keysAfter(lastKey: number): Generator<number> {
     for (const key of this.keysFromPage(this.pageNumber(lastKey))) if (key > lastKey) yield key;
   }

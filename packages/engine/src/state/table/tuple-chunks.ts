@@ -1,7 +1,7 @@
 /**
- * Which chunks of a `SortedTuples` are in memory, and which the checkpoint has.
+ * Tracks which chunks of a `SortedTuples` are in memory, and which are in the checkpoint.
  *
- * Invariant: a chunk leaves the memory only while the newest checkpoint has it as it is.
+ * Invariant: a chunk is evicted only if the newest checkpoint has its current content.
  */
 import { bytesOfNumbers, NOTHING_STORED, numbersOfBytes, requireEntry } from './index-part.js';
 import type { TableChange } from './table-change.js';
@@ -16,9 +16,9 @@ export interface Chunk {
   readonly id: number;
   data: Float64Array;
   size: number;
-  /** It has changed since the last checkpoint began. */
+  /** Whether the chunk has changed since the last checkpoint began. */
   isDirty: boolean;
-  /** A checkpoint has it, or may have it. */
+  /** Whether a checkpoint has the chunk, or may have it. */
   isStored: boolean;
   /** The number of checkpoints that had begun when it was last used. */
   lastUse: number;
@@ -32,7 +32,10 @@ export class TupleChunks {
   readonly #capacity: number;
   #nextId = 1;
   #hotCount = 0;
-  /** Of the chunk dropped last: an order that grows and shrinks around the end of a chunk allocates little. */
+  /**
+   * The array of the last dropped chunk, kept for reuse. A set that grows and shrinks around a chunk boundary then allocates
+   * little.
+   */
   #spareData: Float64Array | undefined;
   #droppedIds: number[] = [];
   /** What the running checkpoint writes and deletes. */
@@ -43,7 +46,7 @@ export class TupleChunks {
     this.#width = width;
   }
 
-  /** Every index that is in use has one chunk in memory, which does not count. */
+  /** The bytes that eviction could free. An index in use always keeps one chunk in memory, so that chunk is not counted. */
   get hotBytes(): number {
     return Math.max(0, this.#hotCount - 1) * this.#capacity * Float64Array.BYTES_PER_ELEMENT;
   }
@@ -53,7 +56,7 @@ export class TupleChunks {
     return { id, data: this.#newData(), size: 0, isDirty: true, isStored: false, lastUse: this.epoch };
   }
 
-  /** The chunk must be in memory. */
+  /** Deletes a chunk, which must be in memory. */
   drop(chunk: Chunk): void {
     this.#spareData = chunk.data;
     this.#hotCount--;
@@ -79,7 +82,7 @@ export class TupleChunks {
     return { chunks, firstTuples: stored.slice(2 * count) };
   }
 
-  /** Copies what has changed, since chunks are changed in place. */
+  /** Returns the changes for a checkpoint. Dirty chunks are copied, because chunks are modified in place. */
   freeze(chunks: readonly Chunk[], firstTuples: Float64Array): TableChange<number>[] {
     const dirty = chunks.filter(({ isDirty }) => isDirty);
     const droppedIds = this.#droppedIds;
@@ -114,7 +117,10 @@ export class TupleChunks {
     this.#frozen = undefined;
   }
 
-  /** @returns whether it has left the memory */
+  /**
+   * Evicts a chunk if the checkpoint has its current content.
+   * @returns whether the chunk was evicted
+   */
   evict(chunk: Chunk): boolean {
     const isInCheckpoint = !chunk.isDirty && this.#frozen?.chunks.has(chunk) !== true;
     if (!isInCheckpoint || chunk.data === EVICTED || this.#hotCount <= 1) return false;

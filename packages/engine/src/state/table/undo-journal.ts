@@ -16,7 +16,7 @@ export interface Undoable {
 
 /** The order in which the changes of one batch were made. */
 export class UndoJournal {
-  /** Both stacks keep their capacity. */
+  /** The changed tables, and the table of each change. Both arrays are reused as stacks, and never shrink. */
   readonly #changed: Undoable[] = [];
   readonly #steps: Undoable[] = [];
   #changedCount = 0;

@@ -1,4 +1,4 @@
-/** The one entity that has a name within a scope: the variable `x` of an element instance, … */
+/** An index of entities by a name that is unique within a scope, such as the variable `x` of an element instance. */
 
 import { InvariantError } from '../../failure.js';
 import { NO_TUPLE, SortedTuples } from './sorted-tuples.js';
@@ -48,7 +48,7 @@ export class UniqueIndex<V extends Entity> implements TableIndex<V> {
       keys.push((previous = key));
       position = members.next(position);
     }
-    // Name numbers depend on history, keys do not.
+    // Sort by key, because the ids of names depend on the history of insertions and must not affect the result.
     return isAscending ? keys : keys.sort((left, right) => left - right);
   }
 
@@ -73,7 +73,7 @@ export class UniqueIndex<V extends Entity> implements TableIndex<V> {
     const scoped = this.#scopedName(value, key);
     if (scoped === undefined) return;
     const id = this.#ids.find(scoped.name);
-    // A rejected entity is taken back by the undo journal without ever having been added.
+    // The entity may be missing here, because the undo journal also rolls back a rejected entity that was never added.
     if (id !== undefined && this.#members.remove(scoped.scopeKey, id, key)) this.#ids.release(scoped.name);
   }
 

@@ -34,7 +34,9 @@ export function addConcurrency(
     });
   const [sidePathOf, upstreamOf] = [pathsOf('later'), pathsOf('earlier')];
   const concurrentFlowsOf = memoized<TokenNode, Map<TokenNode, number>>(() => new Map());
-  /** Called once for each way into the node that is concurrent with the other token. */
+  /**
+   * Whether a token that enters `node` stays concurrent with `other`. It is called once for each concurrent edge into the node.
+   */
   const entersBeside = (node: TokenNode, other: TokenNode): boolean => {
     if (sideEvents.has(node)) return !sidePathOf(node).has(other);
     if (node.gateway === undefined) return true;

@@ -10,7 +10,7 @@ import type { TokenNode } from './token-node.js';
 export interface Marking {
   readonly graph: TokenGraph;
   readonly scope: ExecutableElement;
-  /** An ending scope is completing, terminating or interrupted. */
+  /** The stage of the scope instance. `ending` means completing, terminating or interrupted. */
   readonly stage: 'starting' | 'open' | 'ending';
   /** The active elements, and the flows on which tokens wait at joins. A node with several tokens is listed twice. */
   readonly tokens: readonly TokenNode[];
@@ -19,7 +19,7 @@ export interface Marking {
 export interface ScopeTokens {
   readonly source: Marking;
   readonly target: Marking;
-  /** By the id of each token's node in the target, its id in the source. */
+  /** Maps the target id of each token's node to its source id. */
   readonly sourceIds: ReadonlyMap<string, string>;
 }
 
@@ -30,7 +30,10 @@ const SCOPES_WITH_FLOWS: readonly ExecutableElement['elementType'][] = [
   'AD_HOC_SUB_PROCESS_INNER_INSTANCE',
 ];
 
-/** Instances of one scope with the same tokens appear once, because a multi-instance activity may have thousands. */
+/**
+ * Returns the tokens of each scope instance. Instances with the same tokens appear once, as a multi-instance activity may have
+ * thousands.
+ */
 export function scopeTokensOf(
   elements: readonly ElementPlan[],
   source: TokenGraph,
@@ -79,7 +82,7 @@ function tokenIdsOf(
     .filter(({ source }, index, all) => all[index - 2]?.source !== source);
 }
 
-/** An event sub-process and a compensation handler run beside the flows of their scope. */
+/** Whether the node lies on its scope's sequence flows. Event sub-processes and compensation handlers do not. */
 export function isInFlow({ next, previous }: TokenNode): boolean {
   return next.length + previous.length > 0;
 }

@@ -1,6 +1,6 @@
 /**
- * Which steps of a scope lie behind its tokens, and which ahead. The state does not say what has run, so a step counts as passed if
- * some path to the tokens has it. Only the present round of a loop counts.
+ * Classifies the steps of a scope as behind or ahead of its tokens. The state does not record what has run, so a step counts as
+ * passed if it lies on any path to the tokens. Only the current round of a loop counts.
  */
 import { isInFlow, type Marking } from './scope-tokens.js';
 import { closure, type TokenNode } from './token-node.js';
@@ -8,7 +8,7 @@ import { closure, type TokenNode } from './token-node.js';
 /** `repeatable`: a non-interrupting event may have started the step, and may start it again. */
 export type Progress = 'passed' | 'pending' | 'repeatable';
 
-/** By id. Active steps are left out, and so are those on the paths that were not taken. */
+/** Returns the progress of each step by id. Active steps are left out, and so are steps on paths that were not taken. */
 export function stepProgress(marking: Marking): ReadonlyMap<string, Progress> {
   const { graph, scope, stage } = marking;
   if (stage !== 'open') {
@@ -21,7 +21,8 @@ export function stepProgress(marking: Marking): ReadonlyMap<string, Progress> {
   const tokens = marking.tokens.filter(isInFlow);
   const ahead = closure(tokens, 'later');
   for (const node of ahead) progress.set(node, 'pending');
-  // A parallel branch that has ended without a join has left no token.
+  // Steps that are concurrent with all tokens belong to a parallel branch that has ended without a join, and so has left no
+  // token.
   const beside = [...(tokens[0]?.concurrent ?? [])].filter((node) =>
     tokens.every(({ concurrent }) => concurrent.has(node)),
   );

@@ -4,9 +4,9 @@ import { type Marking, type ScopeTokens, waitsAtJoin } from './scope-tokens.js';
 import { closure, forkedFlowsOf, type TokenNode } from './token-node.js';
 
 /**
- * The incoming flows that no token can reach. A model may leave tokens at a join on purpose, for example on the way to a terminate
- * end event. So a join that is stuck in the source too counts only if it is deadlocked for certain.
- * @param targetIdOf maps an id of the source
+ * Returns the incoming flows of joins that no token can reach. A model may leave tokens at a join on purpose, for example on the
+ * way to a terminate end event. So a join that is also stuck in the source counts only if it is certainly deadlocked.
+ * @param targetIdOf maps a source id to its target id
  */
 export function starvedFlows(
   { source, target }: ScopeTokens,
@@ -36,7 +36,8 @@ interface StuckJoin {
 }
 
 function stuckJoins({ tokens }: Marking): readonly StuckJoin[] {
-  // A later trigger of a non-interrupting event needs its tokens for itself, so it does not help an earlier one.
+  // Each trigger of a non-interrupting event needs its own tokens, so a later trigger cannot complete the join for an earlier
+  // one.
   const ofOneTrigger = [...new Set(tokens)]
     .filter(({ isRepeatable }) => isRepeatable)
     .flatMap((token) => {
@@ -50,7 +51,10 @@ function stuckJoins({ tokens }: Marking): readonly StuckJoin[] {
   ];
 }
 
-/** The forks whose branches the token has not left. A way back to one of them is no help for the present round. */
+/**
+ * Returns the forks whose branches the token is still in. Looping back to such a fork cannot complete a join of the current
+ * round.
+ */
 function openForksOf(token: TokenNode): readonly TokenNode[] {
   return [...closure(token.earlier, 'earlier')].filter((node) => {
     const flows = forkedFlowsOf(node);

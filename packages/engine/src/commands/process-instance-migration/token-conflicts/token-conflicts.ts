@@ -49,7 +49,7 @@ export function tokenConflictsOf(
   );
 }
 
-/** Stands for all that a report has to leave out. */
+/** Creates the TOO_LARGE conflict, which replaces everything that a report has to leave out. */
 export function tooLarge({ target }: Migration): TokenConflictValue {
   return tokenConflict.create({ kind: 'TOO_LARGE', elementId: target.id });
 }
@@ -104,7 +104,7 @@ function passedIn(scopes: readonly ReadonlyMap<string, Progress>[]): ReadonlySet
   );
 }
 
-/** The first element of the flow's branch behind which no step may have run. */
+/** Returns the first element of the flow's branch that comes after every step that may already have run. */
 function startOfBranch(
   flow: TokenNode,
   { target }: ScopeTokens,
@@ -131,14 +131,18 @@ function canBeActivated({ element, gateway, previous }: TokenNode): boolean {
   return hasActivatableType(element) && !isBehindEventBasedGateway(element) && !isJoin;
 }
 
-/** A modification names elements by their ids, which is ambiguous if a scope around them has several instances. */
+/**
+ * Whether the scope and all scopes around it have a single instance. Otherwise a modification by element id would be ambiguous.
+ */
 function runsOnce({ target }: ScopeTokens, elements: readonly ElementPlan[]): boolean {
   for (let { scope } = target; scope.elementType !== 'PROCESS'; scope = scope.flowScope)
     if (elements.filter((plan) => plan.target === scope).length > 1) return false;
   return true;
 }
 
-/** Adds the missing tokens and ends the surplus ones. Undefined unless the same check then finds nothing. */
+/**
+ * Proposes a modification that adds the missing tokens and ends the surplus ones. Returns undefined if conflicts would remain.
+ */
 function modificationFor(
   migration: Migration,
   scopes: readonly ScopeTokens[],

@@ -12,7 +12,7 @@ export type TokenGraph = ReadonlyMap<string, TokenNode>;
 
 const GRAPHS = new WeakMap<ExecutableProcess, TokenGraph | undefined>();
 
-/** Undefined if the process has too many parallel branches or loops. */
+/** Returns the cached token graph of a process, or undefined if it has too many parallel branches or loops. */
 export function tokenGraphOf(process: ExecutableProcess): TokenGraph | undefined {
   if (!GRAPHS.has(process)) GRAPHS.set(process, buildGraph(process));
   return GRAPHS.get(process);
@@ -73,7 +73,7 @@ function successorsOf(element: FlowNode | SequenceFlow): readonly (FlowNode | Se
   return [...element.outgoing, ...('boundaryEvents' in element ? element.boundaryEvents : [])];
 }
 
-/** A step does some work or waits, so it matters how often it runs. */
+/** Whether the element is a step, which means that it does work or waits, so that it matters how often it runs. */
 function isStep(element: FlowNode | SequenceFlow): boolean {
   if (element.elementType === 'MULTI_INSTANCE_BODY') return isStep(element.innerActivity);
   if (/^(INTERMEDIATE_\w+|END)_EVENT$/.test(element.elementType))
@@ -107,7 +107,7 @@ function addOrder(nodes: readonly TokenNode[], spend: Spend): void {
   }
 }
 
-/** By the first node of each loop, the nodes that lead back to it: the back edges of a depth-first search. */
+/** Maps the first node of each loop to the nodes that lead back to it. These are the back edges of a depth-first search. */
 function waysBackOf(nodes: readonly TokenNode[]): ReadonlyMap<TokenNode, ReadonlySet<TokenNode>> {
   const waysBack = new Map<TokenNode, Set<TokenNode>>();
   const isOnPath = new Map<TokenNode, boolean>();

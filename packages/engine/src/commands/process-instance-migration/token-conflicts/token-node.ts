@@ -28,7 +28,9 @@ export function closure(
   return nodes;
 }
 
-/** Every element but these two gateways may take several of its outgoing flows. */
+/**
+ * Returns the outgoing flows that a node may take together. Exclusive and event-based gateways take only one, so they have none.
+ */
 export function forkedFlowsOf({ element: { elementType }, next }: TokenNode): readonly TokenNode[] {
   if (elementType === 'EXCLUSIVE_GATEWAY' || elementType === 'EVENT_BASED_GATEWAY') return [];
   return next.filter(({ element }) => element.elementType === 'SEQUENCE_FLOW');

@@ -1,9 +1,9 @@
-/** The tokens of a scope that the target would never have at the same time, so that each of them runs what only one should. */
+/** Finds pairs of tokens that the target would never have at the same time, and that would therefore run some steps twice. */
 import { isInFlow, type ScopeTokens, waitsAtJoin } from './scope-tokens.js';
 import { closure, type TokenNode } from './token-node.js';
 
 export interface UnjoinedTokens {
-  /** If one token is on the path of the other, that one is the second. */
+  /** The two tokens. If one lies ahead on the other's path, it comes second. */
   readonly pair: readonly [TokenNode, TokenNode];
   readonly isInARow: boolean;
   /** The steps that both tokens would run, the nearest first. */
@@ -25,12 +25,15 @@ export function* unjoinedTokens({ source, target, sourceIds }: ScopeTokens): Gen
   }
 }
 
-/** An event may have been triggered twice, and a modification leaves tokens at a join that it has passed (spec 10 §2.5). */
+/**
+ * Whether the target can have both tokens anyway: an event may trigger twice, and a modification may leave a token at a join
+ * (spec 10 §2.5).
+ */
 function mayMeetAnyway(one: TokenNode, other: TokenNode): boolean {
   return (one.isRepeatable && other.isRepeatable) || waitsAtJoin(one) || waitsAtJoin(other);
 }
 
-/** Undefined if it does no harm that both tokens go on. */
+/** Describes the consequence if both tokens continue, or returns undefined if that does no harm. */
 function consequenceOf(one: TokenNode, other: TokenNode): UnjoinedTokens | undefined {
   const [ofOne, ofOther] = [closure([one], 'later'), closure([other], 'later')];
   const common = [...(ofOne.has(other) ? ofOther : ofOne)].filter(
@@ -38,7 +41,7 @@ function consequenceOf(one: TokenNode, other: TokenNode): UnjoinedTokens | undef
   );
   const repeatedIds = common.flatMap(({ stepIds }) => stepIds);
   const matters = (node: TokenNode) => node.stepIds.length > 0 || node.gateway !== undefined;
-  // An element that no flow leads to is only there for the tokens of older versions, and is no alternative to the others.
+  // An element without incoming flows exists only for migrated tokens, so it is not an alternative to other paths.
   const areAlternatives = one.previous.length > 0 && other.previous.length > 0;
   const later = areAlternatives
     ? [...ofOne, ...ofOther].filter((node) => node !== one && node !== other)
