@@ -43,37 +43,45 @@ const INTRODUCTION = `# BPMN
 
 ${GENERATED}
 
-For each BPMN 2.0 symbol, Grevy either executes it, accepts it without effect, or rejects the deployment. [Moving from Camunda 8](../guides/moving-from-camunda.md#what-is-missing) lists the Camunda features that are missing, and [\`grevy check\`](cli.md#check-models) checks your own models.`;
+This page lists what Grevy does with each BPMN 2.0 symbol. Grevy either executes it, accepts it without effect, or rejects the deployment. [Moving from Camunda 8](../guides/moving-from-camunda.md#what-is-missing) lists the Camunda features that are missing, and [\`grevy check\`](cli.md#check-models) checks your own models.`;
 
 const EVENTS_INTRODUCTION = `## Events
 
-✓ executed · ○ accepted, acts as a none event · ◐ accepted, one of the definitions wins · – accepted, never triggered · ✗ rejected
+Each row of the table is a type of event, and each column is a position in the process. The marks mean:
 
-An embedded sub-process must have exactly one start event, a none start event.`;
+- ✓ The event is executed.
+- ○ The deployment is accepted, but the event acts as a none event.
+- ◐ The deployment is accepted, but only one of the event's definitions takes effect.
+- – The deployment is accepted, but the event is never triggered.
+- ✗ The deployment is rejected.
+
+An embedded sub-process must have exactly one start event, which must be a none start event.`;
 
 const WARNINGS = `## Warnings
 
-A deployment succeeds with a warning, which says what happens instead, for:
+Some models can be deployed, although a part of them does not do what its author may expect. The deployment then succeeds with a warning that says what happens instead. You get a warning for:
 
-- Unknown \`zeebe:\` extensions, and known ones on an element that does not apply them.
+- Unknown \`zeebe:\` extensions, and known extensions on an element where they have no effect.
 - Camunda 7 extensions that carry behavior, such as \`camunda:class\`.
-- Standard loop markers, loop cardinality, default flows and conditions outside of gateways, \`bpmn:script\`, performers, data assignments and DMN decision services.
-- Calls of FEEL functions that do not exist with those arguments, and therefore give null.
-- Expressions without variables that always fail, and forms that cannot be shown.
-- Cycles with a start date, which [do not keep their day and time](../guides/messages-and-timers.md#run-a-process-on-a-schedule).
-- Elements that a partly drawn diagram [does not show](cli.md#lay-out-diagrams).
-- Calls of \`completed by\` that name no user task of the process, and calls of it or of \`started by\` in a decision or a form.
-- Calls of \`caught error\` outside of the output mappings of an error boundary event or an error start event.
+- Constructs that Grevy ignores: standard loop markers, loop cardinality, default flows and conditions outside of gateways, \`bpmn:script\`, performers, data assignments and DMN decision services.
+- Calls of a FEEL function that does not exist, or that does not take those arguments. Such a call gives null.
+- Expressions that read no variables and always fail.
+- Forms that cannot be shown.
+- Timer cycles with a start date, which [do not keep their day and time](../guides/messages-and-timers.md#run-a-process-on-a-schedule).
+- Elements that are in the XML but [missing from the file's diagram](cli.md#lay-out-diagrams).
+- Calls of the FEEL function [\`completed by\`](feel.md#people) whose argument names no user task of the process.
+- Calls of \`completed by\` or \`started by\` in a decision or a form, where these functions give null.
+- Calls of the FEEL function [\`caught error\`](feel.md#caught-errors) outside of the output mappings of an error boundary event or an error start event.
 
-Processes that are not executable are not checked. A deployment reports at most 1,000 warnings, and the gateway also logs them.
+Processes that are not executable are not checked. A deployment reports at most 1,000 warnings, and the gateway also logs them. Where you see the warnings depends on how you deploy:
 
 | Deployed with | Warnings appear |
 | --- | --- |
 | \`grevy deploy\`, \`zbctl deploy\` | On standard error as \`note: …\`, or as \`warnings\` with \`grevy deploy --json\`. The exit code is still 0. |
-| The monitor | In a dialog |
+| The monitor, Grevy's web page for operators | In a dialog |
 | \`client.deployResource\` | As \`warnings\` in the result; \`omittedWarnings\` counts any that did not fit |
 | The REST API | As \`warnings\` in the first item of \`deployments\` for each file, with \`resourceName\`, \`elementId\`, \`line\` and \`message\` |
-| Other gRPC clients | As a JSON list of up to 6 KB (3.5 KB through a proxy) in the trailer \`grevy-warnings\`; \`grevy-warnings-omitted\` counts the rest |`;
+| Other gRPC clients | As a JSON list of up to 6 KB (3.5 KB through a proxy) in the gRPC trailer \`grevy-warnings\`. The trailer \`grevy-warnings-omitted\` counts the warnings that did not fit. |`;
 
 function rowOfEvent({ eventType, position, detail, state, proof }: EventCell): SymbolRow {
   const symbol = `${eventType} event, ${position}${detail === undefined ? '' : `: ${detail}`}`;

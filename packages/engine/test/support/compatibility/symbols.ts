@@ -55,7 +55,7 @@ export const GROUPS: readonly SymbolGroup[] = [
     title: 'Participants, data, artifacts',
     rows: [
       ignored('collaboration, pool, lane set, lane, message flow'),
-      executed('several processes in a file', IGNORED, 'all executable ones are deployed'),
+      executed('several processes in a file', IGNORED, 'each executable process is deployed'),
       ignored('text annotation, group, association'),
       ignored('data object, data store and their references, properties, ioSpecification'),
       ignored('documentation, extension elements of other namespaces, diagrams'),
@@ -64,8 +64,8 @@ export const GROUPS: readonly SymbolGroup[] = [
   {
     title: 'Activities',
     rows: [
-      executed('undefined task', runs('TASK'), 'executed, passes through'),
-      executed('manual task', runs('MANUAL_TASK'), 'executed, passes through'),
+      executed('undefined task', runs('TASK'), 'executed, and completes at once'),
+      executed('manual task', runs('MANUAL_TASK'), 'executed, and completes at once'),
       executed('service task', runs('SERVICE_TASK'), 'executed by a job'),
       executed('send task', runs('SEND_TASK', isImplementedBy('job')), 'executed by a job'),
       executed(
@@ -77,10 +77,10 @@ export const GROUPS: readonly SymbolGroup[] = [
       executed(
         'user task with `zeebe:userTask`',
         runs('USER_TASK', isImplementedBy('native')),
-        'kept by the engine, with task listeners',
+        'managed by the engine without a job, and may have task listeners',
       ),
       executed(
-        'user task without it',
+        'user task without `zeebe:userTask`',
         runs('USER_TASK', isImplementedBy('job')),
         'executed by a job of type `io.camunda.zeebe:userTask`',
       ),
@@ -107,14 +107,14 @@ export const GROUPS: readonly SymbolGroup[] = [
       executed(
         'ad-hoc sub-process with a task definition',
         runs('AD_HOC_SUB_PROCESS', isImplementedBy('job')),
-        'steered by a job worker',
+        'a job worker chooses the elements to activate',
       ),
       executed(
         'parallel multi-instance marker',
         runs('MULTI_INSTANCE_BODY', (body) => !isSequential(body)),
       ),
       executed('sequential multi-instance marker', runs('MULTI_INSTANCE_BODY', isSequential)),
-      ignored('standard loop marker', 'accepted, runs once'),
+      ignored('standard loop marker', 'accepted, but the activity runs only once'),
       executed(
         'compensation marker',
         runs('SERVICE_TASK', (task) => 'compensations' in task && task.compensations.length > 0),
@@ -142,16 +142,16 @@ export const GROUPS: readonly SymbolGroup[] = [
         'conditional flow at an activity or event',
         'inclusive-gateway/refused#conditional-flow-at-a-task',
       ),
-      ignored('default flow at an activity', 'accepted, all flows are taken'),
+      ignored('default flow at an activity', 'accepted, but all outgoing flows are taken'),
       executed(
-        'uncontrolled fork',
+        'uncontrolled fork (several outgoing flows without a gateway)',
         runs('START_EVENT', (element) => 'outgoing' in element && element.outgoing.length > 1),
         'executed, all flows are taken',
       ),
       executed(
-        'uncontrolled merge',
+        'uncontrolled merge (several incoming flows without a gateway)',
         runs('END_EVENT', (element) => 'incoming' in element && element.incoming.length > 1),
-        'executed once per token',
+        'the element runs once for each token that arrives',
       ),
     ],
   },
