@@ -69,9 +69,11 @@ export function editVariables(
   const report = reportOn(processing, plan, found.compared, found.skipped);
   processing.expressionBudget.renew();
 
+  const task = all.length === 0 ? undefined : taskToUpdate(processing, key);
   // The given variables are one ordinary update, so conditional events and task listeners see them together.
-  const isInUpdate = ({ scope: { key: scopeKey }, name, isGiven }: Write) =>
-    isGiven && scopeKey === ownerOf(name, scope, scopes, request).key;
+  // The update of a task ends the command's audit entry, so a removal has to be complete before that update.
+  const isInUpdate = ({ scope: { key: scopeKey }, name, isGiven, isRemoved }: Write) =>
+    isGiven && !(isRemoved && task !== undefined) && scopeKey === ownerOf(name, scope, scopes, request).key;
   const update = { ...updateOf(key, all.filter(isInUpdate)), updateSemantics: request.updateSemantics };
   const others = new Map(
     [...plan.writes]
@@ -81,7 +83,6 @@ export function editVariables(
       )
       .filter(([, writes]) => writes.size > 0),
   );
-  const task = all.length === 0 ? undefined : taskToUpdate(processing, key);
   if (task !== undefined && !checkUnchanging(processing, task.value, 'update the variables of')) return;
   if (task !== undefined && hasUpdatingListeners(scope)) {
     if (
@@ -98,12 +99,13 @@ export function editVariables(
   }
 
   if (task === undefined) mergeDocument(processing, owner, update);
-  else updateVariablesOfTask(processing, task, update, report);
   const updates = writeVariables(processing, others);
   finishWrites(processing, plan);
   if (task === undefined) {
     const eventKey = processing.newEvent('VARIABLE_DOCUMENT', 'UPDATED', update);
     processing.respond('VARIABLE_DOCUMENT', 'UPDATED', eventKey, { ...updateOf(key, []), report });
+  } else {
+    updateVariablesOfTask(processing, task, update, report);
   }
   for (const each of updates) processing.newEvent('VARIABLE_DOCUMENT', 'UPDATED', each);
 }
