@@ -31,13 +31,13 @@ export interface MappedCopy extends Computed {
   readonly isLoopItem: false;
   /** Whether its expression reads the clock or random numbers. */
   readonly isVolatile: boolean;
-  /** Undefined if these variables give no value. */
+  /** Evaluates the copy from the given variables, and returns undefined if they give no value. */
   readonly compute: (variables: Lookup) => FeelValue | undefined;
 }
 
 export type Copy = LoopItem | MappedCopy;
 
-/** In the order in which an activation computes them, so each may read the earlier ones. */
+/** Returns the scope's copies in the order in which an activation computes them, so each may read the earlier copies. */
 export function inputCopiesOf(scope: ElementContext): readonly Copy[] {
   return isFlowNode(scope) ? [...loopItemOf(scope), ...targetsOf(scope, scope.element.inputMappings)] : [];
 }
@@ -119,7 +119,10 @@ export function isOutdated(
   return links.some(({ at, passes }) => (passes || !isVolatile) && one?.at(at)?.text !== other?.at(at)?.text);
 }
 
-/** A reference to a secret is resolved only in the very string into which a mapping has put it (ADR 225). */
+/**
+ * Whether a new value leaves all secret references unchanged. A reference is resolved only in the string that a mapping wrote
+ * (ADR 225).
+ */
 export function keepsSecrets({ processing, key }: ElementContext, name: string, value: JsonText): boolean {
   const places = processing.state.localVariable(key, name)?.secretPlaces ?? [];
   return places.every(({ path, text }) => stringAt(documentFromEntries([[name, value]]), path) === text);

@@ -5,13 +5,16 @@ import type { PathStep } from '@grevy/protocol/variable-path';
 import { successorsOf } from './loops/row-identity.js';
 
 export interface Difference {
-  /** The positions are those in the changed value. */
+  /** The path of the difference. Its list positions refer to the changed value. */
   readonly path: readonly PathStep[];
   readonly before: JsonTree | undefined;
   readonly after: JsonTree | undefined;
 }
 
-/** A list that has gained, lost or moved a row differs as a whole. Each of its rows is still compared with its own successor. */
+/**
+ * Yields the differences of two values. A list that has gained, lost or moved a row differs as a whole, and each row is also
+ * compared with its successor.
+ */
 export function* differencesOf(
   before: JsonTree | undefined,
   after: JsonTree | undefined,

@@ -74,7 +74,9 @@ class TargetFinder {
   readonly #steps = new Map<Key, FailedStep[]>();
   /** The variables to which an edit gives a whole value by naming their scope, each as the key of the scope and the name. */
   readonly #ownValues: ReadonlySet<string>;
-  /** By scope and name: one step for each different list of namesakes, which the items of a loop mostly share. */
+  /**
+   * Caches one step for each distinct list of same-named variables, by scope and name. The items of a loop mostly share one list.
+   */
   readonly #cases = new Map<string, readonly (readonly [FailedStep, Namesakes])[] | Rejection>();
 
   constructor(
@@ -145,7 +147,7 @@ class TargetFinder {
 }
 
 /**
- * The outermost variable of the name, from which the others have got their values unchanged.
+ * Selects the variables to edit, starting from the outermost variable of the name that the others have copied unchanged.
  * @param chosen the scope that the sender has named
  */
 function targetsAmong(
@@ -166,7 +168,8 @@ function targetsAmong(
   const areLinked = inner.every((each, at) => isLinked(namesakes[at] ?? outermost, each, edit));
   if (!areLinked)
     return outermost.scope.key === chosen?.key ? [outermost] : ambiguous(name, namesakes, false);
-  // The other copies follow their source. They could not if it has the value already, or has never had one.
+  // Inner copies normally follow their source. They must be set directly if the source already has the value, or has never had
+  // one.
   const isSet = isWholeValue && [value, JSON_NULL].includes(outermost.value ?? value);
   const linked = inner.filter((each) => each.isResult === true || (isSet && each.value !== undefined));
   const isInProcess = chosen === undefined && outermost.scope.element.elementType === 'PROCESS';
@@ -198,7 +201,10 @@ function inCallers({ callers, scopes }: FailedStep, own: Namesake, path: Variabl
   return found;
 }
 
-/** A variable that the caller lacks was created by the called process. */
+/**
+ * Whether the caller's and the called process's variables agree at a path. A variable that the caller lacks was created by the
+ * called process.
+ */
 function isSameAt(
   path: VariablePath,
   scope: ElementContext,
@@ -208,7 +214,7 @@ function isSameAt(
   if (outer === undefined) return false;
   const [outerAt, innerAt] = [outer, inner].map((previous) => valueAt({ scope, previous }, path));
   if (innerAt !== undefined || path.length === 1) return outerAt === innerAt;
-  // A new field needs its object in both.
+  // For a new field, the caller's variable must also have the enclosing object.
   const [name, ...steps] = path;
   return (
     outerAt === undefined && valueAt({ scope, previous: outer }, [name, ...steps.slice(0, -1)]) !== undefined

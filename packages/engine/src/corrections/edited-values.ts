@@ -25,16 +25,16 @@ import { CorrectionRejection } from './rejection.js';
 
 export interface Edit {
   readonly path: VariablePath;
-  /** Undefined removes the value. */
+  /** The new value, or undefined to remove the value. */
   readonly value: JsonText | undefined;
   readonly expected?: JsonText | undefined;
-  /** In the command's `edits`; undefined for a whole variable. */
+  /** The index in the command's `edits`, or undefined for a whole variable. */
   readonly index?: number | undefined;
   /** Whether this is only an expectation, whose `value` is not written. */
   readonly comparesOnly?: boolean;
   /** The value as it was sent, if that had placeholders of masked values. */
   readonly sent?: JsonText | undefined;
-  /** `NO_KEY` if the sender has named no scope. */
+  /** The scope that the sender has named, or `NO_KEY` if there is none. */
   readonly scopeKey?: Key;
 }
 
@@ -47,7 +47,7 @@ export interface EditedVariable {
 }
 
 export interface GivenVariable extends EditedVariable {
-  /** Undefined if the variable is removed. */
+  /** The variable's new value, or undefined if it is removed. */
   readonly value: JsonText | undefined;
 }
 
@@ -61,7 +61,7 @@ export interface Edits {
   readonly compared: readonly TargetedEdit[];
 }
 
-/** A whole value is an edit of a top-level path. */
+/** Reads the edits of a request. A whole variable becomes an edit of a top-level path. */
 export function readEdits(request: ValueOf<'VARIABLE_DOCUMENT'>): readonly ScopedEdit[] | Rejection {
   const read: ScopedEdit[] = [];
   const textOf = (json: JsonText) => (json === NO_JSON ? undefined : json);
@@ -113,7 +113,7 @@ export function valueAt(
   return treeOf(scope.processing, previous)?.at(path.slice(1))?.text;
 }
 
-/** Undefined if the variable is removed. */
+/** Returns the value after the edits, undefined if the variable is removed, or the reason why an edit is invalid. */
 export function editedValue({
   scope,
   previous,
@@ -122,7 +122,10 @@ export function editedValue({
   return edited(treeOf(scope.processing, previous), edits, 1);
 }
 
-/** @param depth the number of steps that all paths share, and that lead to `tree` */
+/**
+ * Applies edits to one node of a value.
+ * @param depth the number of steps that all paths share, and that lead to `tree`
+ */
 function edited(
   tree: JsonTree | undefined,
   edits: readonly Edit[],
@@ -157,7 +160,7 @@ function edited(
   return tree?.with(children);
 }
 
-/** A client that has parsed a value may send `10.0` back as `10`, and its fields in another order. */
+/** Compares values by meaning, because a client may send `10.0` back as `10`, and fields in another order. */
 function areEqual(stored: JsonTree | undefined, expected: JsonTree, depth = 0): boolean {
   if (stored === undefined || depth > MAX_PATH_STEPS || stored.text === expected.text)
     return stored?.text === expected.text;

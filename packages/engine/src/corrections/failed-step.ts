@@ -20,9 +20,9 @@ export interface FailedStep {
   readonly incidentKey: Key;
   readonly incident: IncidentValue;
   readonly context: ElementContext;
-  /** From the step's process instance down to the step itself. */
+  /** The scopes from the step's process instance down to the step itself. */
   readonly scopes: readonly ElementContext[];
-  /** From the outermost calling process down to the call activity. */
+  /** The scopes from the outermost calling process down to the call activity. */
   readonly callers: readonly ElementContext[];
   /** Whether resolving the incident computes the loop item and the input mappings again. */
   readonly repeatsActivation: boolean;
@@ -30,7 +30,10 @@ export interface FailedStep {
   readonly result: ReadonlyMap<string, JsonText>;
 }
 
-/** From the outermost calling process down to the scope itself. Empty if the element instance or its definition is gone. */
+/**
+ * Returns the scopes from the outermost calling process down to this one, or none if the element instance or its definition is
+ * gone.
+ */
 export function scopesAround(processing: Processing, key: Key): readonly ElementContext[] {
   const { state } = processing;
   const path: ElementContext[] = [];
@@ -109,7 +112,7 @@ export function repeatsActivation({
   return state.instanceOf(key).state === 'ELEMENT_ACTIVATING' && state.incidentOfElement(key) !== undefined;
 }
 
-/** The sender learns nothing about the values in other processes, and changes none of them. */
+/** Whether the sender may update the scope's instance. A sender must neither see nor change values in other processes. */
 export function mayUpdate({ processing, value }: Pick<ElementContext, 'processing' | 'value'>): boolean {
   const permittedIds = processing.permittedProcessIds('UPDATE_PROCESS_INSTANCE');
   return (

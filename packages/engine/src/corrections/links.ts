@@ -4,13 +4,13 @@ import { memoize } from '@grevy/protocol';
 import { isWithin, type PathStep, type VariablePath } from '@grevy/protocol/variable-path';
 
 export interface Link {
-  /** Inside the copy. */
+  /** The path of the linked part inside the copy. */
   readonly at: readonly PathStep[];
   /** A variable that the copy sees, or a part of it. An earlier copy of the same element counts as a variable. */
   readonly source: VariablePath;
   /** Whether the value is passed unchanged. */
   readonly passes: boolean;
-  /** In a filter, the name may be a field of the item, and then no variable is read. */
+  /** Whether the name occurs in a filter, where it may be a field of the item rather than a variable. */
   readonly isInFilter: boolean;
   /** Whether only the number of the source's items is read. */
   readonly isCounted?: boolean | undefined;
@@ -21,7 +21,7 @@ export interface Part {
   readonly path: readonly PathStep[];
   /** The position of an item that is removed, if the part is a list. */
   readonly removedItem?: number | undefined;
-  /** Whether the request gives a value of its own for one that its sender cannot see. */
+  /** Whether the request overwrites a masked value, which its sender cannot see. */
   readonly overwritesMask?: boolean;
 }
 

@@ -11,14 +11,17 @@ import { parsed } from './parsed-variables.js';
 
 export interface Namesake {
   readonly scope: ElementContext;
-  /** Undefined for a variable that does not exist yet. */
+  /** The variable's value, or undefined if it does not exist yet. */
   readonly value: JsonText | undefined;
   /** The loop item or the input mapping that computes the variable. */
   readonly copy?: Copy | undefined;
   readonly isResult?: boolean;
 }
 
-/** Outermost first. The first scope also counts if no scope has the name, or if a mapping has missed it. */
+/**
+ * Returns the variables of a name, outermost first. The first scope is included even without the variable if no scope has it, or
+ * a mapping has missed it.
+ */
 export function namesakesIn(
   first: ElementContext,
   inner: readonly ElementContext[],
@@ -76,7 +79,10 @@ export function passesUnchanged(scope: ElementContext, [name, ...steps]: Variabl
   });
 }
 
-/** A result without output mappings has been merged into the outer variable, and a called process returns the variables that it got. */
+/**
+ * Whether a step's result is a copy of the outer variable. That is so if it was merged without output mappings, or a called
+ * process returned it unchanged.
+ */
 function isSharedResult(outer: Namesake, { scope, value }: Namesake, name: string): boolean {
   const { element, processing, key } = scope;
   if (isFlowNode(scope) && scope.element.outputMappings === undefined)

@@ -15,7 +15,7 @@ import { localValue, treeOf } from './parsed-variables.js';
 
 export interface Origin {
   readonly scope: ElementContext;
-  /** The variable or the field may be missing. */
+  /** The path of the origin, whose variable or field may be missing. */
   readonly path: VariablePath;
   /** The number of steps at the end of the path that come from the data, and not from the model. */
   readonly dataSteps: number;
@@ -38,7 +38,10 @@ interface Read {
   readonly isInFilter?: boolean;
 }
 
-/** @param scopes from the outermost calling process down to the scope that sees the path */
+/**
+ * Returns the variables that the value at a path comes from.
+ * @param scopes the scopes from the outermost calling process down to the scope that sees the path
+ */
 export function originsOf(scopes: readonly ElementContext[], path: VariablePath): readonly Origin[] {
   const origins: Origin[] = [];
   const pending: Read[] = [{ level: scopes.length - 1, path, dataSteps: 0 }];
@@ -80,7 +83,7 @@ function sourcesOf(
   });
 }
 
-/** A loop item comes from one row of its list. */
+/** Returns the links of a copy. A loop item is linked to one row of its list. */
 function linksIn(scope: ElementContext, body: ElementContext | undefined, copy: Copy): readonly Link[] {
   if (!copy.isLoopItem) return copy.links;
   const source = rowPathOf(body, scope.key);
@@ -89,7 +92,7 @@ function linksIn(scope: ElementContext, body: ElementContext | undefined, copy: 
     : [{ at: [], source, passes: true, isInFilter: false }];
 }
 
-/** A value that the called process has changed is its own. */
+/** Continues the trace in the calling process. It ends at a value that the called process has changed. */
 function sourcesInCaller(
   scope: ElementContext,
   call: ElementContext | undefined,

@@ -1,6 +1,6 @@
 /**
- * Parses each variable once for a whole correction. All failed items of a loop share the budget of one command, which
- * `variablesOf` would charge for the whole order at each of its lines, even if its cache has saved the work.
+ * Parses each variable once for a whole correction. All failed items of a loop share one command's budget, and `variablesOf`
+ * would charge a large shared variable again for each item, even when it is cached.
  */
 import { type FeelValue, fromJson, type Lookup } from '@grevy/feel';
 import type { JsonText, Key } from '@grevy/protocol';

@@ -45,7 +45,7 @@ export function planCorrection(
   return reason === undefined ? plan : new CorrectionRejection(reason);
 }
 
-/** The sender can override these checks with `force`. */
+/** Runs the checks that the sender can override with `force`. */
 function findMistake(plan: ChangePlan, { scopeId, refresh }: Correction): CorrectionReason | undefined {
   return (
     findStrayVariable(plan, scopeId !== '') ??
@@ -56,7 +56,9 @@ function findMistake(plan: ChangePlan, { scopeId, refresh }: Correction): Correc
   );
 }
 
-/** A name refers to the copy that the step sees. A hidden namesake counts only if a named copy reads it. */
+/**
+ * Returns the copies that the given names refer to, as the step sees them. A shadowed copy counts only if a named copy reads it.
+ */
 function namedCopies({ scopes }: FailedStep, names: readonly string[]): readonly string[] {
   const named: string[] = [];
   const wanted = new Set(names);

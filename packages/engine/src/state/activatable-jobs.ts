@@ -39,9 +39,9 @@ export class ActivatableJobs {
   }
 
   /**
-   * Each step costs the same, however many jobs wait. No job may change between two steps.
+   * Yields the keys of the jobs that a poll can get, at a constant cost per key. No job may change during the iteration.
    * @param withLease whether the jobs that have been leased are included
-   * @param admits is asked before each step; when it declines a job, the rest of that job's subgroup is skipped too
+   * @param admits called before each step; if it declines a job, the rest of that job's subgroup is skipped too
    */
   keysFor(
     type: string,
@@ -96,7 +96,7 @@ export class ActivatableJobs {
   }
 }
 
-/** A request may name a tenant twice. */
+/** Removes duplicates, because a request may name a tenant twice. */
 function distinct(tenantIds: readonly string[]): Iterable<string> {
   return tenantIds.length > 1 ? new Set(tenantIds) : tenantIds;
 }

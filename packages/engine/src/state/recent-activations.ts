@@ -8,7 +8,7 @@ interface CountedActivation {
 }
 
 export class RecentActivations {
-  /** Oldest first. */
+  /** The counted activations by job key, oldest first. */
   readonly #byJob = new Map<Key, CountedActivation>();
 
   add(jobKey: Key, policies: readonly JobPolicyValue[], timeMs: number): void {

@@ -6,8 +6,8 @@ import { randomHex } from '../random-hex.js';
 const RANDOM_WORDS = 3;
 
 /**
- * The position of the activation makes the token unique in its partition, whatever the random numbers are.
- * @param index of the job within its activation
+ * Creates a lease token. The activation's log position makes it unique in its partition, whatever the random numbers are.
+ * @param index the job's index within its activation
  */
 export function newLeaseToken(processing: Processing, index: number): string {
   return `${randomHex(processing, RANDOM_WORDS)}-${processing.batch.nextPosition.toString(16)}-${index.toString(16)}`;
@@ -19,7 +19,7 @@ interface KeyedValue {
 }
 
 /**
- * For a report of a job's outcome. Returns whether the command may go on, and rejects it if not.
+ * Returns whether a report of a job's outcome has the current lease token, and rejects the command if not.
  * @param verb as in `Expected to <verb> job with key …`
  */
 export function checkLease(

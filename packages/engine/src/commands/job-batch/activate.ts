@@ -52,7 +52,7 @@ function countSkippedJobs(processing: Processing, request: JobBatch): void {
   if (count > 0) processing.afterCommit({ kind: 'jobs-skipped', jobType: request.type, count });
 }
 
-/** Empty if every job belongs to a root process instance, as most do. */
+/** Returns the root instance of each job, or an empty list if every job belongs to a root instance, as most do. */
 function rootsOf({ state }: Processing, jobs: readonly ValueOf<'JOB'>[]): readonly Key[] {
   const roots = jobs.map(({ processInstanceKey }) => state.rootOf(processInstanceKey));
   return jobs.some(({ processInstanceKey }, index) => processInstanceKey !== roots[index]) ? roots : [];
@@ -75,14 +75,14 @@ interface LargeJob {
 interface CollectedJobs {
   readonly keys: readonly Key[];
   readonly jobs: readonly ValueOf<'JOB'>[];
-  /** Empty unless the request asks for them. */
+  /** The business id of each job. The list is empty unless the request asks for the ids. */
   readonly businessIds: readonly string[];
   /** The job at which collecting stopped because the batch would have become too large. */
   readonly tooLarge: LargeJob | undefined;
   readonly isLastAttempt?: true;
 }
 
-/** By priority, and then by key; a job that became activatable again is back at its old place. */
+/** Collects the jobs to activate, by priority and then by key. A job that becomes activatable again keeps its old position. */
 function collectJobs(processing: Processing, request: JobBatch, requestedAt: number): CollectedJobs {
   const { state, batch, environment } = processing;
   const keys: Key[] = [];
@@ -136,7 +136,7 @@ function collectJobs(processing: Processing, request: JobBatch, requestedAt: num
     if (businessId !== undefined) businessIds.push(businessId);
     if (goesAlone(job)) return { keys, jobs, businessIds, tooLarge: undefined, isLastAttempt: true };
   }
-  // A gateway concludes from a batch with room to spare that no job is left.
+  // Announce the skipped jobs, because a gateway concludes from a batch that is not full that no job is left.
   if (skippedLastAttempts > 0 && jobs.length > 0) notifyJobsAvailable(processing, request.type);
   return { keys, jobs, businessIds, tooLarge: undefined };
 }

@@ -1,7 +1,7 @@
 /**
- * How many jobs one activation may hand out: as many as fit into the record, and into the message in which the gateway
- * sends them to the worker. There variables are JSON text, which may be many times larger than in the record (`false` is
- * one byte there). A job that a gateway could only yield would be activated again, without end.
+ * Limits an activation to the jobs that fit into both the record and the gateway's response. In the response, variables are JSON
+ * text, which may be many times larger than in the record (where `false` is one byte). A job that the gateway could only yield
+ * would be activated again without end.
  */
 import { utf8Size, VALUE_TYPES, type ValueOf } from '@grevy/protocol';
 import { SizeBudget } from '../../kernel/size-budget.js';
@@ -25,7 +25,9 @@ export class JobBatchSize {
     this.#answer = new SizeBudget(0, maxAnswerBytes, estimatedBytes, answerBytes);
   }
 
-  /** Takes a job if both have capacity for it; after the first that does not fit there are no further ones. */
+  /**
+   * Accepts a job if both the record and the response have capacity for it. No job is added after the first that does not fit.
+   */
   take(job: Job, businessId?: string): boolean {
     // In the record, a business id takes as much space as one more tag would, and the key of the root instance no more than another.
     const stored = businessId === undefined ? job : { ...job, tags: [...job.tags, businessId, SPACE_OF_KEY] };
@@ -33,12 +35,12 @@ export class JobBatchSize {
   }
 }
 
-/** The larger of the two sizes of a job: what kept it from being activated. */
+/** Returns the larger of a job's sizes in the record and in the response. */
 export function largestFormBytes(job: Job): number {
   return Math.max(recordBytes(job), answerBytes(job));
 }
 
-/** No text takes more than this in either form. */
+/** Returns an upper bound on a job's size in both the record and the response. */
 function estimatedBytes(job: Job): number {
   return VALUE_TYPES.JOB.value.estimateSize(job) + ANSWERED_JOB_BYTES;
 }

@@ -32,7 +32,10 @@ export function findDroppedField(plan: ChangePlan): CorrectionReason | undefined
   return undefined;
 }
 
-/** A field that an edit removes by its name is not dropped, and neither is one whose value is given as null. */
+/**
+ * Returns the variable with its dropped fields restored. Fields that an edit removes by name or sets to null do not count as
+ * dropped.
+ */
 function withDroppedFields(variable: GivenVariable): GivenVariable {
   const { scope, name, previous, value, edits } = variable;
   const tree = treeOf(scope.processing, previous);

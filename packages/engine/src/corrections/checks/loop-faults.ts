@@ -20,7 +20,10 @@ export function findLoopFault({ loops }: ChangePlan): CorrectionReason | undefin
   };
 }
 
-/** Editing a finished row instead of the failed one is harmless, unless it destroys a value that the sender cannot enter again. */
+/**
+ * Rejects an edit of a finished row instead of the failed row if it overwrites a masked value, which the sender cannot enter
+ * again.
+ */
 export function findOverwrittenMask(plan: ChangePlan): CorrectionReason | undefined {
   for (const loop of plan.loops.values()) {
     const rows = loop.editedRows.filter(({ parts }) => parts.some(({ overwritesMask }) => overwritesMask));

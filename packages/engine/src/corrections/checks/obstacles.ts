@@ -9,7 +9,7 @@ import type { ChangePlan } from '../plan/change-plan.js';
 import type { ChangedScope } from '../plan/changed-scope.js';
 
 /**
- * Only the sender can say whether a step may go on with a copy that cannot follow its source.
+ * Finds outdated copies. Only the sender can decide whether a step may continue with a copy that cannot follow its source.
  * @param checksAll whether the copies that the request does not reach count too
  */
 export function findOutdatedCopies(plan: ChangePlan, checksAll: boolean): CorrectionObstacle | undefined {
@@ -29,7 +29,7 @@ export function findOutdatedCopies(plan: ChangePlan, checksAll: boolean): Correc
   return undefined;
 }
 
-/** With one of these, the retry would certainly not use the correction. */
+/** Finds an obstacle because of which the retry would certainly not use the correction. */
 export function findFixedObstacle({ request, scopes }: ChangePlan): CorrectionObstacle | undefined {
   for (const step of request.steps) {
     const changed = scopes.get(step.context.key);
@@ -49,7 +49,9 @@ export function findFixedObstacle({ request, scopes }: ChangePlan): CorrectionOb
   return undefined;
 }
 
-/** The output mappings have succeeded if a later part of the completion has failed. */
+/**
+ * Finds an obstacle in output mappings that have already been applied, because only a later part of the completion has failed.
+ */
 function appliedOutput(
   changed: ChangedScope,
   { incident, result }: FailedStep,
@@ -74,7 +76,10 @@ function appliedOutput(
   return stale && { kind: 'APPLIED_OUTPUT', stepId: step.element.id, name: stale.name };
 }
 
-/** @param copies the copies that the retry computes again */
+/**
+ * Finds a given value that the retry would overwrite.
+ * @param copies the copies that the retry computes again
+ */
 function overwrittenValue(changed: ChangedScope, copies: readonly Copy[]): CorrectionObstacle | undefined {
   const read = new Set<string>();
   for (const copy of copies) {

@@ -13,7 +13,10 @@ import type { ChangePlan } from '../plan/change-plan.js';
 
 type Holder = Omit<Extract<CorrectionReason, { kind: 'FIELD_OF_INPUT' }>, 'kind' | 'stepId' | 'name'>;
 
-/** @param hasScopeId whether the request says where its variables belong */
+/**
+ * Finds a new variable that is probably a mistake.
+ * @param hasScopeId whether the request says where its variables belong
+ */
 export function findStrayVariable(plan: ChangePlan, hasScopeId: boolean): CorrectionReason | undefined {
   for (const { scope, name, previous, edits } of plan.request.given) {
     if (previous !== undefined) continue;
@@ -35,7 +38,7 @@ export function findStrayVariable(plan: ChangePlan, hasScopeId: boolean): Correc
 
 /** Examines a name that no scope around the steps has as a variable. */
 class StrayVariable {
-  /** The items of a loop share the large variables around it, which are searched once. */
+  /** Caches search results, because the items of a loop share the large variables around it. */
   readonly #searched = new Map<JsonTree, boolean>();
 
   constructor(
@@ -43,7 +46,10 @@ class StrayVariable {
     private readonly hasMasks: boolean,
   ) {}
 
-  /** @param hasScope whether the sender has said where the variable belongs */
+  /**
+   * Returns why the variable is probably a mistake for this step, if it is.
+   * @param hasScope whether the sender has said where the variable belongs
+   */
   reasonAt(step: FailedStep, hasScope: boolean): CorrectionReason | undefined {
     const { name } = this;
     if ([...step.callers.filter(mayUpdate), ...step.scopes].some((scope) => readsOuter(scope, name)))
@@ -95,7 +101,7 @@ class StrayVariable {
     return holder && { ...holder, sources };
   }
 
-  /** Without input mappings, the worker may read any variable. */
+  /** Searches all variables of a failed job without input mappings, because its worker may read any of them. */
   #inVariablesOfJob({ incident, context, scopes }: FailedStep): Holder | undefined {
     if (incident.jobKey < 0 || (isFlowNode(context) && context.element.inputMappings !== undefined))
       return undefined;
@@ -125,7 +131,10 @@ class StrayVariable {
     return { variable, sources: [], path: isNamed ? formatVariablePath([...path, this.name]) : undefined };
   }
 
-  /** Variables are canonical JSON, which has no blanks, and escapes the quotes within strings. */
+  /**
+   * Whether the value has a field of this name. A text search is enough, as canonical JSON has no blanks and escapes quotes in
+   * strings.
+   */
   #hasField(tree: JsonTree | undefined): boolean {
     if (tree === undefined) return false;
     const field = `${jsonString(this.name)}:`;

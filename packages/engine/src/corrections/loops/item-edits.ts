@@ -9,7 +9,8 @@ import { localValue, parsed } from '../parsed-variables.js';
 import { rowPathOf } from './loop-rows.js';
 
 /**
- * An edit that names the key of its scope stays there, and so does one whose row the request edits itself.
+ * Adds an edit of the list's row for each edit of a loop item, unless the edit names its scope by key, or the request edits that
+ * row itself.
  * @param scopesOf the scopes in which a row may be edited, from the outermost one down to the item's own
  */
 export function withEditsOfRows(
@@ -30,7 +31,7 @@ export function withEditsOfRows(
   return [...edits, ...ofRows.values()];
 }
 
-/** Undefined unless the variable is a loop item that equals its row. */
+/** Returns the matching edit of the list's row, or undefined unless the variable is a loop item that equals its row. */
 function editOfRow(
   { scope: item, previous, edit }: TargetedEdit,
   scopesOf: (item: ElementContext) => readonly ElementContext[],

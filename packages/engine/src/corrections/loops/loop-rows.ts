@@ -19,7 +19,7 @@ export interface Row {
   readonly text: JsonText;
   /** The list in a variable that has the row. Undefined for an item that the collection computes, or that its list has lost. */
   readonly list: VariablePath | undefined;
-  /** In that list, or else in the collection, counted from 1. */
+  /** The row's position in `list`, or else in the collection, counted from 1. */
   readonly position: number;
 }
 
@@ -38,7 +38,7 @@ export interface Item<OfRow = Row> {
 
 export interface LoopRows extends Listing {
   readonly items: readonly Item[];
-  /** By the key of each instance that has not ended. */
+  /** The row of each instance that has not ended, by instance key. */
   readonly instances: ReadonlyMap<Key, Row>;
   readonly finished: readonly Row[];
   /** The rows of instances and stored items that no list has any more. */
@@ -94,7 +94,7 @@ export function listingOf(body: Body, variables: Lookup): Listing {
   return { lists: [...lists, selected.filter(({ list }) => list === undefined)], selected };
 }
 
-/** All items of a loop share its rows, which a command therefore lists once, before it writes anything. */
+/** Caches the rows of each loop for one command. All items share them, and they are listed before anything is written. */
 const rowsByBody = memoize((_processing: Processing) => new Map<Key, LoopRows>());
 
 export function loopRowsOf(body: Body): LoopRows {
@@ -104,7 +104,10 @@ export function loopRowsOf(body: Body): LoopRows {
   return rows;
 }
 
-/** The variables may have changed since an item was taken from them, so each item is looked for among the present rows. */
+/**
+ * Lists a loop's rows. Each item is searched for among the current rows, because the variables may have changed since it was
+ * taken.
+ */
 function listRows(body: Body): LoopRows {
   const { processing, element, key } = body;
   const { state } = processing;
@@ -152,7 +155,7 @@ function listRows(body: Body): LoopRows {
   return { ...listing, items, instances, finished, lost };
 }
 
-/** Undefined for a loop that evaluates its collection at each step (spec 30 §14). */
+/** Returns the stored items, or undefined for a loop that evaluates its collection at each step (spec 30 §14). */
 function storedItemsOf(body: Body): readonly JsonText[] | undefined {
   const items = body.processing.state.inputCollections.has(body.key) ? itemsOf(body, body.key) : undefined;
   if (items === undefined || isFailure(items)) return undefined;
@@ -160,7 +163,7 @@ function storedItemsOf(body: Body): readonly JsonText[] | undefined {
   return texts.map((text) => (isFailure(text) ? JSON_NULL : text));
 }
 
-/** Where the variables of the loop's body have the row of one of its instances. */
+/** Returns the variable path of the row that an instance of the loop processes. */
 export function rowPathOf(body: ElementContext | undefined, key: Key): VariablePath | undefined {
   if (body?.element.elementType !== 'MULTI_INSTANCE_BODY') return undefined;
   const row = loopRowsOf({ ...body, element: body.element }).instances.get(key);

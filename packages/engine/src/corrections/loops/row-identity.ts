@@ -4,9 +4,9 @@ import { groupBy } from '@grevy/protocol/group-by';
 import { JsonTree } from '@grevy/protocol/json-tree';
 
 export interface Successor {
-  /** In the changed list, counted from 0. */
+  /** The row's index in the changed list, counted from 0. */
   readonly index: number;
-  /** Whether the row has lost nearly all of several values that told it from the others, so that another row has taken its place. */
+  /** Whether the row has lost nearly all of its several distinguishing values, so that it counts as replaced by another row. */
   readonly isReplaced?: boolean;
   /** Whether the row seems to have moved, although the row at its old position has kept one of its values. */
   readonly isUnclear?: boolean;
@@ -22,7 +22,7 @@ interface Options {
 /** Of two rows that share equally many values with a third, the one with more strings wins, because IDs and names are strings. */
 const WEIGHT_OF_STRING = 1.001;
 
-/** Another row may have this share of a row's own values by chance, such as the same amount. */
+/** The share of a row's unique values, such as an amount, that another row may have by chance. */
 const KEPT_BY_CHANCE = 0.25;
 
 /**

@@ -30,7 +30,7 @@ export interface ChangeRequest {
   readonly given: readonly GivenVariable[];
   /** The selected incidents. The copies around them are always refreshed. */
   readonly steps: readonly FailedStep[];
-  /** Whose copies are refreshed besides. */
+  /** Selects the other scopes whose copies are also refreshed. */
   readonly refreshes: 'NONE' | 'FAILED_STEPS' | 'ALL';
   readonly maskedVariables: readonly string[];
   /** Whether the sender wants a copy computed again, whatever it holds. */
@@ -41,9 +41,9 @@ export interface Write {
   readonly scope: ElementContext;
   readonly name: string;
   readonly value: JsonText;
-  /** False for a copy that was computed again. */
+  /** Whether the request gives the value. It is false for a copy that was computed again. */
   readonly isGiven: boolean;
-  /** The variable is deleted once it has taken `value`. */
+  /** Whether the variable is deleted after it has been set to `value`. */
   readonly isRemoved: boolean;
 }
 
@@ -51,7 +51,7 @@ export interface PlannedScope extends ChangedScope {
   /** The view of the parent scope, or of the call activity of a process. */
   readonly around: ChangedView;
   readonly isRefreshed: boolean;
-  /** Only for the body of a loop. */
+  /** Returns the changed loop. It is set only for the body of a loop. */
   readonly loop: (() => ChangedLoop) | undefined;
 }
 
@@ -61,7 +61,7 @@ const NOTHING: ChangedView = { reached: new Map(), before: () => undefined, afte
 const BYTES_PER_WRITE = 300;
 
 export class ChangePlan {
-  /** By the key of the scope. A scope comes before the scopes inside it. */
+  /** The planned scopes by key. A scope comes before the scopes inside it. */
   readonly scopes = new Map<Key, PlannedScope>();
   readonly writes = new Map<Key, ReadonlyMap<string, Write>>();
   /** The given variables and the refreshed copies, also those whose values stay. */
@@ -113,7 +113,10 @@ export class ChangePlan {
     );
   }
 
-  /** A request to refresh all copies must not leave out those of a called process. The report would name that process too. */
+  /**
+   * Rejects a request to refresh all copies if the sender may not update a called process, which can be neither skipped nor
+   * reported.
+   */
   #missingPermission(): Rejection | undefined {
     const permittedIds = this.processing.permittedProcessIds('UPDATE_PROCESS_INSTANCE');
     const denied = [...this.scopes.values()].find(
@@ -122,7 +125,10 @@ export class ChangePlan {
     return denied && forbidden(onProcess('UPDATE_PROCESS_INSTANCE', denied.scope.value));
   }
 
-  /** Once a source has changed, a later correction could no longer tell the copies of other failed steps from a worker's changes. */
+  /**
+   * Plans the other scopes that the change reaches. A later correction could not distinguish their outdated copies from a
+   * worker's changes.
+   */
   #visitOthers(): void {
     const { state, environment } = this.processing;
     const { refreshes } = this.request;
@@ -195,7 +201,10 @@ export class ChangePlan {
     return once(() => new ChangedLoop({ ...changed.scope, element }, changed, { refreshes, givenItem }));
   }
 
-  /** A view also has the new values of the copies that are not refreshed, which change no loop. */
+  /**
+   * Whether the plan writes a variable that the loop's collection reads. Copies that are not refreshed are in the view, but do
+   * not count.
+   */
   #changesCollection({ scope: { element }, reached }: ChangedScope): boolean {
     if (element.elementType !== 'MULTI_INSTANCE_BODY') return false;
     const written = [...reached].filter(

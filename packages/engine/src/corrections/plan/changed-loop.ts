@@ -21,10 +21,10 @@ export interface LoopRequest {
 }
 
 export interface ChangedItem {
-  /** Undefined if the change concerns only other rows. */
+  /** How the change affects the item. It is undefined if the change concerns only other rows. */
   readonly influence: Influence | undefined;
   readonly before: JsonText | undefined;
-  /** Undefined if the list no longer has the row. */
+  /** The item after the change, or undefined if the list no longer has its row. */
   readonly after: JsonText | undefined;
   /** Whether the instance gets another row, so that nothing of its present item may stay. */
   readonly isOtherRow?: boolean;
@@ -43,7 +43,7 @@ interface Course {
 }
 
 export class ChangedLoop {
-  /** Undefined if the request does not reach the collection. */
+  /** How the request affects the collection. It is undefined if the request does not reach it. */
   readonly influence: Influence | undefined;
   readonly editedRows: readonly ChangedRow[];
   readonly finished: ReadonlySet<ChangedRow>;
@@ -129,7 +129,10 @@ export class ChangedLoop {
     return items.slice(loopCounter, this.body.element.loop.isSequential ? Infinity : loopCardinality);
   }
 
-  /** Each instance keeps its row. Only if that has a fault, and the list keeps its length, may it take the row at its position. */
+  /**
+   * Chooses how the loop continues. Each instance keeps its row, unless that causes a fault and the list keeps its length; it may
+   * then take the row at its position.
+   */
   #bestCourse(): Course {
     const { body, request, influence } = this;
     const [present, collection, stored] = [this.#present, this.#collection, this.#stored];
@@ -146,8 +149,8 @@ export class ChangedLoop {
   }
 
   /**
-   * A stored collection keeps its order, because evaluating it again would also apply what workers have changed since. It takes a
-   * new order only from the request itself.
+   * Returns the item lists that the loop could store. A stored collection keeps its order unless the request reorders it, because
+   * evaluating it again would also apply the changes of workers.
    */
   #storable(): readonly Items[] {
     const [present, collection] = [this.#present, this.#collection];

@@ -6,13 +6,13 @@ import { successorsOf } from '../loops/row-identity.js';
 import { type ChangedView, influenceOn } from './reached-variables.js';
 
 export interface ChangedRow {
-  /** Undefined for a new row. */
+  /** The row before the change, or undefined for a new row. */
   readonly before: Row | undefined;
-  /** Undefined for a removed row. */
+  /** The row after the change, or undefined for a removed row. */
   readonly after: Row | undefined;
   /** The parts of the row that the request reaches. */
   readonly parts: readonly Part[];
-  /** Whether the row changes, or an edit names it. Unlike a change alone, this does not confirm the guess of a masked value. */
+  /** Whether the row changes, or an edit names it. Counting both avoids revealing whether a guess of a masked value was right. */
   readonly isEdited: boolean;
   readonly isReplaced?: boolean;
   readonly isUnclear?: boolean;
@@ -57,8 +57,8 @@ export function changedRows(
 }
 
 /**
- * Edits by path say which row is which, even if one row gets the former value of another. They do not if they replace a row with
- * another object, or if their result is the same rows in another order.
+ * Returns the successor of each row as far as edits by path determine it. They do not if they replace a row with another object,
+ * or only reorder the rows.
  */
 function namedSuccessors(
   before: readonly Row[],

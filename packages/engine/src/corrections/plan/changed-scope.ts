@@ -59,7 +59,10 @@ interface Computed {
   after(): FeelValue | undefined;
 }
 
-/** @param around the view of the parent scope, or of the call activity of a process */
+/**
+ * Computes the changed variables of one scope.
+ * @param around the view of the parent scope, or of the call activity of a process
+ */
 export function changeScope(
   scope: ElementContext,
   around: ChangedView & { readonly scope?: ElementContext },
@@ -133,7 +136,7 @@ function overwrittenMasks(
   );
 }
 
-/** A called process has got copies of the variables that its call activity passes. */
+/** Returns the changed variables that a called process has received as copies from its call activity. */
 function receivedBy(
   scope: ElementContext,
   { scope: call, reached }: ChangedView & { readonly scope?: ElementContext },
@@ -178,7 +181,7 @@ function merged(
   return { ...variable, value, parts: isNamed ? [WHOLE] : parts };
 }
 
-/** An edit may name one part of a copy, while another part follows its source. */
+/** Combines the edits of a copy with the changes that its other parts inherit from their source. */
 function withInherited(
   given: ReachedVariable,
   influence: Influence | undefined,
@@ -243,7 +246,10 @@ class CopyChanges {
     }
   }
 
-  /** @param isComputedAnew whether the copy is not stored, or is about to be replaced */
+  /**
+   * Applies the change to one copy.
+   * @param isComputedAnew whether the copy is not stored, or is about to be replaced
+   */
   #change(copy: Copy, isComputedAnew: boolean): void {
     const { scope, request, reached } = this;
     const { name } = copy;
@@ -309,7 +315,7 @@ class CopyChanges {
   }
 }
 
-/** An input mapping may replace the loop item. */
+/** Whether an input mapping overwrites the loop item. */
 function isOverwritten(item: Copy, copies: readonly Copy[]): boolean {
   return copies.some((other) => other !== item && other.name === item.name);
 }

@@ -15,7 +15,10 @@ export interface Versions {
   readonly after: JsonTree | undefined;
 }
 
-/** @param isRepeated whether the source had a given value already, so that `before` may be newer than the copy */
+/**
+ * Merges the change of a source into its copy, or returns CONFLICT.
+ * @param isRepeated whether the source had a given value already, so that `before` may be newer than the copy
+ */
 export function mergedCopy(
   versions: Versions,
   parts: readonly Part[],
@@ -48,7 +51,7 @@ export function mergedCopy(
   return current.with(children);
 }
 
-/** The items of lists can be compared by position only if their number is the same. */
+/** Whether all versions are objects, or lists of one length, whose items can be compared by position. */
 function haveOneShape({ current, before, after }: Versions): boolean {
   return [before, after].every((other) =>
     current?.isList === true

@@ -11,7 +11,7 @@ import { parsed, parsedVariablesOf } from '../parsed-variables.js';
 
 export interface Influence {
   readonly parts: readonly Part[];
-  /** Whether the request gives a variable behind it the value that this variable has already. */
+  /** Whether the request sets a source of this variable to the value that it already has. */
   readonly isRepeated: boolean;
   /** Set if the variable, or one of its sources, cannot take the change. */
   readonly stale?: { readonly isRefreshable: boolean; readonly isMovedItem?: boolean } | undefined;
@@ -20,12 +20,12 @@ export interface Influence {
 export interface ReachedVariable extends Influence {
   readonly scope: ElementContext;
   readonly name: string;
-  /** Undefined stands for no variable. */
+  /** The value before the change, or undefined if the variable did not exist. */
   readonly previous: JsonText | undefined;
   readonly value: JsonText | undefined;
   /** If the variable is removed, this is the value of the outer variable that it has hidden. */
   readonly uncovered?: JsonText | undefined;
-  /** Undefined for a copy. */
+  /** The edits of a given variable. It is undefined for a copy. */
   readonly edits?: readonly Edit[] | undefined;
 }
 
@@ -50,7 +50,7 @@ export function viewWith(
   return { reached, before, after };
 }
 
-/** Undefined if the links read nothing that is reached. */
+/** Returns how the reached variables affect a copy through its links, or undefined if the links read none of them. */
 export function influenceOn(
   links: readonly Link[],
   reached: ReadonlyMap<string, Influence>,

@@ -9,7 +9,7 @@ import type { ChangePlan, Write } from './change-plan.js';
 
 type Update = ValueOf<'VARIABLE_DOCUMENT'>;
 
-/** Takes back the writes of a command whose loops could not be given their items. */
+/** Thrown to roll back a command whose expression budget ran out before its loops had stored their items. */
 export class BudgetSpentError extends Error {
   override readonly name = 'BudgetSpentError';
 }
@@ -24,8 +24,8 @@ export function updateOf(scopeKey: Key, writes: Iterable<Write>): Update {
 }
 
 /**
- * Returns the ordinary updates that have the same effect. The caller writes their events last, for exporters and replays. These know
- * no deleted variables, so a removed one first takes the value that its scope sees from now on.
+ * Writes the variables, and returns the equivalent ordinary updates, whose events the caller writes last. Exporters and replays
+ * do not see deletions, so a removed variable is first set to the value that its scope will see.
  */
 export function writeVariables(processing: Processing, writes: ChangePlan['writes']): readonly Update[] {
   return [...writes].map(([scopeKey, ofScope]) => {
@@ -36,7 +36,7 @@ export function writeVariables(processing: Processing, writes: ChangePlan['write
   });
 }
 
-/** Follows the writes of all variables. */
+/** Deletes the removed variables and stores the items of loops. It runs after all variables have been written. */
 export function finishWrites(processing: Processing, { writes, storedItems }: ChangePlan): void {
   for (const [scopeKey, ofScope] of writes) {
     for (const { name, isRemoved } of ofScope.values())
@@ -45,7 +45,10 @@ export function finishWrites(processing: Processing, { writes, storedItems }: Ch
   for (const [body, items] of storedItems) storeItems(body, items);
 }
 
-/** A loop that reads its collection once would give the old items to a repeated activation and to later instances. */
+/**
+ * Stores a loop's new items. Otherwise a loop that reads its collection once would give the old items to retries and later
+ * instances.
+ */
 function storeItems(body: Body, inputCollection: readonly JsonText[]): void {
   const { processing, key, value } = body;
   const { processInstanceKey, tenantId } = value;

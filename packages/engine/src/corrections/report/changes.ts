@@ -40,7 +40,7 @@ export function reportedChanges(variables: readonly ReachedVariable[]): readonly
   );
 }
 
-/** The instances of an element share one change. The given variables come first. */
+/** Groups equal changes across the instances of an element. The given variables come first. */
 function grouped(changes: readonly Change[]): readonly ReportedChange[] {
   const groups = groupBy(
     changes.toSorted((one, other) => Number(other.isGiven) - Number(one.isGiven)),
@@ -76,7 +76,10 @@ function kindOf({ previous, value, isGiven }: Change): ReportedChange['kind'] {
   return previous === undefined ? 'CREATED' : 'REPLACED';
 }
 
-/** A path leaves out the indexes of lists, as a path in FEEL does, so a field that many items have lost is named once. */
+/**
+ * Lists the fields that the changes remove. As in FEEL, paths omit list indexes, so a field that many items have lost is named
+ * once.
+ */
 function lostFieldsOf(changes: readonly Change[]): readonly (readonly string[])[] {
   const lost = new Map<string, readonly string[]>();
   for (const { scope, previous, value, path: start = [] } of changes) {

@@ -11,7 +11,10 @@ type Words = ReadonlySet<string> | undefined;
 
 const wordsByDecision = memoize((_processing: Processing) => new Map<string, Words>());
 
-/** False only if no deployed file of the decision has the name, except to count rows that stay. A file may spell a name that is no plain word in several ways. */
+/**
+ * Whether a decision may read a variable. It does not if none of its deployed files has the name, except to count rows that stay.
+ * Names that are not plain words always count, because they have several spellings.
+ */
 export function mayReadVariable(
   scope: ElementContext,
   decisionId: Expression,
@@ -28,7 +31,7 @@ export function mayReadVariable(
   return words === undefined || words.has(name) || (mayChangeCount && words.has(`count(${name})`));
 }
 
-/** Undefined if they are not all known. */
+/** Returns the words in all deployed versions of a decision, or undefined if some version cannot be searched. */
 function wordsOf({ state }: Processing, id: string): Words {
   const keys = state.decisionVersions.get(id)?.keys;
   if (keys === undefined) return undefined;

@@ -15,7 +15,9 @@ export interface EarlierResult {
   readonly name: string;
   /** The element that computes the variable. */
   readonly elementId: string;
-  /** False if the request reaches the result only through parts whose values stay. */
+  /**
+   * Whether a source of the result changes. It is false if the request reaches the result only through parts whose values stay.
+   */
   readonly isChanged: boolean;
   /** False if the element's own expression names a changed part. Otherwise only a worker, a decision or a function may have read one. */
   readonly isUncertain: boolean;
@@ -25,7 +27,7 @@ type Influences = ReadonlyMap<string, Influence>;
 
 const COMPUTED: Influence = { parts: [WHOLE], isRepeated: false };
 
-/** A whole value reaches all its fields, but changes only some of them. */
+/** Returns the parts of a variable that really change. Setting a whole value reaches all its fields, but changes only some. */
 const changeOf = memoize(({ scope, previous, value, parts, stale }: ReachedVariable): Influence => {
   const differences = differencesOf(treeOf(scope.processing, previous), treeOf(scope.processing, value));
   return { parts: stale ? parts : Array.from(differences, ({ path }) => ({ path })), isRepeated: false };
@@ -58,7 +60,7 @@ export function earlierResultsIn(changed: ChangedScope): readonly EarlierResult[
     }));
 }
 
-/** The output collection of a running loop has the results of its finished items. */
+/** Reports the output collection of a running loop if the results of its finished items may depend on the change. */
 export function finishedItemsResult(
   changed: ChangedScope,
   loop: ChangedLoop | undefined,
@@ -92,7 +94,7 @@ function namesChangedPart(node: FlowNode, changes: Influences): boolean {
 
 type Results = readonly (readonly [name: string, node: FlowNode])[];
 
-/** The items of a loop mostly share their change, so the model is searched once for all of them. */
+/** Caches the results for each change, because the items of a loop mostly share one change. */
 const resultsByChange = memoize((_processing: Processing) => new Map<string, Results>());
 const idOf = memoize(({ parts }: Influence) => JSON.stringify(parts));
 

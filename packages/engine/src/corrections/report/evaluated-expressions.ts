@@ -2,14 +2,14 @@
 import type { CatchEvent, Expression, JobDefinition, UserTaskDefinition } from '@grevy/bpmn';
 import type { ExecutableElement } from '../../elements/element.js';
 
-/** By the name of the property, in the words of the report. */
+/** Expressions, each with the name that the report uses for its property. */
 type Expressions = readonly (readonly [name: string, expression: Expression])[];
 
 function named(expressions: Readonly<Record<string, Expression | undefined>>): Expressions {
   return Object.entries(expressions).flatMap(([name, each]) => (each?.kind === 'feel' ? [[name, each]] : []));
 }
 
-/** An instance evaluates these at its activation, and keeps their results while it runs. */
+/** Returns the expressions that an instance evaluates on activation, and whose results it keeps while it runs. */
 export function propertiesOf(element: ExecutableElement): Expressions {
   const job = jobOf(element);
   const task: (UserTaskDefinition & { readonly priority?: Expression | undefined }) | undefined =
@@ -41,7 +41,7 @@ export function subscriptionOf(catchEvent: CatchEvent): Expressions {
   });
 }
 
-/** All whose failure raises an incident at the element. */
+/** Returns all expressions whose failure raises an incident at the element. */
 export function expressionsOf(element: ExecutableElement): readonly Expression[] {
   const event = 'event' in element ? element.event : undefined;
   const publication = event !== undefined && 'publication' in event ? event.publication : undefined;

@@ -22,7 +22,7 @@ import { propertiesOf, subscriptionOf } from './evaluated-expressions.js';
 
 interface KeptValue extends Pick<ReportedKeptValue, 'name' | 'elementId' | 'scopeKey' | 'isUncertain'> {
   readonly kind: KeptValueKind;
-  /** False if the request reaches it, but would give it the value that it has. */
+  /** Whether the kept value differs from the value that the request would give it. */
   readonly isChanged: boolean;
   readonly isRefreshable?: boolean;
   readonly rows?: NamedRows;
@@ -85,7 +85,7 @@ export class KeptValues {
     ];
   }
 
-  /** A step in a called process reads that process's copy of a variable, even if its caller has another value by now. */
+  /** Reports variables whose copy in a called process differs from the caller's value, because a step there reads the copy. */
   addDiverged(origins: readonly Origin[]): void {
     for (const {
       scope,
@@ -103,7 +103,7 @@ export class KeptValues {
     }
   }
 
-  /** A given variable may itself be a copy. */
+  /** Reports the sources of given variables that are themselves copies. */
   #addSources(given: readonly GivenVariable[]): void {
     const ids = new Set(given.map(({ scope, name }) => `${scope.key} ${name}`));
     for (const variable of given) {
@@ -120,7 +120,7 @@ export class KeptValues {
     }
   }
 
-  /** The instances of an element share one entry. */
+  /** Builds the list of kept values, with one entry for all instances of an element. */
   report(): { readonly kept: readonly ReportedKeptValue[]; readonly hasMoreKept: boolean } {
     const groups = groupBy(this.#values.values(), ({ kind, name, elementId, isRefreshable = false, rows }) =>
       JSON.stringify([kind, name, elementId, isRefreshable, rows]),
@@ -148,8 +148,8 @@ function isChanged({ stale, value, previous }: ReachedVariable): boolean {
 }
 
 /**
- * Undefined if the request does not reach the expression, and otherwise whether its result changes.
- * @param stored the result that the instance has, where the state has it as a string
+ * Returns whether an expression's result changes, or undefined if the request does not reach it.
+ * @param stored the instance's current result, if the state has it as a string
  */
 function changes(
   scope: ElementContext,
@@ -200,7 +200,10 @@ function keptProperties(changed: ChangedScope): readonly KeptValue[] {
   });
 }
 
-/** A worker has got the variables when it activated the job. A copy that is not refreshed is listed as such. */
+/**
+ * Lists the variables that a worker has already received with an activated job. Copies that are not refreshed are reported
+ * separately.
+ */
 function activatedJob({ scope, own, reached }: ChangedScope, isRefreshed: boolean): readonly KeptValue[] {
   const { state } = scope.processing;
   if (state.jobs.get(state.instanceOf(scope.key).jobKey)?.state !== 'ACTIVATED') return [];
@@ -210,7 +213,9 @@ function activatedJob({ scope, own, reached }: ChangedScope, isRefreshed: boolea
     .map((each) => ({ ...placeOf(scope), kind: 'JOB', name: each.name, isChanged: isChanged(each) }));
 }
 
-/** The faults are listed only for a forced request, because they reject any other. */
+/**
+ * Lists the rows of a loop that keep old values. Faults appear only for a forced request, because they reject any other request.
+ */
 function keptRows(plan: ChangePlan, loop: ChangedLoop): readonly KeptValue[] {
   const { body, course, editedRows, finished, storedRows } = loop;
   const { reached } = plan.scopes.get(body.key) ?? {};

@@ -59,7 +59,7 @@ export function reportOn(
   return JSON.stringify(report);
 }
 
-/** Has each variable once, and whole, because a mask may hide a part for what stands beside it. */
+/** Collects each reported variable once, and whole, because masking a part may depend on the values next to it. */
 class ReportedVariables {
   readonly all: ReportedVariable[] = [];
   readonly #indexes = new Map<string, number>();
@@ -73,7 +73,7 @@ class ReportedVariables {
   }
 
   /**
-   * Undefined if the report has no capacity for the variable.
+   * Adds a variable to the report and returns a reference to its part, or undefined if the report is full.
    * @param computed an input that is not stored
    */
   partOf(
@@ -179,7 +179,9 @@ interface StepRead {
   readonly isMapped: boolean;
 }
 
-/** The model says what a step reads, except for a worker or a decision without input mappings, which may read all that it sees. */
+/**
+ * Lists what a step reads according to the model. A worker or a decision without input mappings may read every visible variable.
+ */
 function readsOf({ incident, context, scopes }: FailedStep): readonly StepRead[] {
   const { processing, element, key } = context;
   const isCompleting = processing.state.instanceOf(key).state === 'ELEMENT_COMPLETING';
@@ -214,7 +216,7 @@ function readsOf({ incident, context, scopes }: FailedStep): readonly StepRead[]
   return [...new Map(reads.map((read) => [JSON.stringify(read.path), read])).values()];
 }
 
-/** Innermost first. The variables that a worker has stored with the step count as its copies. */
+/** Returns the copies that a step sees, innermost first. Variables that a worker has stored on the step count as copies. */
 function copiesSeenBy({
   context,
   scopes,
