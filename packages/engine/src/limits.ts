@@ -333,7 +333,9 @@ export const IMPORT_PAGE_BATCH_SHARE = 1 / 8;
 /** The maximum number of subscriptions or hierarchies in one page of an import or export, however small they are. */
 export const IMPORT_PAGE_ITEMS = 1_000;
 
-/** Parsed decision requirements graphs that a partition caches. Any other graph is parsed again from its stored resource. */
+/**
+ * The number of parsed decision requirements graphs that a partition caches. Other graphs are parsed again from their resources.
+ */
 export const DEFAULT_CACHED_DECISION_MODELS = 1000;
 
 /** The number of state reads after which the engine reports its progress. */

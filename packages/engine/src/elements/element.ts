@@ -52,7 +52,7 @@ export interface ElementProcessor<E extends ExecutableElement = ExecutableElemen
   evaluate?(context: ElementContext<E>): Evaluated | Failure;
   /** Says which step opens the subscriptions to the element's catch events. The life cycle closes them. */
   readonly subscribes?: 'onActivation' | 'byStartEvent';
-  /** Writes what comes between the subscriptions and ELEMENT_ACTIVATED. */
+  /** Writes the element's own records, after its subscriptions are opened and before ELEMENT_ACTIVATED. */
   beforeActivated?(context: ElementContext<E>, evaluated: Evaluated): void;
   /** Returns the value of ELEMENT_ACTIVATED, if it has more fields than the value of the element's other events. */
   activatedValue?(context: ElementContext<E>, evaluated: Evaluated): ProcessInstanceValue;

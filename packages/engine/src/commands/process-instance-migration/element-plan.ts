@@ -41,7 +41,7 @@ export interface ElementPlan extends MappedInstance {
   readonly jobHeaders: { readonly customHeaders: JsonDocument } | undefined;
   readonly inputs: InputPlan;
   readonly newJob: EvaluatedJob | undefined;
-  /** The differences for which the client has asked no remedy. */
+  /** The differences that remain after the migration, because the client has requested no remedy for them. */
   readonly kept: readonly Difference[];
 }
 

@@ -7,7 +7,10 @@ import type { UndoJournal } from './undo-journal.js';
 export interface TableContext {
   readonly journal: UndoJournal;
   readonly progress: Progress;
-  /** The key that stands just below the first key of the partition; own keys get dense page numbers. */
+  /**
+   * The key just below the partition's first key. Pages are numbered from it, so that this partition's keys get dense page
+   * numbers.
+   */
   readonly partitionBase: number;
   /** Whether changes are collected for checkpoints. Off for a state that is never stored. */
   readonly tracksChanges: boolean;
