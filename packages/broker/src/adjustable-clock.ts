@@ -1,6 +1,6 @@
 /**
- * The time of a broker whose clock is controlled, for what is outside its partitions. It keeps nothing: it reads the setting
- * from the partitions, and changes it by a command on the log (ADR 154).
+ * The clock that code outside the partitions uses when the broker's time is controlled. It has no state of its own: it reads the
+ * clock setting from the partitions, and changes the setting with a command on the log (ADR 154).
  */
 import type { ClockChange, ManagedClock } from '@grevy/management';
 import {
@@ -53,7 +53,7 @@ export class AdjustableClock implements Runtime, ManagedClock {
   }
 
   async freshNow(): Promise<number> {
-    // A thread that has ended cannot respond, and its last status stays true.
+    // Failures are ignored: a thread that has ended cannot respond, and its last status is still correct.
     await Promise.allSettled(this.broker.partitions.map(async (partition) => partition.refreshStatus?.()));
     return this.now();
   }
@@ -87,12 +87,12 @@ export class AdjustableClock implements Runtime, ManagedClock {
     const { record } = outcome;
     if (record.valueType !== 'CLOCK')
       throw new Error(`Expected a CLOCK response, but got ${record.valueType}`);
-    // From the response, because the replicas of this broker may be a moment behind.
+    // The time is taken from the response, because the replicas of this broker may lag slightly.
     const nowMs = record.intent === 'PINNED' ? record.value.time : this.system.now() + record.value.offset;
     return { kind: 'changed', nowMs };
   }
 
-  /** The latest that a partition of this broker has. */
+  /** The newest clock setting among the partitions of this broker. */
   get #setting(): ClockSetting {
     let latest: ClockSetting | undefined;
     for (const { status } of this.broker.partitions) {

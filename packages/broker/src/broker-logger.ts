@@ -1,4 +1,4 @@
-/** What the broker logs to; pino's loggers fit. */
+/** The logger interface of the broker. Loggers of pino implement it. */
 
 export interface BrokerLogger {
   debug(fields: object, message: string): void;
@@ -7,7 +7,10 @@ export interface BrokerLogger {
   error(fields: object, message: string): void;
 }
 
-/** Begins a line that is the only copy of a record which an exporter's target has refused. No rate limit may drop it. */
+/**
+ * The prefix of a log line that contains the only copy of a record that an exporter's target has refused. Rate limits must not
+ * drop such a line.
+ */
 export const REFUSED_RECORD_PREFIX = 'Refused record: ';
 
 /** Prepares the fields of a log line for another thread or process. An error loses its class on the way, so its text is sent. */

@@ -29,17 +29,26 @@ import type { CommonPartitionSettings } from './partition/partition-settings.js'
 import type { BrokerCluster } from './replicas/broker-cluster.js';
 
 export interface BrokerOptions {
-  /** Where log and checkpoints are; undefined keeps everything in memory. */
+  /** The directory for logs and checkpoints. If it is undefined, everything is kept in memory. */
   readonly dataDirectory: string | undefined;
-  /** It counts until the configuration is changed, and only for a broker that keeps that itself. Default: 1. */
+  /**
+   * The initial number of partitions of a broker that stores its own configuration; 1 by default. The value is ignored once that
+   * configuration has been changed.
+   */
   readonly partitionCount?: number | undefined;
-  /** Likewise. */
+  /**
+   * The initial cluster ID of a broker that stores its own configuration. The value is ignored once that configuration has been
+   * changed.
+   */
   readonly clusterId?: string | undefined;
   /** See `ClusterTopology`. */
   readonly singleBrokerId?: string | undefined;
-  /** Whether partitions run on other threads; by default when there is more than one. */
+  /** Whether partitions run on worker threads. By default they do if there is more than one partition. */
   readonly threads?: boolean;
-  /** How many threads they share, at most; 0 for none. By default one for each core but one, which is the gateway's. */
+  /**
+   * The maximum number of partition threads; 0 disables them. The default is one thread per core, leaving one core for the
+   * gateway.
+   */
   readonly maxThreads?: number | undefined;
   /** Version in records and in the topology, `major.minor.patch`. */
   readonly version: string;
@@ -50,16 +59,16 @@ export interface BrokerOptions {
   readonly startCompanion?: StartCompanion | undefined;
   readonly logger: BrokerLogger;
   readonly partitions?: CommonPartitionSettings;
-  /** Only without threads. */
+  /** Replaces the system's clock and timers. It can be used only if the partitions run on the broker's own thread. */
   readonly runtime?: Runtime;
   readonly links?: PartitionLinks;
   /** Other brokers and gateways; undefined when there are none. */
   readonly cluster?: BrokerCluster | undefined;
-  /** Free space that the disk must have; undefined for no watching. */
+  /** The free space that the disk must have. If it is undefined, the disk is not monitored. */
   readonly diskWatermarks?: DiskWatermarks | undefined;
-  /** Asked for the free space of the data directory; the file system by default. */
+  /** Returns the free space of the data directory. By default, the file system is queried. */
   readonly freeBytes?: (directory: string) => Promise<number>;
-  /** Opens the file whose syncs show the latency of the disk; one in the data directory by default. */
+  /** Opens the file that is synced to measure the disk's latency. By default, that file is in the data directory. */
   readonly openProbeFile?: () => Promise<ProbeFile>;
   /** Whether CLOCK commands may move the time. */
   readonly isClockAdjustable?: boolean;
@@ -68,12 +77,15 @@ export interface BrokerOptions {
 export class Broker {
   readonly metrics = new BrokerMetrics(() => this.partitions);
   readonly jobStreams = new OpenJobStreams();
-  /** Undefined when the time cannot be moved. */
+  /** The clock that operators can move; undefined unless `isClockAdjustable` is set. */
   readonly adjustableClock: AdjustableClock | undefined;
   readonly #bus: LocalBus;
   #directory: DataDirectory | undefined;
   #configuration: ConfigurationSource | undefined;
-  /** A release takes effect at the next start. */
+  /**
+   * Whether the broker was started as part of a restored copy. The value is read once, so releasing the copy takes effect at the
+   * next start.
+   */
   #isCopy = false;
   #configurationStore: ConfigurationStore | undefined;
   #unsubscribe: (() => void) | undefined;
@@ -119,12 +131,12 @@ export class Broker {
     this.#bus.serve(channel);
   }
 
-  /** Those that are open at present, in the order of their ids. */
+  /** The open partitions, ordered by ID. */
   get partitions(): readonly PartitionPort[] {
     return this.#hosted?.all ?? [];
   }
 
-  /** Says which partitions it has. */
+  /** The cluster configuration, which determines the partitions of this broker. */
   get configuration(): ConfigurationSource {
     if (this.#configuration === undefined)
       throw new Error('The broker has not opened its data directory yet.');
@@ -137,8 +149,8 @@ export class Broker {
   }
 
   /**
-   * The active partitions of this broker work, and one of several has caught up with the others, so that these may be stopped.
-   * Partitions of a full disk may take no commands for the time being.
+   * Whether the active partitions work and, in a cluster, this broker has caught up, so that another broker may be stopped. A
+   * partition that rejects commands because of a full disk still counts as ready.
    */
   get isReady(): boolean {
     return (
@@ -150,7 +162,7 @@ export class Broker {
     );
   }
 
-  /** All partitions could be opened and take commands, and no exporter is blocked or has failed. */
+  /** Whether all partitions are open and accept commands, and no exporter is blocked or has failed. */
   get isHealthy(): boolean {
     return (
       this.isReady &&
@@ -170,12 +182,12 @@ export class Broker {
     return this.#diskSpace?.freeBytes;
   }
 
-  /** Has every partition do something; resolves when all have. */
+  /** Applies an operation to every partition, and resolves when all partitions have finished it. */
   async operateAll(operation: PartitionOperation): Promise<void> {
     await this.#hosted?.operateAll(operation);
   }
 
-  /** Has all leaders of the cluster give way that are not the preferred ones. It does not wait for it. */
+  /** Asks all leaders of the cluster that are not the preferred replica to step down. Does not wait for the transfers. */
   rebalance(): void {
     this.options.cluster?.rebalance?.();
   }
@@ -234,7 +246,7 @@ export class Broker {
     const openFile =
       this.options.openProbeFile ??
       (dataDirectory === undefined ? undefined : () => openProbeFile(dataDirectory));
-    // A broker in memory has no disk and no link to wait for, and its virtual clock may skip years.
+    // An in-memory broker is not monitored: it has no disk or network that could stall, and its virtual clock may skip years.
     if (openFile === undefined) return;
     const runtime = this.#runtime;
     const probe = (this.#syncProbe = new SyncProbe(openFile, runtime, logger));
@@ -323,7 +335,7 @@ export class Broker {
 
   #deliver(command: CommandRequest): void {
     const partition = this.#bus.partition(command.partitionId);
-    // Without disk space it is lost; the sender repeats it until it is acknowledged (spec 15 §6).
+    // Without disk space, the command is dropped. Its sender retransmits it until it is acknowledged (spec 15 §6).
     if (partition?.status.health === 'UNHEALTHY') return;
     partition?.write([command as DueCommand]);
   }

@@ -1,4 +1,4 @@
-/** `@grevy/broker/core`: the loop of a partition without log, disk and threads, for who drives it in memory. */
+/** `@grevy/broker/core`: the loop of a partition without log, disk and threads, for callers that drive it in memory. */
 export { PartitionCore } from './core/partition-core.js';
 export { Replay } from './core/replay.js';
 export { DEFAULT_CHECKS } from './core/check-settings.js';

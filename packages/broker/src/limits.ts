@@ -1,4 +1,4 @@
-/** Every bound of the broker, in one place. */
+/** All limits of the broker, in one place. */
 
 /** Steps that other commands may take for each step of a postponed one: large chains get a quarter of a busy partition (ADR 266). */
 export const STEPS_PER_POSTPONED_STEP = 3;
@@ -7,7 +7,7 @@ export const STEPS_PER_POSTPONED_STEP = 3;
 export const POSTPONED_REST_SHARE = 1 / 2;
 export const MAX_POSTPONED_REST_MS = 250;
 
-/** With more postponed commands in a partition, each loop that has multiplied its tokens is stopped early. */
+/** If a partition has more postponed commands than this, each loop that has multiplied its tokens is stopped early. */
 export const MAX_POSTPONED_COMMANDS = 100_000;
 
 /** Bytes that a partition writes for cancellations and suspensions while its disk is below the threshold. Then it refuses them too. */
@@ -16,33 +16,41 @@ export const MAX_REMEDY_BYTES = 128 * 1024 * 1024;
 /** Bytes of records after which one turn of the partition's loop ends and is appended. */
 export const TURN_BYTES = 200 * 1024;
 
-/** The same with the values that the records only refer to, which their readers put back. */
+/**
+ * The size at which a turn ends if the values that its records only refer to are counted too, because readers expand those
+ * references.
+ */
 export const TURN_WHOLE_BYTES = 1024 * 1024;
 
-/** Characters of variables from which a command is written to the log only when it is the next to be processed (ADR 244). */
+/**
+ * If a command's variables have at least this many characters, the command is written to the log only when it is next to be
+ * processed (ADR 244).
+ */
 export const LARGE_VARIABLES_LENGTH = 1024;
 
 /** Bytes of records after which the buffer that a turn has written into is not used for the next one. */
 export const KEPT_WRITER_BYTES = 1024 * 1024;
 
-/** Milliseconds after which a turn ends even if it has written little, so that the process answers others. */
+/** The milliseconds after which a turn ends even if it has written little, so that the process stays responsive. */
 export const TURN_MS = 10;
 
 /** Pause between two slices of the search for definitions of older releases; a slice takes about as long as a turn. */
 export const DEFINITION_SCAN_PAUSE_MS = 40;
 
-/** Definitions of older releases that the warning at the start names; it counts the others. */
+/**
+ * The maximum number of definitions from older releases that the start-up warning names. Further definitions are only counted.
+ */
 export const MAX_NAMED_OUTDATED_DEFINITIONS = 200;
 
 /** How long a batch waits for the activations of waiting polls (ADR 28). */
 export const JOB_OFFERS = {
-  /** This is several round trips between the zones of a region. */
+  /** The longest wait, which allows for several round trips between the zones of a region. */
   maxWaitMs: 10,
-  /** A batch with so many commands does not wait, because a further append is cheap beside them. */
+  /** A batch with this many commands does not wait, because one more append costs little in comparison. */
   maxCommands: 16,
-  /** A job is not offered from behind a longer backlog of processes for which the polls have no permission. */
+  /** The maximum number of jobs that are examined to find one whose process the polls have permission for. */
   maxExaminedJobs: 100,
-  /** After so many offers in a row that were declined or answered too late, a subscription gets one offer in each `restMs`. */
+  /** After this many consecutive offers were declined or answered too late, a subscription gets only one offer per `restMs`. */
   missesBeforeRest: 5,
   restMs: 250,
 } as const;
@@ -62,27 +70,27 @@ export const CONGESTED_SHARE = 0.3;
 /** Congestion ends below this share. It is lower because shedding itself shortens the queue. */
 export const RELIEVED_SHARE = 0.1;
 
-/** A job is quick if its worker completes it within so many times the latency of a command. */
+/** A job counts as quick if its worker completes it within this multiple of a command's latency. */
 export const QUICK_JOB_LATENCIES = 4;
 
 /** While congestion lasts, a quick job type stays quick up to this factor, because its jobs also wait in gateways and streams. */
 export const SLOW_JOB_LATENCIES = 50;
 
-/** Activations whose time back-pressure remembers at least. */
+/** The minimum number of recent job activations whose times back-pressure remembers. */
 export const MAX_TIMED_JOBS = 2_000;
 
 /** Quick jobs that may pile up at a congested partition before starts are shed. They keep the workers busy. */
 export const TOLERATED_BACKLOG = 300;
 
-/** Each interval without congestion multiplies the room for further quick jobs by this factor. */
+/** Each interval without congestion multiplies the additional allowance for quick jobs by this factor. */
 export const BACKLOG_RELIEF_FACTOR = 4;
 
 /** A load that lasts longer, or has more starts on all partitions together, is a bulk load (spec 15 §7). */
 export const BURST = { durationMs: 5_000, starts: 5_000 } as const;
 
-/** When the lag of the read model is congestion (spec 15 §7). */
+/** The thresholds at which the read model's lag counts as congestion (spec 15 §7). */
 export const HISTORY_LAG = {
-  /** The lag at which a bulk load is held. A read model without progress for so long has stalled. */
+  /** The lag to which a bulk load is throttled. A read model that makes no progress for this long counts as stalled. */
   targetMs: 1_000,
   /** Above the target, the partition writes this share of the read model's rate, so that the lag shrinks. */
   admittedShare: 0.5,
@@ -91,8 +99,8 @@ export const HISTORY_LAG = {
 } as const;
 
 /**
- * The starts of heavy processes that pass on all partitions together, however far the history lags. A start counts more than
- * once if it writes more than `records` at once, and once more for every `loopRecords` that a long loop writes afterwards.
+ * The rate of starts that heavy processes get on all partitions together, however far the read model lags. A start counts more
+ * than once if it writes more than `records` at once, and once more for every `loopRecords` that a long loop writes afterwards.
  */
 export const GUARANTEED_STARTS = { perSecond: 30, records: 250, loopRecords: 50 } as const;
 
@@ -107,17 +115,19 @@ export const SHEDDING = {
   reportedAfterMs: 2_000,
   /** Shed starts that are less than this apart belong to one wave. */
   waveGapMs: 2_000,
-  /** Shedding goes on through the pauses between its waves while these fill at least this share of the time. */
+  /** Shedding counts as continuous across the pauses between waves, as long as the waves fill at least this share of the time. */
   leastShare: 0.25,
   maxPauseMs: 30_000,
-  /** Shedding that has lasted so long is reported during its pauses too, so that its problem and its alert do not flap. */
+  /**
+   * Shedding that has lasted this long is reported during its pauses too, so that the reported problem and its alert do not flap.
+   */
   lastingMs: 60_000,
 } as const;
 
 /** Commands that may wait for the partition; beyond it they are refused with RESOURCE_EXHAUSTED. */
 export const MAX_WAITING_COMMANDS = 20_000;
 
-/** Commands that may wait for the partition before those of other partitions are dropped too: their senders repeat them. */
+/** With more waiting commands than this, commands from other partitions are dropped too. Their senders retransmit them. */
 export const MAX_WAITING_INTERNAL_COMMANDS = 100_000;
 
 /** Records after which a checkpoint is due, so that a restart replays at most about this many. */
@@ -129,13 +139,13 @@ export const MAX_GROWTH_DURING_CHECKPOINT_BYTES = 32 * 1024 * 1024;
 /** The growth after which a checkpoint cancels the rewrite of an erasure pass. The pass retries later. */
 export const MAX_GROWTH_DURING_REWRITE_BYTES = 128 * 1024 * 1024;
 
-/** Bytes of a log in memory after which a checkpoint compacts them. */
+/** An in-memory log that has grown by this many bytes triggers a checkpoint, which compacts it. */
 export const MEMORY_BYTES_PER_CHECKPOINT = 64 * 1024 * 1024;
 
 /** Milliseconds after which a checkpoint is due if anything has happened. */
 export const CHECKPOINT_PERIOD_MS = 60_000;
 
-/** Entities that are encoded for a checkpoint in one go; between two goes the partition does other work. */
+/** The number of entities that a checkpoint encodes in one slice. The partition does other work between slices. */
 export const CHECKPOINT_SLICE_ENTITIES = 1_000;
 export const CHECKPOINT_SLICE_BYTES = 1024 * 1024;
 
@@ -152,15 +162,15 @@ export const SCRUB_RETRY_MS = 60_000;
 
 /** The time within which deleted values leave all files, by default (ADR 278). */
 export const ERASURE_DEADLINE_MS = 7 * 24 * 60 * 60_000;
-/** Padding is written in commands of this size, so that those of clients get their turn in between. */
+/** Padding is written in commands of this size, so that clients' commands can be processed in between. */
 export const PADDING_BYTES_PER_COMMAND = 256 * 1024;
-/** Compaction points come in a series, and one checkpoint follows this long after the last. */
+/** The delay between the last of a series of compaction points and the single checkpoint that follows the series. */
 export const COMPACTION_POINT_DELAY_MS = 1_000;
 
 /** Memory for the entities of a partition; colder ones are read back from the checkpoint when needed. */
 export const STATE_BUDGET_BYTES = 32 * 1024 * 1024;
 
-/** Entities that are dropped from memory in one go. */
+/** The number of entities that are evicted from memory in one slice. */
 export const EVICTION_SLICE_ENTITIES = 5_000;
 
 /**
@@ -170,7 +180,7 @@ export const EVICTION_SLICE_ENTITIES = 5_000;
 export const DELIVERY_WINDOW_COMMANDS = 4096;
 export const DELIVERY_WINDOW_BYTES = 8 * 1024 * 1024;
 
-/** A partition waits so long before it acknowledges a command of another one, so that one acknowledgement covers many. */
+/** The delay before a partition acknowledges another partition's command, so that one acknowledgement covers many commands. */
 export const ACKNOWLEDGEMENT_DELAY_MS = 50;
 
 /** Commands to another partition are sent again after this time without an acknowledgement; it doubles up to the maximum. */
@@ -183,53 +193,58 @@ export const DISTRIBUTION_TIMEOUT_MS = MAX_RETRANSMISSION_TIMEOUT_MS + 1_000;
 /** After a check for missed deployments, a partition takes starts, decisions and messages for this long. */
 export const CATCH_UP_LEASE_MS = DISTRIBUTION_TIMEOUT_MS - 1_000;
 
-/** Such a request starts the next check for missed deployments if the last one is this old. */
+/** A start, decision or message triggers the next check for missed deployments if the last check is at least this old. */
 export const CATCH_UP_RENEWAL_MS = 1_000;
 
-/** Period of the probes of that check, and the longest time that requests wait for a response from partition 1. */
+/**
+ * The interval between the probes for missed deployments. Requests wait at most `CATCH_UP_SILENCE_MS` for a response from
+ * partition 1.
+ */
 export const CATCH_UP_PROBE_MS = 100;
 export const CATCH_UP_SILENCE_MS = 2_000;
 
 /** Period of the check for distributed commands that were not acknowledged (spec 12 §12.12.2). */
 export const DISTRIBUTION_CHECK_MS = 10_000;
 
-/** Period in which a partition with a command that needs a higher feature level looks whether the cluster has reached it. */
+/** How often a partition polls the cluster's feature level while one of its commands needs a higher level. */
 export const FEATURE_LEVEL_CHECK_MS = 1_000;
 
 /** Period of the check for timed-out jobs (spec 13 §7). */
 export const JOB_TIMEOUT_CHECK_MS = 1_000;
 
-/** Resolution of due dates: a check for something due in less than this waits so long (spec 10 §1.6). */
+/** The resolution of due dates. A check for work that is due sooner than this still waits this long (spec 10 §1.6). */
 export const DUE_DATE_RESOLUTION_MS = 100;
 
-/**
- * Longest wait for a due date without checking the clock, which may have been set or have gone on while the machine
- * was suspended.
- */
+/** The longest wait for a due date without reading the clock again. The clock may have been changed, or the machine suspended. */
 export const MAX_DUE_DATE_WAIT_MS = 5_000;
 
 /** Pause between two checks for messages whose time to live has ended (spec 12 §12.8). */
 export const MESSAGE_EXPIRY_CHECK_MS = 60_000;
 
-/** Pause between two checks that send commands of message subscriptions again that were not answered (spec 12 §12.6). */
+/** The interval at which unanswered commands of message subscriptions are resent (spec 12 §12.6). */
 export const PENDING_SUBSCRIPTION_CHECK_MS = 30_000;
 
 /** A command of a message subscription that was sent longer ago than this is sent again. */
 export const PENDING_SUBSCRIPTION_RESEND_MS = 10_000;
 
-/** Pause between two checks for such commands: how exactly it is known when they were sent. */
+/** The interval between scans for unanswered subscription commands. It determines how precisely their send times are known. */
 export const PENDING_SUBSCRIPTION_CHECK_INTERVAL_MS = 10_000;
 
-/** By so much a timer may be early. */
+/** The tolerance for a timer that fires slightly early. */
 export const TIMER_SLACK_MS = 100;
 
 /** Pause before the next attempt at due work whose command had no effect although nothing blocks it, as after an exception. */
 export const DUE_WORK_RETRY_MS = 10_000;
 
-/** Due things that a check may have on the log at a time, so that other commands pass between them. */
+/**
+ * The maximum number of due timers, jobs or messages that one check may have on the log at a time, so that other commands run in
+ * between.
+ */
 export const COMMANDS_PER_CHECK = 200;
 
-/** A partition pauses the release of expired idempotency keys for so long, whenever it has so many fewer keys than before. */
+/**
+ * The release of expired idempotency keys pauses for `KEY_RELEASE_PAUSE_MS` whenever their table has shrunk by this many keys.
+ */
 export const KEYS_RELEASED_BETWEEN_PAUSES = 1_000;
 export const KEY_RELEASE_PAUSE_MS = 1_000;
 
@@ -240,22 +255,28 @@ export const KEY_RELEASE_PAUSE_MS = 1_000;
 export const BATCH_OPERATION_ITEMS_PER_STEP = 25;
 export const BATCH_OPERATION_STEP_MS = 25;
 
-/** Milliseconds before a new leader goes on with batch operations: by then the coordinator has retransmitted what it missed. */
+/**
+ * The milliseconds before a new leader continues batch operations. By then, the coordinator has retransmitted the commands that
+ * the partition missed.
+ */
 export const BATCH_OPERATION_FAILOVER_PAUSE_MS = MAX_RETRANSMISSION_TIMEOUT_MS + 1_000;
 
 /** Milliseconds without a further chunk of its selection after which a batch operation fails, and how often that is checked. */
 export const SELECTION_TIMEOUT_MS = 30_000;
 export const SELECTION_CHECK_MS = 1_000;
 
-/** Process instances, and jobs, whose times are measured at once; further ones are not. */
+/** The maximum number of process instances, and of jobs, whose execution times are measured at once. */
 export const MAX_MEASURED_EXECUTIONS = 100_000;
 
-/** Job types that have metric series of their own on a partition. Above the minimum, a type loses them after these idle days. */
+/**
+ * The maximum number of job types with their own metric series on a partition. Above `MIN_COUNTED_JOB_TYPES`, a type loses its
+ * series after `IDLE_JOB_TYPE_DAYS` without events.
+ */
 export const MAX_COUNTED_JOB_TYPES = 1_000;
 export const MIN_COUNTED_JOB_TYPES = 100;
 export const IDLE_JOB_TYPE_DAYS = 7;
 
-/** Highest limit of commands in flight that the adaptive algorithms other than aimd find. */
+/** The highest limit of commands in flight that the adaptive algorithms other than `aimd` may reach. */
 export const MAX_ADAPTIVE_LIMIT = 1_000;
 
 /** Samples after which the shortest latency is measured anew. */
@@ -264,31 +285,37 @@ export const SHORTEST_LATENCY_SAMPLES = 5_000;
 /** The interval of back-pressure: latencies and the time in the queue are measured anew in each. */
 export const FLOW_WINDOW_MS = 1_000;
 
-/** Samples that such a window needs at least. */
+/** The minimum number of samples in a back-pressure window. */
 export const MIN_FLOW_WINDOW_SAMPLES = 10;
 
 /** Records after which an exporting thread checks its messages and timers. */
 export const RECORDS_PER_EXPORTING_TURN = 1_000;
 
-/** An exporter that wants less than this part of a batch gets its records without the batch, which they would keep in memory. */
+/**
+ * An exporter that wants less than this fraction of a batch gets its records detached from the batch, so that they do not keep
+ * the whole batch in memory.
+ */
 export const SPARSE_SHARE = 1 / 8;
 
 /**
- * Megabytes of young objects for each partition of a thread, V8's own figure for a whole thread. What is in flight should die
- * young, and there is more of it with each partition. Only a busy thread takes them.
+ * The size of V8's young generation for each partition of a thread, which is V8's default for a whole thread. Objects in flight
+ * should die young, and each partition adds more of them. Only a busy thread uses this memory.
  */
 export const YOUNG_MB_PER_PARTITION = 48;
 
-/** The same for all partitions of a thread, at most. */
+/** The maximum size of a thread's young generation, however many partitions the thread has. */
 export const MAX_YOUNG_MB_OF_THREAD = 192;
 
-/** How often the thread of a partition tells the broker how the partition is doing. */
+/** How often a partition's thread reports the partition's status to the broker. */
 export const STATUS_PERIOD_MS = 250;
 
-/** The lag of the main thread's event loop is sampled so often. */
+/** The interval at which the lag of the main thread's event loop is sampled. */
 export const EVENT_LOOP_SAMPLE_PERIOD_MS = 100;
 
-/** The broker checks so often whether such a thread still does. After so many silent checks it hangs, which is logged every minute. */
+/**
+ * How often the broker checks that a partition's thread still reports its status. After `SILENT_CHECKS_UNTIL_HANG` silent checks
+ * the thread counts as hung, which is logged every minute.
+ */
 export const HANG_CHECK_PERIOD_MS = 1_000;
 export const SILENT_CHECKS_UNTIL_HANG = 5;
 export const SILENT_CHECKS_PER_HANG_LINE = 60;
@@ -296,25 +323,25 @@ export const SILENT_CHECKS_PER_HANG_LINE = 60;
 /** Bytes of the log that stay in memory, decoded, for exporters that are a little behind the fastest one. */
 export const SHARED_LOG_BYTES = 4 * 1024 * 1024;
 
-/** Records that a batch of an exporter holds, unless it says otherwise. */
+/** The default number of records in an exporter's batch. */
 export const RECORDS_PER_EXPORT_BATCH = 1_000;
 
-/** Length of the JSON texts of such a batch, unless the exporter says otherwise. */
+/** The default limit for the total JSON length of an exporter's batch. */
 export const JSON_LENGTH_OF_EXPORT_BATCH = 10 * 1024 * 1024;
 
 /** Shortest time between two reports of an exporting thread about how far its exporters are. */
 export const EXPORTING_STATUS_PERIOD_MS = 100;
 
-/** Pause between two notices to an exporting thread that more is committed: it works through larger parts of the log then. */
+/** The pause between two commit notifications to an exporting thread, so that the thread reads the log in larger pieces. */
 export const COMMITTED_NOTICE_PERIOD_MS = 35;
 
 /**
- * Each notice is delayed by so much more. A commit is often followed by others that a client waits for, such as the activation
- * and the completion of a job, and an exporter that began at once would compete with them for the processor.
+ * The additional delay of each commit notification. A commit is often followed by others that a client waits for, such as the
+ * activation and the completion of a job, and an exporter that began at once would compete with them for the CPU.
  */
 export const COMMITTED_NOTICE_DELAY_MS = 15;
 
-/** How often an exporting thread tells what its exporters have counted. */
+/** How often an exporting thread reports its exporters' metrics. */
 export const EXPORTER_METRICS_PERIOD_MS = 1_000;
 
 /** Pause before a running broker tries again to open, close or delete a partition. */
@@ -323,24 +350,27 @@ export const PARTITION_RETRY_MS = 5_000;
 /** The longest time that a partition waits at the backup barrier for the others. */
 export const BACKUP_BARRIER_TIMEOUT_MS = 5_000;
 
-/** Batches that a restored log is given at once, and their bytes. */
+/** The maximum number of appends in flight while a log is restored. */
 export const APPENDS_OF_RESTORE = 64;
 export const APPENDED_BYTES_OF_RESTORE = 16 * 1024 * 1024;
 
-/** The least that a restore adds to the highest key counter or position that it knows of (ADR 76). */
+/** The minimum that a restore adds to the highest known key counter or position (ADR 76). */
 export const SKIP_MARGIN = 2 ** 32;
 
-/** The keys and positions that a skip leaves for each millisecond since `SKIP_EPOCH_MS`. Key counters last for 69 years. */
+/**
+ * The number of keys and positions that a skip reserves for each millisecond since `SKIP_EPOCH_MS`. At this rate, key counters
+ * last for 69 years.
+ */
 export const SKIPPED_PER_MS = 16;
 export const SKIP_EPOCH_MS = Date.UTC(2026, 0, 1);
 
 /** The header of a batch counts its positions in 32 bits. */
 export const MAX_POSITIONS_OF_BATCH = 2 ** 32 - 1;
 
-/** A thread of partitions gives its broker so much of a log at a time, for a backup. */
+/** The bytes of log that a partition thread sends to the broker in one message during a backup. */
 export const LOG_PIECE_BYTES = 1024 * 1024;
 
-/** Refused records are retried in steps of so many records or bytes, whichever comes first. */
+/** The maximum number of refused records that are retried in one step. A step also has a limit in bytes. */
 export const RETRIED_RECORDS_PER_STEP = 1_000;
 export const RETRIED_BYTES_PER_STEP = 1024 * 1024;
 
@@ -353,7 +383,7 @@ export const MAX_EXPORTED_LISTS_LENGTH = 32 * 1024 * 1024;
 /** The shortest pause between two checks for draining definitions that have lost their last instance. */
 export const DRAINING_CHECK_MS = 200;
 
-/** How many changes of its base are noted for an exporter that has not acknowledged its records yet (ADR 244). */
+/** The maximum number of base positions that are remembered for an exporter's unacknowledged records (ADR 244). */
 export const MAX_NOTED_BASES = 1_000;
 
 /** A running transfer logs its progress with this period. */
@@ -366,7 +396,7 @@ export const OVERDUE_WRITE_MS = 3000;
 export const SYNC_PROBE_PERIOD_MS = 2000;
 export const SYNC_PROBE_WINDOW_MS = 6000;
 
-/** A disk with this latency is slow. The broker warns of it at most once in the period. */
+/** A disk with this sync latency counts as slow, and the broker logs a rate-limited warning. */
 export const SLOW_SYNC_MS = 250;
 
 /** One turn of the event loop adds at most this much to the measured duration of a sync. */

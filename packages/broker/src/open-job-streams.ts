@@ -1,7 +1,7 @@
 /**
- * The open job streams of the gateways: the engine picks one when a job is created, the push follows after the
- * commit (spec 13 §5). The thread of a partition has such a register of its own, filled by that of its broker. The subscriptions of
- * long polls travel like streams, but are kept apart from them here.
+ * The registry of the gateways' open job streams. The engine picks a stream when it creates a job, and the push follows after the
+ * commit (spec 13 §5). Each partition thread has a copy of the broker's registry. The subscriptions of long polls are transported
+ * like streams, but are stored separately.
  */
 import type { DueCommand, JobPush, JobStreamRegistry, OpenJobStream } from '@grevy/engine';
 import type { JobStreamHandle, JobStreamSpec, PushedJob } from '@grevy/protocol';
@@ -30,12 +30,12 @@ export class OpenJobStreams implements JobStreamRegistry {
     return this.#streams.size;
   }
 
-  /** Threads of partitions that hear of the streams. */
+  /** The number of listeners, which are partition threads. */
   get listeners(): number {
     return this.#listeners.size;
   }
 
-  /** Hears of the streams and subscriptions that are open now, and of every change, until the returned function is called. */
+  /** Reports the open streams and subscriptions to the listener, and then every change, until the returned function is called. */
   listen(listener: JobStreamListener): () => void {
     this.#listeners.add(listener);
     for (const stream of [...this.#streams, ...this.#subscriptionsById.values()]) listener.opened(stream);
@@ -44,7 +44,8 @@ export class OpenJobStreams implements JobStreamRegistry {
 
   open(spec: JobStreamSpec, push: (job: PushedJob) => Promise<boolean>): JobStreamHandle {
     this.#lastId += 1;
-    // Field by field: a spread gives each stream a shape of its own, for which V8 compiles the engine anew.
+    // The fields are copied one by one. A spread would give each stream its own hidden class, for which V8 would recompile the
+    // engine.
     const { jobType, worker, timeoutMs, fetchVariables, tenantIds, processIds, withLease } = spec;
     const streamId = this.#lastId;
     const stream: RegisteredStream = {
@@ -80,12 +81,12 @@ export class OpenJobStreams implements JobStreamRegistry {
     return this.#streams.next(jobType, tenantId, processId);
   }
 
-  /** Jobs that a stream has taken so far. */
+  /** The number of pushed jobs that streams have accepted. */
   get pushed(): number {
     return this.#pushed;
   }
 
-  /** Jobs that were pushed and that nobody has taken. */
+  /** The number of pushed jobs that no stream has accepted. */
   get notTaken(): number {
     return this.#notTaken;
   }
@@ -94,13 +95,13 @@ export class OpenJobStreams implements JobStreamRegistry {
     return this.#streams[Symbol.iterator]();
   }
 
-  /** Pushes a job to the stream that the engine has picked; when nobody takes it, the partition has it back at once. */
+  /** Pushes a job to the stream that the engine has picked. If the stream does not accept the job, the job is yielded at once. */
   async pushOrYield(push: JobPush, write: (commands: readonly DueCommand[]) => void): Promise<void> {
     if (await this.push(push)) return;
     write([{ valueType: 'JOB', intent: 'YIELD', key: push.key, value: push.job }]);
   }
 
-  /** Resolves to false when nobody took the job: it must be yielded. */
+  /** Resolves to false if the job was not accepted, in which case the caller must yield it. */
   async push({ streamId, key, job }: JobPush): Promise<boolean> {
     const subscription = this.#subscriptionsById.get(streamId);
     if (subscription !== undefined) return subscription.push({ key, job });
@@ -108,7 +109,7 @@ export class OpenJobStreams implements JobStreamRegistry {
     try {
       isTaken = (await this.#streams.get(streamId)?.push({ key, job })) ?? false;
     } catch {
-      // Who fails to take a job has not taken it.
+      // A push that throws counts as not accepted.
     }
     if (isTaken) this.#pushed += 1;
     else this.#notTaken += 1;

@@ -1,6 +1,6 @@
 /**
- * The way of commands from one partition to another. It may lose, delay, repeat or reorder them: the partitions make each
- * take effect exactly once all the same (core/command-exchange.ts), and tests make those faults happen.
+ * The transport for commands between partitions. It may lose, delay, repeat or reorder commands, and tests inject these faults.
+ * The partitions still apply each command exactly once (core/command-exchange.ts).
  */
 import type { CommandRequest } from '@grevy/protocol';
 
@@ -9,7 +9,7 @@ export interface PartitionLinks {
   carry(command: CommandRequest, deliver: (command: CommandRequest) => void): void;
 }
 
-/** Partitions of one process: every command arrives at once. */
+/** The links between partitions of one process, which deliver every command at once. */
 export const DIRECT_LINKS: PartitionLinks = {
   carry: (command, deliver) => deliver(command),
 };

@@ -1,4 +1,4 @@
-/** The scopes for which long polls wait at the gateways, and whose turn it is to be offered a job (ADR 28). */
+/** The subscriptions of the long polls that wait at the gateways. The subscriptions take turns in being offered jobs (ADR 28). */
 import type { JobStreamSpec, PushedJob } from '@grevy/protocol';
 import { JOB_OFFERS } from './limits.js';
 
@@ -14,7 +14,7 @@ interface Standing {
 }
 
 export class PollSubscriptions {
-  /** The subscription that was offered a job last comes last. */
+  /** The subscriptions of each job type, ordered so that the most recent receiver of an offer comes last. */
   readonly #byType = new Map<string, Map<PollSubscription, Standing>>();
 
   add(subscription: PollSubscription): void {
@@ -46,7 +46,10 @@ export class PollSubscriptions {
     if (standing !== undefined) standing.restsUntilMs = Infinity;
   }
 
-  /** Offers to a gateway that is far away, or whose workers are busy, only delay appends. Its subscription rests between them. */
+  /**
+   * Records the outcome of an offer. After repeated unused offers, a subscription gets offers only at intervals, because offers
+   * to a distant or busy gateway only delay appends.
+   */
   answered(subscription: PollSubscription, isUsed: boolean, monotonicMs: number): void {
     const standing = this.#byType.get(subscription.jobType)?.get(subscription);
     if (standing === undefined) return;

@@ -1,4 +1,4 @@
-/** Open job streams by type; those of a type that may see a job take turns. */
+/** The open job streams by job type. The streams that are allowed to see a job are chosen round-robin. */
 
 interface Stream {
   readonly streamId: number;

@@ -1,6 +1,6 @@
 /**
- * Pauses a partition while a backup records its position. All partitions wait at this barrier at the same time, so none
- * has seen what another one has not done yet. A timeout ends the pause.
+ * Pauses a partition while a backup records its position. All partitions wait at this barrier at the same time, so their
+ * positions form a consistent cut. A timeout ends the pause.
  */
 import type { Runtime, Timer } from '@grevy/protocol';
 import { BACKUP_BARRIER_TIMEOUT_MS } from '../limits.js';
@@ -17,7 +17,7 @@ export class BackupBarrier {
 
   constructor(private readonly runtime: Pick<Runtime, 'after'>) {}
 
-  /** Resolves when the log has all that the partition has done, and it does nothing more. */
+  /** Pauses the partition, and resolves when all its records are durable. */
   async begin(partition: Partition | undefined): Promise<void> {
     this.#end();
     if (partition === undefined) throw new Error('The partition has another leader.');
@@ -28,7 +28,10 @@ export class BackupBarrier {
     await partition.allWritten();
   }
 
-  /** @throws when the partition was not paused all the time, or has another leader now */
+  /**
+   * Ends the pause.
+   * @throws if the pause has ended early, or the partition's leader has changed
+   */
   release(partition: Partition | undefined): void {
     const isWhole = this.#paused !== undefined && this.#paused.partition === partition;
     this.#end();

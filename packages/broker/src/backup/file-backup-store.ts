@@ -18,7 +18,7 @@ export class FileBackupStore implements BackupStore {
     const file = await open(path + UNFINISHED, 'w', 0o600);
     try {
       for await (const piece of bytes) {
-        // `appendFile` would wait for the event loop after every 512 kB.
+        // The loop calls `write` itself, because `appendFile` would wait for the event loop after every 512 kB.
         for (let offset = 0; offset < piece.length;) offset += (await file.write(piece, offset)).bytesWritten;
       }
       await file.sync();
@@ -51,7 +51,9 @@ export class FileBackupStore implements BackupStore {
     await this.#removeEmptyDirectories(name);
   }
 
-  /** Enters only directories that can hold a name with the prefix: others may be large, or not ours to read. */
+  /**
+   * Enters only the directories that can contain a name with the prefix, because other directories may be large or unreadable.
+   */
   async #namesBelow(parent: string, prefix: string): Promise<string[]> {
     const entries = await readdir(this.#pathOf(parent), { withFileTypes: true }).catch((error: unknown) => {
       if (systemErrorCode(error) === 'ENOENT') return [];
@@ -69,11 +71,13 @@ export class FileBackupStore implements BackupStore {
     return names.flat();
   }
 
-  /** The topmost one stays, because another backup may be about to write into it. */
+  /**
+   * Removes the empty parent directories of an object, except for the topmost, into which another backup may be about to write.
+   */
   async #removeEmptyDirectories(name: string): Promise<void> {
     const parts = name.split('/');
     for (let length = parts.length - 1; length > 1; length--) {
-      // It fails for a directory that holds anything.
+      // `rmdir` fails if the directory is not empty, which is intended.
       await rmdir(join(this.directory, ...parts.slice(0, length))).catch(() => undefined);
     }
   }

@@ -9,7 +9,7 @@ const FRAME_BYTES = 16;
 
 export async function* encodeLog(batches: AsyncIterable<LogBatch>): AsyncGenerator<Uint8Array> {
   for await (const { firstPosition, lastPosition, payload } of batches) {
-    // Marks belong to the log that is copied.
+    // Leaders' initial entries have no records and apply only to the original log, so they are not copied.
     if (payload.length === 0) continue;
     const frame = Buffer.alloc(FRAME_BYTES);
     frame.writeUInt32LE(payload.length, 0);
@@ -20,7 +20,7 @@ export async function* encodeLog(batches: AsyncIterable<LogBatch>): AsyncGenerat
   }
 }
 
-/** @throws when it ends within a batch */
+/** @throws if the bytes end in the middle of a batch */
 export async function* decodeLog(bytes: AsyncIterable<Uint8Array>): AsyncGenerator<AppendRequest> {
   let buffer = Buffer.alloc(0);
   for await (const piece of bytes) {
@@ -31,7 +31,7 @@ export async function* decodeLog(bytes: AsyncIterable<Uint8Array>): AsyncGenerat
       if (buffer.length < end) break;
       const firstPosition = buffer.readDoubleLE(start + 4);
       const recordCount = buffer.readUInt32LE(start + 12);
-      // The log keeps the bytes until it has them on the disk.
+      // The payload is copied, because the log refers to these bytes until it has written them to the disk.
       yield {
         firstPosition,
         recordCount,
@@ -44,7 +44,10 @@ export async function* decodeLog(bytes: AsyncIterable<Uint8Array>): AsyncGenerat
   if (buffer.length > 0) throw new Error('The log in the backup is incomplete.');
 }
 
-/** Appends all of it, several batches at a time. @returns the position of the last record */
+/**
+ * Appends all batches, with several appends in flight.
+ * @returns the position of the last record
+ */
 export async function appendAll(
   writer: LogWriter,
   batches: AsyncIterable<AppendRequest> | Iterable<AppendRequest>,

@@ -1,4 +1,4 @@
-/** Rebuilds the state of a partition as a start does, to prove that this works and to learn where its keys end. */
+/** Replays a partition as a restart would, to prove that its state can be recovered and to find its last key and position. */
 import { DEFAULT_LIMITS, NO_JOB_STREAMS } from '@grevy/engine';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import type { Checkpoints } from '@grevy/store';
@@ -9,13 +9,13 @@ import { loadCheckpoint } from '../partition/recovery.js';
 
 export interface PartitionEnd {
   readonly partitionId: number;
-  /** Of the last record. */
+  /** The position of the last record. */
   readonly position: number;
-  /** Of the last key. */
+  /** The counter of the last generated key. */
   readonly keyCounter: number;
 }
 
-/** Events are applied without any setting. */
+/** Placeholder values. The engine requires these settings, but applying events does not use them. */
 const UNUSED_SETTINGS = {
   partitionCount: 1,
   brokerVersion: '',
@@ -49,14 +49,14 @@ export async function replayToEnd(
       throw new Error(`The log of partition ${partitionId} lacks position ${replay.position + 1}.`);
     replay.apply(batch);
     const isDue = tables.hotBytes > limitBytes || checkpoints.wantsCheckpoint === true;
-    // The log may begin before the checkpoint.
+    // The log may begin before the checkpoint, so the replay may not have advanced yet.
     if (!isDue || replay.position === checkpoints.position) continue;
     await requireSpace?.(tables.hotBytes, `the state of partition ${partitionId}`);
     await checkpointing.take({
       position: replay.position,
       lastProcessedPosition: replay.lastProcessedPosition,
     });
-    // A part of the state cannot be evicted.
+    // The limit is raised if necessary, because a part of the state cannot be evicted.
     limitBytes = Math.max(tables.budgetBytes, tables.hotBytes + tables.budgetBytes / 2);
   }
   return { partitionId, position: replay.position, keyCounter: engine.state.keys.counter };

@@ -5,14 +5,15 @@ import { MAX_POSITIONS_OF_BATCH, SKIP_EPOCH_MS, SKIP_MARGIN, SKIPPED_PER_MS } fr
 import type { PartitionEnd } from './partition-end.js';
 
 export interface Skip extends PartitionEnd {
-  /** All later key counters and positions are higher. */
+  /** All key counters and positions after the skip are higher than this value. */
   readonly floor: number;
   readonly timestamp: number;
   readonly brokerVersion: string;
 }
 
 /**
- * The floor follows the clock, plus whole margins, so that two restores differ even if neither knows of the other.
+ * Returns the value above which keys and positions continue. It is derived from the clock, plus multiples of `SKIP_MARGIN`, so
+ * that two independent restores get different values.
  * @param highestKnown the highest key counter or position that the partition is known to have reached
  * @throws RangeError when no keys would be left
  */
@@ -26,7 +27,10 @@ export function floorOfSkip(highestKnown: number, nowMs: number): number {
   );
 }
 
-/** Batches of equal size that take all positions up to the floor. Each has a record at its first and at its last position. */
+/**
+ * Yields batches of equal size that use up all positions up to `skip.floor`. Each has a record at its first and at its last
+ * position.
+ */
 export function* batchesOfSkip(skip: Skip): Generator<AppendRequest> {
   let { position } = skip;
   for (let left = Math.ceil((skip.floor - position) / MAX_POSITIONS_OF_BATCH); left > 0; left--) {

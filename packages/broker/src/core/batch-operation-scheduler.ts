@@ -17,7 +17,10 @@ import type { CheckOutlet } from './check-outlet.js';
 import type { Moment } from './moment.js';
 import { Period } from './period.js';
 
-/** The time is monotonic, so that a change of the wall clock cannot time a selection out. */
+/**
+ * The last chunk of a selection that the scheduler has seen. `sinceMs` is monotonic, so that a change of the wall clock cannot
+ * cause a timeout.
+ */
 interface SeenChunk {
   readonly chunkNumber: number;
   readonly sinceMs: number;
@@ -68,7 +71,7 @@ export class BatchOperationScheduler {
   }
 
   commandProcessed({ valueType }: AnyRecord): void {
-    // The commands that a previous leader has left on the log were not counted.
+    // The count must not fall below zero: commands that a previous leader has left on the log were never counted.
     if (valueType === 'BATCH_OPERATION_EXECUTION' && this.#waitingCommands > 0) this.#waitingCommands -= 1;
   }
 

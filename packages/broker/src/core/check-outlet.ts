@@ -4,15 +4,15 @@ import type { CommandRequest } from '@grevy/protocol';
 import type { DeliveryBarrier } from './command-exchange.js';
 
 export interface CheckOutlet {
-  /** Appends to the own log. */
+  /** Appends commands to this partition's log. */
   write(commands: readonly DueCommand[]): void;
-  /** The highest feature level that a command may need which is written now. */
+  /** Returns the highest feature level that a command written now may require. */
   writableFeatureLevel(): number;
-  /** Sends to another partition, without a sequence number: it may get lost. */
+  /** Sends a command to another partition without a sequence number, so the command may be lost. */
   send(command: CommandRequest): void;
   /**
-   * A check repeats a command only when a barrier behind that command has been passed. Until then the command or its response
-   * may merely be late, and the repetition would take effect a second time.
+   * Returns a barrier that is passed once all commands sent so far have been processed and answered. A check repeats a command
+   * only after that, because a command that is merely late would otherwise take effect twice.
    */
   barrier(): DeliveryBarrier;
 }

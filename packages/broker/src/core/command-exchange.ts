@@ -1,7 +1,7 @@
 /**
- * Delivers the commands between this partition and the others exactly once and in order, over links that lose, delay,
- * repeat and reorder them (ADR 106). It has a sender and a receiver for each other partition, and it writes what they have
- * to remember into the attachments of the records.
+ * Delivers the commands between this partition and the others exactly once and in order, over links that lose, delay, repeat and
+ * reorder them (ADR 106). There is a sender and a receiver for each other partition. Their durable state is written into the
+ * attachments of records.
  */
 import {
   currentPartitionCount,
@@ -27,7 +27,7 @@ import { InboxReceiver } from './inbox-receiver.js';
 import { OutboxSender } from './outbox-sender.js';
 import type { Moment } from './moment.js';
 
-/** No command has this sequence. */
+/** The sequence number that marks a probe. No real command has this number. */
 const PROBE_SEQUENCE = 0;
 
 interface Peer {
@@ -36,12 +36,15 @@ interface Peer {
   readonly receiver: InboxReceiver;
 }
 
-/** Whether a partition has processed all that was sent to it before some moment, and this one all its responses. */
+/**
+ * Returns whether a partition has processed all commands sent to it before the barrier was created, and this partition has
+ * processed all the responses.
+ */
 export type DeliveryBarrier = (partitionId: number) => boolean;
 
 export class CommandExchange {
   readonly #peers: Peer[] = [];
-  /** There is a peer for every other partition up to this one. */
+  /** The highest partition ID for which peers have been created. */
   #partitionCount = 0;
 
   /**
@@ -67,7 +70,7 @@ export class CommandExchange {
     return level === LATEST_FEATURE_LEVEL || requiredFeatureLevel(command) <= level;
   }
 
-  /** The last command of another partition that is on the log or queued for it. */
+  /** Returns the sequence number of the last command from the given partition that is on the log or queued for it. */
   acceptedSequenceFrom(partitionId: number): number {
     return this.#peerOf(partitionId)?.receiver.acceptedSequence ?? 0;
   }
@@ -79,7 +82,7 @@ export class CommandExchange {
     at: Moment,
     accept: (command: ReceivedCommand, sequence: CommandSequence) => void,
   ): void {
-    // A partition that is being added may hear from another one before it has heard of it.
+    // While partitions are being added, a command may arrive from a partition that is still unknown here.
     this.#addPeers(delivery.fromPartitionId);
     const peer = this.#peerOf(delivery.fromPartitionId);
     if (delivery.kind === 'command' && delivery.sequence === PROBE_SEQUENCE) {
@@ -94,8 +97,9 @@ export class CommandExchange {
   }
 
   /**
-   * A command is written to the log. Returns its attachment, which has been applied to the state; most have none.
-   * @param sequence if it is a command of another partition
+   * Must be called when a command is written to the log. Returns the command's attachment, if it needs one, after applying that
+   * attachment to the state.
+   * @param sequence set only if the command comes from another partition
    */
   logged(command: AnyRecord, sequence: CommandSequence | undefined): Uint8Array | undefined {
     const { position } = command;
@@ -106,7 +110,7 @@ export class CommandExchange {
       const { fromPartitionId: partitionId } = sequence;
       this.#peerOf(partitionId)?.receiver.logged({ position, sequence: sequence.sequence });
       attachment = { ...attachment, received: [{ partitionId, sequence: sequence.sequence }] };
-      // The sender has heard from every broker, also if this one has not.
+      // The sender has already verified that every broker supports this level, even if this broker has not.
       level = Math.max(level, FEATURE_LEVELS.EXACTLY_ONCE_DELIVERY);
       if (level < LATEST_FEATURE_LEVEL) level = Math.max(level, requiredFeatureLevel(command));
     }
@@ -119,14 +123,14 @@ export class CommandExchange {
     return attachment === EMPTY_ATTACHMENT ? undefined : this.engine.attach(attachment);
   }
 
-  /** A batch of this chain has added commands to the outbox. */
+  /** Assigns the commands that the last batch has added to the outbox to the given chain. */
   trace(chain: Chain): void {
     for (const { sender } of this.#peers) sender.trace(chain);
   }
 
   /**
-   * Ends a turn. What it sends must leave only when the log has the turn.
-   * @param unprocessedPosition of the first command on the log that still waits; infinite if none does
+   * Sends the due commands and acknowledgements at the end of a turn. The caller must hold them back until the turn is durable.
+   * @param unprocessedPosition the position of the first unprocessed command on the log; infinite if there is none
    */
   transmit(unprocessedPosition: number, at: Moment, send: (command: CommandRequest) => void): void {
     this.#addPeers(currentPartitionCount(this.engine));
@@ -156,7 +160,7 @@ export class CommandExchange {
     return restMs;
   }
 
-  /** A barrier behind all that has been sent until now. */
+  /** Returns a barrier that covers all commands sent so far. */
   barrier(): DeliveryBarrier {
     const endIndexes = new Map(this.#peers.map(({ partitionId, sender }) => [partitionId, sender.endIndex]));
     return (partitionId) =>
@@ -183,8 +187,9 @@ export class CommandExchange {
 }
 
 /**
- * Asks a partition for an acknowledgement, which names the last command that it has sent in return.
- * @param missingSequence of a command that has not arrived; it also asks for a retransmission
+ * Builds a probe, which asks a partition for an acknowledgement. The acknowledgement names the last command that this partition
+ * should have received from there.
+ * @param missingSequence the sequence number of a command that has not arrived, to request its retransmission
  */
 export function probeTo(partitionId: number, fromPartitionId: number, missingSequence = 0): CommandRequest {
   return emptyCommand(partitionId, {

@@ -2,7 +2,7 @@
 import type { AnyRecord, CommandSequence, Delivery, Sender } from '@grevy/protocol';
 import type { Chain, DueCommand, RequestId } from '@grevy/engine';
 
-/** A command for which nobody waits: of the broker, or of another partition. */
+/** A command that gets no response, because it comes from the broker itself or from another partition. */
 export type ReceivedCommand = DueCommand & { readonly delivery?: Delivery | undefined };
 
 /** A command that has no position yet. */
@@ -12,7 +12,7 @@ export interface IncomingCommand {
   readonly requestId: RequestId | undefined;
   readonly operationReference?: bigint | undefined;
   readonly sender?: Sender | undefined;
-  /** Of a command from the outbox of another partition. */
+  /** Set only for a command that comes from the outbox of another partition. */
   readonly sequence?: CommandSequence | undefined;
 }
 
@@ -23,11 +23,11 @@ export interface LoggedCommand {
   /** Whether a request has written the command directly, and later requests may rely on its effect (ADR 266). */
   readonly keepsPlace: boolean;
   readonly requestId?: RequestId | undefined;
-  /** When this core has put it there, in monotonic time; undefined for one that a replay has found. */
+  /** The monotonic time at which this core wrote the command to the log; undefined for a command that was found by a replay. */
   readonly loggedMs?: number;
 }
 
-/** A first-in-first-out queue whose front is taken without moving the rest. It holds nothing that was taken. */
+/** A first-in-first-out queue that removes its first item without moving the rest. It keeps no references to removed items. */
 export class Fifo<T> {
   #items: (T | undefined)[] = [];
   #head = 0;
@@ -36,7 +36,7 @@ export class Fifo<T> {
     return this.#items.length - this.#head;
   }
 
-  /** What `shift` would give. */
+  /** The item that `shift` would return. */
   get first(): T | undefined {
     return this.#items[this.#head];
   }
@@ -56,7 +56,8 @@ export class Fifo<T> {
   shift(): T | undefined {
     const item = this.#items[this.#head];
     if (item === undefined) return undefined;
-    // What stays reachable here outlives the young generation, and the garbage collector has to copy it.
+    // The slot is cleared, because an item that stayed reachable would survive the young generation and be copied by the garbage
+    // collector.
     this.#items[this.#head] = undefined;
     this.#head += 1;
     if (this.#head === this.#items.length) this.clear();

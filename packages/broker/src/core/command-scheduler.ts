@@ -41,7 +41,7 @@ export class CommandScheduler {
   #isPostponedRunning = false;
   #restsUntilMs: number | undefined;
 
-  /** The chains of the last leader are unknown, so all its follow-up commands count as one chain. */
+  /** The chains of the previous leader are unknown, so all follow-up commands that it has left count as one chain. */
   constructor(
     private readonly engine: Engine,
     { postponed, queued }: UnprocessedCommands,
@@ -96,7 +96,8 @@ export class CommandScheduler {
 
   push(command: LoggedCommand): void {
     const { last } = this.#queue;
-    // Only the commands that this leader has written are compared. The positions of the others come from the log's files.
+    // The order is checked only for commands that this leader has written. The positions of replayed commands come from the log's
+    // files.
     if (last?.loggedMs !== undefined)
       invariant(command.record.position > last.record.position, 'Commands must be queued in log order');
     this.#queue.push(command);
@@ -122,7 +123,8 @@ export class CommandScheduler {
   /** Accounts for the cost of the command that `next` has returned. @param turnMs the time since the turn began */
   processed(chain: Chain, steps: number, turnMs: number, monotonicMs: number): void {
     this.#leadSteps = this.#isPostponedRunning ? steps * STEPS_PER_POSTPONED_STEP : this.#leadSteps - steps;
-    // A request needs several rounds of the event loop, and would wait for a full turn in each of them.
+    // Large chains pause after a full turn. Otherwise a request, which needs several rounds of the event loop, would wait for a
+    // full turn in each round.
     if (chain.isLarge && turnMs > TURN_MS)
       this.#restsUntilMs = monotonicMs + Math.min(turnMs * POSTPONED_REST_SHARE, MAX_POSTPONED_REST_MS);
   }

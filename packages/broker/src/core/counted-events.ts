@@ -1,13 +1,13 @@
-/** Which events the metrics count one by one, and what they call them (spec 15 §12.1, spec 13 §12). */
+/** Defines which events the metrics count individually, and their labels (spec 15 §12.1, spec 13 §12). */
 import type { AnyRecord } from '@grevy/protocol';
 
 /**
- * Is told of such an event when it has happened, before the log has it. Kept until then, events would leave the processor's
- * cache, and the garbage collector would have to copy them.
+ * Counts an event as soon as it is produced, before it is durable. Keeping events until their commit would cost CPU cache misses
+ * and garbage collection.
  */
 export type CountEvent = (event: AnyRecord) => void;
 
-/** Is asked for most events of a partition, which a table would answer more slowly. */
+/** Returns the metric label for an element's intent. This runs for most events, and a `switch` is faster than a lookup table. */
 export function elementActionOf(intent: string): string | undefined {
   switch (intent) {
     case 'ELEMENT_ACTIVATED':

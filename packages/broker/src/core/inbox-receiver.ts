@@ -16,16 +16,16 @@ interface LoggedSequence {
 }
 
 export class InboxReceiver {
-  /** The last command that is on the log or queued for it. */
+  /** The sequence number of the last command that is on the log or queued for it. */
   #acceptedSequence: number;
   #processedSequence = 0;
-  /** Commands that have overtaken another one, by the sequence of that one. */
+  /** Commands that have arrived out of order, keyed by the sequence number of their missing predecessor. */
   readonly #early = new Map<number, SequencedCommand>();
   readonly #unprocessed = new Fifo<LoggedSequence>();
-  /** Undefined while the sender knows all. */
+  /** The delay before the next acknowledgement; undefined if there is nothing to acknowledge. */
   #acknowledgementDelay: Period | undefined;
 
-  /** @param start the last command of the sender that the log has, and a position at or behind it */
+  /** @param start the sequence number of the sender's last command on the log, and a position at or after that command */
   constructor(start: LoggedSequence) {
     this.#acceptedSequence = start.sequence;
     if (start.sequence > 0) this.#unprocessed.push(start);
@@ -39,14 +39,15 @@ export class InboxReceiver {
     return this.#processedSequence;
   }
 
-  /** Calls `accept` for the command if it is the next one, and then for those that have waited for it. */
+  /** Calls `accept` for the command if it is next in sequence, and then for any buffered commands that follow it. */
   receive(command: SequencedCommand, at: Moment, accept: (command: SequencedCommand) => void): void {
     const { sequence, previousSequence } = command.delivery;
     if (sequence <= this.#acceptedSequence) {
       // The sender has missed the acknowledgement, or has a new leader.
       this.#acknowledgeSoon(at);
     } else if (previousSequence > this.#acceptedSequence) {
-      // More than a window are leftovers of a sender that has lost records. What matters is retransmitted.
+      // The buffer outgrows the window only with leftovers from a sender that has lost records. Clearing it is safe, because
+      // needed commands are retransmitted.
       if (this.#early.size >= DELIVERY_WINDOW_COMMANDS) this.#early.clear();
       this.#early.set(previousSequence, command);
     } else {
@@ -61,7 +62,7 @@ export class InboxReceiver {
     this.#unprocessed.push(command);
   }
 
-  /** All commands of the log before a position have been processed. */
+  /** Notes that all commands before the position have been processed, and schedules their acknowledgement. */
   processedBefore(position: number, at: Moment): void {
     for (
       let next = this.#unprocessed.first;

@@ -13,7 +13,7 @@ interface Schedule {
   isDispatching: boolean;
   isFirstOfLeader: boolean;
   dueDate: number;
-  /** After a command has failed. */
+  /** The pause before the next attempt, which is set after a command has failed. */
   pause: Period | undefined;
 }
 
@@ -48,12 +48,15 @@ export class JobQueueCheck {
     this.#changed.clear();
   }
 
-  /** For a change that the queues do not notice: of a ban, a hold or the clock. */
+  /**
+   * Marks all queues for a check. This is needed after changes that the queues do not notice: a ban, a hold or a change of the
+   * clock.
+   */
   checkAll(): void {
     for (const id of this.#schedules.keys()) this.#changed.add(id);
   }
 
-  /** @param records none if the command was dropped or skipped */
+  /** @param records the command's results; empty if the command was dropped or skipped */
   batchWritten(command: AnyRecord, records: readonly AnyRecord[], at: Moment): void {
     if (this.#schedules.size === 0) return;
     const [first] = records;

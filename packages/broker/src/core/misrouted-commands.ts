@@ -1,13 +1,13 @@
 /**
- * Requests that a partition must not take once partitions have been added (ADR 165). They come from a gateway that does not
- * know the routing, and would be processed without an error but with a wrong result.
+ * Detects requests that were sent to the wrong partition after partitions have been added (ADR 165). They come from a gateway
+ * that does not know the new routing, and would be processed without an error but with a wrong result.
  */
 import { isReadyPartition, type DueCommand, type Engine } from '@grevy/engine';
 import { routingKeyOfStart, subscriptionPartition, type CommandOutcome } from '@grevy/protocol';
 
 type Failure = Extract<CommandOutcome, { readonly kind: 'failed' }>;
 
-/** Undefined if the command belongs to this partition. */
+/** Returns the failure for a misrouted command, or undefined if the command belongs to this partition. */
 export function misrouted(engine: Engine, command: DueCommand): Failure | undefined {
   const { partitionId, partitionCount } = engine.environment;
   const hashed = hashedKeyOf(command);

@@ -1,4 +1,4 @@
-/** A moment by both clocks, as the caller has read them. */
+/** A reading of both the wall clock and the monotonic clock, which the caller passes to the core. */
 
 export interface Moment {
   /** Epoch milliseconds. Wall time may jump, and stands still while an operator has pinned it. */
@@ -8,8 +8,8 @@ export interface Moment {
 }
 
 /**
- * Milliseconds between two moments, by the clock that has gone further: so a pause ends while wall time stands still or was
- * set back, and an operator who moves the clock forward sees at once what becomes due.
+ * Returns the milliseconds between two readings, by whichever clock has advanced more. A pause therefore ends even if wall time
+ * is pinned or set back, and moving the clock forward makes work due at once.
  */
 export function passedMs(since: Moment, at: Moment): number {
   return Math.max(at.nowMs - since.nowMs, at.monotonicMs - since.monotonicMs);

@@ -33,15 +33,21 @@ export class OutboxSender {
   #sentIndex: number;
   #acknowledgedIndex: number;
   #settledIndex: number;
-  /** The chains of the newest entries, until these are sent for the first time. The last one belongs before `#tracedIndex`. */
+  /**
+   * The chains of the newest entries, kept until the entries are first sent. The last chain belongs to the entry just before
+   * `#tracedIndex`.
+   */
   readonly #chains = new Fifo<Chain>();
   #tracedIndex: number;
   #bytesInFlight = 0;
-  /** The oldest and the newest. The oldest stays until it is met, so that a steady load cannot keep it out of reach. */
+  /**
+   * At most two awaited responses: the oldest and the newest. The oldest is kept until it arrives, so that entries are settled
+   * even under a steady load.
+   */
   #awaited: AwaitedResponses[] = [];
   /** How often in a row the timeout has passed without an acknowledgement. */
   #timeouts = 0;
-  /** It counts only while commands are in flight. */
+  /** The retransmission timeout, which runs only while commands are in flight. */
   #timeout: Period | undefined;
 
   constructor(
@@ -73,13 +79,13 @@ export class OutboxSender {
     return this.#inFlight > 0 ? (this.#timeout?.restMs(at) ?? 0) : Infinity;
   }
 
-  /** The entries that the last batch has added belong to this chain. */
+  /** Assigns the entries that the last batch has added to the given chain. */
   trace(chain: Chain): void {
     for (const { endIndex } = this; this.#tracedIndex < endIndex; this.#tracedIndex += 1)
       this.#chains.push(chain);
   }
 
-  /** Sends what the window has capacity for; after a timeout, from the first unacknowledged command on. */
+  /** Sends as many commands as fit into the window. After a timeout, it starts again at the first unacknowledged command. */
   transmit(at: Moment, send: (command: CommandRequest) => void): void {
     if (this.#inFlight > 0 && this.#timeout?.restMs(at) === 0) {
       this.rewind();
@@ -113,7 +119,7 @@ export class OutboxSender {
     this.#awaited = [...this.#awaited.slice(0, 1), { index: this.#acknowledgedIndex, responseSequence }];
   }
 
-  /** This partition has processed the receiver's commands up to a sequence. */
+  /** Notes that this partition has processed the receiver's commands up to the sequence number. */
   responsesProcessed(sequence: number): void {
     const met = this.#awaited.findLast(({ responseSequence }) => responseSequence <= sequence);
     if (met === undefined) return;

@@ -48,12 +48,12 @@ import { TurnWriter } from './turn-writer.js';
 import { joinTurns, Turn, type TurnResult } from './turn.js';
 
 export interface CoreSettings {
-  /** Back-pressure on clients' commands; `none` for none, aimd by default. */
+  /** The back-pressure algorithm for clients' commands. The default is `aimd`, and `none` disables back-pressure. */
   readonly flowControl?: FlowControlSettings | 'none' | undefined;
   readonly checks?: CheckSettings | undefined;
   /** The positions of the commands that an operator wants to skip. */
   readonly skippedCommands?: readonly number[] | undefined;
-  /** The highest feature level that every broker can read at present; left out where no other broker reads the log. */
+  /** Returns the highest feature level that every broker can currently read. It is omitted if no other broker reads the log. */
   readonly clusterFeatureLevel?: (() => number) | undefined;
   /** The position that this replica's read model has reached; undefined while no read model is being written. */
   readonly historyPosition?: (() => number | undefined) | undefined;
@@ -93,7 +93,7 @@ export class PartitionCore {
   #phase: CorePhase = 'LEADING';
   #isPaused = false;
   #hasDiskSpace = true;
-  /** Bytes that were written since the disk has lacked space. */
+  /** The bytes that have been written since the disk fell below its free-space threshold. */
   #remedyBytes = 0;
   #lastRemedyRequest: RequestId = 0;
   #lastPosition: number;
@@ -195,7 +195,7 @@ export class PartitionCore {
     return this.#checks.waitingCommands;
   }
 
-  /** Whether the checks skip the timer, job or message, because its last command had no effect. */
+  /** Whether the scheduled checks skip the timer, job or message with this key, because its last command had no effect. */
   isResting(key: number): boolean {
     return this.#checks.isResting(key);
   }
@@ -219,9 +219,9 @@ export class PartitionCore {
   }
 
   /**
-   * Responds to a query, or to a request that an import or export hold rejects. Returns undefined for any other request, which
-   * belongs to `offer`. No record is written, so this also works while processing is paused. The caller must not send the
-   * response before all earlier turns are durable.
+   * Responds to a query, or rejects a request during an import or export hold. Returns undefined for any other request, which the
+   * caller must pass to `offer`. No record is written, so this also works while processing is paused. The caller must not send
+   * the response before all earlier turns are durable.
    */
   query<V extends ValueType>(request: CommandRequest<V>, nowMs: number): EngineResponse | undefined {
     if (this.#phase !== 'LEADING') return undefined;
@@ -275,7 +275,7 @@ export class PartitionCore {
   get hasCommands(): boolean {
     if (this.#phase === 'ENDED' || !(this.#hasDiskSpace || this.#runsRemedy)) return false;
     if (this.#incoming.length + this.#bans.length > 0) return true;
-    // The next leader goes on with the postponed commands of a partition that closes.
+    // Postponed commands do not delay the closing of a partition, because the next leader continues them.
     return (
       !this.#isPaused &&
       (this.#logged.queued.length > 0 || (this.#phase === 'LEADING' && this.#logged.hasPostponedWork))
@@ -356,7 +356,10 @@ export class PartitionCore {
     return whole;
   }
 
-  /** See `CommandLimiter.queued`. Only the caller of `turn` can tell that time from the wait for the log. */
+  /**
+   * Reports how long commands have queued; see `CommandLimiter.queued`. Only the caller of `turn` can distinguish queueing from
+   * waiting for the log.
+   */
   queued(fromMs: number, untilMs: number): void {
     this.#limiter.queued(fromMs, untilMs);
   }

@@ -1,4 +1,4 @@
-/** Work that comes round again after a pause. */
+/** A recurring pause of fixed length, for periodic work. */
 import { passedMs, type Moment } from './moment.js';
 
 export class Period {

@@ -4,14 +4,14 @@ import { Fifo } from './command-queue.js';
 
 export class PostponedCommands {
   readonly #byPosition = new Map<number, AnyRecord>();
-  /** May have positions that were removed, but never in front. */
+  /** The positions in log order. Removed positions may remain in this queue, but its first position is never a removed one. */
   readonly #positions = new Fifo<number>();
 
   get size(): number {
     return this.#byPosition.size;
   }
 
-  /** Infinite if no command is postponed. */
+  /** The position of the oldest postponed command; infinite if there is none. */
   get oldestPosition(): number {
     return this.#positions.first ?? Infinity;
   }

@@ -32,7 +32,10 @@ interface QueriedLeader {
   readonly engine: Engine;
   readonly nowMs: number;
   readonly log: () => { readonly position: number; readonly isIdle: boolean };
-  /** Identifies this term of leadership. The first call draws a random number, so only the queries that need the ID call it. */
+  /**
+   * Returns the ID of this term of leadership. The first call draws a random number, so only queries that need the ID should call
+   * this.
+   */
   readonly leadership: () => string;
 }
 

@@ -15,7 +15,7 @@ export class ReleasePace {
 
   constructor(private readonly table: { readonly size: number }) {}
 
-  /** Undefined unless a pass is pausing. */
+  /** Returns the milliseconds that are left of the current pause, or undefined if the release is not pausing. */
   restMs(at: Moment): number | undefined {
     return this.#pause?.restMs(at);
   }
@@ -24,7 +24,7 @@ export class ReleasePace {
     this.#sizeAtPause = this.table.size - KEYS_RELEASED_BETWEEN_PAUSES;
   }
 
-  /** Returns whether the pass has to pause now. */
+  /** Returns whether the release of expired keys has to pause now, and if so begins the pause. */
   pauses(at: Moment): boolean {
     if (this.table.size > this.#sizeAtPause) return false;
     this.beginPass();

@@ -32,7 +32,7 @@ export class Replay {
   readonly #queued = new Fifo<AnyRecord>();
   readonly #postponed = new PostponedCommands();
   #position: number;
-  /** Of the newest command that was processed. */
+  /** The position of the newest command that was processed. */
   #highestProcessedPosition: number;
   #replayedRecords = 0;
   #isOver = false;
@@ -90,7 +90,8 @@ export class Replay {
       sourcePosition = record.sourceRecordPosition;
       if (sourcePosition >= 0) this.#forgetProcessed(sourcePosition, attachment);
     }
-    // Only a leader takes IDs out of this set, and a new leader checks all job queues anyway.
+    // The set is cleared so that it does not grow on a follower. Only a leader consumes it, and a new leader checks all job
+    // queues anyway.
     const { changedQueueIds } = this.engine.state.jobPolicies;
     if (changedQueueIds.size > 0) changedQueueIds.clear();
   }
@@ -109,8 +110,9 @@ export class Replay {
   }
 
   /**
-   * A command was processed, and so were all before it, except for the element commands that it has overtaken (ADR 266).
-   * @param attachment of the first record of its results
+   * Removes a processed command from the unprocessed ones, and all earlier commands too, except for the element commands that it
+   * has overtaken (ADR 266).
+   * @param attachment the attachment of the first record of the command's results
    */
   #forgetProcessed(position: number, attachment: Uint8Array | undefined): void {
     const overtaken = attachment === undefined ? 0 : ATTACHMENT_CODEC.decode(attachment).overtakenPosition;

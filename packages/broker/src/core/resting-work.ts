@@ -31,7 +31,7 @@ export class RestingWork {
     this.#retry.instances.add(processInstanceKey);
   }
 
-  /** Returns whether an instance with resting work has changed since the last `wake`. */
+  /** Returns whether a process instance with skipped work has changed since the last `wake`. */
   noteChanges(records: readonly AnyRecord[]): boolean {
     if (this.#keys.size === 0) return false;
     for (const { recordType, value } of records) {
@@ -46,7 +46,7 @@ export class RestingWork {
     return this.#retry?.pause.restMs(at) ?? Infinity;
   }
 
-  /** Hands the work that can take effect back to the checks, and forgets the work that is gone. */
+  /** Returns the work that can take effect again to the scheduled checks, and forgets the work that no longer exists. */
   wake(at: Moment): void {
     if (this.#retry?.pause.isOver(at) === true) {
       for (const key of this.#retry.instances) this.#review(key);

@@ -51,7 +51,7 @@ export class ScheduledChecks {
   #distributionBarrier: DeliveryBarrier;
   readonly #distributions: Period;
   readonly #jobTimeouts: Period;
-  /** Idempotency keys are released in the same period. */
+  /** The period of the message expiry check, which also releases idempotency keys. */
   readonly #messageExpiry: Period;
   readonly #releasePace: ReleasePace;
   readonly #state: EngineState;
@@ -122,7 +122,7 @@ export class ScheduledChecks {
     this.#next = { dueDate, pause: new Period(dueDateResolutionMs, at) };
   }
 
-  /** With the next check, resting work is tried again, as after a restart. */
+  /** Makes the next check retry all skipped work, as after a restart. */
   resumed(): void {
     this.#resting = new RestingWork(this.#state);
     const dueDate = earlier(this.#state.jobBackoffs.earliest, this.#state.timers.dueDates.earliest);
@@ -157,16 +157,19 @@ export class ScheduledChecks {
     if (this.#restUntilDueDate(at) === 0) this.#checkDueDates(at);
   }
 
-  /** An operator's ban has no command, but may free a job's permit or end the last instance of a draining definition. */
+  /**
+   * Must be called after an operator's ban. A ban has no command, but may free a job's permit or end the last instance of a
+   * draining definition.
+   */
   instanceBanned(): void {
     this.jobQueues.checkAll();
     this.#draining.stateChanged();
   }
 
-  /** A command of the log was processed in the last turn. */
+  /** Must be called for each command that the last turn has processed. */
   commandProcessed(command: AnyRecord): void {
     const { isOnHold } = this.#state.imports;
-    // An import announces no due dates.
+    // Imported timers and jobs do not report their due dates, so everything is checked again after an import.
     if ((this.#wasOnHold || command.valueType === 'IMPORT') && !isOnHold) this.resumed();
     if (command.valueType === 'PURGE') this.resumed();
     this.#wasOnHold = isOnHold;
@@ -175,7 +178,7 @@ export class ScheduledChecks {
     this.#batchOperations.commandProcessed(command);
   }
 
-  /** To be called before the next command is processed, because the state has to show what this one has achieved. */
+  /** Must be called before the next command is processed, because it reads the effect of this command from the state. */
   batchWritten(command: AnyRecord, records: readonly AnyRecord[], at: Moment): void {
     this.jobQueues.batchWritten(command, records, at);
     if (this.#resting.noteChanges(records)) this.dueAt(at.nowMs, at);
@@ -240,7 +243,7 @@ export class ScheduledChecks {
     else this.#passes.delete(name);
     if (due.commands.length > 0) this.outlet.write(due.commands);
     if (!hasDueDates(name)) return;
-    // The pass continues by itself with the work that is due already.
+    // Only future due dates are scheduled here, because the pass itself continues with the work that is already due.
     const { jobBackoffs, timers } = this.#state;
     this.dueAt(earlier(jobBackoffs.earliestAfter(nowMs - 1), timers.dueDates.earliestAfter(nowMs)), at);
   }

@@ -1,10 +1,11 @@
 /**
- * Repeats the commands of message subscriptions that the partition on the other side has not answered (spec 12 §12.6).
+ * Repeats the commands of message subscriptions that the other partition has not answered (spec 12 §12.6).
  *
- * When a command was sent is known in memory only, and not exactly: it counts as sent when it is first seen unanswered. So
- * it is checked often, and repeated in every third check or so. What is unanswered at a start counts as sent then.
+ * Send times are approximate and kept in memory only: a command counts as sent when a check first finds it unanswered, also after
+ * a restart. Checks therefore run often, and about every third check repeats commands.
  *
- * The outbox loses nothing (ADR 106). This is for commands that were sent without it, or that their receiver has failed on.
+ * The outbox loses nothing (ADR 106), so this is needed only for commands that were sent without the outbox, or whose processing
+ * has failed.
  */
 import {
   pendingSubscriptions,
@@ -25,11 +26,11 @@ import type { DeliveryBarrier } from './command-exchange.js';
 import { passedMs, type Moment } from './moment.js';
 import { Period } from './period.js';
 
-/** One pass over everything that is unanswered, in as many checks as the limit makes of it. */
+/** One pass over all unanswered commands. The limit of commands per check may split a pass into several checks. */
 interface Pass {
   readonly begunAt: Moment;
   readonly pending: ReturnType<typeof pendingSubscriptions>;
-  /** When each command was sent, of those that the pass has seen. */
+  /** The send time of each command that this pass has seen. */
   readonly sentAt: Map<string, Moment>;
   readonly repeats: boolean;
 }
@@ -37,12 +38,12 @@ interface Pass {
 export class SubscriptionRepeater {
   readonly #checkPeriod: Period;
   readonly #repeats: Period;
-  /** By command, of those that the last pass has seen. */
+  /** The send time of each command that the last pass has seen, by the command's ID. */
   #sentAt: ReadonlyMap<string, Moment> = new Map();
-  /** Behind the commands that the last pass has seen. */
+  /** The delivery barrier that covers the commands that the last pass has seen. */
   #barrier: DeliveryBarrier;
   #pass: Pass | undefined;
-  /** Whether something may be unanswered that was answered, or not there, in the last check. */
+  /** Whether new unanswered commands may have appeared since the last check. */
   #hasChanged = false;
 
   constructor(
@@ -56,13 +57,13 @@ export class SubscriptionRepeater {
     this.#pass = this.#begin(at, false);
   }
 
-  /** Milliseconds until there is something to check; infinite while nothing is unanswered and nothing happens. */
+  /** Returns the milliseconds until the next check; infinite while no command is unanswered and the state does not change. */
   restMs(at: Moment): number {
     if (this.#pass !== undefined) return 0;
     return this.#hasChanged || this.#sentAt.size > 0 ? this.#checkPeriod.restMs(at) : Infinity;
   }
 
-  /** A command was processed. */
+  /** Notes that a command was processed, which may have created an unanswered subscription. */
   stateChanged(): void {
     this.#hasChanged = true;
   }
@@ -111,7 +112,10 @@ export class SubscriptionRepeater {
   }
 }
 
-/** A subscription may have been answered since the last check, and wait for the answer to something else. */
+/**
+ * The ID includes the intent and the message, because a subscription may have been answered since the last check and now wait for
+ * another response.
+ */
 function idOf({ subscriptionKey, command: { intent, value } }: PendingSubscription): string {
   return `${subscriptionKey} ${intent} ${'messageKey' in value ? value.messageKey : ''}`;
 }

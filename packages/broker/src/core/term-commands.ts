@@ -1,6 +1,6 @@
 /**
- * Writes the commands that a partition needs at most once in each term of a leader: those that give it the settings of its broker,
- * and those that complete an upgrade. Each waits until every broker of the cluster can read it.
+ * Writes the commands that a partition needs at most once in each leader's term: commands that apply the broker's settings, and
+ * commands that complete an upgrade. Each command waits until every broker of the cluster can read it.
  */
 import {
   type DueCommand,
@@ -19,7 +19,7 @@ import { Period } from './period.js';
 
 interface TermCommand {
   readonly featureLevel: number;
-  /** Undefined if the partition does not need it. */
+  /** Returns the commands to write, or undefined if the partition does not need them. */
   readonly find: (engine: Engine) => DueCommand | readonly DueCommand[] | undefined;
 }
 
@@ -46,10 +46,13 @@ const TERM_COMMANDS: readonly TermCommand[] = [
 
 export class TermCommands {
   #unsettled = TERM_COMMANDS;
-  /** Nothing tells a partition at rest that the cluster has reached a level, so it looks for itself while it has a reason to. */
+  /**
+   * Polls the cluster's feature level while a command waits for it, because an idle partition is not notified when the level
+   * rises.
+   */
   #levelChecks: Period | undefined;
 
-  /** The commands that can be written at once come before those of any client. */
+  /** Writes the commands that need not wait for a feature level, so that they precede every client's command. */
   constructor(
     private readonly engine: Engine,
     private readonly outlet: CheckOutlet,
@@ -72,7 +75,7 @@ export class TermCommands {
       if (featureLevel > writableLevel) return true;
       const command = find(engine);
       if (command !== undefined) outlet.write([command].flat());
-      // Commands that are processed below the level may still make this one necessary.
+      // The entry is kept, because commands that are processed at a lower feature level may still make this command necessary.
       return command === undefined && featureLevel > engine.state.featureLevel.current;
     });
     if (this.#levelChecks?.isOver(at) === true && this.#waitsForLevel.length === 0)

@@ -6,7 +6,7 @@ import { KEPT_WRITER_BYTES, TURN_BYTES, TURN_WHOLE_BYTES } from '../limits.js';
 export class TurnWriter {
   readonly #engine: Engine;
   readonly #jobVariables: JobVariableWriter;
-  /** All turns write with it, so that its buffer has grown to their size. */
+  /** The writer is reused for all turns, so that its buffer does not have to grow again each time. */
   #batch = new BatchWriter();
   #writesReferences = false;
   #omittedBefore = 0;
@@ -43,7 +43,7 @@ export class TurnWriter {
     );
   }
 
-  /** The batch, in bytes of its own. */
+  /** Returns a copy of the batch's bytes. */
   end(): Uint8Array {
     const payload = this.#batch.bytes().slice();
     // The memory that one large batch needed is not kept forever.

@@ -22,10 +22,10 @@ import type { Moment } from './moment.js';
 import type { TurnWriter } from './turn-writer.js';
 
 export interface CommandTiming {
-  /** From its arrival to its processing. */
+  /** The time from the command's arrival to its processing. */
   readonly latencyMs: number;
   readonly durationMs: number;
-  /** Commands of its batch, follow-up commands included. */
+  /** The number of commands in the command's batch, including follow-up commands. */
   readonly batchCommands: number;
 }
 
@@ -44,20 +44,20 @@ export interface TurnResult {
   readonly postCommitTasks: readonly PostCommitTask[];
   /** Commands that the turn has processed, for the metrics. */
   readonly processed: readonly AnyRecord[];
-  /** How long each of them waited and took, in the same order. */
+  /** The waiting and processing time of each command in `processed`, in the same order. */
   readonly timings: readonly CommandTiming[];
   /** Client requests whose command has been processed. */
   readonly processedRequests: readonly RequestId[];
-  /** The newest client request whose command is in this batch or one before; ids ascend. */
+  /** The ID of the newest client request whose command is in this batch or an earlier batch. IDs ascend. */
   readonly lastRequestId: RequestId;
   readonly exceptions: readonly EngineException[];
-  /** Commands that were passed over because an operator wants it. */
+  /** Commands that were skipped at an operator's request. */
   readonly skippedCommands: readonly AnyRecord[];
-  /** Batches that were begun anew because they grew too large. */
+  /** The number of batches that were restarted because they grew too large. */
   readonly repeatedBatches: number;
 }
 
-/** What waits for the partition. */
+/** The queues of work that a turn takes from. */
 export interface TurnQueues {
   /** Process instances that an operator bans. */
   readonly bans: Fifo<Key>;
@@ -65,7 +65,10 @@ export interface TurnQueues {
   readonly logged: CommandScheduler;
 }
 
-/** `urgent` leaves out the postponed commands, except for remedies. With `none`, commands are only written to the log. */
+/**
+ * Which commands a turn processes. `urgent` omits postponed commands other than cancellations and suspensions. With `none`,
+ * commands are only written to the log.
+ */
 export type TurnWork = 'all' | 'urgent' | 'none';
 
 export interface TurnStart {
@@ -102,12 +105,12 @@ export class Turn {
     this.#postCommitTasks = [...start.tasks];
   }
 
-  /** @param elapsedMs milliseconds since the turn began; when they are too many, it ends */
+  /** @param elapsedMs returns the milliseconds since the turn began; the turn ends after `TURN_MS` */
   run({ bans, incoming, logged }: TurnQueues, work: TurnWork, elapsedMs: () => number): TurnResult {
     const processes = work !== 'none';
     const { monotonicMs } = this.start.at;
     this.#ban(bans);
-    // Follow-up commands may come without end, so nothing waits for a log that has none left.
+    // Follow-up commands may never run out, so a large command is not deferred while any are queued.
     const hasFollowUps = (logged.queued.last?.record.sourceRecordPosition ?? -1) >= 0;
     this.#log(incoming, logged, processes && !hasFollowUps);
     let passedMs = processes && logged.queued.length > 0 ? elapsedMs() : 0;

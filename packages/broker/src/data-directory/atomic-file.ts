@@ -4,7 +4,7 @@ import { dirname } from 'node:path';
 import { syncDirectory } from '@grevy/log';
 import { rename } from '@grevy/runtime/rename';
 
-/** @param mode the permissions of the new file; as the umask says by default */
+/** @param mode the permissions of the new file; by default they follow from the umask */
 export async function writeFileAtomically(path: string, content: string, mode?: number): Promise<void> {
   const temporary = `${path}.tmp`;
   const handle = await open(temporary, 'w', mode);

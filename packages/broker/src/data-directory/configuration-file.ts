@@ -20,7 +20,10 @@ export class ConfigurationFile implements ConfigurationStore {
   #current: ClusterConfiguration;
   #writing: Promise<unknown> = Promise.resolve();
 
-  /** Undefined until one has been written. @throws {DataDirectoryError} CORRUPT */
+  /**
+   * Reads the stored configuration, or returns undefined if none has been written.
+   * @throws {DataDirectoryError} CORRUPT
+   */
   static async stored(directory: string): Promise<ClusterConfiguration | undefined> {
     const path = join(directory, FILE);
     try {
@@ -29,7 +32,7 @@ export class ConfigurationFile implements ConfigurationStore {
       if (failsChecksum(JSON.parse(text))) throw new Error('it is damaged');
       return configuration;
     } catch (error) {
-      // If the directory is a file, opening the data directory says so.
+      // ENOTDIR means that the data directory is a file, which is reported when the directory is opened.
       if (['ENOENT', 'ENOTDIR'].includes(systemErrorCode(error) ?? '')) return undefined;
       const reason = messageOf(error);
       throw new DataDirectoryError(
@@ -40,8 +43,8 @@ export class ConfigurationFile implements ConfigurationStore {
   }
 
   /**
-   * @param directory undefined keeps it in memory
-   * @param initial counts until one is written
+   * @param directory if undefined, the configuration is kept in memory
+   * @param initial the configuration that applies until one is written
    * @throws {DataDirectoryError} CORRUPT
    */
   static async open(
@@ -81,12 +84,15 @@ export class ConfigurationFile implements ConfigurationStore {
     return this.#replaceIf(next, () => next.version === this.#current.version + 1);
   }
 
-  /** Keeps a version that is stored elsewhere, unless a newer one is known. */
+  /** Stores a local copy of the cluster's configuration, unless a newer version is already known. */
   async follow(seen: ClusterConfiguration): Promise<void> {
     await this.#replaceIf(seen, () => seen.version > this.#current.version);
   }
 
-  /** Only before anybody follows it: what was known may be of another cluster, or a guess from the settings. */
+  /**
+   * Overwrites the configuration regardless of its version, because the known one may belong to another cluster or be derived
+   * from the settings. Must be called before anything subscribes to it.
+   */
   async replace(actual: ClusterConfiguration): Promise<void> {
     await this.#replaceIf(actual, () => true);
   }

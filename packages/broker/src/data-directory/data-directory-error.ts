@@ -1,16 +1,16 @@
 /** Why a data directory cannot be used. The message says what to do. */
 
 export type DataDirectoryErrorCode =
-  /** It belongs to another running process. */
+  /** Another running process has locked the directory. */
   | 'LOCKED'
-  /** It was created with another number of partitions. */
+  /** The directory was created with a different number of partitions. */
   | 'OTHER_PARTITION_COUNT'
-  /** Written by a newer version of this software. */
+  /** The directory was written by a newer version of Grevy. */
   | 'NEWER_FORMAT'
   | 'CORRUPT'
-  /** Its logs have moved into a cluster, and the broker runs alone. */
+  /** The directory's logs have moved into a cluster, but the broker was started as a single broker. */
   | 'CONVERTED'
-  /** Zeebe itself has written it. */
+  /** The directory was written by Zeebe. */
   | 'OF_ZEEBE';
 
 export class DataDirectoryError extends Error {

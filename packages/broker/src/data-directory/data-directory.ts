@@ -21,9 +21,15 @@ import { ConfigurationFile } from './configuration-file.js';
 import { DataDirectoryError } from './data-directory-error.js';
 
 const FIRST_FORMAT = 1;
-/** Partitions have been added. A release that knows only the first format would overlook them. */
+/**
+ * The format version of a directory to which partitions were added. A release that knows only version 1 would overlook those
+ * partitions.
+ */
 const FORMAT_WITH_ADDED_PARTITIONS = 2;
-/** The data of a single broker has moved into a cluster. A broker that ran alone on it would start a second history. */
+/**
+ * The format version of a directory whose data has moved into a cluster. A single broker that ran on it would diverge from that
+ * cluster.
+ */
 const CONVERTED_FORMAT = 3;
 const NEWEST_FORMAT = CONVERTED_FORMAT;
 
@@ -51,10 +57,10 @@ export class DataDirectory {
 
   /**
    * Creates the directory if needed, takes the lock and checks the format.
-   * @param partitionCount of the settings; it does not count once the configuration has been changed
-   * @throws {DataDirectoryError} LOCKED when another process uses it, NEWER_FORMAT, CORRUPT when its format file is
+   * @param partitionCount the configured number; it is ignored once the cluster configuration has been changed
+   * @throws {DataDirectoryError} LOCKED when another process uses the directory, NEWER_FORMAT, CORRUPT when its format file is
    * unreadable, OTHER_PARTITION_COUNT when it was created with another number of partitions (spec 15 §1), OF_ZEEBE
-   * @throws the system's error when it cannot be created
+   * @throws the system's error when the directory cannot be created
    */
   static async open(path: string, partitionCount: number): Promise<DataDirectory> {
     await createDirectory(path);
@@ -81,7 +87,7 @@ export class DataDirectory {
     return this.format.version >= FORMAT_WITH_ADDED_PARTITIONS;
   }
 
-  /** From now on, releases that cannot add partitions refuse the directory. */
+  /** Raises the format version, so that releases that cannot add partitions refuse the directory. */
   async notePartitionsAdded(): Promise<void> {
     if (this.hasAddedPartitions) return;
     this.#upgrading ??= writeFormat(this.path, { ...this.format, version: FORMAT_WITH_ADDED_PARTITIONS });
@@ -96,7 +102,7 @@ export class DataDirectory {
     return this.format.version >= CONVERTED_FORMAT;
   }
 
-  /** From now on, single brokers and older releases refuse the directory. */
+  /** Marks the directory as moved into a cluster, so that single brokers and older releases refuse it. */
   async noteConverted(): Promise<void> {
     const format = { ...this.format, version: CONVERTED_FORMAT };
     await writeFormat(this.path, format);
@@ -118,7 +124,9 @@ export class DataDirectory {
   }
 }
 
-/** Zeebe keeps its partitions below `raft-partition` (spec 15 §6), in formats of its own. */
+/**
+ * Throws if the directory belongs to Zeebe, which keeps its partitions below `raft-partition` in its own formats (spec 15 §6).
+ */
 async function refuseZeebe(path: string): Promise<void> {
   if (!(await readdir(path)).includes('raft-partition')) return;
   throw new DataDirectoryError(
@@ -129,7 +137,7 @@ async function refuseZeebe(path: string): Promise<void> {
 }
 
 async function takeLock(path: string): Promise<FileHandle> {
-  // The other threads use this module, too, but take no lock.
+  // The native library is loaded lazily, because other threads import this file too but never take the lock.
   const { tryLock } = await import('fs-native-extensions');
   // Windows cannot truncate a file that is open for appending, and `w+` would erase the process id of the lock's holder.
   const handle = await open(join(path, 'lock'), constants.O_RDWR | constants.O_CREAT);

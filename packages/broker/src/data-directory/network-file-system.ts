@@ -1,6 +1,6 @@
 /**
- * Recognises file systems on other machines. Locks and memory maps, which the data directory and the checkpoints rest on,
- * do not hold there as they do on a disk of this machine.
+ * Recognises network file systems. The data directory and the checkpoints rely on locks and memory maps, which are less reliable
+ * there than on a local disk.
  */
 import { statfs } from 'node:fs/promises';
 
@@ -18,14 +18,14 @@ const NETWORK_FILE_SYSTEMS: ReadonlyMap<number, string> = new Map([
   [0x01161970, 'GFS2'],
 ]);
 
-/** Name of the network file system that holds the directory; undefined if it is none, or not known. */
+/** Returns the name of the network file system that contains the directory; undefined if the file system is local or unknown. */
 export async function networkFileSystemOf(directory: string): Promise<string | undefined> {
   if (process.platform !== 'linux') return undefined;
   const { type } = await statfs(directory);
   return networkFileSystem(type);
 }
 
-/** @param type number of 32 bits, which some platforms give as a negative one */
+/** @param type the 32-bit type from `statfs`, which some platforms report as a negative number */
 export function networkFileSystem(type: number): string | undefined {
   return NETWORK_FILE_SYSTEMS.get(type >>> 0);
 }

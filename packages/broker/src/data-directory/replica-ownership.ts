@@ -1,6 +1,6 @@
 /**
- * Whose replica the directory of a partition holds, in its file `owner.json`. Data is deleted only on the word of that cluster: a
- * wrong setting, or a volume that is mounted on the wrong broker, deletes nothing.
+ * Records in `owner.json` which cluster and broker own a partition's directory. Only that cluster's configuration can cause a
+ * deletion, so a wrong setting or a volume that is mounted on the wrong broker deletes nothing.
  */
 import { readdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -32,7 +32,10 @@ export class ReplicaOwnership {
     await writeFileAtomically(this.#fileOf(partitionId), `${JSON.stringify(owner)}\n`);
   }
 
-  /** As `claim`, for a replica that is assigned to a running broker. @throws Error when its directory has another owner */
+  /**
+   * Claims a replica that is assigned to a running broker, like `claim`.
+   * @throws Error if the partition's directory has another owner
+   */
   async claimUnlessForeign(partitionId: number, configuration: ClusterConfiguration): Promise<void> {
     const owner = await this.#ownerOf(partitionId);
     if (owner === undefined || this.#isOwn(owner, configuration.clusterId))
@@ -42,14 +45,17 @@ export class ReplicaOwnership {
     );
   }
 
-  /** The partitions that have an owner, whoever it is. */
+  /** Returns the IDs of the partitions whose directory has an owner, whether this broker or another. */
   async claimed(): Promise<readonly number[]> {
     const partitionIds = await this.directory.partitionIds();
     const owners = await Promise.all(partitionIds.map((partitionId) => this.#ownerOf(partitionId)));
     return partitionIds.filter((_, index) => owners[index] !== undefined);
   }
 
-  /** Whether a later configuration of the same cluster no longer lists the replica. The first one, of the settings, is never later. */
+  /**
+   * Whether a later configuration of the same cluster no longer lists the replica. The initial configuration, which comes from
+   * the settings, never counts as later.
+   */
   async isReleased(partitionId: number, configuration: ClusterConfiguration): Promise<boolean> {
     const owner = await this.#ownerOf(partitionId);
     return (
@@ -59,7 +65,10 @@ export class ReplicaOwnership {
     );
   }
 
-  /** Refused records stay, because no other replica has them. The owner goes last, so that a restart finishes the deletion. */
+  /**
+   * Deletes the replica's data except for refused records, which no other replica has. `owner.json` is deleted last, so that a
+   * restart finishes an interrupted deletion.
+   */
   async delete(partitionId: number): Promise<void> {
     const root = this.directory.rootOf(partitionId);
     const names = await readdir(root);
@@ -75,7 +84,7 @@ export class ReplicaOwnership {
     return owner?.clusterId === clusterId && owner.brokerId === this.brokerId;
   }
 
-  /** A damaged file names nobody. */
+  /** Reads the owner file. Returns undefined if the file is missing, and an empty object if it is damaged. */
   async #ownerOf(partitionId: number): Promise<Partial<Owner> | undefined> {
     try {
       const content: unknown = JSON.parse(await readFile(this.#fileOf(partitionId), 'utf8'));

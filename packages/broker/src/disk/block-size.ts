@@ -1,8 +1,8 @@
 /**
- * How many bytes the blocks have in which the system counts free space.
+ * Determines the size of the blocks in which the system counts free space.
  *
- * They are those of `frsize`, which Node.js tells from version 26 on. `bsize` is the best size of a transfer: on most file
- * systems the same, but where a container sees a directory of its host (VirtioFS, gRPC FUSE) up to 256 times as large.
+ * The correct size is `frsize`, which Node.js reports from version 26 on. `bsize` is the preferred transfer size. It is the same
+ * on most file systems, but up to 256 times as large where a container mounts a directory of its host (VirtioFS, gRPC FUSE).
  */
 import { execFileSync } from 'node:child_process';
 
@@ -12,12 +12,12 @@ export interface FileSystemStatus {
   readonly blocks: number;
 }
 
-/** Up to this size both are the same wherever it was seen. */
+/** Up to this size, `bsize` has been equal to `frsize` on every file system that we have seen. */
 const USUAL_BLOCK_BYTES = 4096;
 
 const DF_TIMEOUT_MS = 2000;
 
-/** @param readTotalBytes asks the system for the size of the file system in another way; undefined if it cannot */
+/** @param readTotalBytes returns the size of the file system from another source, or undefined if that fails */
 export function blockSize(
   { bsize, frsize, blocks }: FileSystemStatus,
   readTotalBytes: () => number | undefined,
@@ -26,11 +26,11 @@ export function blockSize(
   if (bsize <= USUAL_BLOCK_BYTES || blocks === 0) return bsize;
   const totalBytes = readTotalBytes();
   if (totalBytes === undefined) return bsize;
-  // It is a power of two; the size may have changed a little since.
+  // The result is rounded to a power of two, because the file system's size may have changed slightly between the two readings.
   return Math.min(bsize, 2 ** Math.round(Math.log2(totalBytes / blocks)));
 }
 
-/** Size of the file system that holds a directory, as `df` tells it. */
+/** Returns the size of the file system that contains a directory, as reported by `df`. */
 export function totalBytesByDf(directory: string): number | undefined {
   try {
     const table = execFileSync('df', ['-Pk', directory], {
@@ -44,7 +44,7 @@ export function totalBytesByDf(directory: string): number | undefined {
   }
 }
 
-/** The first number behind the name of the file system, which may contain blanks. */
+/** Parses the output of `df`. The size is the first number after the name of the file system, which may contain spaces. */
 export function totalBytesOfTable(table: string): number | undefined {
   const kibibytes = Number(/\s(\d+)\s+\d+\s+-?\d+\s+\d+%\s/.exec(table)?.[1]);
   return kibibytes > 0 ? kibibytes * 1024 : undefined;

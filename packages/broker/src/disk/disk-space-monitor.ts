@@ -9,9 +9,9 @@ export interface DiskSpaceMonitorOptions {
   readonly directory: string;
   readonly freeBytes: (directory: string) => Promise<number>;
   readonly logger: BrokerLogger;
-  /** Called when commands may no longer be taken, or may be again. */
+  /** Called when the free space crosses the watermark for accepting commands, in either direction. */
   readonly onChange: (isEnough: boolean) => void;
-  /** Called when the log should no longer grow, or may again. */
+  /** Called when the free space crosses the watermark for growing the log, in either direction. */
   readonly onLogCapacity?: ((hasCapacity: boolean) => void) | undefined;
 }
 
@@ -30,7 +30,7 @@ export class DiskSpaceMonitor {
 
   private constructor(private readonly options: DiskSpaceMonitorOptions) {}
 
-  /** As of the last check; undefined if it has failed. */
+  /** The free bytes at the last check; undefined if that check has failed. */
   get freeBytes(): number | undefined {
     return this.#freeBytes;
   }

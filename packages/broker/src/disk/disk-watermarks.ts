@@ -13,8 +13,8 @@ export interface DiskWatermarks {
 }
 
 /**
- * Free bytes that a used share of the disk leaves, for the deprecated watermarks.
- * @param directory may be missing: its disk is that of the nearest directory above that exists
+ * Converts a deprecated watermark, which is a used share of the disk, into free bytes.
+ * @param directory if it does not exist, the disk of its nearest existing parent is used
  */
 export function watermarksOfUsage(directory: string, usedShare: number): number {
   let existing = resolve(directory);
@@ -51,7 +51,7 @@ export async function freeBytesOf(directory: string): Promise<number> {
   return status.bavail * blockSizeAt(directory, status);
 }
 
-/** By directory: it does not change, and the free space is read every second. */
+/** Caches the block size of each directory, because the size never changes and the free space is read every second. */
 const blockSizes = new Map<string, number>();
 
 function blockSizeAt(directory: string, status: FileSystemStatus): number {

@@ -8,11 +8,14 @@ import { FIRST_SCRUB_MS, SCRUB_PERIOD_MS, SCRUB_RETRY_MS } from '../limits.js';
 
 export interface ScrubbedStore {
   readonly name: keyof typeof FIRST_SCRUB_MS;
-  /** Reads everything that is due. @throws at damage, and when it could not finish */
+  /**
+   * Verifies all data that is due for a scrub.
+   * @throws if it finds damage or cannot finish
+   */
   verify(pace: Pace): Promise<void>;
   /** Whether a scrub or any other reader has found damage that is not repaired yet. */
   isDamaged(): boolean;
-  /** For a store that remembers its passes across restarts. Any other store is read after each start, and then daily. */
+  /** Set by a store that remembers its scrubs across restarts. Any other store is scrubbed after each start, and then daily. */
   readonly schedule?: {
     isDue(): boolean;
     /** When the last complete pass ended, in epoch milliseconds; undefined if that is unknown. */

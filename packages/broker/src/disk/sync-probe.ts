@@ -33,7 +33,9 @@ interface Sample {
   readonly durationMs: number;
 }
 
-/** Counts at most one tick for each turn of the event loop, so that a blocked or starved thread is not taken for a slow disk. */
+/**
+ * Counts at most one tick for each turn of the event loop, so that a blocked or starved thread is not mistaken for a slow disk.
+ */
 class Stopwatch {
   readonly #startMs: number;
   #ticks = 0;
@@ -74,7 +76,10 @@ export class SyncProbe {
     this.#timer = this.#probeLater();
   }
 
-  /** The fastest recent sync, so that a single slow one does not count. While a sync hangs, this is its age. */
+  /**
+   * The duration of the fastest recent sync, so that a single slow sync is ignored. While a sync hangs, this is the time since it
+   * began.
+   */
   get latencyMs(): number {
     const nowMs = this.runtime.monotonicMs();
     const durations = this.#recent(nowMs).map(({ durationMs }) => durationMs);
@@ -95,7 +100,7 @@ export class SyncProbe {
   #probeLater(wasSlow = false): Timer {
     return afterAligned(this.runtime, SYNC_PROBE_PERIOD_MS, () => {
       const isSlow = this.latencyMs >= SLOW_SYNC_MS;
-      // After a start or a pause there is only one recent sample, which must not decide alone.
+      // A warning needs two slow readings, because after a start or a pause there is only one recent sample.
       if (isSlow && wasSlow) this.#warn();
       if (this.#pending === undefined) this.#probing = this.#probe();
       this.#timer = this.#probeLater(isSlow);

@@ -3,28 +3,29 @@ import type { ExportedPosition, ExportedRecord } from '@grevy/exporter-api';
 import type { AnyRecord } from '@grevy/protocol';
 
 export interface Delivery {
-  /** Whether `open` may return a position, so that the stored one need not be in the log. */
+  /** Whether `open` may return a different position, in which case the log need not contain the stored position. */
   readonly mayMove: boolean;
   /**
-   * Opens the exporter. @returns the position behind which exporting begins, if it is not the stored one
-   * @throws {Error} when it cannot be opened
+   * Opens the exporter.
+   * @returns the position after which exporting begins, if that differs from the stored position
+   * @throws {Error} if the exporter cannot be opened
    */
   open(): Promise<ExportedPosition | undefined>;
-  /** Passes a record that the exporter wants; a promise only if it takes time. */
+  /** Passes a record to the exporter. Returns a promise only if the export is asynchronous. */
   offer(record: ExportedRecord): Promise<void> | undefined;
   /**
-   * Only for a projection: passes all records of a batch of the log.
+   * Passes all records of a log batch at once. Only the read model's delivery has this method.
    * @param lagRecords how many committed records follow the batch
-   * @returns false if they are to be offered one by one instead
+   * @returns false if the records have to be offered one by one instead
    */
   readonly project?: ((records: readonly AnyRecord[], lagRecords: number) => boolean) | undefined;
   /**
-   * Passes records once more that were refused earlier. Those that are refused again are set aside again.
-   * @throws {Error} when the target fails for another reason; it is not retried
+   * Retries records that were refused earlier. Records that are refused again go back into the file of refused records.
+   * @throws {Error} if the target fails for another reason; such a failure is not retried
    */
   retry(records: readonly ExportedRecord[]): Promise<void>;
-  /** Called when there is nothing to read at present, and now and then in between. */
+  /** Called when the loop has read all committed records, and periodically while it is reading. */
   settle(): Promise<void> | undefined;
-  /** Lets the exporter finish; what it acknowledges meanwhile counts. */
+  /** Closes the exporter. Positions that it acknowledges while closing still take effect. */
   close(): Promise<void>;
 }

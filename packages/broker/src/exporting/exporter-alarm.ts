@@ -1,4 +1,4 @@
-/** Says loudly when an exporter is blocked, has stopped or lags far behind, and when it is over. */
+/** Logs an alarm when an exporter is blocked, has stopped or lags far behind, and logs its recovery. */
 import type { ExporterStatus, ExportingStatus } from '@grevy/management';
 import type { Runtime } from '@grevy/protocol';
 import type { BrokerLogger } from '../broker-logger.js';
@@ -6,7 +6,7 @@ import type { ExporterDirector } from './exporter-director.js';
 import { lagLevel } from './lag-policy.js';
 import { PositionStoreAlarm } from './position-store-alarm.js';
 
-/** Failed attempts at one record after which an exporter counts as blocked and not just as hindered. */
+/** The number of failed attempts at one record after which an exporter is reported as blocked. */
 const ATTEMPTS_BEFORE_ALARM = 3;
 
 export function watchExporters(
@@ -28,7 +28,7 @@ export function watchExporters(
   });
 }
 
-/** What has been said about one exporter. */
+/** Tracks which alarms have been logged for one exporter. */
 class ExporterAlarm {
   #isBlocked = false;
   #hasFailed = false;

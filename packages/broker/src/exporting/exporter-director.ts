@@ -37,7 +37,7 @@ import { positionStoreIn } from './position-store.js';
 
 export interface ExporterDirectorOptions {
   readonly partitionId: number;
-  /** Where the records come from: files, which a thread of its own reads, or a log that only this thread can read. */
+  /** The source of the records: either log files, which a separate thread reads, or a log that only this thread can read. */
   readonly log:
     ({ readonly kind: 'directory' } & ExportingDirectories) | ({ readonly kind: 'shared' } & SharedLog);
   readonly exporters: readonly ExporterSpec[];
@@ -69,7 +69,7 @@ export class ExporterDirector {
   #stopsCommands = false;
   #onCommandsStopped: (isStopped: boolean) => void = () => undefined;
   #lagShares: LagVerdict['shares'] = new Map();
-  /** Until the exporters report, nothing is known about their positions. */
+  /** Whether the exporters have reported their status. Until then, their positions are unknown. */
   #hasReported = false;
 
   private constructor(
@@ -93,7 +93,8 @@ export class ExporterDirector {
     const phase = partitionDirectory === undefined ? 'EXPORTING' : await readPauseFile(partitionDirectory);
     const director = new ExporterDirector(options, partitionDirectory, initialStatus(exporters, phase));
     if (exporters.length === 0) {
-      // In a cluster, the positions may belong to exporters that only the other brokers have been given so far.
+      // Positions are forgotten only for a local log. In a cluster, they may belong to exporters that so far are configured only
+      // on other brokers.
       if (log.kind === 'directory')
         await forgetPositions(positionStoreIn(log.partitionDirectory), logTo(options.logger));
       return director;
@@ -231,7 +232,7 @@ export class ExporterDirector {
       ([id, share]) => lagLevel(share) !== lagLevel(this.#lagShares.get(id) ?? 0),
     );
     this.#lagShares = shares;
-    // An exporter that hangs reports nothing itself.
+    // The listeners are notified from here, because an exporter that hangs reports nothing itself.
     if (isWarning) this.#tell();
     for (const id of givenUp) this.#host?.giveUp(id);
     if (stopsCommands === this.#stopsCommands) return;

@@ -1,4 +1,6 @@
-/** What exporters log, under the logger names that operators know. Lines of a thread come as messages. */
+/**
+ * The loggers of exporters, which use the logger names that operators know. An exporter thread sends its log lines as messages.
+ */
 import type { ExporterLogger } from '@grevy/exporter-api';
 import type { BrokerLogger } from '../broker-logger.js';
 

@@ -58,11 +58,11 @@ export interface ExporterLoopOptions {
   readonly delivery: Delivery;
   readonly checks: ExporterChecks;
   readonly isCustom: boolean;
-  /** Whether an exporter that cannot be opened stops the start; else it is tried again. */
+  /** Whether the start fails if the exporter cannot be opened. If false, opening is retried. */
   readonly mustOpenAtStart: boolean;
   readonly progress: ExporterProgress;
   readonly view: RecordView;
-  /** Is stored with the position, so that a later start can keep it. */
+  /** The record format that is stored with the position, so that a later start can keep using that format. */
   readonly storedFormat?: RecordFormat | undefined;
   readonly filter: RecordFilter;
   readonly logger: ExporterLogger;
@@ -83,9 +83,14 @@ export class ExporterLoop {
   readonly filter: RecordFilter;
   readonly #options: ExporterLoopOptions;
   readonly #selection: RecordSelection;
-  /** Undefined for an exporter that takes no variables, or takes them as the log has them. */
+  /**
+   * Rebuilds the full values of lists. Undefined if the exporter takes no variables, or takes them as they are stored in the log.
+   */
   readonly #lists: WholeLists | undefined;
-  /** Undefined for an exporter that takes neither activations nor commands of jobs, and for the read model. */
+  /**
+   * Rebuilds the full variables of jobs. Undefined for the read model, and for an exporter that takes neither job activations nor
+   * job commands.
+   */
   readonly #jobs: WholeJobs | undefined;
   #opening: Promise<ExportedPosition | undefined> | undefined;
   #reader: FeedReader | undefined;
@@ -165,7 +170,7 @@ export class ExporterLoop {
       refusedRecords: this.#refusedRecords,
       unresolvedRecords: progress.unresolvedRecords,
       failure: this.#failure,
-      // The log may be compacted only once it is stored that the exporter was disabled.
+      // This uses the stored flag, because the log may be compacted only after the disabling of the exporter is durable.
       isGivenUp: progress.stored.isGivenUp === true,
     };
   }
@@ -203,7 +208,7 @@ export class ExporterLoop {
   }
 
   /**
-   * Passes records once more that were refused earlier, as far as the exporter still wants them.
+   * Retries records that were refused earlier, if the exporter's filter still accepts them.
    * @throws {Error} when the exporter is not exporting, or its target fails
    */
   retry(refused: readonly AnyRecord[]): Promise<void> {
@@ -254,7 +259,10 @@ export class ExporterLoop {
     this.#options.wakeUp.call();
   }
 
-  /** An operator waits for a retry, so it fails at once where ordinary records would wait. */
+  /**
+   * Rejects the pending retries if the exporter cannot make progress. Ordinary records would wait, but an operator is waiting for
+   * a retry's result.
+   */
   #rejectRetriesIfStuck(): void {
     const obstacle = this.#obstacleToRetries();
     if (obstacle === undefined) return;
@@ -418,7 +426,7 @@ export class ExporterLoop {
     if (this.#endsTurn(records.length - wanted.length)) await this.#nextTurn();
   }
 
-  /** Waits while exporting is paused; false when it has stopped. */
+  /** Waits while exporting is paused. Returns false if exporting has stopped. */
   async #mayGoOn(): Promise<boolean> {
     const { context, delivery, stop, wakeUp } = this.#options;
     while (context.phase() === 'PAUSED' && !stop.signal.aborted) {

@@ -1,4 +1,4 @@
-/** The metrics that the exporters of a partition count themselves. */
+/** The registry for the metrics that a partition's exporters record themselves. */
 import type { ExporterMetrics } from '@grevy/exporter-api';
 import { Counter, Gauge, Histogram, Registry, type Metric } from 'prom-client';
 
@@ -46,7 +46,7 @@ export class ExporterMetricsRegistry implements ExporterMetrics {
     };
   }
 
-  /** As data, to be merged with the metrics of the partition. */
+  /** Returns the metrics as plain data, to be merged with the metrics of the partition. */
   snapshot(): Promise<object[]> {
     return this.#registry.getMetricsAsJSON();
   }

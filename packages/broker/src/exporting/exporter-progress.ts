@@ -17,7 +17,7 @@ export class ExporterProgress {
   #exportedPosition = -1;
   #unresolvedRecords = 0;
 
-  /** @param onEffective called when `effective` has changed, which is then to be stored */
+  /** @param onEffective called when the `effective` position has changed and has to be stored */
   constructor(private readonly onEffective: () => void) {}
 
   get acknowledged(): StoredPosition {
@@ -44,10 +44,13 @@ export class ExporterProgress {
     return this.#unresolvedRecords;
   }
 
-  /** A file may have a record twice, so more records may be resolved than were counted. */
+  /**
+   * Adjusts the count of unresolved records. It stops at zero, because a file may contain a record twice, so that more records
+   * are resolved than were counted.
+   */
   countUnresolved(change: number): void {
     this.#unresolvedRecords = Math.max(0, this.#unresolvedRecords + change);
-    // Only a new object is stored again.
+    // The position is copied, because only a new object is stored again.
     this.#count({ ...this.#effective });
   }
 
@@ -75,7 +78,7 @@ export class ExporterProgress {
     this.#stored = stored;
   }
 
-  /** The log keeps nothing for this exporter from now on. */
+  /** Marks the exporter as disabled, so that the log no longer keeps records for it. */
   giveUp(): void {
     this.#count({ ...this.#effective, isGivenUp: true });
   }
@@ -100,7 +103,7 @@ export class ExporterProgress {
       this.#acknowledge(position, undefined, deliveredPosition);
   }
 
-  /** Ignored unless the position is above the last one. */
+  /** Acknowledges a position. The call is ignored unless the position is above the last acknowledged position. */
   acknowledge(position: number, metadata: Uint8Array | undefined): void {
     const { deliveredPosition } = this.#acknowledged;
     this.#acknowledge(position, metadata, deliveredPosition);
@@ -109,7 +112,7 @@ export class ExporterProgress {
       this.#acknowledge(this.#exportedPosition, undefined, deliveredPosition);
   }
 
-  /** The records of a batch are in the target; the last of them has `deliveredPosition`. */
+  /** Notes that the target has stored a batch whose last record has `deliveredPosition`. */
   delivered(deliveredPosition: number, metadata: Uint8Array | undefined): void {
     this.#acknowledge(this.#exportedPosition, metadata, deliveredPosition);
   }

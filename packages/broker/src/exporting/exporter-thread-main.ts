@@ -1,4 +1,4 @@
-/** Entry of an exporting thread: starts the exporters of partitions and carries their messages. */
+/** The entry point of an exporting thread. It starts the exporters of partitions and relays their messages. */
 import { pathToFileURL } from 'node:url';
 import { parentPort, workerData } from 'node:worker_threads';
 import type { ExportingStatus } from '@grevy/management';
@@ -22,7 +22,7 @@ import { startFromDirectories } from './exporting-host.js';
 import type { PartitionExporting } from './partition-exporting.js';
 
 class ExportingOfPartition {
-  /** Undefined until it is open. */
+  /** Undefined until the partition's exporters have been opened. */
   #exporting: PartitionExporting | undefined;
   #isClosed = false;
   #unsentStatus: ExportingStatus | undefined;
@@ -84,7 +84,7 @@ class ExportingOfPartition {
     }
   }
 
-  /** A message costs both threads as much as exporting ten records, so a status waits for the next one while there are many. */
+  /** Sends only the latest status in each period, because a message costs both threads as much as exporting ten records. */
   #statusIs(status: ExportingStatus): void {
     if (this.#unsentStatus === undefined) {
       const waitMs = this.#sentStatusMs + EXPORTING_STATUS_PERIOD_MS - SYSTEM_RUNTIME.monotonicMs();
@@ -112,7 +112,7 @@ const port = parentPort;
 if (port === null) throw new Error('This module is the entry of a worker thread.');
 
 const { preload } = workerData as ExporterWorkerData;
-// A failure is reported when a partition opens that exporter.
+// A failed preload is ignored here. The error is reported when a partition opens that exporter.
 if (preload !== undefined) import(pathToFileURL(preload).href).catch(() => undefined);
 
 const partitions = new Map<number, ExportingOfPartition>();

@@ -1,10 +1,10 @@
-/** What partitions and their exporting thread tell each other. */
+/** The messages between partitions and their exporting thread. */
 import type { ExporterLogLine } from './exporter-logger.js';
 import type { ExportingDirectories, ExportingStart } from './exporting-host.js';
 import type { ExportingStatus, RefusedRecordsOperation } from '@grevy/management';
 import type { PausablePhase } from './pause-file.js';
 
-/** What the exporting of a partition begins with. */
+/** The data with which the thread starts the exporters of a partition. */
 export interface ExporterThreadData {
   readonly start: ExportingStart;
   readonly directories: ExportingDirectories;
@@ -18,7 +18,7 @@ export type ToExporting =
   | { readonly kind: 'close' };
 
 export type FromExporting =
-  /** A `committed` has arrived a moment ago; the next one may be sent. */
+  /** Acknowledges a `committed` message, so that the partition may send the next one. */
   | { readonly kind: 'committedSeen' }
   | { readonly kind: 'status'; readonly status: ExportingStatus }
   | { readonly kind: 'metrics'; readonly metrics: readonly object[] }
@@ -31,7 +31,7 @@ export type FromExporting =
 export type ToExporterThread =
   | { readonly kind: 'open'; readonly data: ExporterThreadData }
   | { readonly kind: 'tell'; readonly partitionId: number; readonly message: ToExporting }
-  /** No partition is left. */
+  /** Ends the thread, because no partition uses it any more. */
   | { readonly kind: 'end' };
 
 export interface FromExporterThread {

@@ -1,9 +1,9 @@
 /**
- * Runs the exporters of partitions in a worker thread, so that a slow one never slows processing (ADR 26).
+ * Runs the exporters of partitions in a worker thread, so that a slow exporter never slows processing (ADR 26).
  *
  * Invariants:
- *  1. The thread begins with its first partition and ends with its last.
- *  2. Every `open` and every `close` settles, even if the thread crashes.
+ * 1. The thread begins with its first partition and ends with its last.
+ * 2. Every `open` and every `close` settles, even if the thread crashes.
  */
 import type { ResourceLimits, Worker } from 'node:worker_threads';
 import { messageOf } from '@grevy/protocol/message-of';
@@ -104,7 +104,7 @@ class RunningThread {
     });
   }
 
-  /** The exporters of a partition could not be opened. */
+  /** Removes a partition whose exporters could not be opened, and ends the thread if no other partition uses it. */
   async abandon(partitionId: number): Promise<void> {
     this.#listeners.delete(partitionId);
     if (!this.isInUse) await this.#worker.terminate();

@@ -10,14 +10,14 @@ export interface ExporterWorkerData {
   readonly preload?: string;
 }
 
-/** Those that were started ahead, and that no partition has taken yet. */
+/** The workers that were started in advance and that no partition has taken yet. */
 const spares = new Set<Worker>();
 
 /** @returns a function that ends the worker, unless a partition has taken it */
 export function prestartExporterWorker(preload: string): () => Promise<void> {
   const worker = newWorker({ preload });
   spares.add(worker);
-  // The worker that is started in its place reports the failure.
+  // A spare worker that fails is dropped silently. The worker that is started in its place reports the failure.
   const drop = (): void => void spares.delete(worker);
   worker.once('error', drop).once('exit', drop);
   return async () => {
@@ -28,7 +28,7 @@ export function prestartExporterWorker(preload: string): () => Promise<void> {
   };
 }
 
-/** @param resourceLimits undefined for the defaults, which a spare has */
+/** @param resourceLimits if undefined, the default limits apply, and a spare worker is used if there is one */
 export function startExporterWorker(resourceLimits: ResourceLimits | undefined): Worker {
   if (resourceLimits !== undefined) return newWorker({}, { resourceLimits });
   const [spare] = spares;

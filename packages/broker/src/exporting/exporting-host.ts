@@ -18,7 +18,7 @@ import { logDirectorySource, type OpenRecordSource } from './record-source.js';
 export interface ExportingHost {
   notifyCommitted(position: number): void;
   setPhase(phase: PausablePhase): void;
-  /** Stops an exporter and lets the log go on without it. */
+  /** Stops an exporter, so that the log can be compacted without waiting for it. */
   giveUp(exporterId: string): void;
   /** See `PartitionExporting.resolveRefused`. */
   resolveRefused(operation: RefusedRecordsOperation): Promise<void>;
@@ -38,26 +38,32 @@ export interface ExportingStart {
   readonly timing: ExportingTiming;
 }
 
-/** A partition on the disk. */
+/** The directories of a partition whose log is on the local disk. */
 export interface ExportingDirectories {
   readonly logDirectory: string;
   /** Holds `exporters.json`, the positions of the exporters. */
   readonly partitionDirectory: string;
 }
 
-/** A log that is read through this process, and where the positions of its exporters are kept. */
+/** A log that the exporters read on the partition's own thread, together with the store for their positions. */
 export interface SharedLog {
   readonly openSource: OpenRecordSource;
   readonly positions: PositionStore;
   /** Whether the log ends with the process. */
   readonly isInMemory?: boolean;
-  /** Holds a pause, and records that were refused; without it the first ends with the process, and these are logged. */
+  /**
+   * The directory for the pause file and for refused records. Without a directory, a pause ends with the process, and refused
+   * records are only logged.
+   */
   readonly partitionDirectory?: string | undefined;
-  /** Whether what an exporter does not catch stops it alone; it makes promises slower. By default it ends the process. */
+  /**
+   * Whether an exporter's uncaught error stops only that exporter, which makes promises slower. By default, such an error ends
+   * the process.
+   */
   readonly confinesErrors?: boolean;
 }
 
-/** Exports in the thread that calls. */
+/** Starts exporting from an open log, on the calling thread. */
 export async function startBesideLog(
   start: ExportingStart,
   { openSource, positions, partitionDirectory, confinesErrors = false }: SharedLog,
@@ -98,7 +104,7 @@ export async function startBesideLog(
   };
 }
 
-/** Exports from the files of a partition, in the thread that calls. */
+/** Starts exporting from the log files of a partition, on the calling thread. */
 export async function startFromDirectories(
   start: ExportingStart,
   { logDirectory, partitionDirectory }: ExportingDirectories,

@@ -1,4 +1,4 @@
-/** What exporting reports to while it runs. */
+/** The callbacks through which a running export loop reports to its partition. */
 import type { ExporterLogLine } from './exporter-logger.js';
 import type { ExportingStatus } from '@grevy/management';
 

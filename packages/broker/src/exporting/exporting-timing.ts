@@ -1,13 +1,15 @@
-/** Waiting times of exporting, in one place. */
+/** The delays and timeouts of exporting. */
 
 export interface ExportingTiming {
   /** Waiting times before a failed export is tried again; the last one repeats. */
   readonly retryDelaysMs: readonly number[];
-  /** How often acknowledged positions are made durable. A kill repeats at most what was acknowledged meanwhile. */
+  /**
+   * How often acknowledged positions are stored. After a crash, the records acknowledged since the last store are exported again.
+   */
   readonly storePositionsIntervalMs: number;
   /** How long an export may take before the exporter counts as blocked. It is not interrupted. */
   readonly slowExportMs: number;
-  /** How long closing may take before exporters that hang are left to themselves. */
+  /** How long closing waits for exporters that hang before it abandons them. */
   readonly closeTimeoutMs: number;
 }
 

@@ -1,4 +1,6 @@
-/** A batch of the log, in each form that an exporter has asked for. A form is made once for all exporters. */
+/**
+ * A batch of the log in each record format that an exporter has requested. Each format is built once and shared by all exporters.
+ */
 import { ExportedRecord } from '@grevy/exporter-api';
 import { decodeRecords } from '@grevy/log';
 import { StoredRecords, type AnyRecord, type JsonDemand, type RecordFormat } from '@grevy/protocol';
@@ -13,9 +15,9 @@ export class FeedBatch {
   #logged: readonly AnyRecord[] | undefined;
 
   /**
-   * @param payload has at least one record
-   * @param form is made at once
-   * @throws {DecodeError} when the bytes are no records, or records of a newer version
+   * @param payload must contain at least one record
+   * @param form the format that is built at once
+   * @throws {DecodeError} if the bytes are not records, or are records of a newer version
    */
   constructor(
     readonly payload: Uint8Array,

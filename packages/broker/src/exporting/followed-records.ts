@@ -3,9 +3,9 @@ import { isTrimmed, type FollowedBatch, type LogCursor, type PartitionLog } from
 import type { OpenRecordSource } from './record-source.js';
 
 /**
- * @param passedPosition up to here, exporters have had what the log no longer holds, though their positions may say less:
- * they go on with the oldest record that is there. By default that is so for all of it, since the leader compacts only
- * what was exported.
+ * @param passedPosition records up to this position count as exported once they are compacted, even if an exporter's position is
+ * lower. Such an exporter continues with the oldest remaining record. By default this applies to all records, because the leader
+ * compacts only exported records.
  */
 export function followedRecords(log: PartitionLog, passedPosition = Infinity): OpenRecordSource {
   return async (from) => {

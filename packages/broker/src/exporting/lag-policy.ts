@@ -1,4 +1,4 @@
-/** Judges how far each exporter is behind, and applies its policy. */
+/** Measures how far each exporter lags, and applies the exporter's lag policy. */
 import { lowestStoredPosition, type ExporterStatus } from '@grevy/management';
 import { MIN_SKIPPED_POSITIONS } from '@grevy/protocol';
 import { DEFAULT_LAG_POLICY, type LagPolicy } from './lag-settings.js';
@@ -9,13 +9,19 @@ interface BoundExporter {
   readonly lag?: LagPolicy;
 }
 
-/** Commands are taken again below this part of the bound, so that they do not stop and go with every record. */
+/**
+ * Commands are accepted again when the lag falls below this fraction of its limit. The hysteresis prevents stopping and resuming
+ * with every record.
+ */
 const RESUME_AT = 0.9;
 
-/** The part of its capacity that a log may fill: what the partition does by itself, and what is under way, must fit as well. */
+/**
+ * The fraction of its capacity at which a log counts as full. The rest is reserved for commands in flight and for the partition's
+ * own commands.
+ */
 const FULL_AT = 0.75;
 
-/** Parts of the bound at which operators are told. */
+/** The fractions of the lag limit at which a warning is logged. */
 const WARN_AT = [0.5, 0.8, 1];
 
 /** How many of the warning levels an exporter has reached. */
@@ -26,19 +32,25 @@ export function lagLevel(share: number): number {
 export interface LagVerdict {
   /** Whether commands must wait for an exporter. */
   readonly stopsCommands: boolean;
-  /** Exporters that are to be given up. */
+  /** The IDs of the exporters that have to be disabled because of their lag. */
   readonly givenUp: readonly string[];
-  /** Which part of its bound each exporter has reached. */
+  /** The fraction of its lag limit that each exporter has reached, by exporter ID. */
   readonly shares: ReadonlyMap<string, number>;
 }
 
 export interface LogExtent {
-  /** Of the oldest record that is kept. */
+  /** The position of the oldest record in the log. */
   readonly firstPosition: number;
   readonly committedPosition: number;
-  /** No position was skipped after this one. The lag of an exporter that has a skip ahead of it counts from here. */
+  /**
+   * The position after which the log has no skipped positions. For an exporter that has not reached it yet, the lag is counted
+   * from here.
+   */
   readonly unskippedSince?: number;
-  /** The part of the log's capacity that is taken; 0 where only the disk bounds it, which is watched elsewhere. */
+  /**
+   * The fraction of the log's capacity that is used. It is 0 if only the disk limits the log, because disk space is monitored
+   * separately.
+   */
   readonly fill: number;
 }
 

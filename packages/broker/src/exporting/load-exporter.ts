@@ -53,8 +53,8 @@ export async function loadExporter(spec: ExporterSpec): Promise<LoadedExporter> 
 }
 
 /**
- * @returns what the exporter sees of the log
- * @throws {ExporterLoadError} when the exporter refuses its configuration
+ * @returns the exporter's view of the log's records
+ * @throws {ExporterLoadError} when the exporter rejects its configuration
  */
 export async function configureExporter(
   { exporter }: LoadedExporter,
@@ -66,7 +66,7 @@ export async function configureExporter(
   }: Pick<ExporterSpec, 'id' | 'args' | 'recordFormat' | 'hasJobVariables'>,
   context: Omit<BatchExporterContext, 'configuration'>,
 ): Promise<RecordView> {
-  // Callers of `startServer` may have no compiler.
+  // The type is checked at run time, because `startServer` may be called from plain JavaScript.
   if (recordFormat !== undefined && !RECORD_FORMATS.includes(recordFormat)) {
     throw new ExporterLoadError(
       `Cannot load exporter [${id}]: expected recordFormat to be the string '8.3', '8.9' or '8.10', but was ${JSON.stringify(recordFormat)}.`,

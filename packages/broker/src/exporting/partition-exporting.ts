@@ -168,7 +168,7 @@ export class PartitionExporting {
     const isRetry = operation.kind === 'retry-refused-records';
     if (isRetry) await loop.retry(operation.lines.map(recordOfRefusedLine));
     loop.progress.countUnresolved(isRetry ? -operation.lines.length : -Infinity);
-    // The metadata counts these records, and must do so after a crash too.
+    // The count of unresolved records is stored with the positions, and has to be correct after a crash too.
     await this.#positions.storeNow();
   }
 

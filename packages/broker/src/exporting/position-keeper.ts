@@ -15,12 +15,12 @@ import type { PositionStore, StoredPosition, StoredPositions } from './position-
 const NEVER_ACKNOWLEDGED: StoredPosition = { position: -1, metadata: undefined };
 
 export interface PositionKeeperOptions {
-  /** Filled before `restore`. */
+  /** The loops of the exporters. The list must be filled before `restore` is called. */
   readonly loops: readonly ExporterLoop[];
   readonly store: PositionStore;
   readonly runtime: Runtime;
   readonly log: ExporterLog;
-  /** Called when positions were stored or could not be. */
+  /** Called after each attempt to store the positions, whether it has succeeded or failed. */
   readonly onAttempt: () => void;
 }
 
@@ -28,7 +28,7 @@ export class PositionKeeper {
   readonly #options: PositionKeeperOptions;
   #stored: StoredPositions | undefined;
   #storing: Promise<void> = Promise.resolve();
-  /** Undefined before the start and after the end. */
+  /** The interval between writes; undefined before `start` and after `close`. */
   #intervalMs: number | undefined;
   #timer: Timer | undefined;
   #failure: string | undefined;
@@ -43,7 +43,7 @@ export class PositionKeeper {
   }
 
   /**
-   * Gives every exporter its position and forgets those that are not configured any more.
+   * Gives every exporter its stored position, and forgets the positions of exporters that are no longer configured.
    * @throws {Error} when an exporter has seen records that the log does not have
    */
   async restore(committedPosition: number): Promise<void> {
@@ -73,7 +73,7 @@ export class PositionKeeper {
     await this.#store();
   }
 
-  /** From now on, what is acknowledged is durable after the interval at the latest. */
+  /** Starts storing acknowledged positions, at most `intervalMs` after their acknowledgement. */
   start(intervalMs: number): void {
     invariant(this.#stored !== undefined, 'Positions must be loaded before exporting starts');
     this.#intervalMs = intervalMs;
@@ -125,14 +125,17 @@ export class PositionKeeper {
   }
 }
 
-/** Without exporters, the log is compacted beyond the stored positions, so an exporter that came back could not resume there. */
+/**
+ * Deletes all stored positions. Without exporters, the log is compacted beyond them, so an exporter that was added again could
+ * not resume there.
+ */
 export async function forgetPositions(store: PositionStore, log: ExporterLog): Promise<void> {
   const stored = await store.load();
   for (const id of stored.keys()) logRemoval(id, log);
   if (stored.size > 0) await store.save(new Map());
 }
 
-/** Keeps what does not depend on the wrong position. */
+/** Resets an entry with a wrong position to the start of the log, and keeps the fields that do not depend on the position. */
 function fromOldestRecord(entry: StoredPosition): StoredPosition {
   const { position, metadata, unresolvedRecords, recordFormat } = entry;
   return {

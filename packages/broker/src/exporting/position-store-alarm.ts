@@ -1,6 +1,6 @@
 /**
- * Says when the positions of a partition's exporters cannot be stored, and when they can again. A slow store fails and recovers
- * in turns, so a failure is logged once a minute at most, and a recovery only after a failure that was logged.
+ * Logs when the positions of a partition's exporters cannot be stored, and when storing works again. A slow store fails and
+ * recovers repeatedly, so a failure is logged at most once a minute, and a recovery only after a logged failure.
  */
 import type { Runtime } from '@grevy/protocol';
 import { LogWindow } from '@grevy/runtime/log-rate';

@@ -12,30 +12,38 @@ import { writeFileAtomically } from '../data-directory/atomic-file.js';
 import { failsChecksum, withChecksum } from '../data-directory/json-checksum.js';
 
 export interface StoredPosition {
-  /** -1 before the first acknowledgement. */
+  /** The last acknowledged position; -1 before the first acknowledgement. */
   readonly position: number;
   readonly metadata: Uint8Array | undefined;
   /** The last record that a batch exporter received. Its filter has excluded the later ones up to `position`. */
   readonly deliveredPosition?: number;
-  /** The log is needed from here on, for lists whose later changes refer to a record up to `position` (ADR 244). */
+  /** The oldest position that is needed to rebuild lists whose later changes refer to a record up to `position` (ADR 244). */
   readonly basePosition?: number;
-  /** The same for the variables of later jobs (ADR 244). */
+  /** The oldest position that is needed to rebuild the variables of jobs after `position` (ADR 244). */
   readonly jobsBasePosition?: number;
   /** The exporter was disabled because of its lag, so the log may lack the records after its position. */
   readonly isGivenUp?: true;
-  /** The refused records that nobody has retried or discarded. Their files are on one disk only, whereas positions are replicated. */
+  /**
+   * The number of refused records that have been neither retried nor discarded. It is stored here because positions are
+   * replicated, whereas the records' files are on one disk only.
+   */
   readonly unresolvedRecords?: number;
   /** The format in which the exporter has got its records. Releases before 1.5 neither store nor keep it. */
   readonly recordFormat?: RecordFormat;
-  /** The exporter has claimed this position before the log reached it. Accepting the position at a later start would skip records. */
+  /**
+   * A position that the exporter claimed before the log had reached it. It is remembered because accepting it at a later start
+   * would skip records.
+   */
   readonly rejectedPosition?: number;
-  /** The position of a custom exporter was compared with the log before it was stored. Releases before 1.7 stored any value. */
+  /**
+   * Set if a custom exporter's position was validated against the log before it was stored. Releases before 1.7 stored any value.
+   */
   readonly isChecked?: true;
-  /** A release before 1.7 has stored a value that is no position, so `position` is -1. */
+  /** Set if a release before 1.7 has stored a value that is not a valid position. `position` is then -1. */
   readonly wasInvalid?: true;
 }
 
-/** The oldest record up to its position that an exporter still needs. */
+/** Returns the position of the oldest already exported record that the exporter still needs to rebuild values. */
 export function oldestBaseOf({ basePosition, jobsBasePosition }: StoredPosition): number | undefined {
   return basePosition === undefined ? jobsBasePosition : Math.min(basePosition, jobsBasePosition ?? Infinity);
 }
@@ -113,7 +121,7 @@ function parseObject(text: string, path: string): object {
     const content: unknown = JSON.parse(text);
     if (typeof content === 'object' && content !== null && !Array.isArray(content)) return content;
   } catch {
-    // Reported below, like any other content.
+    // Invalid JSON is reported below, like any other unexpected content.
   }
   throw unreadable(path);
 }

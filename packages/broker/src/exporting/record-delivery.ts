@@ -18,7 +18,7 @@ import type { ExporterProgress } from './exporter-progress.js';
 import type { RetryingExport } from './retrying-export.js';
 import { SerialExecutor } from './serial-executor.js';
 
-/** The read model. It takes every record of the log, so wrapping, filtering and passing each by itself would be wasted. */
+/** The exporter that writes the read model. It takes every record, so it gets whole batches without any wrapping or filtering. */
 interface ProjectingExporter extends Exporter {
   /** Has the effect of `export` for each record. Both methods ignore a record that has been projected before. */
   project(records: readonly AnyRecord[], lagRecords: number): void;
@@ -38,7 +38,7 @@ export interface RecordDeliveryOptions {
   readonly logger: ExporterLogger;
   /** Called when a scheduled task has failed, or the controller has got a wrong value: the exporter must stop. */
   readonly onFailure: (error: unknown) => void;
-  /** Called when the exporter itself says that it is blocked, or no longer. */
+  /** Called when the exporter reports that it is blocked, or that it has recovered. */
   readonly onReported: (reason: string | undefined) => void;
 }
 
@@ -108,7 +108,7 @@ export class RecordDelivery implements Delivery {
       exporter.project(records, lagRecords);
       return true;
     } catch {
-      // The loop now offers the records one by one, which reports and retries the one that fails.
+      // Returning false makes the loop offer the records one by one, so that the failing record is reported and retried.
       return false;
     }
   }

@@ -66,7 +66,7 @@ export class RecordFeed {
     return this.#advancing;
   }
 
-  /** Makes a reader's source the shared one if that reader is ahead of it, and returns whether it did. */
+  /** Makes a reader's own source the shared source if the reader is ahead of the shared source. Returns whether it did so. */
   async lead(source: RecordSource, batch: FeedBatch): Promise<boolean> {
     await this.#advancing?.catch(() => undefined);
     const old = this.#front;
@@ -118,7 +118,7 @@ export class RecordFeed {
 class Reader implements FeedReader {
   readonly #feed: RecordFeed;
   readonly #form: RecordForm;
-  /** Used while this reader does not follow the front. */
+  /** The reader's own source, which it uses while it cannot read from the shared source and its cache. */
   #own: RecordSource | undefined;
   position: number;
 
@@ -153,7 +153,7 @@ class Reader implements FeedReader {
     const batch = payload && this.#feed.read(payload, this.#form);
     if (batch === undefined) return payload && this.#readAlone(committedPosition);
     if (await this.#feed.lead(own, batch)) this.#own = undefined;
-    // Another reader may have read the same meanwhile, and then its objects are the shared ones.
+    // Another reader may have cached the same batch meanwhile. The cached batch is preferred, so that its objects are shared.
     return this.#take(this.#feed.find(batch.firstPosition) ?? batch);
   }
 

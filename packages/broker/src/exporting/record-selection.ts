@@ -1,16 +1,16 @@
-/** The records that any of some exporters wants. */
+/** Selects the records that at least one of several exporters wants. */
 import type { ExportedRecord, RecordFilter } from '@grevy/exporter-api';
 import { RECORD_TYPES, VALUE_TYPE_NAMES, type RecordType, type ValueType } from '@grevy/protocol';
 
 export type SelectableRecord = Pick<ExportedRecord, 'position' | 'recordType' | 'valueType'>;
 
 export class RecordSelection {
-  // Filters are pure functions, so they are asked once for all records.
+  // Filters are pure functions, so they are evaluated once for each type and not for each record.
   readonly #types: ReadonlySet<RecordType>;
   readonly #values: ReadonlySet<ValueType>;
   readonly #skippedPositions: ReadonlySet<number>;
   readonly hasAll: boolean;
-  /** The answer for the record before: that of the next one is mostly the same. */
+  /** Caches the result for the previous record, because the next record usually has the same types. */
   readonly #last: { recordType?: RecordType; valueType?: ValueType; isWanted: boolean } = { isWanted: false };
 
   /** @param skippedPositions of records that no exporter gets */

@@ -11,12 +11,15 @@ export interface RecordSource {
 /** Opens a source that begins with the batch that holds a position, or with the oldest batch that is kept. */
 export type OpenRecordSource = (from: number | 'start') => Promise<RecordSource>;
 
-/** For rebuilding the values that a record has only in part, from earlier records. */
+/** The options for rebuilding values that a record contains only in part, from earlier records. */
 export interface RebuildOptions {
   readonly openSource: OpenRecordSource;
   readonly committedPosition: () => number;
   readonly logger: ExporterLogger;
-  /** A log in memory has little capacity and no restart, so it keeps no bases, and all values stay in the cache. */
+  /**
+   * Whether the log is in memory. Such a log is small and never restarts, so it keeps no base records, and all values stay in the
+   * cache.
+   */
   readonly isLogInMemory: boolean;
 }
 

@@ -1,4 +1,7 @@
-/** Counts the records that all exporters have had, once each: those that any could want, and those that none could. */
+/**
+ * Counts each record once, after all exporters have passed it: as exported if any exporter wants the record, and otherwise as
+ * skipped.
+ */
 import type { ValueType } from '@grevy/protocol';
 import type { RecordSelection, SelectableRecord } from './record-selection.js';
 
@@ -13,8 +16,8 @@ export class RecordTally {
   #countedPosition: number;
 
   /**
-   * @param selection what any of the exporters wants
-   * @param from position of the last record that is not counted
+   * @param selection the records that at least one exporter wants
+   * @param from the position after which counting begins
    */
   constructor(selection: RecordSelection, from: number) {
     this.#selection = selection;
@@ -30,8 +33,8 @@ export class RecordTally {
   }
 
   /**
-   * @param records that one exporter has had
-   * @param slowestPosition what all of them have had
+   * @param records the records that one exporter has just passed
+   * @param slowestPosition the position that all exporters have passed
    */
   passed(records: readonly SelectableRecord[], slowestPosition: number): void {
     if (slowestPosition <= this.#countedPosition) return;
@@ -41,7 +44,7 @@ export class RecordTally {
       const { position, valueType } = exported;
       if (position <= this.#countedPosition) continue;
       if (position > slowestPosition) return;
-      // Mostly it is that of the record before.
+      // The lookup is usually skipped, because most records have the same value type as the previous record.
       if (valueType !== last) {
         last = valueType;
         counts = this.#countsOf(valueType);

@@ -1,13 +1,13 @@
 /**
- * What happens to a record that the target can never take:
- * - `file`: after a number of tries it goes into the file of refused records, and exporting goes on
- * - `file-on-any-error`: the same for any error of an exporter that takes single records, for those that do not say
- *   what an error means. A target that is down for long then costs records.
- * - `wait`: it is tried for ever, as in the reference
+ * What happens to a record that the target permanently refuses:
+ * - `file`: after `tries` attempts, the record goes into the file of refused records, and exporting continues
+ * - `file-on-any-error`: like `file`, but any error of a single-record exporter counts as a refusal. This is for exporters that
+ *   do not classify their errors. If the target is down for long, records are then set aside too.
+ * - `wait`: the record is retried forever, as in Zeebe
  */
 export interface RefusalPolicy {
   readonly then: 'file' | 'file-on-any-error' | 'wait';
-  /** Refusals of the same record before it is given up. */
+  /** How often the target must refuse a record before the record is set aside. */
   readonly tries: number;
 }
 

@@ -18,12 +18,12 @@ const LINE_FEED = 0x0a;
 
 export interface RefusedClaim {
   readonly claimId: number;
-  /** The claimed file is the rest of an earlier retry; newer records wait for the next claim. */
+  /** Whether the claimed file is left over from an earlier retry. Newer records then wait for the next claim. */
   readonly isRest: boolean;
 }
 
 export interface RefusedLines {
-  /** Empty at the end of the file. */
+  /** The lines that were read; empty at the end of the file. */
   readonly lines: readonly string[];
   /** Where the next line begins. */
   readonly offset: number;
@@ -90,12 +90,15 @@ export class RefusedBacklog {
     });
   }
 
-  /** Takes over lines of another broker. They go into the claimed file, because the exporter may be appending to the other one. */
+  /**
+   * Takes over refused records from another broker. They go into the claimed file, because the exporter may be appending to its
+   * own file.
+   */
   adopt(lines: readonly string[]): Promise<void> {
     return this.#inTurn(() => storeRefusedLines(this.#claimedPath, lines));
   }
 
-  /** The records no longer count, but their files are kept under another name. */
+  /** Discards the refused records. Their files are renamed and not deleted. */
   discard(nowMs: number): Promise<void> {
     return this.#inTurn(async () => {
       this.#claimId += 1;

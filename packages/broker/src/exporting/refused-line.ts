@@ -20,7 +20,10 @@ export function recordOfRefusedLine(line: string): AnyRecord {
   }
 }
 
-/** After a crash, earlier versions appended to an unfinished line. Its record came again, so only the last part counts. */
+/**
+ * After a crash, earlier versions appended to an unfinished line. The unfinished record was exported again, so only the last
+ * record of the line is used.
+ */
 function withoutTornStart(line: string): string {
   for (let start = 0; start !== -1; start = line.indexOf(REFUSED_LINE_START, start + 1)) {
     if (isJson(line.slice(start))) return line.slice(start);

@@ -27,7 +27,7 @@ export interface RefusedRecords {
   add(entries: readonly RefusedEntry[], now: number): Promise<void>;
 }
 
-/** In the directory of a partition. */
+/** The name of the subdirectory for refused records in a partition's directory. */
 export const REFUSED_RECORDS_DIRECTORY = 'refused-records';
 
 export function refusedRecordsPath(partitionDirectory: string, exporterId: string): string {
@@ -70,7 +70,7 @@ async function appendLines(path: string, lines: string): Promise<boolean> {
   }
 }
 
-/** For a partition without a directory. */
+/** Writes refused records to the logger, for a partition that has no directory. */
 export function refusedRecordsLog(logger: ExporterLogger): RefusedRecords {
   return {
     place: 'the log',

@@ -19,7 +19,7 @@ import type { ExportingTiming } from './exporting-timing.js';
 import type { RefusalPolicy } from './refusal-policy.js';
 import type { RefusedEntry, RefusedRecords } from './refused-records.js';
 
-/** Some records of a batch are refused, the others are taken. */
+/** Signals that the target has refused some records of a batch and accepted the rest. */
 export class RecordsRefused extends Error {
   constructor(readonly entries: readonly RefusedEntry[]) {
     super(entries.map(({ record, reason }) => `position ${record.position}: ${reason}`).join('; '));
@@ -90,8 +90,8 @@ export class RetryingExport {
   }
 
   /**
-   * Waits for a single attempt with records that were refused earlier, and sets aside those that are refused again.
-   * @throws {Error} of the attempt, when it is no refusal or the records cannot be set aside
+   * Waits for a single attempt with records that were refused earlier, and sets aside the records that are refused again.
+   * @throws {Error} the attempt's error, if it is not a refusal or the records cannot be set aside
    */
   async once(
     records: readonly [ExportedRecord, ...ExportedRecord[]],

@@ -1,8 +1,8 @@
 /**
- * Runs tasks strictly one after the other, in the order in which they were given.
+ * Runs tasks strictly one after the other, in the order of their submission.
  *
- * A task that is given while none runs begins at once, and one that ends at once costs no promise: most exports are
- * like that, and there are a hundred thousand a second.
+ * If no task is running, a new task starts synchronously, and a synchronous task allocates no promise. That matters because most
+ * exports are synchronous, and there are a hundred thousand per second.
  */
 import { messageOf } from '@grevy/protocol/message-of';
 
@@ -18,8 +18,8 @@ export class SerialExecutor {
   }
 
   /**
-   * Runs a task when all before it have ended. Returns nothing if it has ended already, otherwise what settles as the
-   * task does; throws if it has failed already. A task that fails does not hinder the next.
+   * Runs a task after all earlier tasks have ended. If the task ends synchronously, this returns undefined or throws its error;
+   * otherwise it returns a promise for the task. A failed task does not affect the next task.
    */
   run(task: Task): Promise<void> | undefined {
     if (!this.#busy) return this.#begin(task);
@@ -34,7 +34,7 @@ export class SerialExecutor {
     });
   }
 
-  /** Has an effect right after the task that runs now, or at once when none does. */
+  /** Runs `effect` right after the current task, or at once if no task is running. */
   afterCurrent(effect: () => void): void {
     if (this.#busy) this.#effects.push(effect);
     else effect();
@@ -53,7 +53,7 @@ export class SerialExecutor {
       this.#end();
       return undefined;
     }
-    // Whatever can be awaited counts, also the promises of a library.
+    // `Promise.resolve` also accepts other thenables, such as the promises of a library.
     return Promise.resolve(running)
       .finally(() => this.#end())
       .then(() => undefined);

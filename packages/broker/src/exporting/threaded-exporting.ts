@@ -8,7 +8,7 @@ import type { ExportingHost } from './exporting-host.js';
 import type { ExportingObserver } from './exporting-observer.js';
 import type { PausablePhase } from './pause-file.js';
 
-/** The way to the thread, which other partitions may share. */
+/** A partition's connection to the exporting thread. Other partitions may share that thread. */
 export interface ExportingLink {
   send(message: ToExporting): void;
   /** Resolves when the exporters are closed, or were cut off. */
@@ -16,13 +16,13 @@ export interface ExportingLink {
 }
 
 export class ThreadedExporting implements ExportingHost {
-  /** At most one notice is on its way: the thread may be slower than the log. */
+  /** Whether a `committed` message is unacknowledged. At most one is in flight, because the thread may be slower than the log. */
   #noticeUnderWay = false;
-  /** The position that the thread has not heard of yet. */
+  /** The latest committed position that has not been sent to the thread yet. */
   #latestCommitted: number | undefined;
   #noticeDelay: Timer | undefined;
   #metrics: readonly object[] = [];
-  /** Who waits for a retry of refused records, by its id. */
+  /** The callbacks of the pending retries of refused records, by retry ID. */
   readonly #retries = new Map<number, (failure: string | undefined) => void>();
   #lastRetryId = 0;
 
@@ -64,7 +64,7 @@ export class ThreadedExporting implements ExportingHost {
     });
   }
 
-  /** The thread will not answer any more. */
+  /** Fails all pending retries, because the thread will no longer respond. */
   failRetries(reason: string): void {
     for (const settle of this.#retries.values()) settle(reason);
     this.#retries.clear();

@@ -1,5 +1,5 @@
 /**
- * An error that an exporter does not catch stops that exporter, and not the thread that it runs on. Any other goes its usual way.
+ * Makes an exporter's uncaught error stop that exporter instead of its thread. All other uncaught errors are handled as usual.
  *
  * On Node.js 20 and 22 this slows every promise of the thread from the first use on.
  */
@@ -9,7 +9,7 @@ type Stop = (error: unknown) => void;
 
 const stopOfRunningCode = new AsyncLocalStorage<Stop | undefined>();
 
-/** Runs code of an exporter: `stop` gets what it, or anything that it starts, does not catch. */
+/** Runs an exporter's code. Uncaught errors of that code, or of any asynchronous work that it starts, are passed to `stop`. */
 export function confined<Result>(stop: Stop, work: () => Result): Result {
   if (!process.listeners('uncaughtException').includes(onUncaught))
     process.on('uncaughtException', onUncaught);
@@ -27,6 +27,7 @@ function onUncaught(error: unknown): void {
     stop(error);
     return;
   }
-  // With a listener the platform does not end the thread any more. An application that has one of its own decides itself.
+  // Our listener keeps Node.js from ending the thread, so the error is rethrown, unless the application has a listener of its
+  // own.
   if (process.listenerCount('uncaughtException') === 1) throw error;
 }

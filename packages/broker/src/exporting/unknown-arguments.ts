@@ -1,8 +1,11 @@
-/** Finds the arguments of an exporter that it does not know, which are most likely misspelled or misplaced. */
+/** Finds configured arguments that an exporter does not know, which are most likely misspelled or misplaced. */
 import { ExporterConfiguration } from '@grevy/exporter-api';
 import { parseRecordFormat } from '@grevy/protocol';
 
-/** An exporter has no list of its arguments, but the defaults that it instantiates name them all. */
+/**
+ * Learns the names of an exporter's arguments from the defaults that the exporter instantiates, because exporters do not declare
+ * their arguments.
+ */
 export class ObservedConfiguration extends ExporterConfiguration {
   readonly #known: (readonly string[])[] = [];
 
@@ -11,7 +14,10 @@ export class ObservedConfiguration extends ExporterConfiguration {
     return super.instantiate(defaults);
   }
 
-  /** One for each unknown argument; none for an exporter that reads `args` by itself. Values may be secrets. */
+  /**
+   * Returns a warning for each unknown argument, without its value, which may be a secret. An exporter that reads `args` directly
+   * gets no warnings.
+   */
   warnings(): readonly string[] {
     if (this.#known.length === 0) return [];
     const ownArgs = Object.entries(this.args).filter(

@@ -1,11 +1,11 @@
-/** Tries exporters at the start of a broker that opens them only later, on instances that are thrown away (spec 04 §A2). */
+/** Validates exporters on throwaway instances at the start of a broker that opens its exporters only later (spec 04 §A2). */
 import type { Runtime } from '@grevy/protocol';
 import { exporterLogger } from './exporter-logger.js';
 import { ExporterMetricsRegistry } from './exporter-metrics-registry.js';
 import type { ExporterSpec } from './exporter-spec.js';
 import { configureExporter, loadExporter } from './load-exporter.js';
 
-/** @throws {ExporterLoadError} for the first that cannot be loaded, or refuses its configuration */
+/** @throws {ExporterLoadError} for the first exporter that cannot be loaded or rejects its configuration */
 export async function validateExporters(
   specs: readonly ExporterSpec[],
   partitionId: number,
@@ -24,5 +24,5 @@ export async function validateExporters(
 }
 
 function ignore(): void {
-  // The instance that exports says it again.
+  // The output is dropped, because the real instance of the exporter logs the same lines.
 }

@@ -29,7 +29,7 @@ export function takesJobVariables(filter: RecordFilter): boolean {
 export class WholeJobs {
   readonly #options: RebuildOptions;
   #reader = new JobVariableReader();
-  /** In log order. The stored position lags behind the reader. */
+  /** The bases that were noted, in log order. Several are kept, because the stored position lags behind the reader. */
   #bases: NotedBase[] = [];
   /** Where the reader has to begin before it takes the first batch. */
   #resumePosition: number | undefined;
@@ -68,7 +68,8 @@ export class WholeJobs {
     if (this.#resumePosition !== undefined) await this.#readAgain(this.#resumePosition, batch);
     this.#resumePosition = undefined;
     let read = this.#read(batch);
-    // An exporter whose filter has changed has not stored a base.
+    // The base may be missing because the exporter's filter has changed, so the log is reread once from the earliest possible
+    // base.
     if (!read.isComplete && !this.#hasReadAll) {
       this.#hasReadAll = true;
       await this.#readAgain(earliestBaseOf(batch.firstPosition), batch);
@@ -119,7 +120,7 @@ export class WholeJobs {
   #noteBase(position: number): void {
     const { basePosition } = this.#reader;
     const last = this.#bases.at(-1)?.basePosition;
-    // Bases only move forward, so an older one may stay in force.
+    // Skipping a base is safe: bases only move forward, so an older base merely keeps more of the log.
     if (last === basePosition || (last !== undefined && this.#bases.length >= MAX_NOTED_BASES)) return;
     this.#bases.push({ position, basePosition });
   }

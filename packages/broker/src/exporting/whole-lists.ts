@@ -33,7 +33,7 @@ interface OpenList {
 export class WholeLists {
   readonly #options: RebuildOptions;
   readonly #lists = new UpdatedLists();
-  /** By the key of their scope, which has one output collection at most. */
+  /** The open lists, by the key of their scope. A scope has at most one output collection. */
   readonly #open = new Map<Key, OpenList>();
   #spans: BaseSpan[] = [];
   /** The newest base that the log no longer has. */
@@ -71,7 +71,7 @@ export class WholeLists {
       if (intent === 'ELEMENT_COMPLETED' || intent === 'ELEMENT_TERMINATED') this.#close(key, position);
     }
     if (exported.valueType === 'COMPACTION_POINT' && exported.record.intent === 'MARKED') {
-      // A span that was restored has no open list.
+      // Restored spans have no open list whose end could close them, so a compaction point ends them.
       for (const span of this.#spans) {
         if (span.basePosition < exported.position)
           span.endPosition = Math.min(span.endPosition, exported.position);
@@ -97,7 +97,7 @@ export class WholeLists {
     return whole && ExportedRecord.inFormat(recordFormat, whole);
   }
 
-  /** Other lists that begin in this part of the log are rebuilt on the way. */
+  /** Rebuilds a list from the log. Other lists that begin in the same part of the log are rebuilt too. */
   async #rebuild(update: ListUpdate): Promise<ReturnType<UpdatedLists['wholeRecordOf']>> {
     const { basePosition, name } = update.value;
     if (basePosition <= this.#lostPosition) return undefined;

@@ -7,7 +7,7 @@ export interface AimdSettings {
   readonly initialLimit: number;
   readonly minLimit: number;
   readonly maxLimit: number;
-  /** In [0.5, 1). */
+  /** The factor by which the limit is reduced, in [0.5, 1). */
   readonly backoffRatio: number;
 }
 
@@ -25,7 +25,7 @@ export class AimdLimit implements ConcurrencyLimit {
   observe(sample: LatencySample): void {
     const { requestTimeoutMs, backoffRatio, minLimit, maxLimit } = this.settings;
     if (sample.latencyMs > requestTimeoutMs && !sample.hasSpareCapacity) {
-      // Commands that are never refused may exceed the limit; their latency says nothing about it.
+      // Exempt commands may push the number in flight above the limit. Their latency is no reason to lower the limit.
       if (sample.inFlight > this.#limit) return;
       this.#limit = clamped(Math.floor(this.#limit * backoffRatio), minLimit, maxLimit);
     } else if (isUsed(this.#limit, sample)) {

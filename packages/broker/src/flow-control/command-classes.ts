@@ -1,4 +1,7 @@
-/** The class of each command under back-pressure (spec 15 §7). The compiler asks for a row for each value type that has commands. */
+/**
+ * Assigns each command its class for back-pressure (spec 15 §7). The compiler requires a row for each value type that has
+ * commands.
+ */
 import type { DueCommand, EngineState } from '@grevy/engine';
 import type { AnyRecord, CommandIntentOf, ValueType } from '@grevy/protocol';
 
@@ -17,7 +20,8 @@ const CLASSES: { readonly [V in ValueType as CommandIntentOf<V> extends never ? 
   IMPORT: ['new'],
   HISTORY: ['new'],
 
-  // The capacity of workers bounds their commands, and a rejected one makes a job wait or run twice.
+  // These commands are exempt, because the workers' capacity already limits them, and a rejection would make a job wait or run
+  // twice.
   JOB: ['finishing', 'COMPLETE', 'FAIL', 'THROW_ERROR', 'YIELD', 'UPDATE_TIMEOUT', 'REPORT_SECRET_ERROR'],
   JOB_BATCH: ['finishing', 'ACTIVATE'],
   USER_TASK: ['finishing'],
@@ -32,17 +36,18 @@ const CLASSES: { readonly [V in ValueType as CommandIntentOf<V> extends never ? 
   PROCESS_INSTANCE: ['repair', 'CANCEL'],
   PROCESS_INSTANCE_SUSPENSION: ['repair', 'SUSPEND'],
   DEPLOYMENT: ['repair', 'CREATE', 'DISTRIBUTE'],
-  // An operator pauses jobs, stops a batch operation or adds partitions because the load is high.
+  // These commands must pass under load, because high load is why an operator pauses jobs, stops a batch operation or adds
+  // partitions.
   JOB_POLICY: ['repair', 'PAUSE', 'SET'],
   SCHEDULE: ['repair', 'PAUSE'],
   BATCH_OPERATION_LIFECYCLE_MANAGEMENT: ['repair', 'START', 'SUSPEND', 'CANCEL', 'FAIL'],
   SCALE: ['repair', 'SCALE_UP'],
-  // A gateway sends the chunks one at a time.
+  // Chunks are exempt, because a gateway sends them one at a time.
   BATCH_OPERATION_CHUNK: ['repair', 'CREATE'],
   // A session must end under load too, and the erasure deadline still applies.
   SIGN_OUT: ['repair', 'CREATE'],
   COMPACTION_POINT: ['repair', 'MARK'],
-  // A test may have left a process that never rests.
+  // A purge is exempt, because a test may have left a process that keeps the partition busy forever.
   PURGE: ['repair', 'PURGE'],
   AUDIT_ENTRY: ['repair'],
   AUTHORIZATION: ['repair'],

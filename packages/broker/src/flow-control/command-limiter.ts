@@ -1,9 +1,9 @@
 /**
- * Back-pressure of one partition: clients' commands beyond the limit are rejected, and first the new work of the processes that
- * cause the most work (spec 15 §7).
+ * The back-pressure of one partition. It rejects clients' commands beyond the limit, beginning with the new work of the processes
+ * that cause the most load (spec 15 §7).
  *
- * In flight is what was accepted and is not yet processed, whether its client still waits or not: a command that waits
- * for the end of its process instance is not in flight any more.
+ * A command is in flight from its acceptance until it is processed, whether or not its client still waits. A command that only
+ * awaits the result of its process instance is therefore no longer in flight.
  */
 import type { DueCommand, EngineState, RequestId } from '@grevy/engine';
 import { type AnyRecord, invariant } from '@grevy/protocol';
@@ -69,19 +69,22 @@ export class CommandLimiter {
     };
   }
 
-  /** An operator has chosen a fixed limit, so gateways do not wait for capacity. They do wait for the history. */
+  /**
+   * Whether gateways fail a rejected command instead of waiting for capacity. That is the case under a fixed limit, unless the
+   * read model's lag causes congestion.
+   */
   get isRefusalFinal(): boolean {
     return this.#isFixed && !this.#history.isCongested;
   }
 
-  /** Whether a bulk load is ahead of the history. Must be called for each turn. */
+  /** Whether bulk work has to wait for the read model to catch up. Must be called for each turn. */
   isHistoryFull(monotonicMs: number): boolean {
     if (this.#limit === undefined) return false;
     this.#history.observe(this.readLoad(), monotonicMs);
     return this.#history.isFull;
   }
 
-  /** Whether a client's command may be accepted now. Finishing and repairs each have the whole limit. */
+  /** Whether a client's command may be accepted now. The classes `finishing` and `repair` may each use the whole limit. */
   admits(command: DueCommand, monotonicMs: number, isGatewayRejecting = false): boolean {
     this.#received += 1;
     const admission = admissionOf(command, this.state);
@@ -106,7 +109,7 @@ export class CommandLimiter {
     share.addWork(1);
   }
 
-  /** Commands have waited for a turn, or for its end, during this time. */
+  /** Records an interval during which commands have waited for a turn to begin or to end. */
   queued(fromMs: number, untilMs: number): void {
     this.#advance(fromMs);
     this.#congestion.queued(untilMs - fromMs);
@@ -127,7 +130,7 @@ export class CommandLimiter {
     if (this.#limit === undefined) return;
     if (valueType === 'JOB_BATCH') this.#backlog.activated(value.jobKeys, monotonicMs);
     if (valueType !== 'JOB' || intent === 'FAILED' || intent === 'TIMED_OUT') return;
-    // A backlog is the purpose of a pause or a limit.
+    // The jobs of a paused or limited queue are meant to pile up, so they do not count as a backlog.
     if (this.#isFixed || this.state.jobPolicies.queueOf(value)?.isRestricted === true) return;
     this.#backlog.add(value, intent === 'CREATED' ? 1 : -1);
     if (intent === 'COMPLETED') this.#backlog.completed(key, value, monotonicMs);
@@ -150,7 +153,7 @@ export class CommandLimiter {
     this.#limit?.observe({ latencyMs, inFlight, atMs: monotonicMs, hasSpareCapacity });
   }
 
-  /** The partition has stopped for good: nothing is in flight any more. */
+  /** Forgets all commands in flight, because the partition has stopped permanently. */
   clear(): void {
     this.#inFlight.clear();
   }
@@ -172,7 +175,8 @@ export class CommandLimiter {
     const yieldsToOthers = this.#isFixed || this.#congestion.isCongested;
     const used =
       (yieldsToOthers ? this.#inFlight.size : this.#counts.new) + (isHeavy ? this.#countedFollowUps : 0);
-    // Beyond the limit, a quiet process still gets an equal part of it, and a heavy one a single place.
+    // When the limit is reached, a quiet process may still use an equal share of the limit, and a heavy process may have one
+    // command in flight.
     const ownPlaces = isHeavy ? 1 : Math.max(limit / this.#startingProcesses, 1);
     if (used >= limit && inFlight >= ownPlaces) return 'limit';
     const mayPause = isHeavy && monotonicMs - this.#lastHeavyStartMs < MAX_START_PAUSE_MS;
@@ -185,7 +189,10 @@ export class CommandLimiter {
     return isBulkLoad && !this.#isFixed ? this.readLoad().queuedFollowUps : 0;
   }
 
-  /** Accepted loops wait for the history too, and have to finish before further ones start. */
+  /**
+   * Whether heavy starts have to wait for the read model. Loops that were already accepted wait for it too, and must finish
+   * before further loops start.
+   */
   #waitsForHistory(monotonicMs: number): boolean {
     if (this.isHistoryFull(monotonicMs)) return true;
     return this.#history.isCongested && this.readLoad().postponedChains >= HISTORY_LAG.postponedChains;

@@ -1,12 +1,12 @@
-/** How many commands may be in flight: a number that an algorithm adjusts to what it sees (spec 15 §7). */
+/** The limit of commands in flight, which an algorithm adjusts to the observed latencies (spec 15 §7). */
 
 /** One command, or a window of them, that has been processed. */
 export interface LatencySample {
   /** From acceptance to the confirmation of the log. */
   readonly latencyMs: number;
-  /** Most commands that were in flight meanwhile. */
+  /** The highest number of commands in flight during the sample. */
   readonly inFlight: number;
-  /** Monotonic milliseconds at which it was confirmed. */
+  /** The monotonic time at which the log confirmed the command. */
   readonly atMs: number;
   /** Whether the partition is not congested. The latency is then that of the disk, and a lower limit would not shorten it. */
   readonly hasSpareCapacity: boolean;
@@ -18,7 +18,7 @@ export interface ConcurrencyLimit {
   observe(sample: LatencySample): void;
 }
 
-/** The limit can only be felt, and may only rise, when at least half of it is used. */
+/** Whether at least half of the limit is in use. Below that, the limit has no effect and must not rise. */
 export function isUsed(limit: number, { inFlight }: LatencySample): boolean {
   return inFlight * 2 >= limit;
 }

@@ -2,7 +2,7 @@
 import { HEAVY_SHARE } from '../limits.js';
 import type { WorkOwner } from './work-owner.js';
 
-/** The use of a partition, which is divided into that of its tenants, and further into that of their processes. */
+/** A node in the tree that divides a partition's load among its tenants, and each tenant's load among its processes. */
 export class Share {
   /** The commands of new work that are in flight. */
   inFlight = 0;

@@ -1,5 +1,6 @@
 /**
- * The settings of back-pressure, and the limit that they ask for (spec 15 §7). Plain data: sent to partition threads.
+ * The settings of back-pressure, and the limit that they select (spec 15 §7). The settings are plain data, because they are sent
+ * to partition threads.
  */
 import { AimdLimit, type AimdSettings } from './aimd-limit.js';
 import type { ConcurrencyLimit } from './concurrency-limit.js';

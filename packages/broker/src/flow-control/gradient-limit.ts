@@ -1,7 +1,7 @@
 /**
- * `gradient` and `gradient2`: the limit is multiplied with the ratio of a latency that is fine to the one that was
- * seen, plus an allowance for a queue. The first compares with the shortest latency, the second with the usual one, so
- * that it bears a drift.
+ * The algorithms `gradient` and `gradient2` multiply the limit by the ratio of the acceptable latency to the observed latency,
+ * and add an allowance for queueing. `gradient` derives the acceptable latency from the shortest latency. `gradient2` uses the
+ * long-term average, so it tolerates drift.
  */
 import { MAX_ADAPTIVE_LIMIT, SHORTEST_LATENCY_SAMPLES } from '../limits.js';
 import { clamped, isUsed, type ConcurrencyLimit, type LatencySample } from './concurrency-limit.js';
@@ -11,7 +11,7 @@ import { UsualLatency } from './usual-latency.js';
 export interface GradientSettings {
   readonly minLimit: number;
   readonly initialLimit: number;
-  /** How many times the latency that is compared with is still fine; at least 1. */
+  /** The factor by which the latency may exceed the reference latency before the limit falls; at least 1. */
   readonly rttTolerance: number;
 }
 
@@ -20,15 +20,15 @@ export interface Gradient2Settings extends GradientSettings {
   readonly longWindow: number;
 }
 
-/** What a step may take away at most. */
+/** The smallest factor by which one step may multiply the limit. */
 const STEEPEST_GRADIENT = 0.5;
-/** Share of the new limit in the next one, so that a single sample does not shake it. */
+/** The weight of a newly computed limit in the moving average, so that a single sample changes the limit only slightly. */
 const SMOOTHING = 0.2;
 
 export class GradientLimit implements ConcurrencyLimit {
   #limit: number;
 
-  /** @param reference takes a latency into account and gives the one to compare with */
+  /** @param reference records a latency sample, and returns the reference latency to compare it with */
   constructor(
     private readonly settings: GradientSettings,
     private readonly reference: (latencyMs: number) => number,

@@ -11,19 +11,28 @@ import { LeakyBucket } from './leaky-bucket.js';
 
 export interface HistoryReading {
   readonly logPosition: number;
-  /** Undefined without a read model, and while the read model is paused, being repaired or cannot be written. */
+  /**
+   * The position that the read model has reached. Undefined without a read model, and while it is paused, being repaired or
+   * cannot be written.
+   */
   readonly historyPosition: number | undefined;
   /** Starts are spread over all partitions, so each partition tolerates only its part of a burst. */
   readonly partitionCount: number;
 }
 
 export class HistoryBacklog {
-  /** While the backlog is above its target: its lowest size, and its peak, the time and the starts since then. */
+  /**
+   * Set while the backlog is above its target. It has the backlog's lowest size, and the peak, the elapsed time and the number of
+   * starts since that low.
+   */
   #growth: { readonly lowest: number; peak: number; durationMs: number; starts: number } | undefined;
   /** When heavy processes last had to wait. Undefined without congestion. */
   #lastFullMs: number | undefined;
   #lastProgress: { readonly position: number; readonly backlog: number; readonly atMs: number } | undefined;
-  /** A moving average. It keeps its value during a long transaction, so that waiting starts go on moving. */
+  /**
+   * The read model's write rate, as a moving average. It keeps its value during a long transaction, so that starts are still
+   * admitted meanwhile.
+   */
   #recordsPerMs = 0;
   readonly #allRecords = new LeakyBucket();
   readonly #heavyStarts = new LeakyBucket();

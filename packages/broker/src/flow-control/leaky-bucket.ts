@@ -1,4 +1,7 @@
-/** A leaky bucket as a meter of a rate. It tolerates what leaks in `MAX_START_PAUSE_MS`, and holds at most a burst. */
+/**
+ * A leaky bucket that measures whether a rate is exceeded. It tolerates the amount that leaks in `MAX_START_PAUSE_MS`, and its
+ * level is capped at one burst.
+ */
 import { BURST, MAX_START_PAUSE_MS } from '../limits.js';
 
 export class LeakyBucket {

@@ -18,7 +18,7 @@ export interface ShedProcess extends WorkOwner {
 class Period {
   #startMs = -Infinity;
   #lastMs = -Infinity;
-  /** The longest pause that the waves so far make up for. */
+  /** The longest pause that does not end the period, given the length of the waves so far. */
   #toleratedPauseMs = 0;
 
   extendTo(nowMs: number): void {

@@ -1,5 +1,6 @@
 /**
- * The latency of a command that did not have to wait. It is measured anew from time to time, since it may rise for good.
+ * Tracks the shortest latency, which is that of a command that did not queue. It is measured again periodically, because it may
+ * rise permanently.
  */
 
 /** Latencies below this are noise of the clock, in ms. */
@@ -11,7 +12,7 @@ export class ShortestLatency {
 
   constructor(private readonly samplesUntilReset: number) {}
 
-  /** Takes a latency into account; returns the shortest. */
+  /** Records a latency sample, and returns the shortest latency. */
   observe(latencyMs: number): number {
     this.#samples += 1;
     if (this.#samples > this.samplesUntilReset) {

@@ -1,6 +1,6 @@
 /** The latency that commands usually have: an average in which old samples fade. */
 
-/** When the usual latency is this many times the current one, it forgets faster: the load has gone. */
+/** If the average exceeds the current latency by this factor, the load has dropped, and the average decays faster. */
 const RECOVERED_RATIO = 2;
 const RECOVERY_FACTOR = 0.95;
 
@@ -12,7 +12,7 @@ export class UsualLatency {
     this.#weight = 2 / (samples + 1);
   }
 
-  /** Takes a latency into account; returns the usual one. */
+  /** Records a latency sample, and returns the average latency. */
   observe(latencyMs: number): number {
     const before = this.#usualMs ?? latencyMs;
     const averaged = before + (latencyMs - before) * this.#weight;

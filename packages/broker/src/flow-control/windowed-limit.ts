@@ -1,6 +1,6 @@
 /**
- * Adjusts a limit once per window of samples instead of with every one: with the average latency, and the most commands
- * that were in flight.
+ * Adjusts a limit once per window of samples instead of once per sample. It uses the window's average latency and its highest
+ * number of commands in flight.
  */
 import { FLOW_WINDOW_MS, MIN_FLOW_WINDOW_SAMPLES } from '../limits.js';
 import type { ConcurrencyLimit, LatencySample } from './concurrency-limit.js';

@@ -18,23 +18,23 @@ interface JobType {
   isQuick: boolean;
   /** The recent quick completions, minus the slow ones. */
   quickLead: number;
-  /** In this interval. */
+  /** The number of completions in the current interval. */
   completions: number;
-  /** Of its open jobs, since its workers have been delayed. */
+  /** The increase in open jobs of this type since its workers began to be delayed. */
   growth: number;
 }
 
 export class WorkerBacklog {
   readonly #types = new Map<string, JobType>();
-  /** The times of the last activations, in two generations. A job that is in neither is slow. */
+  /** The times of recent job activations. They are kept in two generations, and a job that is in neither counts as slow. */
   #activations = new Map<Key, number>();
   #earlierActivations = new Map<Key, number>();
-  /** Of the commands of this interval. */
+  /** The sum and the number of the command latencies in the current interval. */
   #latencies = { sumMs: 0, count: 0 };
   #meanLatencyMs = 0;
   /** By Little's law, the mean number of quick handlers that have lately waited for a response. */
   #waitingHandlers = 0;
-  /** The room beyond `TOLERATED_BACKLOG`; infinite while the backlog is not limited. */
+  /** The number of jobs that may pile up beyond `TOLERATED_BACKLOG`; infinite while the backlog is not limited. */
   #extraRoom = Infinity;
   #growth = 0;
 
@@ -72,7 +72,10 @@ export class WorkerBacklog {
     type.completions += 1;
   }
 
-  /** What is known about the workers only halves, because under heavy overload an interval may pass without a completion. */
+  /**
+   * Ends a measuring interval. The workers' statistics are halved instead of reset, because under heavy overload an interval may
+   * pass without a completion.
+   */
   endInterval(intervalMs: number, isCongested: boolean): void {
     let waitedMs = 0;
     for (const { quickLead, completions } of this.#types.values())

@@ -41,7 +41,7 @@ type Step = 'open' | 'close' | 'delete';
 
 interface Work {
   readonly step: Step;
-  /** Aborts when the configuration asks for something else, or the broker closes. */
+  /** Aborts the step when the configuration no longer requires it, or the broker closes. */
   readonly cancel: AbortController;
   readonly ended: Promise<void>;
 }
@@ -82,8 +82,8 @@ export class HostedPartitions {
 
   /**
    * Opens the active partitions, and follows the configuration from then on.
-   * @param beforeOpening called when all of them are prepared
-   * @throws Error when one of them cannot be opened; none stays open then
+   * @param beforeOpening called when all partitions are prepared
+   * @throws Error if a partition cannot be opened; no partition stays open then
    */
   async start(startCompanion: StartCompanion | undefined, beforeOpening: () => void): Promise<void> {
     const { configuration, nodeId, opener } = this.options;
@@ -165,7 +165,7 @@ export class HostedPartitions {
     this.#work.set(partitionId, { step, cancel, ended });
   }
 
-  /** After a failure, it resolves when the next attempt is due. */
+  /** Runs one step for a partition. If the step fails, this logs the error and resolves when the retry is due. */
   async #attempt(step: Step, partitionId: number, cancelled: AbortSignal): Promise<void> {
     const { logger, runtime } = this.options;
     try {

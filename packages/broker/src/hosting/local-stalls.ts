@@ -1,4 +1,4 @@
-/** The stalls that a broker sees in its own process: of its disk, its threads and the logs that it leads. */
+/** Detects stalls in the broker's own process: in its disk, its threads and the logs that it leads. */
 import type { ManagedPartition, Stall } from '@grevy/management';
 import { OVERDUE_WRITE_MS } from '../limits.js';
 
@@ -9,7 +9,8 @@ export function localStalls(partitions: readonly ManagedPartition[], syncMs: num
     add('The disk of the data directory', `takes at least ${syncMs} ms for a sync`);
   for (const { partitionId, status } of partitions) {
     if (status.isThreadHung === true) add(`The thread of partition ${partitionId}`, 'does not respond');
-    // An unhealthy partition has a known cause, such as a full disk, and its broker still serves searches.
+    // An unhealthy partition is not reported as stalled, because the cause is known, such as a full disk, and its broker still
+    // serves searches.
     else if (status.isCommitOverdue === true && status.health === 'HEALTHY')
       add(`The log of partition ${partitionId}`, 'commits nothing: check the disk');
   }

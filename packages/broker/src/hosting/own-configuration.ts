@@ -1,4 +1,4 @@
-/** The configuration of a single broker: the stored one, and until there is one, that of its settings. */
+/** The configuration of a single broker. Until a configuration has been stored, it is derived from the settings. */
 import { initialConfiguration, type ConfigurationStore } from '@grevy/scaling';
 import type { BrokerLogger } from '../broker-logger.js';
 import { ConfigurationFile } from '../data-directory/configuration-file.js';
@@ -14,7 +14,7 @@ export interface BootstrapSettings {
 }
 
 /**
- * @param directory undefined keeps it in memory
+ * @param directory if undefined, the configuration is kept in memory
  * @throws {DataDirectoryError} CORRUPT, CONVERTED
  */
 export async function openOwnConfiguration(
@@ -37,7 +37,7 @@ export async function openOwnConfiguration(
       `Partitions have been added to the data directory ${directory.path}, but its file cluster-configuration.json is missing: restore it from a backup.`,
     );
   }
-  // One partition is what a start without the setting asks for.
+  // A count of 1 causes no warning, because it is the default of the setting.
   if (partitionCount !== 1 && partitionCount !== partitions.length) {
     logger.warn(
       { configured: partitionCount, actual: partitions.length },

@@ -1,4 +1,7 @@
-/** What is kept for each partition outside of it, and opens, closes and is deleted with it: the read model. */
+/**
+ * A companion is data outside a partition that is opened, closed and deleted together with that partition. The read model is such
+ * a companion.
+ */
 import type { PartitionDirectories } from '../data-directory/data-directory.js';
 import type { ExporterSpec } from '../exporting/exporter-spec.js';
 import type { PartitionPort } from '../partition/partition-port.js';
@@ -6,24 +9,31 @@ import type { PartitionPort } from '../partition/partition-port.js';
 export interface PartitionCompanion {
   /**
    * @param directories undefined when everything is kept in memory
-   * @returns the exporters that the partition needs for it
+   * @returns the exporters that the partition has to run for this companion
    */
   beforeOpen(
     partitionId: number,
     directories: PartitionDirectories | undefined,
   ): Promise<readonly ExporterSpec[]>;
   afterOpen(partition: PartitionPort): void;
-  /** The partition leaves a broker that keeps running. When the broker closes, its owner closes the companion. */
+  /**
+   * Called before a partition is removed from a running broker. When the whole broker closes, the companion's owner closes the
+   * companion instead.
+   */
   beforeClose(partitionId: number): Promise<void>;
-  /** The partition has left, or could not be opened. */
+  /** Called after the partition has been removed, or has failed to open. */
   afterClose(partitionId: number): Promise<void>;
-  /** The partition is closed, and the cluster no longer lists its replica here. It may be called again after a crash. */
+  /**
+   * Deletes the companion's data, after the partition has closed and the cluster no longer lists this replica. The call may be
+   * repeated after a crash.
+   */
   delete(partitionId: number): Promise<void>;
 }
 
 /**
- * Called once the data directory belongs to this process, so that what is prepared there disturbs no other one.
- * @param partitions those that open first, by their ids
+ * Starts the companion. It is called once this process has locked the data directory, so that its preparations cannot disturb
+ * another process.
+ * @param partitions the directories of the partitions that open first, by partition ID
  */
 export type StartCompanion = (
   partitions: ReadonlyMap<number, PartitionDirectories | undefined>,

@@ -1,6 +1,6 @@
 /**
- * Opens a partition where it is to run. One partition shares the broker's thread; several are assigned to other threads
- * (ADR 26). The partition code is the same.
+ * Opens partitions on the right thread. A single partition shares the broker's thread, and several are assigned to worker threads
+ * (ADR 26). The partition's code is the same in both cases.
  */
 import type { Runtime } from '@grevy/protocol';
 import { usableCores } from '@grevy/runtime';
@@ -28,9 +28,9 @@ export class PartitionOpener {
   }
 
   /**
-   * @param hostedCount how many partitions the broker has with these
+   * @param hostedCount the number of the broker's partitions, including these
    * @param cancelled ends a wait for other brokers
-   * @throws Error with the reason of the first that cannot be opened; none stays open then
+   * @throws Error the error of the first partition that cannot be opened; none of these partitions stays open then
    */
   open(
     partitions: readonly PartitionSettings[],

@@ -1,4 +1,7 @@
-/** What holds for all partitions of a broker, and so also for one that opens later: pauses, and a full disk. */
+/**
+ * Remembers the conditions that apply to all partitions of a broker, pauses and a full disk, so that a partition that opens later
+ * gets them too.
+ */
 import type { PartitionOperation } from '@grevy/management';
 import { readPauseFile } from '../exporting/pause-file.js';
 import type { PartitionPort } from '../partition/partition-port.js';
@@ -31,7 +34,10 @@ export class StandingOperations {
     if (await isProcessingPaused(partitionDirectory)) this.remember({ kind: 'pause-processing' });
   }
 
-  /** All operations begin before it returns, so that none overtakes a newer one. */
+  /**
+   * Applies the remembered operations to a partition. All of them start synchronously, so that none can overtake a newer
+   * operation.
+   */
   async applyTo(partition: PartitionPort): Promise<void> {
     await Promise.all([...this.#latest.values()].map((operation) => partition.operate(operation)));
   }

@@ -44,7 +44,7 @@ async function openLocalReplica(environment: ReplicaEnvironment): Promise<Replic
     await replica.lead();
     return replica;
   } catch (error) {
-    // What stays open would keep the process alive, and with it the lock of the data directory.
+    // Anything that stayed open would keep the process alive, and the data directory locked.
     for (const part of opened.reverse()) await part.close();
     throw error;
   }
@@ -52,7 +52,7 @@ async function openLocalReplica(environment: ReplicaEnvironment): Promise<Replic
 
 class LocalReplica implements Replica {
   readonly scrubbedLog: ScrubbedStore | undefined;
-  /** A backup reads the log, so nothing of it may be compacted. */
+  /** Whether a backup is reading the log, which must not be compacted meanwhile. */
   #isBackedUp = false;
 
   constructor(
@@ -81,7 +81,7 @@ class LocalReplica implements Replica {
     exporters.onCommandsStopped((isStopped) => {
       processing.setBlocked('exporter-lag', isStopped);
       if (isStopped) return;
-      // What the log has kept for the exporters goes now, and not with the next checkpoint.
+      // A checkpoint is taken at once, to compact the records that the log has kept for the exporters.
       partition.checkpoint().catch((error: unknown) => {
         context.logger.error({ error, partitionId }, 'A checkpoint could not be written');
       });
@@ -125,7 +125,7 @@ class LocalReplica implements Replica {
   }
 
   async close(): Promise<void> {
-    // The partition waits for its appends, and a stop must not wait for free space.
+    // Retries on a full disk are disabled, because closing waits for the pending appends and must not wait for free space.
     if (this.log instanceof SegmentLog) this.log.fullDiskRetry.disable();
     await this.environment.processing.leader?.close();
     await this.exporting.close();
@@ -172,7 +172,7 @@ async function openLog(
   return log;
 }
 
-/** They read the files of the log on another thread, and a log in memory on this one. */
+/** Opens the exporters. They read log files on another thread, and an in-memory log on this thread. */
 function openExporters(
   { settings, context, runtime }: ReplicaEnvironment,
   log: OwnLog,

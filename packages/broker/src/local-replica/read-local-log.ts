@@ -1,8 +1,8 @@
-/** The log of a partition in files, for a backup. It must not be compacted meanwhile. */
+/** Reads a partition's log files for a backup. The log must not be compacted meanwhile. */
 import { LocalLogReader, type LogBatch } from '@grevy/log';
 import type { PartitionDirectories } from '../data-directory/data-directory.js';
 
-/** @throws Error where it is kept in memory */
+/** @throws Error if the log is kept in memory */
 export async function* readLocalLog(
   directories: PartitionDirectories | undefined,
   lastPosition: number,

@@ -1,4 +1,4 @@
-/** What the broker itself knows besides its partitions: job streams and the disk (spec 15 §12.2). */
+/** The gauges of the broker that belong to no partition: job streams and the disk (spec 15 §12.2). */
 import { Counter, Gauge, type Registry } from 'prom-client';
 import type { OpenJobStreams } from '../open-job-streams.js';
 

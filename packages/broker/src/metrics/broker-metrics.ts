@@ -86,12 +86,12 @@ export class BrokerMetrics {
     });
   }
 
-  /** Sums up what is counted in other processes, too. */
+  /** Adds a source of metrics from other processes, whose values are summed with the broker's own. */
   include(read: () => Promise<object[][]>): void {
     this.#others.push(read);
   }
 
-  /** Everything as Prometheus text. */
+  /** Returns all metrics in the Prometheus text format. */
   async exposition(): Promise<string> {
     const counted = await Promise.all(this.partitions().map((partition) => partition.metrics()));
     const others = await Promise.all(this.#others.map((read) => read()));

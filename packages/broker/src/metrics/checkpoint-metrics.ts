@@ -1,4 +1,4 @@
-/** Checkpoints of the state, under the names that snapshots have in the reference (spec 15 §12.2). */
+/** The metrics of checkpoints, under the names that Zeebe uses for snapshots (spec 15 §12.2). */
 import { Counter, Gauge, Histogram, type Registry } from 'prom-client';
 import type { CheckpointTaken } from '../partition/partition-listener.js';
 import { FILE_MEGABYTE_BUCKETS, LATENCY_BUCKETS } from '@grevy/management';

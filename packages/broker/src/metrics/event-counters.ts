@@ -1,4 +1,4 @@
-/** What happens in a partition, event by event, under the names that a Zeebe dashboard reads (spec 15 §12.1). */
+/** Counts the events of a partition, under the metric names that Zeebe's dashboards read (spec 15 §12.1). */
 import type { PostCommitTask } from '@grevy/engine';
 import { consumerFilter, type AnyRecord } from '@grevy/protocol';
 import type { Registry } from 'prom-client';
@@ -66,7 +66,7 @@ export class EventCounters {
     });
   }
 
-  /** Jobs that workers were told about, that were pushed to them, or that their polls have skipped. */
+  /** Counts the jobs that were announced to workers, pushed to them, or skipped by their polls. */
   countTask(task: PostCommitTask): void {
     if (task.kind === 'jobs-available') this.#jobs.inc('workers notified', task.jobType);
     else if (task.kind === 'push-job') this.#jobs.inc('pushed', task.push.job.type);

@@ -9,7 +9,7 @@ import { EVENT_LOOP_SAMPLE_PERIOD_MS } from '../limits.js';
 
 const NANOSECONDS_PER_SECOND = 1e9;
 
-/** The histogram has the time between two samples, in nanoseconds. */
+/** Converts the time between two samples, which the histogram records in nanoseconds, into the lag in seconds. */
 function lagSeconds(intervalNs: number): number {
   return Math.max(0, intervalNs / NANOSECONDS_PER_SECOND - EVENT_LOOP_SAMPLE_PERIOD_MS / 1000);
 }
@@ -24,7 +24,7 @@ const STATISTICS: Readonly<Record<string, (histogram: IntervalHistogram) => numb
   p99: (histogram) => lagSeconds(histogram.percentile(99)),
 };
 
-/** Replaces those metrics in a registry that has the default ones. Each scrape covers the time since the last one. */
+/** Replaces the default event loop lag metrics of a registry. Each scrape covers the time since the previous scrape. */
 export function measureEventLoopLag(registry: Registry): void {
   const histogram = monitorEventLoopDelay({ resolution: EVENT_LOOP_SAMPLE_PERIOD_MS });
   histogram.enable();
@@ -38,7 +38,7 @@ export function measureEventLoopLag(registry: Registry): void {
       registers: [registry],
       collect() {
         gauge.set(histogram.count === 0 ? 0 : valueOf(histogram));
-        // A registry collects its metrics in the order of their registration.
+        // The last metric resets the histogram, because a registry collects its metrics in the order of their registration.
         if (index === statistics.length - 1) histogram.reset();
       },
     });

@@ -1,6 +1,6 @@
 /**
- * How long process instances run and jobs live and wait, when that is wanted (spec 15 §12.1). Only what begins while
- * the partition runs is measured.
+ * The optional metrics for how long process instances run, and how long jobs live and wait (spec 15 §12.1). Only instances and
+ * jobs that begin while the partition is running are measured.
  */
 import type { AnyRecord, Key } from '@grevy/protocol';
 import { Histogram, type Registry } from 'prom-client';
@@ -72,7 +72,7 @@ export class ExecutionTimes {
   }
 }
 
-/** What does not fit is not measured. */
+/** Stores a start time, unless the map is full, in which case the execution is not measured. */
 function remember(sinces: Map<Key, number>, key: Key, now: number): void {
   if (sinces.size < MAX_MEASURED_EXECUTIONS) sinces.set(key, now);
 }

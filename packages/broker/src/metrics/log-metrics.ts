@@ -1,18 +1,18 @@
 /**
- * The log on the disk, under the names that the journal of Raft has in the reference (spec 15 §12.3). Positions of records
- * stand for the indexes of its entries.
+ * The metrics of the log on disk, under the names that Zeebe uses for its Raft journal (spec 15 §12.3). Record positions take the
+ * place of Raft indexes.
  */
 import { Gauge, Histogram, type Registry } from 'prom-client';
 import type { LogObserver } from '@grevy/log';
 import type { TurnResult } from '../core/turn.js';
 import { LATENCY_BUCKETS, TalliedCounter, TalliedHistogram } from '@grevy/management';
 
-/** Name that the reference gives to the group of all partitions. */
+/** The name that Zeebe gives to the group of all partitions. */
 export const PARTITION_GROUP = 'raft-partition';
 
 const BYTES_PER_KIB = 1024;
 
-/** All labels of what is counted with every append are constant. */
+/** The metrics that are updated with every append have only constant labels. */
 const NO_LABELS: readonly string[] = [];
 
 export class LogMetrics implements LogObserver {

@@ -1,10 +1,10 @@
-/** The loop of a partition: appends in flight, and commands on their way (spec 15 §12.1 to §12.3). */
+/** The metrics of a partition's loop: appends in flight, and queued commands (spec 15 §12.1 to §12.3). */
 import { Counter, Gauge, type Registry } from 'prom-client';
 import { APPENDS_IN_FLIGHT } from '../limits.js';
 import type { LoopStatus } from '../partition/loop-status.js';
 import { PARTITION_GROUP } from './log-metrics.js';
 
-/** Registers metrics that are read from the loop whenever they are asked for. */
+/** Registers metrics that are read from the loop's status at each scrape. */
 export function registerLoopMetrics(registry: Registry, partition: string, loop: () => LoopStatus): void {
   const registers = [registry];
   const gauge = (

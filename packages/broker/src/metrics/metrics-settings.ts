@@ -1,4 +1,6 @@
-/** What is measured of a partition, and how it is labelled. Plain data: it is sent to the thread of the partition. */
+/**
+ * The settings for a partition's metrics and their labels. They are plain data, because they are sent to the partition's thread.
+ */
 export interface MetricsSettings {
   /** Value of the label `organizationId`; `null` by default. */
   readonly organizationId?: string;

@@ -1,4 +1,4 @@
-/** What one partition counts and measures. It is collected in the thread of the partition (spec 15 §12.1, §12.2). */
+/** The metrics of one partition, which are collected on the partition's thread (spec 15 §12.1, §12.2). */
 import type { PartitionStatus } from '@grevy/management';
 import type { AnyRecord } from '@grevy/protocol';
 import { Registry } from 'prom-client';
@@ -38,7 +38,7 @@ export class PartitionMetrics {
       : undefined;
   }
 
-  /** Adds what the status says; call it once. */
+  /** Registers the metrics that are read from the status of the partition and its loop. Call this only once. */
   observeStatus(status: () => PartitionStatus, loop: () => LoopStatus): void {
     registerStatusMetrics(this.registry, this.#partition, status);
     registerLoopMetrics(this.registry, this.#partition, loop);
@@ -54,7 +54,7 @@ export class PartitionMetrics {
     this.#checkpoints.observeSize(sizeBytes);
   }
 
-  /** @param durationMs from the opening of the partition on */
+  /** @param durationMs the time since the partition began to open */
   recovered(recovered: Recovered, durationMs: number): void {
     this.#processing.recovered(recovered, durationMs);
   }

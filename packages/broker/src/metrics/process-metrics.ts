@@ -1,4 +1,4 @@
-/** What Node.js says of the process: its memory, event loop and garbage collection. */
+/** The metrics of the Node.js process: its memory, event loop and garbage collection. */
 import { collectDefaultMetrics, Registry } from 'prom-client';
 import { measureEventLoopLag } from './event-loop-lag.js';
 
@@ -8,8 +8,8 @@ const NEVER_MS = 2 ** 31 - 1;
 let registry: Registry | undefined;
 
 /**
- * Shared by all brokers of the process, from the first one on: what watches the event loop and the garbage collection cannot be
- * ended, and would keep every broker in memory that had its own.
+ * Returns the registry that all brokers of the process share. The observers of the event loop and the garbage collector cannot be
+ * stopped, so a registry per broker would keep every broker in memory.
  */
 export function processMetrics(): Registry {
   if (registry === undefined) {

@@ -1,4 +1,4 @@
-/** How the loop of a partition does: commands, turns and appends (spec 15 §12.1, §12.2). */
+/** The metrics of a partition's processing: commands, turns and appends (spec 15 §12.1, §12.2). */
 import { Counter, Gauge, Histogram, type Registry } from 'prom-client';
 import type { CommitTiming } from '../partition/partition-listener.js';
 import type { Recovered } from '../partition/recovery.js';
@@ -150,7 +150,7 @@ export class ProcessingMetrics {
     });
   }
 
-  /** @param durationMs from the opening of the partition on */
+  /** @param durationMs the time since the partition began to open */
   recovered({ replay, batchDurationsMs }: Recovered, durationMs: number): void {
     const { partition } = this;
     this.#repetitions.inc({ partition }, 0);

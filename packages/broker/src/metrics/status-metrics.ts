@@ -1,10 +1,10 @@
-/** What the status of a partition says, as metrics: back-pressure and exporting (spec 15 §12.2). */
+/** The metrics for back-pressure and exporting, which are read from a partition's status (spec 15 §12.2). */
 import type { PartitionStatus } from '@grevy/management';
 import { Counter, Gauge, type Registry } from 'prom-client';
 
 type Read = (status: PartitionStatus) => number;
 
-/** Registers metrics that are read from the status whenever they are asked for. */
+/** Registers metrics that are read from the partition's status at each scrape. */
 export function registerStatusMetrics(
   registry: Registry,
   partition: string,

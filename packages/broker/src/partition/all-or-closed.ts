@@ -1,6 +1,6 @@
-/** Opens several things together: what stayed open after a failure would keep the process alive. */
+/** Opens several resources together and closes them all if one fails, because an open resource would keep the process alive. */
 
-/** All of them, or the first failure after those that did open have been closed again. */
+/** Resolves to all opened resources. If any fails to open, this closes the others and rejects with the first error. */
 export async function allOrClosed<T extends { close(): Promise<void> }>(
   opening: readonly Promise<T>[],
 ): Promise<readonly T[]> {

@@ -16,13 +16,13 @@ import {
 import { Checkpointing } from './checkpointing.js';
 import type { PartitionListener } from './partition-listener.js';
 
-/** What users may set. */
+/** The checkpoint settings that users can configure. */
 export interface CheckpointSettings {
   /** How often the state is written to disk. */
   readonly periodMs?: number;
 }
 
-/** A state that leads or follows, and how far it has come. */
+/** The state of a leader or a follower, and the position that it has reached. */
 export interface CheckpointedState {
   readonly engine: Engine;
   readonly lastPosition: number;
@@ -32,7 +32,7 @@ export interface CheckpointedState {
 export interface CheckpointScheduleOptions {
   readonly core: CheckpointedState;
   readonly log: PartitionLog;
-  /** This broker, also while it follows. */
+  /** Identifies this broker, even while it is a follower. */
   readonly leader: Pick<LeaderInfo, 'nodeId'>;
   readonly checkpoints: Checkpoints;
   readonly runtime: Runtime;
@@ -45,7 +45,10 @@ export interface CheckpointScheduleOptions {
   endBatch?(): void;
   /** Lowest position that an exporter still needs. */
   lowestExportedPosition(): number;
-  /** Stops a leader at once. A follower stops at its next batch, for which `appended` throws the error. */
+  /**
+   * Called when an invariant is broken, to stop a leader at once. A follower stops at its next batch, for which `appended` throws
+   * the error.
+   */
   onViolation?(error: InvariantError): void;
   /** Called when `isBehind` has become false. */
   onCaughtUp?(): void;
@@ -54,10 +57,13 @@ export interface CheckpointScheduleOptions {
 export class CheckpointSchedule {
   readonly #checkpointing: Checkpointing;
   #newest: CheckpointStatus | undefined;
-  /** Of the last checkpoint that was begun, also if it has failed. */
+  /** The position of the last checkpoint that was begun, even if that checkpoint has failed. */
   #begunPosition: number;
   #appendedBytes = 0;
-  /** A checkpoint follows it soon, because the leader compacts the log only as far as the checkpoints of all replicas allow. */
+  /**
+   * The position of the last compaction point. A checkpoint follows soon after it, because the leader compacts the log only as
+   * far as the checkpoints of all replicas allow.
+   */
   #compactionPoint = 0;
   /** The least memory that the entities have taken since the last checkpoint was begun. */
   #leastHotBytes = 0;
@@ -68,8 +74,8 @@ export class CheckpointSchedule {
   #violation: InvariantError | undefined;
 
   /**
-   * @param newest what the newest checkpoint has; from the beginning without one
-   * @param earlier resolves when nobody else takes one of the same state any more
+   * @param newest the positions of the newest checkpoint, or the start of the log if there is none
+   * @param earlier resolves when a previous schedule has finished its last checkpoint of the same state
    */
   constructor(
     private readonly options: CheckpointScheduleOptions,
@@ -138,9 +144,9 @@ export class CheckpointSchedule {
   }
 
   /**
-   * Takes one of the state as it is now, after the one that is being taken. If the newest one has it all, only the log is
-   * trimmed: exporters may have come further.
-   * @throws when it could not be written
+   * Takes a checkpoint of the current state, after any running checkpoint. If the state has not changed, this only compacts the
+   * log, because the exporters may have advanced.
+   * @throws if the checkpoint could not be written
    */
   async take(): Promise<void> {
     await this.settled();
@@ -188,7 +194,8 @@ export class CheckpointSchedule {
     try {
       await this.take();
     } catch (error) {
-      // Another broker leads, or this one has stepped down without its log, so the state is thrown away: that is no fault.
+      // This is not a failure: another broker leads, or this broker has stepped down and closed its log, so the state is
+      // discarded anyway.
       if (error instanceof LogError && (error.code === 'FENCED' || error.code === 'CLOSED')) return;
       this.options.listener.checkpointFailed(error);
     }
@@ -239,7 +246,7 @@ export class CheckpointSchedule {
     void this.takeUnasked();
   }
 
-  /** Compacts what is in a checkpoint and exported (spec 15 §5.3). */
+  /** Compacts the records that are both covered by a checkpoint and exported (spec 15 §5.3). */
   async #releaseLog(position: number, processedPosition: number): Promise<void> {
     const { log, lowestExportedPosition, runtime, listener } = this.options;
     this.#show(position, processedPosition);

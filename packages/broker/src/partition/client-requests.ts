@@ -29,7 +29,10 @@ export class ClientRequests {
   readonly #distributionWait: DistributionWait;
   readonly #resumptionWait: ResumptionWait;
   readonly #catchUp: DeploymentCatchUp;
-  /** Requests that have had to wait for the catch-up. Their ids are negative, because the core numbers requests in log order. */
+  /**
+   * The requests that are held until this partition has caught up with deployments. Their IDs are negative, because the core
+   * numbers requests in log order.
+   */
   readonly #heldRequests = new WaitingRequests();
   #lastHeldId: RequestId = 0;
 
@@ -68,7 +71,7 @@ export class ClientRequests {
         () => this.#requests.answer(result, this.leader.confirmedPosition()),
         () => undefined,
       );
-      // A query for jobs counts as demand, which a job queue may have to report.
+      // A turn is scheduled because a query for jobs counts as demand, which a job queue may have to report.
       this.leader.wake();
       return result.requestId;
     }
@@ -133,7 +136,10 @@ export class ClientRequests {
     return offer.requestId;
   }
 
-  /** Back-pressure may meet a damaged checkpoint or a broken invariant. The ended core then refuses the command. */
+  /**
+   * Offers a request to the core. The back-pressure check may hit a damaged checkpoint or a broken invariant, which ends the
+   * core, and the request is then rejected.
+   */
   #offerToCore<V extends ValueType>(request: CommandRequest<V>): Offer {
     const monotonicMs = this.runtime.monotonicMs();
     try {

@@ -1,8 +1,8 @@
 /**
- * Reads entities that have left the memory back from the checkpoint, and remembers that one could not be read.
+ * Reads evicted entities back from the checkpoint, and remembers if a read has failed.
  *
- * The engine takes every exception for a bug of its own and goes on by rejecting the command. A damaged checkpoint is no
- * bug: nothing that was decided without the entity may be kept, so the partition checks this after every turn.
+ * The engine treats every exception as its own bug, rejects the command and continues. After a failed read, however, nothing that
+ * was decided without the entity may be kept, so the partition checks for a failure after every turn.
  */
 import type { Checkpoints } from '@grevy/store';
 
@@ -11,7 +11,7 @@ export class ColdEntities {
 
   constructor(private readonly checkpoints: Checkpoints) {}
 
-  /** Why an entity could not be read; undefined while all could. */
+  /** The error of a failed read; undefined while all reads have succeeded. */
   get failure(): unknown {
     return this.#failure;
   }

@@ -31,15 +31,18 @@ const USES_DEFINITIONS: ReadonlySet<ValueType> = new Set([
 
 export interface CatchUpEvents {
   send(probe: CommandRequest): void;
-  /** The partition takes these requests although it may lack a deployment. */
+  /** Called when the catch-up times out. The partition then accepts the held requests although it may lack a deployment. */
   timedOut(): void;
 }
 
 /** A check continues after its timeout, so that requests wait only once for each outage of partition 1. */
 interface Check {
-  /** The last command that partition 1 had sent when it responded; infinite until then. */
+  /** The sequence number of the last command that partition 1 had sent when it responded; infinite until it responds. */
   awaitedSequence: number;
-  /** Counted down by the probes instead of the clock, because a process that stalls receives nothing meanwhile. */
+  /**
+   * The time left until the check times out. The probes count it down instead of the clock, because a stalled process cannot
+   * receive a response.
+   */
   remainingMs: number;
   hasRequestedRetransmission: boolean;
   timer?: Timer;
@@ -64,7 +67,7 @@ export class DeploymentCatchUp {
   /** Whether a request has to be held. Requests renew the lease early, so a steady flow of them never waits. */
   mustWait(valueType: ValueType): boolean {
     if (this.core.partitionId === DEPLOYMENT_PARTITION_ID || !USES_DEFINITIONS.has(valueType)) return false;
-    // The core rejects the request in both cases.
+    // The request need not wait, because the core rejects it in both cases.
     if (this.#isStopped || !this.core.hasDiskSpace) return false;
     const ageMs = this.runtime.monotonicMs() - this.#checkedAtMs;
     if (this.#check === undefined && ageMs >= CATCH_UP_RENEWAL_MS) {

@@ -33,9 +33,9 @@ export interface DistributionWaitEvents {
   respond(response: EngineResponse, position: number): void;
   /** Is called once for each outage of the receiving partition. */
   timedOut(receiverId: number): void;
-  /** This partition stops while responses are waiting. */
+  /** Called when this partition stops while responses are waiting. */
   interrupted(): void;
-  /** A distribution was evicted, and the checkpoint cannot be read. */
+  /** Called when an evicted distribution cannot be read from the checkpoint. */
   failed(error: unknown): void;
 }
 
@@ -47,9 +47,12 @@ interface DelayedResponse {
 }
 
 export class DistributionWait {
-  /** By the keys of their distributions. A response has the same key as its distribution. */
+  /** The delayed responses, by the key of their distribution. A response has the same key as its distribution. */
   readonly #delayed = new Map<Key, DelayedResponse>();
-  /** The distribution that has timed out, by receiver. Limited waits skip that receiver until it has acknowledged this one. */
+  /**
+   * For each receiving partition, the key of the distribution that has timed out. Limited waits skip that receiver until it
+   * acknowledges that distribution.
+   */
   readonly #overdueKeys = new Map<number, Key>();
 
   constructor(
@@ -82,7 +85,10 @@ export class DistributionWait {
     }
   }
 
-  /** Limited waits succeed, because the next leader finishes the distribution. The caller has to fail the other requests. */
+  /**
+   * Sends the responses of limited waits, because the next leader finishes their distribution. The caller has to fail the other
+   * requests.
+   */
   stop(): void {
     const limited = [...this.#delayed].filter(([, { timer }]) => timer !== undefined);
     if (limited.length > 0) this.events.interrupted();

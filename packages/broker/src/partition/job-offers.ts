@@ -14,7 +14,10 @@ import { JOB_OFFERS } from '../limits.js';
 
 interface OpenBatch {
   turns: TurnResult;
-  /** The last job that each subscription was offered. A subscription whose activation has left that job is not asked again. */
+  /**
+   * The last job that was offered to each subscription. A subscription that did not activate that job gets no further offer in
+   * this batch.
+   */
   readonly offered: Map<PollSubscription, Key | 'declined'>;
   readonly unanswered: Set<PollSubscription>;
   readonly timer: Timer;
@@ -88,7 +91,10 @@ export class JobOffers {
     if (open.unanswered.size === 0 && !open.isOverdue) this.#resume(open);
   }
 
-  /** A gateway in this thread may answer before its activation has reached the partition, which takes further promises. */
+  /**
+   * Continues the batch after a short deferral, because a gateway on this thread may respond before its activation has reached
+   * the partition.
+   */
   #resume(open: OpenBatch): void {
     this.runtime.defer(() => {
       if (this.#open === open) this.onAnswered(open.turns);

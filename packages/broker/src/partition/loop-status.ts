@@ -1,10 +1,10 @@
-/** The loop of a partition, in more detail than its broker needs. */
+/** The detailed status of a partition's loop, which the metrics read. */
 
 export interface LoopStatus {
   /** Position of the last record that was given to the log. */
   readonly appendedPosition: number;
   readonly triedAppends: number;
-  /** How often the partition had something to append and had to wait for the appends before. */
+  /** How often an append was deferred because earlier appends were still in flight. */
   readonly deferredAppends: number;
   readonly appendsInFlight: number;
   /** Commands that are not on the log yet. */
@@ -13,7 +13,7 @@ export interface LoopStatus {
   readonly scheduledCommands: Readonly<Record<string, number>>;
 }
 
-/** Of a replica that does not lead. */
+/** The loop status of a replica that does not lead. */
 export const IDLE_LOOP: LoopStatus = {
   appendedPosition: 0,
   triedAppends: 0,

@@ -1,4 +1,6 @@
-/** What a partition asks of the broker around it. All of it but the offers to subscriptions happens after the commit. */
+/**
+ * The services that a partition needs from its broker. Except for offers to subscriptions, they are called only after the commit.
+ */
 import type { JobPush, JobStreamRegistry } from '@grevy/engine';
 import type { CommandRequest } from '@grevy/protocol';
 import type { BrokerLogger } from '../broker-logger.js';
@@ -8,16 +10,16 @@ import type { PollSubscriptions } from '../poll-subscriptions.js';
 export interface PartitionContext {
   readonly logger: BrokerLogger;
   readonly jobStreams: JobStreamRegistry & { readonly subscriptions?: PollSubscriptions };
-  /** Where partitions share a thread, they may share this one, too. */
+  /** The exporter thread that the partitions of one thread may share. */
   readonly exporterThread?: ExporterThread;
   /** Aborts when a partition that is still opening is no longer wanted: it stops waiting for other brokers. */
   readonly cancelled?: AbortSignal | undefined;
   /** Called every few milliseconds while the engine computes, also in the middle of a command. */
   readonly onProgress?: (() => void) | undefined;
   jobsAvailable(jobType: string): void;
-  /** Pushes a job to its stream; when nobody takes it the broker writes YIELD. */
+  /** Pushes a job to its stream. If the stream does not accept the job, the broker writes a YIELD command. */
   pushJob(push: JobPush): void;
-  /** Brings a command to another partition; it may get lost on the way, the engine's checks send it again. */
+  /** Sends a command to another partition. The command may be lost, in which case it is sent again. */
   sendCommand(command: CommandRequest): void;
   statusChanged(): void;
 }

@@ -32,8 +32,8 @@ export function newPartitionEngine({
 }
 
 /**
- * V8 takes fields that have never changed for constant. Without this, the first checkpoint would make it discard the compiled
- * code of all tables in the middle of the work, which costs as much as thousands of instances.
+ * Runs an empty checkpoint, because V8 treats fields that have never changed as constants. Otherwise the first real checkpoint
+ * would deoptimize the code of all tables under load, which costs as much as thousands of instances.
  */
 function passEmptyCheckpoint({ tables }: EngineState): void {
   tables.beginCheckpoint();

@@ -1,5 +1,6 @@
 /**
- * A partition that another broker leads: its state follows the log, and goes on from there when this broker is to lead.
+ * A follower of a partition. It replays the log into its state, and continues with that state when this broker becomes the
+ * leader.
  */
 import type { FollowedBatch, LogCursor, LogWriter } from '@grevy/log';
 import type { CheckpointStatus } from '@grevy/management';
@@ -16,8 +17,8 @@ export class PartitionFollower {
   readonly #checkpoints: CheckpointSchedule | undefined;
 
   /**
-   * Begins with the newest checkpoint.
-   * @throws {LogError} CORRUPT when the log does not go back to it
+   * Loads the state from the newest checkpoint.
+   * @throws {LogError} CORRUPT if the log does not reach back to that checkpoint
    */
   static async load(options: PartitionOptions): Promise<PartitionFollower> {
     const { engine, coldEntities } = newPartitionEngine(options);
@@ -47,12 +48,12 @@ export class PartitionFollower {
         return replay.lastProcessedPosition;
       },
     };
-    // What is followed is durable.
+    // A follower reads only durable records, so there is nothing to wait for.
     const whenConfirmed = () => Promise.resolve();
     this.#checkpoints = new CheckpointSchedule({ ...options, checkpoints, core, whenConfirmed }, start);
   }
 
-  /** Behind the last batch that was applied. */
+  /** The log cursor after the last batch that was applied. */
   get cursor(): LogCursor {
     return this.#cursor;
   }
@@ -71,7 +72,10 @@ export class PartitionFollower {
     return this.replay.engine.state.clock.setting;
   }
 
-  /** While a checkpoint is behind, a promise that the next batch has to wait for. */
+  /**
+   * A promise that the next batch has to wait for while the state grows faster than its checkpoint is written; otherwise
+   * undefined.
+   */
   get backPressure(): Promise<void> | undefined {
     return this.#checkpoints?.isBehind === true ? this.#checkpoints.settled() : undefined;
   }
@@ -87,7 +91,10 @@ export class PartitionFollower {
     await this.#checkpoints?.take();
   }
 
-  /** Starts processing. Everything before the writer's mark must have been applied; nothing more can be. */
+  /**
+   * Becomes the leader and starts processing. All batches before the writer's initial entry must have been applied, and no more
+   * may be applied afterwards.
+   */
   lead(writer: LogWriter): Partition {
     const { options, replay, coldEntities } = this;
     const newest = this.#checkpoints?.newest;
@@ -100,13 +107,13 @@ export class PartitionFollower {
     return Partition.lead(options, coldEntities, recovered);
   }
 
-  /** Takes a last checkpoint, so that the next start reads little. Nothing more can be applied. */
+  /** Takes a last checkpoint, so that the next start replays little. No batch may be applied afterwards. */
   async close(): Promise<void> {
     await this.#checkpoints?.takeUnasked();
     await this.abandon();
   }
 
-  /** Takes no checkpoint of the state any more. Resolves when none is being written. */
+  /** Stops taking checkpoints, and resolves when any running checkpoint has ended. */
   async abandon(): Promise<void> {
     await this.#checkpoints?.abandon();
   }

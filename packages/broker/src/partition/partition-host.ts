@@ -72,7 +72,7 @@ export class PartitionHost implements PartitionPort {
     });
   }
 
-  /** Undefined while this replica follows. */
+  /** The leading partition; undefined while this replica is a follower. */
   get leader(): Partition | undefined {
     return this.#processing.leader;
   }

@@ -7,7 +7,7 @@ import type { EngineException, TurnResult } from '../core/turn.js';
 import type { Recovered } from './recovery.js';
 
 export interface CommitTiming {
-  /** From the append to its confirmation. */
+  /** The time from the append to its confirmation. */
   readonly commitMs: number;
   /** The time that the batch's responses and other side effects took. */
   readonly postCommitMs: number;
@@ -22,9 +22,9 @@ export interface CheckpointTaken {
 
 export interface PartitionListener {
   recovered(recovered: Recovered): void;
-  /** Some deployed definitions ignore a part of their model; only the first partition says so. */
+  /** Called if deployed definitions ignore a part of their model. Only partition 1 reports this. */
   readonly outdatedDefinitionsFound?: (message: string) => void;
-  /** The checkpoint had no indexes that this version can use, so the start has read all of it. */
+  /** Called if the start had to read the whole checkpoint, because the checkpoint had no indexes that this version can use. */
   readonly indexesBuilt?: () => void;
   readonly countEvent?: CountEvent;
   /** A batch is durable: exporters may read it. */
@@ -34,15 +34,15 @@ export interface PartitionListener {
   logTrimmed(durationMs: number): void;
   jobsAvailable(jobType: string): void;
   pushJob(push: JobPush): void;
-  /** A command for another partition. */
+  /** Sends a command to another partition. */
   sendCommand(command: CommandRequest): void;
-  /** A client gets the response to a change that another partition has not acknowledged. */
+  /** Called when a client gets the response to a change that another partition has not acknowledged in time. */
   distributionTimedOut?(receiverId: number): void;
-  /** The partition stops, and responds to its committed changes without waiting for the other partitions. */
+  /** Called when the partition stops, and responds to its committed changes without waiting for the other partitions. */
   distributionInterrupted?(): void;
-  /** The partition takes starts, decisions and messages although it could not catch up with partition 1. */
+  /** Called when the partition accepts starts, decisions and messages although it could not catch up with partition 1. */
   catchUpTimedOut?(): void;
-  /** Is called for each refused command. The list is empty unless the shedding of starts lasts. */
+  /** Called for each rejected command. The list is empty unless starts have been shed for some time. */
   startsShed?(processes: readonly ShedStartsStatus[]): void;
   clockChanged?(): void;
   loopStopped?(rootProcessInstanceKey: Key, errorMessage: string): void;

@@ -26,7 +26,7 @@ export interface PartitionParts<Exporters = ExportersOfPartition> {
   readonly metrics: PartitionMetrics;
   readonly context: PartitionContext;
   readonly runtime: Runtime;
-  /** The highest feature level that every broker can read; left out where no other broker reads the log. */
+  /** Returns the highest feature level that every broker can read. It is omitted if no other broker reads the log. */
   readonly clusterFeatureLevel?: () => number;
 }
 

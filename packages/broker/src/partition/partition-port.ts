@@ -16,21 +16,30 @@ export type OpenPartition = (
 export interface PartitionPort {
   readonly partitionId: number;
   readonly status: PartitionStatus;
-  /** The epoch in which this broker leads it; undefined when it does not, and where there are no other brokers. */
+  /** The epoch in which this broker leads the partition. Undefined on a follower and on a single broker. */
   readonly epoch?: number | undefined;
   /** Brings `status` up to date; only for a partition on another thread, which reports it periodically. */
   refreshStatus?(): Promise<void>;
-  /** Submits a client's command; `respond` is called once. Undefined: it was refused and has been answered. */
+  /**
+   * Submits a client's command, and calls `respond` once. Returns undefined if the command was rejected and `respond` has already
+   * been called.
+   */
   submit<V extends ValueType>(request: CommandRequest<V>, respond: Respond): RequestId | undefined;
-  /** The client of a request waits no longer. */
+  /** Drops the response to a request whose client has stopped waiting. */
   forget(requestId: RequestId): void;
-  /** Writes commands of the engine itself or of other partitions; nobody waits for them. */
+  /** Writes commands that come from the engine itself or from other partitions, and that get no response. */
   write(commands: readonly DueCommand[]): void;
   /** Takes a checkpoint now, or waits for the one that is being taken. */
   checkpoint(): Promise<void>;
-  /** Resolves when the partition acts accordingly. @throws Error when a pause cannot be stored */
+  /**
+   * Applies an operation, and resolves when it has taken effect.
+   * @throws Error when a pause cannot be stored
+   */
   operate(operation: PartitionOperation): Promise<void>;
-  /** What its log has up to a position that is durable, from the beginning. @throws Error where it is kept in memory */
+  /**
+   * Reads the log from its beginning up to a durable position.
+   * @throws Error if the log is kept in memory
+   */
   readLog(lastPosition: number): AsyncIterable<LogBatch>;
   /** The metrics that the partition counts, for a registry that adds up several of them. */
   metrics(): Promise<object[]>;

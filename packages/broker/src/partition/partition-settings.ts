@@ -1,8 +1,8 @@
 /**
- * What one partition is told when it is opened. Plain data: it is also sent to another thread.
+ * The settings with which a partition is opened. They are plain data, because they may be sent to another thread.
  *
- * Each section belongs to the part that it goes to, unchanged. A new setting is a field there, and an entry of the table
- * in `@grevy/configuration` that names it.
+ * Each section is passed unchanged to the component that owns it. To add a setting, add a field to that section and an entry to
+ * the table in `@grevy/configuration`.
  */
 import type { EngineSettings, StateSettings } from '@grevy/engine';
 import type { SegmentLogSettings, VolatileLogSettings } from '@grevy/log';
@@ -16,11 +16,11 @@ import type { CheckpointSettings } from './checkpoint-schedule.js';
 
 export interface PartitionSettings extends CommonPartitionSettings {
   readonly partitionId: number;
-  /** That of the cluster's first start. The engine learns of added partitions from its log. */
+  /** The number of partitions at the cluster's first start. The engine learns of added partitions from its log. */
   readonly partitionCount: number;
   /** Version in records, `major.minor.patch`. */
   readonly brokerVersion: string;
-  /** Undefined keeps log and state in memory. */
+  /** The partition's directories. If they are undefined, the log and the state are kept in memory. */
   readonly directories: PartitionDirectories | undefined;
   readonly exporters: readonly ExporterSpec[];
   /** Whether the clock of the partition can be moved. */
@@ -36,9 +36,9 @@ export interface CommonPartitionSettings {
   readonly state?: StateSettings;
   /** How commands are taken and processed. */
   readonly processing?: CoreSettings;
-  /** Of a partition with a directory. */
+  /** The log settings for a partition that has a directory. */
   readonly log?: SegmentLogSettings;
-  /** Of a partition without one. */
+  /** The log settings for a partition that is kept in memory. */
   readonly memoryLog?: VolatileLogSettings;
   readonly checkpoints?: CheckpointSettings;
   readonly exporting?: ExportingSettings;

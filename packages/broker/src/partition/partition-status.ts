@@ -1,4 +1,7 @@
-/** How a partition that leads is, as management endpoints and metrics show it; its exporters are told apart. */
+/**
+ * The status of a partition's leader, as management endpoints and metrics show it. The status of its exporters is reported
+ * separately.
+ */
 import type { PartitionStatus } from '@grevy/management';
 import type { Partition } from './partition.js';
 

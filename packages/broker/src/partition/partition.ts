@@ -46,7 +46,7 @@ import type { Respond } from './waiting-requests.js';
 export interface PartitionOptions {
   readonly environment: EngineEnvironment;
   readonly log: PartitionLog;
-  /** Where the log ends, if it is known: a clean restart then reads nothing of it. */
+  /** The end of the log, if it is known. A restart after a clean shutdown then does not have to read the log. */
   readonly logEnd?: LogCursor | undefined;
   readonly leader: LeaderInfo;
   /** Without checkpoints, the state is only in memory, the log is never compacted, and a restart replays the whole log. */
@@ -107,7 +107,7 @@ export class Partition {
     const partition = new Partition(options, core, coldEntities, recovered);
     options.listener.recovered(recovered);
     const warn = options.listener.outdatedDefinitionsFound;
-    // All partitions have the same definitions.
+    // Only partition 1 scans the definitions, because all partitions have the same ones.
     if (core.partitionId === 1 && warn !== undefined) {
       partition.#definitionScan = new OutdatedDefinitionScan(core.engine.state, options.runtime, warn);
     }
@@ -235,7 +235,7 @@ export class Partition {
     this.#requests.forget(requestId);
   }
 
-  /** Writes commands of the broker or of other partitions; nobody waits for them, and they may get lost. */
+  /** Writes commands of the broker or of other partitions. They get no response, and may be lost. */
   write(commands: readonly DueCommand[]): void {
     this.core.receive(commands, momentOf(this.options.runtime, this.engine));
     this.#requests.commandsReceived(commands);
@@ -304,7 +304,7 @@ export class Partition {
     });
   }
 
-  /** Refuses new commands from now on, lets those in flight end, takes a last checkpoint. */
+  /** Refuses new commands, lets the commands in flight finish, and takes a last checkpoint. */
   async close(): Promise<void> {
     await this.drain();
     // A running checkpoint must end before the replica loads its state again.
@@ -339,7 +339,8 @@ export class Partition {
       return;
     }
     this.#isAppendDeferred = false;
-    // A small batch would take the next sync alone, and the commands that arrive until then would wait for the sync after it.
+    // No turn starts while the writer is busy. Its small batch would take the next sync alone, and commands that arrive meanwhile
+    // would wait for another sync.
     if (this.#pipeline.isWriterBusy && !this.#hasBacklog) return;
     this.#isTurnScheduled = true;
     if (!this.#hasBacklog) this.#readySinceMs = this.options.runtime.monotonicMs();
@@ -357,7 +358,7 @@ export class Partition {
     this.#wake();
   }
 
-  /** An earlier alarm is kept, because it leads to another `#wake`. */
+  /** Schedules a call of `#wake`. An earlier alarm is kept, because its `#wake` sets the next alarm. */
   #setAlarm(delayMs: number): void {
     const { runtime } = this.options;
     const atMonotonicMs = runtime.monotonicMs() + delayMs;
@@ -383,7 +384,7 @@ export class Partition {
     if (this.coldEntities?.failure !== undefined) return this.#fail(this.coldEntities.failure);
     this.#hasBacklog = this.core.hasCommands;
     const endMs = runtime.monotonicMs();
-    // The wait for the answers to offers is no congestion.
+    // Waiting for the responses to job offers does not count as congestion.
     this.core.queued(extended === undefined ? this.#readySinceMs : at.monotonicMs, endMs);
     this.#readySinceMs = endMs;
     if (result.recordCount > 0) this.#offerOrAppend(result);

@@ -1,4 +1,4 @@
-/** Whether a replica processes commands. A pause, and whatever blocks writing, outlast every change of its role. */
+/** Controls whether a replica processes commands. Pauses and write blockers stay in force when the replica's role changes. */
 import type { Partition } from './partition.js';
 import { isProcessingPaused, storeProcessingPaused } from './processing-pause-file.js';
 
@@ -14,7 +14,10 @@ export class ProcessingControl {
   #leader: Partition | undefined;
   #isPaused: boolean;
 
-  /** @param directory of the partition, which keeps a pause across restarts; undefined when all is kept in memory */
+  /**
+   * @param directory the partition's directory, in which a pause is stored across restarts; undefined if everything is kept in
+   * memory
+   */
   static async open(directory: string | undefined): Promise<ProcessingControl> {
     return new ProcessingControl(directory, directory !== undefined && (await isProcessingPaused(directory)));
   }
@@ -31,12 +34,12 @@ export class ProcessingControl {
     return this.#leader;
   }
 
-  /** Whether an operator has paused it. */
+  /** Whether an operator has paused processing. */
   get isPaused(): boolean {
     return this.#isPaused;
   }
 
-  /** Whether it rejects commands, or would as the leader. */
+  /** Whether the replica rejects commands, or would reject them if it were the leader. */
   get isBlocked(): boolean {
     return this.#blockers.size > 0;
   }

@@ -1,4 +1,4 @@
-/** Whether processing of a partition is paused, kept across restarts by a file that is there or not (spec 15 §11). */
+/** Stores across restarts whether a partition's processing is paused, as the presence or absence of a file (spec 15 §11). */
 import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { systemErrorCode } from '@grevy/log';

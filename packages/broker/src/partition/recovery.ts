@@ -1,7 +1,4 @@
-/**
- * Brings a partition's state back, the newest checkpoint and then the events of the log after it, and becomes the log's
- * writer.
- */
+/** Recovers a partition's state from the newest checkpoint and the events after it, and becomes the log's writer. */
 import type { EngineState, Engine } from '@grevy/engine';
 import { LogError, type LeaderInfo, type LogCursor, type LogWriter, type PartitionLog } from '@grevy/log';
 import type { Runtime } from '@grevy/protocol';
@@ -12,29 +9,29 @@ import { readCheckpointMetadata } from './checkpoint-metadata.js';
 
 export interface RecoveryOptions {
   readonly log: PartitionLog;
-  /** Where the log ends, if it is known: spares reading it when the newest checkpoint has all of it. */
+  /** The end of the log, if it is known. The log is then not read if the newest checkpoint covers all of it. */
   readonly logEnd?: LogCursor | undefined;
   readonly checkpoints: Checkpoints | undefined;
-  /** Who the log is told to be its writer. */
+  /** The identity under which this broker becomes the log's writer. */
   readonly leader: LeaderInfo;
   readonly runtime: Pick<Runtime, 'monotonicMs'>;
 }
 
 export interface Recovered {
-  /** Has applied the whole log, and may take over. */
+  /** The replay, which has applied the whole log and can become the leader. */
   readonly replay: Replay;
   readonly writer: LogWriter;
-  /** What the newest checkpoint had; from the beginning without one. */
+  /** The positions of the newest checkpoint, or the start of the log if there is none. */
   readonly checkpoint: ReplayStart;
-  /** How long each batch of the log has taken. */
+  /** The replay time of each batch of the log. */
   readonly batchDurationsMs: readonly number[];
   /** Resolves when the checkpoint that a follower was taking has ended. */
   readonly checkpointTaken?: Promise<void> | undefined;
 }
 
 /**
- * @throws {LogError} CORRUPT when the log does not go back to the checkpoint, LOST when it ends before it, FENCED when
- * somebody else leads or the log cannot be reached
+ * @throws {LogError} CORRUPT if the log does not reach back to the checkpoint, LOST if the log ends before the checkpoint, FENCED
+ * if another broker leads or the log cannot be reached
  */
 export async function recover(engine: Engine, options: RecoveryOptions): Promise<Recovered> {
   const { log, checkpoints, leader, runtime } = options;
@@ -64,7 +61,7 @@ export async function recover(engine: Engine, options: RecoveryOptions): Promise
   }
 }
 
-/** Lets an empty state continue from the newest checkpoint. It reads all entities only if it has to build the indexes. */
+/** Loads the newest checkpoint into an empty state. All entities are read only if the indexes have to be built. */
 export function loadCheckpoint(state: EngineState, checkpoints: Checkpoints): ReplayStart {
   const { position } = checkpoints;
   if (position === 0) return FROM_THE_BEGINNING;
@@ -82,7 +79,10 @@ export function neededPosition({ position, metadata }: Checkpoints): number {
   return position === 0 ? 1 : readCheckpointMetadata(metadata).lastProcessedPosition + 1;
 }
 
-/** Before the first command that was not yet processed when the checkpoint was taken; it may lie before the checkpoint. */
+/**
+ * Returns the cursor before the first command that was unprocessed when the checkpoint was taken. The cursor may lie before the
+ * checkpoint.
+ */
 export async function firstCursor(
   { log, logEnd }: Pick<RecoveryOptions, 'log' | 'logEnd'>,
   lastProcessedPosition: number,
@@ -97,7 +97,10 @@ export async function firstCursor(
   }
 }
 
-/** The log was compacted up to a checkpoint, and that one is gone: what remains would give another state. */
+/**
+ * Builds the error for a log that was compacted up to a checkpoint that no longer exists. Replaying the remaining records would
+ * give a wrong state.
+ */
 function gap(partitionId: number, firstPosition: number, lastProcessedPosition: number): LogError {
   const checkpoint =
     lastProcessedPosition === 0

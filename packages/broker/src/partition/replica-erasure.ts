@@ -21,7 +21,7 @@ export class ReplicaErasure {
     });
   }
 
-  /** @throws with the reason while the log cannot be compacted */
+  /** @throws an error with the reason if the log cannot be compacted at present */
   async eraseLog(leader: Partition | undefined, pass: number, reservedBytes: number): Promise<void> {
     if (leader === undefined) throw new Error('The leader of the partition is changing.');
     const previous = this.#sealed;
@@ -49,7 +49,7 @@ export class ReplicaErasure {
 async function markBehindPadding(leader: Partition, paddingBytes: number): Promise<number> {
   const { maxBatchBytes } = leader.engine.environment.limits;
   const length = Math.min(PADDING_BYTES_PER_COMMAND, Math.floor(maxBatchBytes / 2));
-  // Random text also fills a file whose entries are compressed.
+  // The padding is random, so that it also fills a log file whose entries are compressed.
   for (let written = 0; written < paddingBytes; written += length)
     await mark(leader, randomBytes(length).toString('base64').slice(0, length));
   return mark(leader, '');

@@ -1,6 +1,6 @@
 /**
- * What depends on where the log of a partition is: on this disk, where its only replica always leads (`local-replica/`), or in
- * a replicated stream (`@grevy/cluster`). Everything else is the same for both, and is in `PartitionHost`.
+ * The part of a replica that depends on where its log is: on the local disk, where the only replica always leads
+ * (`local-replica/`), or in a replicated stream (`@grevy/cluster`). The common part is in `PartitionHost`.
  */
 import type { LogBatch } from '@grevy/log';
 import type { Runtime } from '@grevy/protocol';
@@ -19,11 +19,11 @@ export interface ReplicaEnvironment {
   readonly context: PartitionContext;
   readonly runtime: Runtime;
   readonly metrics: PartitionMetrics;
-  /** The replica tells it when it leads, and when nothing may be written. */
+  /** The replica reports to this object when it becomes the leader and when writing is blocked. */
   readonly processing: ProcessingControl;
 }
 
-/** @throws when it cannot be opened; nothing stays open then */
+/** @throws if the replica cannot be opened; nothing stays open then */
 export type OpenReplica = (environment: ReplicaEnvironment) => Promise<Replica>;
 
 export interface SealingSteps {
@@ -33,7 +33,7 @@ export interface SealingSteps {
 }
 
 export interface SealedLog {
-  /** Of the last compaction point. */
+  /** The position of the last compaction point. */
   readonly position: number;
   /** Compacts the log as far as its readers allow. Resolves to whether the sealed part is gone. */
   compact(): Promise<boolean>;
@@ -42,25 +42,25 @@ export interface SealedLog {
 export interface Replica {
   /** The broker that has this replica; undefined outside a cluster. */
   readonly nodeId?: number;
-  /** The epoch in which it leads; undefined where there are no other replicas. */
+  /** The epoch in which this replica leads; undefined if the partition has no other replicas. */
   readonly epoch?: number | undefined;
-  /** How it is while it does not lead; undefined for one that always leads. */
+  /** The replica's status while it is a follower; undefined for a replica that always leads. */
   readonly followerStatus?: ProcessingStatus;
-  /** Whether it is unhealthy for a reason that its processing does not know. */
+  /** Whether the replica is unhealthy for a reason that its processing status does not show. */
   readonly isHeldUp?: boolean;
   readonly exporting: Pick<
     ExporterDirector,
     'stopsCommands' | 'status' | 'operate' | 'resolveRefused' | 'metrics'
   >;
-  /** The current ones: a snapshot replaces them. */
+  /** The current checkpoint store. Installing a snapshot replaces the store. */
   readonly checkpoints: Checkpoints;
   /** Undefined unless the log is in files of this broker. */
   readonly scrubbedLog?: ScrubbedStore | undefined;
-  /** Takes a checkpoint now, and compacts the log as far as nobody needs it. */
+  /** Takes a checkpoint now, and compacts the records that are no longer needed. */
   checkpoint(): Promise<void>;
   /** Takes a checkpoint now, without a snapshot for other replicas. */
   checkpointLocally(): Promise<void>;
-  /** For the leader: ends the files that have the log so far, so that a compaction deletes them whole. */
+  /** Seals the current log files, so that a compaction can delete them completely. Only the leader calls this. */
   sealLog(steps: SealingSteps): Promise<SealedLog>;
   /** Copies the newest checkpoint into a directory, and keeps the whole log until `endBackup`. */
   beginBackup(directory: string): Promise<void>;
@@ -69,7 +69,7 @@ export interface Replica {
   readLog(lastPosition: number): AsyncIterable<LogBatch>;
   /** Stops or restarts the exporters that run on each replica; undefined where there are no other replicas. */
   setOwnExportersSuspended?(isSuspended: boolean, defersGap?: boolean): Promise<void>;
-  /** Gives those exporters the committed records without the usual delay. */
+  /** Passes the committed records to the exporters that run on each replica, without the usual delay. */
   updateOwnExporters?(): Promise<void>;
   close(): Promise<void>;
 }

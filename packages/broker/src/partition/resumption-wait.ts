@@ -8,7 +8,7 @@ import { DISTRIBUTION_TIMEOUT_MS } from '../limits.js';
 
 export interface ResumptionWaitEvents {
   respond(response: EngineResponse, position: number): void;
-  /** An entity was evicted, and the checkpoint cannot be read. */
+  /** Called when an evicted entity cannot be read from the checkpoint. */
   failed(error: unknown): void;
 }
 
@@ -36,7 +36,7 @@ export class ResumptionWait {
       response.record.intent === 'RESUMED';
     const rootKey = isResumption ? this.#runningCatchUp(response.record.key) : undefined;
     if (rootKey === undefined) return this.events.respond(response, position);
-    // The instance is resumed also while the partition of its messages is down, so the request must not fail then.
+    // The response is sent after a timeout, because the instance is resumed even if the partition of its messages is down.
     const timer = this.runtime.after(DISTRIBUTION_TIMEOUT_MS, () => this.#release(delayed));
     const delayed = { response, position, rootKey, timer };
     this.#delayed.add(delayed);
@@ -49,7 +49,7 @@ export class ResumptionWait {
       if (this.#runningCatchUp(delayed.rootKey) === undefined) this.#release(delayed);
   }
 
-  /** The resumptions succeed, because the next leader finishes their catch-ups. */
+  /** Sends all delayed responses, because the next leader finishes the catch-up of these resumptions. */
   stop(): void {
     for (const delayed of this.#delayed) this.#release(delayed);
   }

@@ -1,4 +1,4 @@
-/** Client requests whose answer is still to come, by the id under which the engine knows them. */
+/** The client requests that still wait for a response, by their request ID in the engine. */
 import { PassingValues, type CommandOutcome } from '@grevy/protocol';
 import type { EngineResponse, RequestId } from '@grevy/engine';
 
@@ -11,12 +11,12 @@ export class WaitingRequests {
     this.#waiting.add(id, respond);
   }
 
-  /** The client has given up; its answer will be dropped. */
+  /** Drops the response to a request whose client has given up. */
   forget(id: RequestId): void {
     this.#waiting.take(id);
   }
 
-  /** `position`: of the last record that is durable together with the command's. */
+  /** @param position the position of the last record that became durable together with the command's records */
   answer(response: EngineResponse, position: number): void {
     this.settle(response.requestId, outcomeOf(response, position));
   }
@@ -25,7 +25,7 @@ export class WaitingRequests {
     this.#waiting.take(id)?.(outcome);
   }
 
-  /** Answers everybody: the partition can do nothing more for them. */
+  /** Fails all waiting requests, because the partition has ended. */
   failAll(outcomeOf: (id: RequestId) => CommandOutcome): void {
     for (const id of this.#waiting.ids()) this.#waiting.take(id)?.(outcomeOf(id));
   }

@@ -1,4 +1,7 @@
-/** What makes a broker one of several. Without it, a broker has all partitions, and each has its log on this disk. */
+/**
+ * The interface that connects a broker to a cluster. Without a cluster, a broker hosts all partitions and keeps their logs on its
+ * own disk.
+ */
 import type { Stall } from '@grevy/management';
 import type { Bus, Channel, CommandTarget } from '@grevy/protocol';
 import type { ConfigurationSource } from '@grevy/scaling';
@@ -9,13 +12,13 @@ import type { StartWorker } from '../threads/partition-thread.js';
 
 /** This broker, as its cluster uses it. */
 export interface ClusteredBroker {
-  /** The way to the partitions that this broker leads. */
+  /** The bus to the partitions that this broker leads. */
   readonly bus: Bus & CommandTarget;
-  /** Offers that bus to another process at the other end of a channel, until it closes. */
+  /** Serves the broker's bus to another process over a channel, until the channel closes. */
   serve(channel: Channel): void;
-  /** The one that the broker follows. */
+  /** The cluster configuration that the broker follows. */
   readonly configuration: ConfigurationSource;
-  /** Those that are open. */
+  /** Returns the open partitions. */
   partitions(): readonly PartitionPort[];
   /** See `SyncProbe.latencyMs`. */
   readonly syncMs: () => number;
@@ -25,20 +28,28 @@ export interface ClusteredBroker {
 
 export interface BrokerCluster {
   readonly nodeId: number;
-  /** Says which replicas this broker has. Undefined for a broker without others, which keeps it in its data directory. */
+  /**
+   * The configuration that assigns replicas to this broker. Undefined for a single broker, which keeps its configuration in its
+   * data directory.
+   */
   readonly configuration?: ConfigurationSource;
-  /** The way to all partitions, wherever they are led. */
+  /** The bus to all partitions, whichever broker leads them. */
   readonly bus: Bus & CommandTarget;
   readonly links: PartitionLinks;
-  /** Whether the others can spare one more broker; undefined where the logs have no replicas. */
+  /**
+   * Returns whether this broker has caught up, so that another broker may be stopped. Undefined if the logs are not replicated.
+   */
   readonly hasCaughtUp?: () => boolean;
-  /** The partitions that cannot be served through this broker at the moment; undefined if it has all of them to itself. */
+  /**
+   * Returns the partitions that currently cannot be served through this broker. Undefined if this broker alone hosts all
+   * partitions.
+   */
   readonly stalls?: () => readonly Stall[];
   /** See `PartitionContext.onProgress`; for the partitions on the broker's own thread. */
   readonly onProgress?: () => void;
   /** Called once, before the first partition opens. */
   joined(broker: ClusteredBroker): void;
-  /** Undefined when the broker has the partitions to itself: only gateways are elsewhere. */
+  /** Opens a replicated partition. Undefined if this broker alone hosts all partitions and only gateways run elsewhere. */
   readonly openPartition?: OpenPartition;
   /** Takes the place of `openPartition` for partitions on other threads. */
   readonly openOnThreads?: (
@@ -48,7 +59,7 @@ export interface BrokerCluster {
   ) => Promise<readonly PartitionPort[]>;
   /** Called when a partition has left the running broker. */
   readonly partitionClosed?: (partitionId: number) => void;
-  /** Has all leaders give way that are not the preferred ones; undefined when there is nobody to give way to. */
+  /** Asks all leaders that are not the preferred replica to step down. Undefined if there are no other replicas. */
   readonly rebalance?: () => void;
   /** Called when the disk is almost too full for the logs, and when it has recovered; undefined where no log is shared. */
   readonly setLogCapacity?: (hasCapacity: boolean) => void;

@@ -35,7 +35,10 @@ export class HangMonitor {
     this.#silentChecks = 0;
   }
 
-  /** The response to a request to the thread, or undefined as soon as it hangs. Operators need answers most at that time. */
+  /**
+   * Resolves to the thread's response, or to undefined as soon as the thread hangs, so that operators still get a result during a
+   * hang.
+   */
   unlessHung<T>(request: () => Promise<T>): Promise<T | undefined> {
     if (this.isHung) return Promise.resolve(undefined);
     return new Promise((resolve, reject) => {
@@ -47,7 +50,7 @@ export class HangMonitor {
     });
   }
 
-  /** A thread that has ended does not hang. */
+  /** Stops monitoring, so that a thread that has ended is not reported as hung. */
   stop(): void {
     this.#timer.cancel();
     this.#silentChecks = 0;

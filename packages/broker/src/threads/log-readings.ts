@@ -1,4 +1,4 @@
-/** The log of a partition on its way to the broker's thread, for a backup: piece by piece, as fast as that asks. */
+/** Sends a partition's log to the broker's thread for a backup, one piece for each request of that thread. */
 import type { LogBatch } from '@grevy/log';
 import { LOG_PIECE_BYTES } from '../limits.js';
 import type { PartitionPort } from '../partition/partition-port.js';
@@ -6,7 +6,10 @@ import type { PartitionPort } from '../partition/partition-port.js';
 export class LogReadings {
   readonly #readings = new Map<number, AsyncIterator<LogBatch>>();
 
-  /** The next batches of a reading, which begins with its first piece; none at its end. @throws as `readLog` */
+  /**
+   * Returns the next batches of the read with the ID `reading`, or an empty list at its end. The first call starts the read.
+   * @throws as `readLog`
+   */
   async piece(reading: number, partition: PartitionPort, lastPosition: number): Promise<readonly LogBatch[]> {
     const batches = this.#readings.get(reading) ?? partition.readLog(lastPosition)[Symbol.asyncIterator]();
     this.#readings.set(reading, batches);
@@ -15,7 +18,7 @@ export class LogReadings {
       const next = await batches.next();
       if (next.done === true) break;
       const { firstPosition, lastPosition: last, epoch, batchNumber, payload } = next.value;
-      // With a view, all of its buffer would be sent.
+      // The payload is copied, because posting a view would send its whole underlying buffer.
       piece.push({ firstPosition, lastPosition: last, epoch, batchNumber, payload: new Uint8Array(payload) });
       bytes += payload.length;
     }

@@ -1,10 +1,10 @@
-/** The partitions of a thread as the bus offers them to the broker. */
+/** Exposes the partitions of a thread to the broker over the bus. */
 import type { DueCommand } from '@grevy/engine';
 import { PassedRequests, type ServedPartitions } from '@grevy/protocol';
 import type { OpenJobStreams } from '../open-job-streams.js';
 import type { PartitionPort } from '../partition/partition-port.js';
 
-/** @param partitions those that are open, by their ids */
+/** @param partitions the open partitions, by ID */
 export function servedPartitions(
   partitions: ReadonlyMap<number, PartitionPort>,
   jobStreams: OpenJobStreams,
@@ -20,7 +20,7 @@ export function servedPartitions(
     },
     forget: (requestId) => requests.forget(requestId),
     epochOf: (partitionId) => partitions.get(partitionId)?.epoch,
-    // Nobody sends a command here that is no command of the engine.
+    // The cast is safe, because only commands of the engine are posted here.
     post: (command) => partitions.get(command.partitionId)?.write([command as DueCommand]),
     openJobStream: (spec, push) =>
       jobStreams.open(spec, (job) => new Promise((resolve) => push(job, resolve))),

@@ -1,4 +1,4 @@
-/** What a thread of partitions does: it opens them, offers them on the bus to the broker, and answers its requests. */
+/** The worker side of a partition thread. It opens partitions, serves them on the bus, and responds to the broker's requests. */
 import { resourceLimits, type MessagePort } from 'node:worker_threads';
 import { BusServer } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
@@ -28,7 +28,7 @@ export class ServingThread {
   readonly #jobStreams = new OpenJobStreams();
   readonly #hosts = new Map<number, PartitionPort>();
   readonly #opening = new Map<number, AbortController>();
-  /** It has as much room for young objects as this one. */
+  /** The exporter thread, whose young generation has the same size as this thread's. */
   readonly #exporterThread = new ExporterThread({
     maxYoungGenerationSizeMb: resourceLimits.maxYoungGenerationSizeMb,
   });
@@ -39,7 +39,7 @@ export class ServingThread {
     this.#bus = new BusServer(threadChannel(port), SYSTEM_RUNTIME, served);
   }
 
-  /** Responds to the broker from now on. Call it at once: a request that arrives earlier is lost. */
+  /** Starts responding to the broker. Call this as soon as the thread starts, because earlier requests are lost. */
   serve(openPartition: OpenPartition): void {
     this.port.on('message', (message: ToPartitionThread | { readonly kind?: undefined }) => {
       if (message.kind !== 'request') return;
@@ -141,7 +141,7 @@ export class ServingThread {
         return undefined;
       case 'close':
         await host.close();
-        // The last answers arrive before the news that it is closed.
+        // The bus is flushed so that the last responses reach the broker before the confirmation that the partition is closed.
         this.#bus.flush();
         return undefined;
     }

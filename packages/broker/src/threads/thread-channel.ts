@@ -1,6 +1,4 @@
-/**
- * The bus between two threads: bytes on a port that carries other messages as well, so that all of them stay in order.
- */
+/** The bus channel between two threads. Its packets share a port with the other messages, so that all of them stay in order. */
 import type { MessagePort, Worker } from 'node:worker_threads';
 import type { Channel } from '@grevy/protocol';
 
@@ -14,7 +12,7 @@ export function threadChannel(port: MessagePort | Worker): Channel {
       });
     },
     onClosed: (listener) => {
-      // An exiting thread says with which code, which is none of the listener's business.
+      // The wrapper keeps the thread's exit code from being passed to the listener.
       port.once('close' in port ? 'close' : 'exit', () => listener());
     },
   };

@@ -1,6 +1,6 @@
 /**
- * What a broker and a thread of its partitions tell each other besides the packets of the bus, which are bytes. Messages of
- * other kinds may share the port.
+ * The messages between a broker and a partition thread, apart from the binary packets of the bus. Messages of other kinds may
+ * share the port.
  */
 import type { LogBatch } from '@grevy/log';
 import type { PartitionOperation } from '@grevy/management';
@@ -8,10 +8,10 @@ import type { BrokerLogger } from '../broker-logger.js';
 import type { PartitionPort } from '../partition/partition-port.js';
 import type { PartitionSettings } from '../partition/partition-settings.js';
 
-/** What the broker wants of a partition; each is answered. */
+/** A request from the broker to an open partition. Each request gets a response. */
 export type PartitionRequest =
   | { readonly kind: 'operate'; readonly operation: PartitionOperation }
-  /** The number tells the readings of a thread apart. */
+  /** `reading` identifies one of the log reads that are in progress on the thread. */
   | { readonly kind: 'read-log'; readonly reading: number; readonly lastPosition: number }
   | { readonly kind: 'end-reading'; readonly reading: number }
   | { readonly kind: 'checkpoint' | 'status' | 'metrics' | 'close' };
@@ -29,16 +29,16 @@ export interface Answer {
 
 export interface ToPartitionThread {
   readonly kind: 'request';
-  /** The answer has the same number. */
+  /** The request's ID, which the response repeats. */
   readonly id: number;
   readonly partitionId: number;
   readonly request: PartitionRequest | OpeningRequest;
 }
 
-/** How a partition was when its thread last said so. */
+/** The status of a partition as its thread last reported it. */
 export type ReportedStatus = Pick<PartitionPort, 'status' | 'epoch'>;
 
-/** By the id of the partition. */
+/** The reported statuses, by partition ID. */
 export type Statuses = ReadonlyMap<number, ReportedStatus>;
 
 export type FromPartitionThread =

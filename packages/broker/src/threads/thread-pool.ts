@@ -5,8 +5,8 @@ import { PartitionThread, type StartWorker, type ThreadDependencies } from './pa
 import { limitsOfThreadFor } from './young-generation.js';
 
 /**
- * One for each core but the gateway's. Beside replicas, `nats-server` needs a core as well: on two, they stay on the broker's
- * thread (ADR 26).
+ * Returns the default number of partition threads: one per core, leaving one core for the gateway. With replication,
+ * `nats-server` needs a core too, so on two cores the partitions stay on the broker's thread (ADR 26).
  */
 export function usualThreads(cores: number, isReplicated: boolean): number {
   const others = Math.ceil(cores) - 1;
@@ -15,9 +15,9 @@ export function usualThreads(cores: number, isReplicated: boolean): number {
 }
 
 export interface ThreadAssignment {
-  /** How many partitions the broker has with this one. */
+  /** The number of the broker's partitions, including the partition that is being opened. */
   readonly hostedCount: number;
-  /** By default, the logs of the partitions are on this disk. */
+  /** Starts the worker thread. The default thread runs partitions whose logs are on the local disk. */
   readonly startWorker: StartWorker | undefined;
   readonly cancelled: AbortSignal | undefined;
 }
@@ -30,7 +30,7 @@ export class ThreadPool {
     private readonly dependencies: ThreadDependencies,
   ) {}
 
-  /** Opens it on a new thread while there may be more, and otherwise on the one with the fewest partitions. */
+  /** Opens a partition on a new thread while `maxThreads` allows it, and otherwise on the thread with the fewest partitions. */
   open(settings: PartitionSettings, assignment: ThreadAssignment): Promise<PartitionPort> {
     this.#threads = this.#threads.filter(({ isInUse }) => isInUse);
     const thread =

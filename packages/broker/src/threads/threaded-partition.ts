@@ -19,17 +19,17 @@ const INTERNAL_TENANTS: readonly string[] = [DEFAULT_TENANT_ID];
 
 let lastReading = 0;
 
-/** The way to the thread, which other partitions may share. */
+/** A partition's connection to its thread. Other partitions may share that thread. */
 export interface ThreadLink {
   readonly bus: BusClient;
   ask(request: PartitionRequest): Promise<Answer>;
-  /** Closes the partition, and the thread with its last one. */
+  /** Closes the partition, and also ends the thread if this was its last partition. */
   close(): Promise<void>;
 }
 
 export class ThreadedPartition implements PartitionPort {
   readonly #hangs: HangMonitor;
-  /** They stand in while the thread hangs, so that counters do not vanish. */
+  /** The last reported metrics. They are returned while the thread hangs, so that counters do not vanish. */
   #lastMetrics: object[] = [];
 
   constructor(
@@ -61,7 +61,7 @@ export class ThreadedPartition implements PartitionPort {
     if (changed) this.context.statusChanged();
   }
 
-  /** It was closed, or its thread has ended. */
+  /** Called when the partition was closed or its thread has ended. */
   ended(): void {
     this.#hangs.stop();
     this.statusIs({ status: { ...this.status, health: 'DEAD' } });

@@ -1,4 +1,4 @@
-/** Memory for the young objects of a thread that works for several partitions. */
+/** Sizes V8's young generation for a thread that runs several partitions. */
 import type { ResourceLimits } from 'node:worker_threads';
 import { MAX_YOUNG_MB_OF_THREAD, YOUNG_MB_PER_PARTITION } from '../limits.js';
 
