@@ -1,6 +1,7 @@
 /**
- * The first broker notes the number of brokers, partitions and replicas with which a cluster is created. Until the cluster has
- * changed, a member with others is refused: it would look for partitions where they are not, or found new ones beside them.
+ * The first broker writes the bootstrap record: the number of brokers, partitions and replicas with which the cluster is created.
+ * Until the cluster has changed, a member with different numbers is refused, because it would look for partitions on the wrong
+ * brokers or create duplicates.
  */
 import { headers, type NatsConnection } from '@nats-io/transport-node';
 import { channelPrefix } from './cluster-channel.js';
@@ -27,15 +28,18 @@ import {
 
 export interface BootstrapOptions extends WaitingOptions {
   readonly connection: NatsConnection;
-  /** Keeps the note. */
+  /** The stream that contains the bootstrap record. */
   readonly stream: string;
   readonly subject: string;
-  /** Creates the stream if it is not there; undefined for a broker without a replica of it, which waits for the others. */
+  /**
+   * Creates the stream if it does not exist. Undefined for a broker without a replica of the stream, which waits for the other
+   * brokers to create it.
+   */
   readonly ensureStream: (() => Promise<void>) | undefined;
 }
 
 /**
- * Waits for the majority that knows it.
+ * Throws if the bootstrap record differs from this broker's settings. Waits for a majority of the record's stream.
  * @throws {ClusterError} SETTINGS, CLOSED
  */
 export async function refuseOtherSettings(own: ClusterDimensions, options: BootstrapOptions): Promise<void> {
@@ -47,7 +51,7 @@ export async function refuseOtherSettings(own: ClusterDimensions, options: Boots
       if (present !== undefined) return present;
       if (ensureStream === undefined) throw new Error('the cluster has not been created yet');
       await ensureStream();
-      // Two may come here at once. Only the first one writes, and both read.
+      // Two brokers may get here at once. Only the first write succeeds, and both then read the stored record.
       await writeFirst(connection, subject, own);
       return readNote(connection, stream, subject);
     },
@@ -77,7 +81,10 @@ export function clusterExistsError({ clusterName, directory, existingNats }: Clu
   );
 }
 
-/** Each partition has the note, since the replicas of another one may be down. */
+/**
+ * Returns the location of a partition's bootstrap record. Every partition has a copy, because the replicas of any other partition
+ * may be down.
+ */
 export function bootstrapRecordOf(
   clusterName: string,
   partitionId: number,
@@ -89,7 +96,7 @@ export function bootstrapRecordOf(
 }
 
 /**
- * What the cluster was created with; undefined when no replica says it. The note never changes, so one replica is enough, and
+ * Reads the bootstrap record, or returns undefined if no replica has it. The record never changes, so one replica is enough, and
  * neither a majority nor JetStream on this machine is needed.
  */
 export function readFromAnyReplica(
@@ -112,7 +119,7 @@ export function readFromAnyReplica(
   return Promise.any(answers).catch(() => undefined);
 }
 
-/** Asks the leader of the stream. Undefined when there is none. */
+/** Reads the bootstrap record from the stream's leader. Returns undefined if there is no record. */
 export async function readNote(
   connection: NatsConnection,
   stream: string,

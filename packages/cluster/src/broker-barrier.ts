@@ -13,12 +13,12 @@ export interface BrokerBarrierOptions {
   readonly nodeId: number;
   readonly cluster: Pick<Cluster, 'channel' | 'configuration'>;
   readonly runtime: Runtime;
-  /** Is told now and then which brokers are missing. */
+  /** Called periodically with a message that names the missing brokers. */
   readonly report: (text: string) => void;
 }
 
 export class BrokerBarrier {
-  /** By node id. */
+  /** The step that each broker has reached, by node ID. */
   readonly #steps = new Map<number, number>();
   readonly #unsubscribe: () => void;
   #step = 0;
@@ -51,7 +51,7 @@ export class BrokerBarrier {
     });
   }
 
-  /** Takes a moment, because the others have to hear of this broker's last step as well. */
+  /** Keeps announcing for `GONE_AFTER_MS` before it closes, so that the other brokers learn of this broker's last step. */
   async close(): Promise<void> {
     await sleep(this.options.runtime, GONE_AFTER_MS);
     this.#timer?.cancel();

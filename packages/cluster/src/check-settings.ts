@@ -1,4 +1,4 @@
-/** Refuses settings with which a cluster could not start, or would let strangers in. */
+/** Rejects settings with which a cluster could not start, or would be open to unauthorized processes. */
 import { BlockList, isIP } from 'node:net';
 import { hostname, networkInterfaces } from 'node:os';
 import { MAX_REPLICATION_FACTOR } from '@grevy/scaling';
@@ -35,7 +35,7 @@ export function checkSettings(settings: ClusterSettings, ownAddresses = addresse
   checkMemberSettings(settings, ownAddresses);
 }
 
-/** What works, and does not do what it looks like. */
+/** Returns a warning if the replication factor is even, which works but adds no fault tolerance. */
 export function warningOf({ replicationFactor }: ClusterSettings): string | undefined {
   if (replicationFactor % 2 === 1) return undefined;
   return (
@@ -44,7 +44,10 @@ export function warningOf({ replicationFactor }: ClusterSettings): string | unde
   );
 }
 
-/** The others dial the address that a process advertises, so on loopback only those of the same machine reach it. */
+/**
+ * Returns a warning if this process listens on loopback although it has remote contact points, because other machines could not
+ * connect to it.
+ */
 export function loopbackWarningOf(settings: Omit<MemberSettings, 'directory'>): string | undefined {
   const { internalApi, initialContactPoints } = settings;
   const remote = initialContactPoints.find((point) => point.trim() !== '' && !LOOPBACK.test(point.trim()));
@@ -56,7 +59,10 @@ export function loopbackWarningOf(settings: Omit<MemberSettings, 'directory'>): 
   );
 }
 
-/** What holds for brokers and gateways alike. @throws {ClusterError} SETTINGS */
+/**
+ * Checks the settings that brokers and gateways have in common.
+ * @throws {ClusterError} SETTINGS
+ */
 export function checkMemberSettings(
   settings: Omit<MemberSettings, 'directory'>,
   ownAddresses = addressesOfMachine(),
@@ -70,7 +76,7 @@ function refuse(problem: string | undefined): void {
 
 function problemOfBroker(settings: ClusterSettings): string | undefined {
   const { nodeId, clusterSize, replicationFactor, existingNats } = settings;
-  // In a cluster, a broker with a higher id waits until it is added.
+  // A node ID beyond the cluster size is invalid only for a single broker. In a cluster, such a broker waits until it is added.
   const isAlone = clusterSize === 1 && existingNats === undefined;
   if (nodeId < 0 || (isAlone && nodeId > 0)) {
     return `Node id ${nodeId} needs to be non negative and smaller then cluster size ${clusterSize}.`;
@@ -91,7 +97,7 @@ function problemOfMember(
   if (!/^[A-Za-z0-9_-]+$/.test(clusterName)) {
     return `Cluster name '${clusterName}' may contain letters, digits, '-' and '_' only.`;
   }
-  // Who may join is up to that NATS then.
+  // An external NATS does its own authentication, so the secret is not checked.
   if (existingNats !== undefined) return undefined;
   if (secret !== undefined && secret.length < MIN_SECRET_LENGTH) {
     return `The secret of the cluster has ${secret.length} characters, it needs at least ${MIN_SECRET_LENGTH}.`;
@@ -108,7 +114,10 @@ function problemOfMember(
   return undefined;
 }
 
-/** A name counts as public, since what it stands for may change. That of the machine may stand for any of its addresses. */
+/**
+ * Whether the host is reachable only from private networks. A DNS name counts as public, because its address may change. The
+ * machine's own name may resolve to any of its addresses.
+ */
 function listensPrivately(host: string, ownAddresses: readonly string[]): boolean {
   if (host === 'localhost') return true;
   return ['0.0.0.0', '::', hostname()].includes(host) ? ownAddresses.every(isPrivate) : isPrivate(host);

@@ -1,6 +1,6 @@
 /**
- * Broker 0 bootstraps a cluster by writing the first bootstrap note, and brokers without data wait for that. Until then, broker 0 can
- * fill the streams with the data of a single broker, and nobody else touches them (ADR 163).
+ * Broker 0 bootstraps a cluster by writing the first bootstrap record, and brokers without data wait for that record. Until then,
+ * broker 0 can fill the streams with the data of a single broker, and no other broker uses them (ADR 163).
  */
 import { brokerOf, hasChanged } from '@grevy/scaling';
 import type { NatsConnection } from '@nats-io/transport-node';
@@ -21,7 +21,10 @@ import { untilAnswered, type WaitingOptions } from './jetstream/until-answered.j
 import { hasSharedPositions } from './replicas/shared-positions.js';
 import { JetStreamPartitionMetadata, metadataSubject } from './snapshots/partition-metadata.js';
 
-/** Every single broker has this node id, and it holds partition 1 of every new cluster. */
+/**
+ * The node ID of the broker that bootstraps a cluster. Every single broker has this ID, and this broker has partition 1 in every
+ * new cluster.
+ */
 export const BOOTSTRAP_NODE_ID = 0;
 
 export interface ClusterBootstrapOptions extends WaitingOptions {
@@ -30,8 +33,9 @@ export interface ClusterBootstrapOptions extends WaitingOptions {
 }
 
 /**
- * For a broker without data. Afterwards it has the configuration with which the cluster was bootstrapped, or a later one.
- * @throws {ClusterError} SETTINGS when broker 0 would bootstrap the cluster on a part of somebody's data, CLOSED
+ * Makes a broker without data wait until the cluster is bootstrapped. Afterwards the broker has the bootstrap configuration or a
+ * later one.
+ * @throws {ClusterError} SETTINGS if broker 0 would bootstrap the cluster on partially imported data, CLOSED
  */
 export async function untilBootstrapped(
   settings: ClusterSettings,
@@ -39,7 +43,7 @@ export async function untilBootstrapped(
 ): Promise<void> {
   const { connection, configuration } = options;
   const { nodeId } = settings;
-  // Whoever is no member was admitted by a cluster that exists.
+  // There is nothing to wait for: a broker that is not a member can only have been admitted by an existing cluster.
   if (brokerOf(configuration.current, nodeId) === undefined || hasChanged(configuration.current)) return;
   if (nodeId === BOOTSTRAP_NODE_ID)
     return untilAnswered(
@@ -56,7 +60,10 @@ export async function untilBootstrapped(
   await untilAnswered(`broker ${BOOTSTRAP_NODE_ID} to bootstrap the cluster`, attempt, options);
 }
 
-/** An import begins with the positions of the exporters, which no replica writes before the bootstrap note. */
+/**
+ * Throws if the streams contain an unfinished import. An import first writes the exporters' positions, which no replica writes
+ * before the bootstrap record exists.
+ */
 async function refusePartialImport(
   { clusterName, existingNats }: ClusterSettings,
   connection: NatsConnection,
@@ -92,7 +99,7 @@ export function deletePartialImport(
     const withoutNote: number[] = [];
     for (let partitionId = 1; partitionId <= partitionsCount; partitionId++) {
       const { stream, subject } = bootstrapRecordOf(clusterName, partitionId);
-      // "Not found" proves nothing, so only a stream that is there without the note allows a deletion.
+      // A "not found" response is unreliable, so streams are deleted only if one is seen to exist without the bootstrap record.
       if (!(await exists(stream))) continue;
       if ((await readNote(connection, stream, subject)) !== undefined) throw clusterExistsError(settings);
       withoutNote.push(partitionId);

@@ -4,37 +4,40 @@ import { errors } from '@nats-io/transport-node';
 import { messageOf } from '@grevy/protocol/message-of';
 import { subscribeLasting } from './nats/lasting-subscription.js';
 
-/** Status of what the server answers in place of a subscriber. */
+/** The status with which the NATS server responds if a subject has no subscriber. */
 export const NO_RESPONDERS = 503;
 
 export interface ReceivedMessage {
   readonly bytes: Uint8Array;
-  /** Behind the subject that was subscribed, where that ends with `>`. */
+  /** The part of the subject after the subscribed prefix, if the subscription ends with the wildcard `>`. */
   readonly subject: string;
-  /** Nobody has got what was published with this subject as `undelivered`. */
+  /**
+   * Whether this is the notice that a message had no subscriber. The notice arrives on the subject that was passed to `publish`
+   * as `undelivered`.
+   */
   readonly isUndelivered?: boolean;
-  /** Does nothing when the sender does not wait for an answer. */
+  /** Sends a response. Does nothing if the sender does not expect one. */
   answer(bytes: Uint8Array): void;
 }
 
 export type ChannelAnswer =
   | { readonly kind: 'answer'; readonly bytes: Uint8Array }
-  /** Nobody has subscribed: it was not sent. */
+  /** The subject has no subscriber, so the request was certainly not delivered. */
   | { readonly kind: 'nobody' }
-  /** It may have arrived. */
+  /** No response has come, but the request may have been delivered. */
   | { readonly kind: 'unknown'; readonly why: string };
 
 export interface ClusterChannel {
-  /** @param undelivered subject under which the sender hears that nobody has subscribed */
+  /** @param undelivered the subject on which the sender is notified if the message has no subscriber */
   publish(subject: string, bytes: Uint8Array, undelivered?: string): void;
-  /** Writes the published messages now, instead of when the running code has returned. Undefined without a buffer. */
+  /** Sends the buffered messages now, instead of after the current task. Undefined if the channel has no buffer. */
   flush?(): void;
   request(subject: string, bytes: Uint8Array, timeoutMs: number): Promise<ChannelAnswer>;
   /** @returns a function that ends the subscription */
   subscribe(subject: string, listener: (message: ReceivedMessage) => void): () => void;
 }
 
-/** In front of everything that belongs to a cluster. */
+/** Returns the prefix of all subjects that belong to a cluster. */
 export function channelPrefix(clusterName: string): string {
   return `grevy.${clusterName}.`;
 }
@@ -46,7 +49,10 @@ interface SharedSubscription {
 
 /** @param prefix keeps clusters on one NATS apart; subjects are relative to it */
 export function natsChannel(connection: NatsConnection, prefix: string): ClusterChannel {
-  /** By subject: what several parts of this process listen to comes once. */
+  /**
+   * The subscriptions by subject. Listeners of the same subject share a subscription, so that this process receives each message
+   * only once.
+   */
   const shared = new Map<string, SharedSubscription>();
 
   const share = (subject: string): SharedSubscription => {
@@ -96,8 +102,9 @@ export function natsChannel(connection: NatsConnection, prefix: string): Cluster
 }
 
 /**
- * The client throws when it is closed, or has reconnected to a server with a smaller `max_payload`. Such a message is lost like
- * any other, which the protocols on this channel cope with; senders are timers and listeners that could not handle an error.
+ * Sends a message and ignores errors. The client throws if it is closed, or has reconnected to a server with a smaller
+ * `max_payload`. The protocols on this channel tolerate lost messages, whereas the senders are timers and listeners that cannot
+ * handle an error.
  */
 function sendOrDrop(send: () => unknown): void {
   try {

@@ -3,15 +3,15 @@
 export type ClusterErrorCode =
   /** The settings cannot work. */
   | 'SETTINGS'
-  /** There is no `nats-server`, or too old a one. */
+  /** The `nats-server` program is missing or too old. */
   | 'NO_SERVER'
   /** The `nats-server` ended before it was ready. */
   | 'SERVER_FAILED'
-  /** A stream is there with another configuration. */
+  /** A stream already exists with a different configuration. */
   | 'OTHER_STREAM'
-  /** A log is gone that this broker has the state of. */
+  /** This broker has the state of a partition whose log is gone. */
   | 'LOST_LOG'
-  /** Another broker runs a version from which no rolling upgrade leads to this one. */
+  /** Another broker runs a version that is too old for a rolling upgrade to this version. */
   | 'SKIPPED_VERSION'
   /** A broker does not answer a request. */
   | 'UNREACHABLE'

@@ -2,47 +2,53 @@
 
 /** The settings that brokers and gateways have in common. */
 export interface MemberSettings {
-  /** Letters, digits, '-' and '_'. */
+  /** The cluster's name, which may contain letters, digits, '-' and '_'. */
   readonly clusterName: string;
-  /** `host:port` of brokers; some are enough. */
+  /** The addresses of brokers as `host:port`. The list need not include all brokers. */
   readonly initialContactPoints: readonly string[];
-  /** Where the others reach this process: the only port that is open between machines. */
+  /** The address at which other processes reach this process. It is the only port that is open between machines. */
   readonly internalApi: {
     readonly host: string;
     readonly port: number;
-    /** `host:port`, if it differs from where it listens. */
+    /** The `host:port` that other processes dial, if it differs from the listening address. */
     readonly advertised?: string;
   };
-  /** The same text on all brokers and gateways. Without one, everybody who reaches the internal port can join. */
+  /** The secret that all brokers and gateways share. Without a secret, anyone who can reach the internal port can join. */
   readonly secret?: string;
   /** Where `secret` was read from. New content of the file starts a rotation to it. */
   readonly secretFile?: string;
-  /** The cluster switches to it once all brokers and gateways have it (ADR 163). */
+  /** The new secret, to which the cluster switches once all brokers and gateways have it (ADR 163). */
   readonly nextSecret?: string;
-  /** Keeps the routes of a restored installation apart (ADR 76). It comes from the data or the contact points, never from a setting. */
+  /**
+   * The ID that separates a restored installation's routes from those of its original (ADR 76). It comes from the data or the
+   * contact points, never from a setting.
+   */
   readonly restoreId?: string | undefined;
-  /** TLS between the processes of the cluster; without it everybody on the way can read along. */
+  /** The TLS settings for traffic between the cluster's processes. Without them, that traffic is not encrypted. */
   readonly tls?: ClusterTls;
   /** Largest message in bytes. */
   readonly maxMessageSize: number;
-  /** Directory for everything that the process keeps of the cluster. */
+  /** The directory for all cluster data of this process. */
   readonly directory: string;
-  /** Path of the `nats-server` program; it is looked for when undefined. */
+  /** The path of the `nats-server` program. If it is undefined, the program is searched on the PATH. */
   readonly natsServer?: string;
-  /** With it, no `nats-server` is started, and nothing listens on the internal port. */
+  /** An external NATS to connect to. If it is set, no `nats-server` is started, and nothing listens on the internal port. */
   readonly existingNats?: ExistingNats;
 }
 
-/** A NATS that somebody else runs. */
+/** The settings for an external NATS, which Grevy does not start or manage. */
 export interface ExistingNats {
   /** The URLs of the NATS servers, such as `nats://host:4222`; at least one. */
   readonly urls: readonly string[];
   readonly login: NatsLogin;
-  /** PEM file of those whose certificates are trusted; it asks for TLS. */
+  /** A PEM file with the trusted certificate authorities. Setting it enables TLS. */
   readonly caFile?: string | undefined;
   /** Replicas of each stream; the replication factor by default. */
   readonly replicas?: number | undefined;
-  /** How it is known that its servers write to disk before they confirm: a user of the system account asks them, or the operator says so. */
+  /**
+   * How the broker learns that the NATS servers sync to disk before they acknowledge: it queries them with a login of the system
+   * account, or relies on the operator's promise.
+   */
   readonly syncs: { readonly kind: 'asked'; readonly login: NatsLogin } | { readonly kind: 'promised' };
 }
 
@@ -52,12 +58,12 @@ export type NatsLogin =
   | { readonly kind: 'credentials'; readonly file: string };
 
 export interface ClusterSettings extends MemberSettings {
-  /** From 0; it must never change for a data directory. */
+  /** The broker's ID, counted from 0. It must never change for a data directory. */
   readonly nodeId: number;
   readonly clusterSize: number;
   readonly partitionsCount: number;
   readonly replicationFactor: number;
-  /** The broker has the data of a single broker, which only a new cluster can take (ADR 163). */
+  /** Whether the broker brings the data of a single broker, which only a new cluster can import (ADR 163). */
   readonly bringsData?: boolean;
 }
 

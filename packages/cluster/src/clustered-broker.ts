@@ -1,4 +1,4 @@
-/** What a broker shares with the others of its cluster, and the way to them: over NATS, or in a simulation. */
+/** Connects a broker to the other brokers of its cluster, over NATS or in a simulation. */
 import { BrokerPresence } from './bus/broker-presence.js';
 import { BrokerRequests } from './bus/broker-requests.js';
 import { ClusterBus } from './bus/cluster-bus.js';
@@ -19,7 +19,7 @@ import { ReplicaSet } from './roles/replica-set.js';
 import type { ReplicaThreads } from './threads/replica-threads.js';
 
 export interface ClusteredBrokerOptions extends Pick<ReplicaDependencies, 'mayJoin' | 'openDisk'> {
-  /** Is closed with it. */
+  /** The connection to the cluster, which is closed together with the broker. */
   readonly cluster: ReplicaDependencies['cluster'] &
     Pick<Cluster, 'channel' | 'close'> &
     Partial<Pick<Cluster, 'hasCaughtUp' | 'keepReplicas' | 'streams' | 'appliedVersion' | 'storeReports'>> & {
@@ -27,11 +27,11 @@ export interface ClusteredBrokerOptions extends Pick<ReplicaDependencies, 'mayJo
     };
   readonly settings: Pick<ClusterSettings, 'nodeId'>;
   readonly broker: JoiningBroker;
-  /** Tells the starts of a broker apart: letters and digits. */
+  /** A unique ID for this start of the broker, made of letters and digits. */
   readonly member: string;
   /** See `MembershipOptions.hasAlerts`. */
   readonly hasAlerts: boolean;
-  /** Without them, replicas stay on the broker's thread. */
+  /** The threads for replicas. If this is undefined, replicas run on the broker's thread. */
   readonly threads?: ReplicaThreads | undefined;
 }
 

@@ -1,4 +1,4 @@
-/** The way of a gateway without a broker to all partitions: over NATS, or in a simulation. */
+/** Connects a standalone gateway to all partitions, over NATS or in a simulation. */
 import type { BrokerLogger } from '@grevy/broker';
 import { ProgressMonitor } from '@grevy/management';
 import type { Bus, CommandTarget, Runtime } from '@grevy/protocol';
@@ -15,13 +15,13 @@ export interface ClusteredGateway {
   readonly bus: Bus & CommandTarget;
   readonly requests: BrokerRequests;
   readonly progress: Pick<ProgressMonitor, 'isReady' | 'stalls'>;
-  /** Has all leaders give way that are not the preferred ones. */
+  /** Asks all leaders that are not the preferred replica to step down. */
   rebalance(): void;
   close(): void;
 }
 
 export interface ClusteredGatewayOptions {
-  /** Tells processes apart: letters and digits. */
+  /** A unique ID for this process, made of letters and digits. */
   readonly member: string;
   readonly channel: ClusterChannel;
   readonly runtime: Runtime;

@@ -1,4 +1,4 @@
-/** A gateway without a broker joins a cluster: it holds no logs, and finds the leaders of the partitions by itself. */
+/** Joins a standalone gateway to a cluster. The gateway stores no logs, and discovers the leaders of the partitions by itself. */
 import { randomBytes } from 'node:crypto';
 import type { BrokerLogger } from '@grevy/broker';
 import type { Bus, CommandTarget, Runtime } from '@grevy/protocol';
@@ -21,11 +21,11 @@ export { ClusterError } from './cluster-error.js';
 export type { NatsReport };
 
 export interface GatewayMembership {
-  /** The way to all partitions. */
+  /** The bus to all partitions. */
   readonly bus: Bus & CommandTarget;
   readonly requests: BrokerRequests;
   readonly progress: ClusteredGateway['progress'];
-  /** Has all leaders give way that are not the preferred ones. */
+  /** Asks all leaders that are not the preferred replica to step down. */
   readonly rebalance: () => void;
   readonly natsReport: () => Promise<NatsReport>;
   close(): Promise<void>;
@@ -34,8 +34,8 @@ export interface GatewayMembership {
 type GatewaySettings = Omit<MemberSettings, 'directory'> & { readonly memberId: string };
 
 /**
- * @param logger is told why brokers do not let it join, if they do not
- * @param stopped ends the wait for a NATS that somebody else runs
+ * @param logger gets the reason if the brokers refuse this gateway
+ * @param stopped ends the wait for an external NATS
  * @throws {ClusterError} SETTINGS, NO_SERVER, SERVER_FAILED, CLOSED
  */
 export async function joinAsGateway(
@@ -55,7 +55,8 @@ export async function joinAsGateway(
     waiting.onWaiting(reason);
   });
   const channel = natsChannel(nats.connection, channelPrefix(settings.clusterName));
-  // A gateway starts without waiting for brokers and has no data to protect, so it only logs the error.
+  // A gateway only logs an error about a broker that is too old, because it starts without waiting for brokers and has no data to
+  // protect.
   new UpgradeWindow(channel, runtime, logger);
   const gateway = clusteredGateway({ member, channel, runtime, logger, refusal: () => refusal });
   // Once a broker has been heard, an earlier refusal does not explain a later outage.
@@ -85,7 +86,7 @@ async function natsOfGateway(
   }
   const { path: directory, remove: removeDirectory } = await createGatewayDirectory(waiting.runtime);
   try {
-    // The name may be that of another gateway.
+    // The member ID makes the server's name unique, because another gateway may have the same `memberId` setting.
     const role = { name: `gateway-${settings.memberId}-${member}`, tags: [], hasStreams: false, brokers: 0 };
     const own = { ...settings, directory };
     const restoreId = installationOf(await readGreetings(own, waiting.runtime))?.restoreId;

@@ -1,4 +1,4 @@
-/** A broker becomes one of several, with a `nats-server` beside it. */
+/** Joins a broker to a cluster, with a `nats-server` beside the broker. */
 import { randomBytes } from 'node:crypto';
 import { loopbackWarningOf, warningOf } from './check-settings.js';
 import { ClusterError } from './cluster-error.js';
@@ -15,8 +15,8 @@ import { ReplicaThreads } from './threads/replica-threads.js';
 import { UpgradeWindow } from './upgrade-window.js';
 
 /**
- * Starts the `nats-server` beside the broker and waits for its admission, at the first start of a cluster for all brokers. The
- * partitions that it opens then wait for their majority.
+ * Starts the `nats-server` beside the broker and waits for its admission. At a cluster's first start, that means waiting for all
+ * brokers. The partitions later wait for their own majorities.
  * @throws {ClusterError} SETTINGS, NO_SERVER, SERVER_FAILED, SKIPPED_VERSION
  */
 export async function joinCluster(settings: ClusterSettings, broker: JoiningBroker): Promise<JoinedCluster> {
@@ -45,7 +45,8 @@ export async function joinCluster(settings: ClusterSettings, broker: JoiningBrok
   logMembership(cluster.configuration, settings, logger);
   const partitionIds = partitionsToOpen(cluster.configuration.current, nodeId);
   const nodeIds = new NodeIds({ nodeId, member, channel: cluster.channel, runtime });
-  // Other brokers are checked when they open their logs. A joining replica may be cancelled before it gets that far.
+  // Brokers with active partitions are checked when they open their logs. This broker is checked here, because a joining replica
+  // may be cancelled before it opens its log.
   if (activePartitionsOf(cluster.configuration.current, nodeId).length === 0) {
     try {
       await cluster.refuseOtherSettings();
@@ -59,10 +60,11 @@ export async function joinCluster(settings: ClusterSettings, broker: JoiningBrok
   const mayJoin = () => nodeIds.refuseTwin().then(() => upgradeWindow.refuseSkippedVersion());
   const { replicaProgram: program } = broker;
   const threads = program && new ReplicaThreads({ ...broker, cluster, settings, program, mayJoin });
-  // Not at the first upload: NATS may refuse to create a stream while one of its brokers is down.
+  // The documents' stream is created now and not at the first upload, because NATS may refuse to create a stream while one of its
+  // brokers is down.
   if (partitionIds.includes(1)) {
     cluster.ensureDocuments().catch((error: unknown) => {
-      // Every other error also ends the start of the partitions, which report it.
+      // Other errors are not logged here, because they also fail the start of the partitions, which report them.
       if (error instanceof ClusterError && error.code === 'OTHER_STREAM')
         logger.error({ error }, error.message);
     });

@@ -1,4 +1,4 @@
-/** What a broker has of the cluster that it has joined. */
+/** The services that a broker gets from the cluster that it has joined. */
 import type { BrokerCluster } from '@grevy/broker';
 import type { ConfigurationStore, ObservedBroker, StreamPlacement, Voters } from '@grevy/scaling';
 import type { BrokerRequests } from './bus/broker-requests.js';
@@ -11,24 +11,24 @@ import type { ReplicaSet } from './roles/replica-set.js';
 
 export interface JoinedCluster extends BrokerCluster {
   readonly requests: BrokerRequests;
-  /** The stream of the cluster's configuration. Undefined where the log is on this disk. */
+  /** The stream of the cluster's configuration. Undefined for a single broker with local logs. */
   readonly configurationStore?: ConfigurationStore;
-  /** Undefined where the log is on this disk. */
+  /** Adds and removes the voters of JetStream. Undefined for a single broker with local logs. */
   readonly voters?: Voters;
-  /** See `ClusterActions.observe`. Undefined where the log is on this disk. */
+  /** See `ClusterActions.observe`. Undefined for a single broker with local logs. */
   readonly observe?: () => readonly ObservedBroker[];
-  /** The replicated storage of documents. Undefined where the log is on this disk. */
+  /** The replicated storage of documents. Undefined for a single broker with local logs. */
   readonly documents?: JetStreamObjects;
-  /** The brokers that have a partition, whether they are up or not. Undefined where the log is on this disk. */
+  /** Returns the brokers that have a partition, whether they are up or not. Undefined for a single broker with local logs. */
   readonly replicaSetOf?: (partitionId: number) => ReplicaSet;
-  /** Moves the streams of partitions between brokers. Undefined where the log is on this disk. */
+  /** Moves the streams of partitions between brokers. Undefined for a single broker with local logs. */
   readonly streams?: StreamPlacement | undefined;
-  /** The last one of each broker that is up. Undefined where the log is on this disk. */
+  /** Returns the last heartbeat of each running broker. Undefined for a single broker with local logs. */
   readonly heartbeats?: () => readonly NodeHeartbeat[];
-  /** See `Cluster.logFollowers`. Undefined where the log is on this disk. */
+  /** See `Cluster.logFollowers`. Undefined for a single broker with local logs. */
   readonly logFollowers?: (partitionId: number) => Promise<readonly StreamFollower[]>;
-  /** Which replicas of streams are damaged. Undefined where this broker keeps none. */
+  /** Reports which stream replicas are damaged. Undefined if this broker stores no stream replicas. */
   readonly storeReports?: (() => readonly StoreReport[]) | undefined;
-  /** Undefined in a simulation. */
+  /** Returns the health of NATS for the metrics. Undefined in a simulation. */
   readonly natsReport?: () => Promise<NatsReport>;
 }

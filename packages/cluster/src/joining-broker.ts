@@ -9,13 +9,13 @@ import type { LeadershipSettings } from './roles/leadership-settings.js';
 
 export interface JoiningBroker {
   readonly version: string;
-  /** Address that clients are shown. */
+  /** The address that is advertised to clients. */
   readonly host: string;
   readonly port: number;
   readonly leadership: LeadershipSettings;
   /** Fills the read model of a replica on the broker's thread; undefined if the broker keeps no history. */
   readonly fillReadModel?: FillReadModel | undefined;
-  /** Whether the read model of a replica has no gap and keeps up with the log; undefined when it keeps no history. */
+  /** Whether the read model of a replica has no gap and keeps up with the log; undefined if the broker has no read model. */
   readonly isReadModelCaughtUp?: ((partitionId: number) => boolean) | undefined;
   /** The program for replicas on other threads. Without it, all replicas run on the broker's thread. */
   readonly replicaProgram?: ReplicaProgram;
@@ -23,10 +23,10 @@ export interface JoiningBroker {
   readonly bringsData?: boolean;
   /** The restore that a single broker's data came from, when that data is shared with gateways or brought into a cluster. */
   readonly restore?: Restore | undefined;
-  /** Is called after its admission, before it uses any stream. */
+  /** Called after the broker's admission, before the broker uses any stream. */
   readonly prepare?: (cluster: Cluster) => Promise<void>;
   readonly logger: BrokerLogger;
   readonly runtime: Runtime;
-  /** Aborts when the broker stops before its partitions are open: it waits for no other broker then. */
+  /** Aborts if the broker stops before its partitions are open, which ends any wait for other brokers. */
   readonly stopped?: AbortSignal | undefined;
 }

@@ -1,4 +1,4 @@
-/** What a broker has of its cluster: the logs of partitions, messages to other processes, snapshots. */
+/** A broker's access to its cluster: the logs of partitions, messages to other processes, and snapshots. */
 import { existsSync } from 'node:fs';
 import { StreamLog, type PartitionLog } from '@grevy/log';
 import type { Runtime } from '@grevy/protocol';
@@ -45,15 +45,15 @@ export type Cluster = ClusterStreams &
     untilConfigurationIsCurrent(): Promise<void>;
   };
 
-/** See cluster-bootstrap.ts. Both throw as the functions there. */
+/** The bootstrap steps of cluster-bootstrap.ts. Both methods throw the same errors as the functions in that file. */
 export interface ClusterBootstrap {
-  /** For a broker without data. */
+  /** Makes a broker without data wait until the cluster is bootstrapped. */
   untilBootstrapped(): Promise<void>;
-  /** For a broker that brings data, before each attempt to copy it. */
+  /** Deletes the streams of an interrupted import. A broker that brings data calls this before each attempt to copy that data. */
   deletePartialImport(): Promise<void>;
 }
 
-/** What threads of replicas have as well. */
+/** The part of the cluster's interface that replica threads have too. */
 export interface ClusterStreams {
   /**
    * Resolves when the `nats-server` of this broker takes part in JetStream, or is known not to be a member. Logs, metadata and snapshots wait for it by
@@ -62,69 +62,85 @@ export interface ClusterStreams {
    */
   readonly admitted: Promise<void>;
   /**
-   * Makes sure that the cluster was created with the settings of this broker, which holds no partition. Those that do are
-   * checked with their logs. Waits for a majority that knows it, unless the cluster has changed.
+   * Checks that the cluster was created with the settings of this broker. It is for brokers without partitions, because other
+   * brokers are checked when they open their logs. Waits for a majority, unless the cluster has changed.
    * @throws {ClusterError} SETTINGS, CLOSED
    */
   refuseOtherSettings(): Promise<void>;
   /**
-   * The log of a partition that this broker holds a replica of. It waits for the majority that the log needs, at the first
-   * start of a cluster for all brokers.
-   * @param statePosition up to which this broker has the state of the partition: such a log is not created anew, nor is one
-   * that is said to be `existing`
+   * Opens the log of a partition of this broker. Waits for the log's majority, or for all brokers at the cluster's first start.
+   * @param statePosition the position up to which this broker has the partition's state. If the broker has state, or passes
+   * `existing`, a missing log is not recreated.
    * @throws {ClusterError} SETTINGS, OTHER_STREAM, LOST_LOG, CLOSED
    */
   log(partitionId: number, statePosition?: number | 'existing'): Promise<PartitionLog>;
-  /** Has the stream of such a log led on this machine, if it has a replica that is up to date. @throws when that fails */
+  /**
+   * Moves the leader of a partition's log stream to this machine, if this machine's replica is up to date.
+   * @throws if the move fails
+   */
   leadStreamHere(partitionId: number): Promise<void>;
-  /** Asks the leaders of all streams of such a partition to step down in favour of this machine, without waiting for them. */
+  /** Asks the leaders of all streams of a partition to step down in favour of this machine, without waiting for them. */
   claimStreams(partitionId: number): void;
-  /** Whether the leader of the stream of such a log responds. */
+  /** Returns whether the leader of a partition's log stream responds. */
   probeLog(partitionId: number): Promise<boolean>;
-  /** The replicas of such a log that are away or behind. @throws when it has no leader at the moment */
+  /**
+   * Returns the replicas of a partition's log that are down or lagging.
+   * @throws if the log's stream currently has no leader
+   */
   missingReplicas(partitionId: number): Promise<readonly MissingReplica[]>;
-  /** Has this machine keep its replicas of the logs, or leave them as they are; undefined where they are elsewhere. */
+  /**
+   * Starts or stops the replication of logs on this machine, without deleting their files. Undefined if the logs are stored
+   * elsewhere.
+   */
   readonly keepReplicas: NatsOfBroker['keepReplicas'];
-  /** The servers that follow the leader of such a log. @throws when it has no leader at the moment */
+  /**
+   * Returns the followers of a partition's log stream.
+   * @throws if the stream currently has no leader
+   */
   readonly logFollowers: (partitionId: number) => Promise<readonly StreamFollower[]>;
   readonly natsReport: NatsOfBroker['report'];
-  /** The snapshots of such a partition; waits and throws as `log`. */
+  /** Opens the snapshot store of a partition. It waits and throws like `log`. */
   snapshots(partitionId: number): Promise<SnapshotStore>;
-  /** The read model that a single broker had of such a partition, until the next snapshot; waits and throws as `log`. */
+  /**
+   * Opens the store with the read model that was imported from a single broker, which is kept until the partition's next
+   * snapshot. It waits and throws like `log`.
+   */
   importedHistory(partitionId: number): Promise<SnapshotStore>;
-  /** Writes the first bootstrap note, which a broker that brings data holds back until then; waits and throws as `log`. */
+  /**
+   * Writes the first bootstrap record, which a broker that brings data delays until this call. It waits and throws like `log`.
+   */
   bootstrap(): Promise<void>;
-  /** How much the log of such a partition holds. */
+  /** Returns the size of a partition's log. */
   logSize(partitionId: number): Promise<LogSize>;
-  /** What its replicas tell those that come after them; waits and throws as `log`. */
+  /** Opens the metadata that a partition's replicas store for their successors. It waits and throws like `log`. */
   metadata(partitionId: number): Promise<PartitionMetadata>;
   /** The documents of the cluster, in a stream on the brokers of partition 1. */
   readonly documents: JetStreamObjects;
-  /** Creates that stream unless it exists; waits and throws as `log`. */
+  /** Creates the stream of documents unless it exists. It waits and throws like `log`. */
   ensureDocuments(): Promise<void>;
   readonly channel: ClusterChannel;
   /** How other threads reach the `nats-server` beside the broker; undefined where it has none. */
   readonly server: NatsOfBroker['server'];
-  /** Whether this broker has the logs as the others have them; before, no other one should be stopped. */
+  /** Whether this broker's replicas of the logs have caught up. Until then, no other broker should be stopped. */
   hasCaughtUp(): boolean;
-  /** For a broker whose logs were opened on other threads: from now on it looks whether it has caught up. */
+  /** Starts checking whether this broker has caught up. It is needed if the broker's logs were opened on other threads. */
   beginCatchingUp(): void;
-  /** Logs must be closed before. */
+  /** Closes the connection to the cluster. All logs must be closed first. */
   close(): Promise<void>;
 }
 
 export interface ClusterContext {
   readonly runtime: Runtime;
-  /** Called every 10 s with what a start waits for. */
+  /** Called every 10 s with the reason why the start is waiting. */
   readonly onWaiting?: (reason: string) => void;
   /** How long a stream, or its last entries, may be unknown to its servers before they count as lost; 30 s by default. */
   readonly lostAfterMs?: number;
-  /** Aborts when nobody waits for the majority of a stream any more. */
+  /** Aborts all waits for the majority of a stream. */
   readonly stopped?: AbortSignal | undefined;
 }
 
 /**
- * Connects to NATS: to the `nats-server` beside this broker, which it starts, or to one that exists.
+ * Connects to NATS: either to a `nats-server` that this function starts beside the broker, or to an external NATS.
  * @throws {ClusterError} SETTINGS, NO_SERVER, SERVER_FAILED
  */
 export async function openCluster(settings: ClusterSettings, context: ClusterContext): Promise<Cluster> {
@@ -151,7 +167,10 @@ export async function openCluster(settings: ClusterSettings, context: ClusterCon
   };
 }
 
-/** The cluster over one connection; each thread of replicas has its own. @throws as `connect` */
+/**
+ * Builds the cluster's interface on one connection. Each replica thread has its own connection.
+ * @throws as `connect`
+ */
 export async function clusterOn<Nats extends NatsOfBroker>(
   settings: ClusterSettings,
   context: ClusterContext & { readonly configuration: ConfigurationSource },
@@ -163,7 +182,7 @@ export async function clusterOn<Nats extends NatsOfBroker>(
   const nats = await connect({ runtime, onWaiting, closed: unwanted });
   const { connection, catchUp, admitted } = nats;
   const prefix = channelPrefix(settings.clusterName);
-  /** Of the log that was opened last for each partition. */
+  /** The entries of the most recently opened log of each partition. */
   const entriesOf = new Map<number, JetStreamEntries>();
 
   const waiting = { connection, runtime, onWaiting, closed: unwanted };
@@ -241,7 +260,7 @@ export async function clusterOn<Nats extends NatsOfBroker>(
       }
       const stream = await streamOf(partitionId, 'log');
       catchUp.begin();
-      // The subscriptions of these entries last as long as the connection, so a replica that returns uses them again.
+      // The object is reused if a replica is opened again, because its subscriptions last as long as the connection.
       const entries =
         entriesOf.get(partitionId) ??
         new JetStreamEntries({

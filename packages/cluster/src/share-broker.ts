@@ -1,4 +1,4 @@
-/** A broker without other brokers serves gateways that run elsewhere. Its partitions and their logs are its own. */
+/** Lets a single broker serve standalone gateways. Its partitions and their logs stay local. */
 import { randomBytes } from 'node:crypto';
 import type { ClusteredBroker } from '@grevy/broker';
 import { BrokerPresence } from './bus/broker-presence.js';

@@ -1,4 +1,4 @@
-/** What the directory of a `nats-server` says about its membership. */
+/** Reads and writes the record of cluster membership in the directory of a `nats-server`. */
 import { existsSync } from 'node:fs';
 import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -12,18 +12,19 @@ const VOTERS_FILE = join('jetstream', 'SYS', '_js_', '_meta_', 'peers.idx');
 export interface AdmissionRecord {
   /** Whether the server has run with JetStream in a cluster. */
   readonly hasData: boolean;
-  /** What that cluster was created with; undefined until the cluster has confirmed it. */
+  /** The dimensions with which the cluster was created; undefined until the cluster has confirmed them. */
   readonly createdWith: ClusterDimensions | undefined;
 }
 
 export async function readAdmissionRecord(directory: string): Promise<AdmissionRecord> {
   const file = join(directory, RECORD_FILE);
   if (!existsSync(join(directory, VOTERS_FILE))) {
-    // Without the data it would vouch for whichever cluster comes next.
+    // The record is removed because the JetStream data is gone. Otherwise it would admit the broker to any cluster that it joins
+    // next.
     await rm(file, { force: true });
     return { hasData: false, createdWith: undefined };
   }
-  // Without a readable record the broker asks the others.
+  // If the record is unreadable, the broker queries the other brokers instead.
   const recorded = await readFile(file, 'utf8')
     .then((text): unknown => JSON.parse(text))
     .catch(() => undefined);

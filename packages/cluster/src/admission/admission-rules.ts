@@ -1,48 +1,51 @@
 /**
- * Whether a broker may start JetStream. From that moment its `nats-server` is a voter of the cluster and counts for every
- * majority, so a broker that does not belong must be refused before (ADR 163).
+ * Decides whether a broker may start JetStream. Once it does, its `nats-server` is a voter and counts for every majority, so a
+ * broker that does not belong to the cluster must be refused before that (ADR 163).
  */
 import { ADMISSION_LISTEN_MS, ADMISSION_TIMEOUT_MS } from '../limits.js';
 import { formatDimensions, hasSameDimensions, type ClusterDimensions } from '@grevy/scaling';
 import { otherSettingsMessage } from '../bootstrap-configuration.js';
 import { duplicateNodeIdMessage } from '../roles/node-ids.js';
 
-/** What a broker says of itself to those that want to join. */
+/** The description that a broker announces to brokers that want to join. */
 export interface Candidate {
   readonly nodeId: number;
-  /** Tells the starts of a broker apart. */
+  /** A unique ID for this start of the broker. */
   readonly member: string;
   readonly address: string;
   readonly shape: ClusterDimensions;
-  /** False for an empty directory, and for a founder until the cluster exists. */
+  /**
+   * Whether the broker has data of the cluster. It is false for an empty directory, and for a bootstrapping broker until the
+   * cluster exists.
+   */
   readonly hasData: boolean;
-  /** The version of the configuration that it knows, if that has it as a member. */
+  /** The version of the configuration that the broker knows, if that configuration lists the broker as a member. */
   readonly memberOfVersion?: number | undefined;
-  /** Whether it still waits to be admitted. */
+  /** Whether the broker still waits to be admitted. */
   readonly isWaiting: boolean;
 }
 
 export interface Peer extends Candidate {
-  /** From its first message to its latest. */
+  /** The time from the peer's first message to its latest message. */
   readonly heardForMs: number;
 }
 
 export interface Observations {
   /** The other brokers that are running. */
   readonly peers: readonly Peer[];
-  /** What the cluster was created with; undefined as long as no replica has answered. */
+  /** The dimensions with which the cluster was created; undefined until a replica has responded. */
   readonly createdWith: ClusterDimensions | undefined;
-  /** The version of the configuration that a replica has responded with; undefined as long as none has. */
+  /** The version of the configuration that a replica has reported; undefined until a replica has responded. */
   readonly storedVersion?: number | undefined;
   /** Whether the directory of this broker says that the cluster has changed. */
   readonly hasSeenChange?: boolean;
   readonly sinceStartMs: number;
-  /** Since the first message from any other broker or replica. */
+  /** The time since the first message from any other broker or replica. */
   readonly sinceContactMs: number;
 }
 
 export type Verdict =
-  /** All brokers are there and none has data. */
+  /** Bootstrap a new cluster, because all brokers are running and none has data. */
   | { readonly kind: 'found' }
   /** The cluster exists. Its configuration says whether this broker is a member, or waits to be added. */
   | { readonly kind: 'join' }
@@ -54,7 +57,7 @@ export function admissionVerdict(own: Candidate, observations: Observations): Ve
   const isOutside = own.nodeId >= (createdWith ?? own.shape).clusterSize;
   if (isOutside || hasClusterChanged(observations)) return verdictByConfiguration(own, observations);
   if (createdWith !== undefined && !hasSameDimensions(createdWith, own.shape)) {
-    // The heartbeats of the members may yet say that the cluster has changed.
+    // The broker keeps listening, because the members' heartbeats may still show that the cluster has changed.
     if (observations.storedVersion === undefined && sinceContactMs < ADMISSION_LISTEN_MS) {
       return { kind: 'wait', reason: 'the other brokers have not been heard yet' };
     }
@@ -65,7 +68,7 @@ export function admissionVerdict(own: Candidate, observations: Observations): Ve
 
   const founders = peers.filter(({ nodeId, shape }) => nodeId < shape.clusterSize);
   const alike = [own, ...founders.filter(({ shape }) => hasSameDimensions(shape, own.shape))];
-  // A broker with the same node id needs a moment to be heard.
+  // The decision is delayed, so that a broker with the same node ID has time to be heard.
   if (sinceContactMs >= ADMISSION_LISTEN_MS) {
     if (createdWith !== undefined || isMajority(alike.filter(({ hasData }) => hasData)))
       return { kind: 'join' };
@@ -80,7 +83,7 @@ export function admissionVerdict(own: Candidate, observations: Observations): Ve
       `${formatDimensions(own.shape)}. Give all brokers the same settings.`;
     return { kind: 'refuse', reason };
   }
-  // It is a voter already, and may be the one that the others lack for a majority.
+  // A broker with data is already a voter, and the other brokers may need it for a majority.
   if (own.hasData && outvoting === undefined && sinceStartMs >= ADMISSION_TIMEOUT_MS) return { kind: 'join' };
   return { kind: 'wait', reason: whoIsMissing(own, alike, peers) };
 }
@@ -89,7 +92,10 @@ function hasClusterChanged({ peers, storedVersion = 1, hasSeenChange = false }: 
   return hasSeenChange || storedVersion > 1 || peers.some(({ memberOfVersion = 1 }) => memberOfVersion > 1);
 }
 
-/** The settings of such a broker decide nothing. It founds no cluster, and waits until it has the newest configuration. */
+/**
+ * Decides for a broker whose own settings cannot define the cluster. Such a broker never bootstraps a cluster, and waits until it
+ * has the newest configuration.
+ */
 function verdictByConfiguration(own: Candidate, observations: Observations): Verdict {
   const { peers, createdWith, storedVersion, sinceContactMs } = observations;
   const duplicate = peers.find(({ nodeId }) => nodeId === own.nodeId);
@@ -109,17 +115,24 @@ function verdictByConfiguration(own: Candidate, observations: Observations): Ver
     : { kind: 'wait', reason: 'another broker with this node id may not have been heard yet' };
 }
 
-/** Of two that both wait, exactly one gives up: the one without data, or else the one with the higher member id. */
+/**
+ * Decides between two brokers with the same node ID. If both are waiting, exactly one is refused: the broker without data, or
+ * else the broker with the higher member ID.
+ */
 function verdictOnDuplicate(own: Candidate, duplicate: Peer): Verdict {
   const isPreferred = own.hasData === duplicate.hasData ? own.member < duplicate.member : own.hasData;
-  // The last messages of a predecessor may arrive late. Only a broker that keeps sending is running.
+  // The last messages of this broker's previous process may arrive late, so only a duplicate that keeps sending counts as
+  // running.
   const isRunning = duplicate.heardForMs >= ADMISSION_LISTEN_MS;
   return isRunning && !(duplicate.isWaiting && isPreferred)
     ? { kind: 'refuse', reason: duplicateNodeIdMessage(own.nodeId, duplicate.address) }
     : { kind: 'wait', reason: `${duplicate.address} also has node id ${own.nodeId}` };
 }
 
-/** Other settings that a majority of their cluster has, and more brokers than have those of this one. */
+/**
+ * Returns the dimensions of a group of peers that is a majority of its cluster and outnumbers the brokers with this broker's
+ * settings, if there is such a group.
+ */
 function outvotingConfiguration(
   alike: readonly Candidate[],
   peers: readonly Peer[],

@@ -1,4 +1,7 @@
-/** Takes a broker into its cluster: it runs `nats-server` without JetStream until the rules admit it (ADR 163). */
+/**
+ * Admits a broker to its cluster. The broker's `nats-server` runs without JetStream until the admission rules accept the broker
+ * (ADR 163).
+ */
 import { randomBytes } from 'node:crypto';
 import type { ConfigurationFile } from '@grevy/broker';
 import type { NatsConnection } from '@nats-io/transport-node';
@@ -25,7 +28,7 @@ export interface AdmissionOptions {
   readonly settings: ClusterSettings;
   readonly record: AdmissionRecord;
   readonly known: ConfigurationFile;
-  /** Whether its directory has admitted it already. */
+  /** Whether the broker's directory shows that the broker has already been admitted. */
   readonly isAdmitted: boolean;
   readonly connection: NatsConnection;
   readonly waiting: WaitingOptions;
@@ -90,26 +93,28 @@ export class Admission {
   }
 
   /**
-   * Waits until the cluster says what it was created with. If this broker has those settings, its next start need not ask.
-   * @returns whether it has them
+   * Waits until the cluster reports the dimensions with which it was created. If they match this broker's settings, they are
+   * recorded, so that the next start need not query them.
+   * @returns whether they match
    * @throws {ClusterError} CLOSED
    */
   async confirm(): Promise<boolean> {
     const { settings, record, known, waiting } = this.options;
     const isFounder = !hasChanged(known.current) && brokerOf(known.current, settings.nodeId) !== undefined;
-    // The others have their configuration from the cluster, not from their settings.
+    // Brokers that did not bootstrap the cluster need no check, because their configuration comes from the cluster and not from
+    // their settings.
     if (!isFounder || record.createdWith !== undefined) return true;
     const read = async (): Promise<ClusterDimensions> => {
       await this.#readCluster();
       if (this.#createdWith === undefined) throw new Error('no replica responds');
       return this.#createdWith;
     };
-    // The partitions wait for the same brokers, and say so.
+    // This wait is not logged, because the partitions wait for the same brokers and already log that.
     const silently = { ...waiting, onWaiting: () => undefined };
     const createdWith = await untilAnswered('the settings of the cluster', read, silently);
     if (!hasSameDimensions(createdWith, settings)) return false;
     this.#own = { ...this.#own, hasData: true };
-    // On a full disk the next start asks again.
+    // If the write fails, as on a full disk, the next start queries the cluster again.
     await writeAdmissionRecord(settings.directory, createdWith).catch(() => undefined);
     return true;
   }
@@ -124,7 +129,8 @@ export class Admission {
     const { known, settings } = this.options;
     const stored = this.#stored;
     if (stored !== undefined && (hasChanged(stored) || hasChanged(known.current))) {
-      // What a removed broker knows may be of a cluster that has since been restored from a backup.
+      // A removed broker replaces its configuration regardless of the version, because the cluster may have been restored from a
+      // backup since.
       const isMember = brokerOf(known.current, settings.nodeId) !== undefined;
       await (isMember ? known.follow(stored) : known.replace(stored));
     } else if (this.#createdWith !== undefined && !hasSameDimensions(this.#createdWith, settings)) {
@@ -132,7 +138,10 @@ export class Admission {
     }
   }
 
-  /** Both at once: the bootstrap note alone would pass for the configuration of a cluster that has changed. */
+  /**
+   * Reads the bootstrap record and the stored configuration together. On its own, the bootstrap record could be mistaken for the
+   * configuration of a cluster that has since changed.
+   */
   #readCluster(): Promise<void> {
     const { connection, settings } = this.options;
     this.#reading ??= (async () => {

@@ -1,4 +1,7 @@
-/** A broker on an external NATS has no server to admit. It only has to learn whether it is a member, and of what. */
+/**
+ * Admission on an external NATS. The broker has no server to admit, so it only has to learn which cluster it has reached and
+ * whether it is a member.
+ */
 import type { ConfigurationFile } from '@grevy/broker';
 import {
   brokerOf,
@@ -15,7 +18,10 @@ import { ConfigurationStream } from '../configuration/configuration-stream.js';
 import { isUnfinished } from '../installation/restore-id.js';
 import { untilAnswered, type WaitingOptions } from '../jetstream/until-answered.js';
 
-/** Only a broker that was restored or is no member, as far as it knows, waits for a response. @throws {ClusterError} SETTINGS, CLOSED */
+/**
+ * Waits for a response from NATS only if the broker was restored, or is not a member according to its last known configuration.
+ * @throws {ClusterError} SETTINGS, CLOSED
+ */
 export function admitToExistingNats(
   settings: ClusterSettings,
   known: ConfigurationFile,
@@ -28,7 +34,7 @@ export function admitToExistingNats(
     const stream = new ConfigurationStream(connection, clusterName);
     const stored = await stream.readFromAnyReplica();
     const isBound = isMember && hasChanged(known.current) && !isUnfinished(settings.restoreId);
-    // A replica may be behind, so only the leader can show that the installation is another one.
+    // A replica may lag, so only the stream's leader can prove that this is a different installation.
     if (isBound && stored?.restore?.id !== known.current.restore?.id)
       refuseOtherInstallation(known.current, (await stream.readFromLeader())?.configuration, clusterName);
     if (stored !== undefined && settings.bringsData === true) throw clusterExistsError(settings);
@@ -47,7 +53,10 @@ export function admitToExistingNats(
   return untilAnswered('the cluster', attempt, waiting);
 }
 
-/** A copy waits for proof that the streams are its own. Any other broker goes on, and finds out whether its logs are lost. */
+/**
+ * Throws if the streams belong to a different installation. If no configuration is stored, a restored copy keeps waiting, while
+ * any other broker continues and later detects whether its logs are lost.
+ */
 function refuseOtherInstallation(
   known: ClusterConfiguration,
   stored: ClusterConfiguration | undefined,

@@ -1,4 +1,4 @@
-/** Adds brokers to the voters of JetStream and removes them, and keeps the configuration's stream on those that stay. */
+/** Adds brokers to the voters of JetStream and removes them, and keeps the configuration's stream on the remaining brokers. */
 import { createHash } from 'node:crypto';
 import {
   DONE,
@@ -16,7 +16,7 @@ import { metaGroupOf } from './stray-voters.js';
 /** https://docs.nats.io/reference/jetstream/errors */
 const SERVER_NOT_MEMBER = 10044;
 
-/** The servers of an external NATS are not those of the brokers. */
+/** Does nothing, because the servers of an external NATS do not belong to the brokers. */
 export const NO_VOTERS: Voters = { add: () => Promise.resolve(DONE), remove: () => Promise.resolve(DONE) };
 
 export class MetaVoters implements Voters {
@@ -26,7 +26,10 @@ export class MetaVoters implements Voters {
     private readonly stream: Pick<ConfigurationStream, 'resize'>,
   ) {}
 
-  /** A server with JetStream becomes a voter by itself. Only the leader knows whether it is current. */
+  /**
+   * Reports whether the broker's server has caught up as a voter. A server with JetStream becomes a voter by itself, and only
+   * JetStream's leader knows whether it is current.
+   */
   async add({ id, serverName }: BrokerConfiguration): Promise<Progress> {
     const { leader } = metaGroupOf(await this.system.askOwnServer('VARZ'));
     if (leader === undefined) return waitingFor('JetStream to elect a leader');
@@ -37,7 +40,10 @@ export class MetaVoters implements Voters {
     return this.#keepConfigurationOn(this.configuration.current.brokers);
   }
 
-  /** JetStream replaces the server's replica of the configuration if another voter is free. */
+  /**
+   * Removes the broker's server from the voters. JetStream moves that server's replica of the configuration to another voter if
+   * one is free.
+   */
   async remove({ id, serverName }: BrokerConfiguration): Promise<Progress> {
     try {
       const server = { peer: serverName, peer_id: raftIdOf(serverName) };
@@ -60,14 +66,17 @@ export class MetaVoters implements Voters {
   }
 }
 
-/** A server that has been down since the start of the one that reports has only its Raft id in place of a name. */
+/**
+ * Whether a voter's name is only a placeholder with a broker's Raft ID. That happens if the broker has been down since the
+ * reporting server started.
+ */
 function isUnidentified(name: string, brokers: readonly BrokerConfiguration[]): boolean {
   return brokers.some(({ serverName }) => name.includes(raftIdOf(serverName)));
 }
 
 /**
- * How `nats-server` derives the id from the name. A leader that has started since a broker went down knows that broker only by
- * it, and would call it no member when asked by name. A test against the real server guards this.
+ * Derives the Raft ID from a server name, as `nats-server` does. A leader that has started since a broker went down knows that
+ * broker only by this ID, and not by name. A test against the real server guards the algorithm.
  */
 export function raftIdOf(serverName: string): string {
   const digits = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz';

@@ -1,4 +1,4 @@
-/** Finds out which other brokers are running, and answers those that ask. It needs no JetStream. */
+/** Discovers which other brokers are running, and responds to their discovery requests. It does not need JetStream. */
 import type { Runtime } from '@grevy/protocol';
 import type { ClusterChannel } from '../cluster-channel.js';
 import { isObject } from '../jetstream/jetstream-api.js';
@@ -16,11 +16,14 @@ interface Sighting {
 }
 
 export class PeerDiscovery {
-  /** By member. */
+  /** The brokers that have been heard, by member ID. */
   readonly #sightings = new Map<string, Sighting>();
   #stopHeartbeats: (() => void) | undefined;
 
-  /** It answers for as long as the connection lasts. @param own what this broker says of itself at the moment */
+  /**
+   * Responds to discovery requests for as long as the connection lasts.
+   * @param own returns this broker's current description
+   */
   constructor(
     private readonly own: () => Candidate,
     private readonly channel: ClusterChannel,
@@ -29,9 +32,13 @@ export class PeerDiscovery {
     channel.subscribe(SUBJECT, ({ bytes }) => this.#onAnnouncement(bytes));
   }
 
-  /** Asks the others to announce themselves. @returns those that were heard recently */
+  /**
+   * Asks the other brokers to announce themselves.
+   * @returns the brokers that were heard recently
+   */
   poll(): readonly Peer[] {
-    // A broker whose thread is blocked by a long command answers nobody, but still sends heartbeats.
+    // Heartbeats are read too, because a broker whose thread is blocked by a long command does not respond but still sends
+    // heartbeats.
     this.#stopHeartbeats ??= this.channel.subscribe('beat', ({ bytes }) => this.#onHeartbeat(bytes));
     this.#announce();
     const nowMs = this.runtime.monotonicMs();
@@ -61,7 +68,7 @@ export class PeerDiscovery {
     const heartbeat = decodeHeartbeat(bytes);
     if (heartbeat === undefined) return;
     const { nodeId, member, shape, layout, host, port, partitions } = heartbeat;
-    // A founder sends heartbeats too, but has no partitions before the cluster exists.
+    // A bootstrapping broker sends heartbeats too, but has no partitions before the cluster exists.
     const hasData = partitions.length > 0;
     const memberOfVersion = layout?.brokerIds.includes(nodeId) === true ? layout.version : undefined;
     this.#record({

@@ -11,12 +11,12 @@ import { repeatUntilClosed } from '../nats/repeat-until-closed.js';
 import type { SystemAccount } from '../nats/system-account.js';
 
 export interface Voter {
-  /** `nats-server` has a placeholder for a server that it has not met since its start. */
+  /** The server's name. `nats-server` reports a placeholder for a server that it has not seen since its own start. */
   readonly name: string;
   /** Raft id; undefined for the server that reports. */
   readonly peer: string | undefined;
   readonly isOffline: boolean;
-  /** Only the leader knows it of the others. */
+  /** Whether the voter has caught up. Only the leader knows this for the other voters. */
   readonly isCurrent: boolean;
 }
 
@@ -29,12 +29,15 @@ export interface MetaGroup {
 
 export interface StrayVoterOptions {
   readonly system: SystemAccount;
-  /** As the cluster has confirmed it. */
+  /** The configuration as the cluster has confirmed it. */
   readonly configuration: Pick<ReplicatedConfiguration, 'current' | 'refresh'>;
   readonly nodeId: number;
 }
 
-/** Checks periodically, until it is closed. Every member does, since the one that leads may be of an older version. */
+/**
+ * Checks for stray voters periodically, until `waiting.closed` aborts. Every member runs the check, because JetStream's leader
+ * may run an older version.
+ */
 export function removeStrayVoters(
   { system, configuration, nodeId }: StrayVoterOptions,
   waiting: WaitingOptions,
@@ -44,13 +47,15 @@ export function removeStrayVoters(
   let calmChecks = 0;
   void system.onConnectionChange(() => (calmChecks = 0));
   repeatUntilClosed(VOTER_CHECK_PERIOD_MS, waiting, async () => {
-    // The report is large, and a server has to connect before it can become a voter.
+    // Most checks are skipped while no connection changes, because the report is large and a server has to connect before it can
+    // become a voter.
     calmChecks += 1;
     if (calmChecks > CALM_VOTER_CHECKS && calmChecks % CALM_VOTER_CHECKS !== 0) return;
     if (brokerOf(configuration.current, nodeId)?.state !== 'ACTIVE') return;
     const group = await currentMetaGroup(system);
     const hasLeader = group.leader !== undefined;
-    // A broker is in the configuration before it is a voter, so a version that is read afterwards has every real one.
+    // A broker is added to the configuration before it becomes a voter, so a refreshed configuration lists every legitimate
+    // voter.
     if (hasLeader && strayVoters(group, serverNames()).length > 0) await configuration.refresh();
     const brokers = serverNames();
     const [stray] = strayVoters(group, brokers);
@@ -75,7 +80,10 @@ export function removeStrayVoters(
   });
 }
 
-/** A server with an empty disk learns the voters from a leader, so without one the others are asked as well. */
+/**
+ * Returns the current voters. A server with an empty disk learns the voters only from a leader, so if there is no leader, the
+ * other servers are queried too.
+ */
 async function currentMetaGroup(system: SystemAccount): Promise<MetaGroup> {
   const own = metaGroupOf(await system.askOwnServer('VARZ'));
   if (own.leader !== undefined) return own;
@@ -83,22 +91,26 @@ async function currentMetaGroup(system: SystemAccount): Promise<MetaGroup> {
   return views.reduce((best, view) => (view.voters.length > best.voters.length ? view : best), own);
 }
 
-/** None as long as a broker is not identified: a voter without a known name could be that broker. */
+/**
+ * Returns the voters that are not brokers. The result is empty while any broker is missing from the voters, because an unnamed
+ * voter could be that broker.
+ */
 export function strayVoters({ voters }: MetaGroup, brokers: readonly string[]): readonly Voter[] {
   const areAllIdentified = brokers.every((broker) => voters.some(({ name }) => name === broker));
   return areAllIdentified ? voters.filter(({ name }) => !brokers.includes(name)) : [];
 }
 
 /**
- * The votes that elect a leader without the strays: those of all brokers, or as many as are needed anyway. So the quorum never
- * falls below a majority of the brokers. Undefined while a broker is down, since it may have the newest log.
+ * Returns the quorum with which the brokers can elect a leader without the stray voters: the number of brokers, or the current
+ * quorum if that is lower. It is thus never below a majority of the brokers. Returns undefined while a broker is down, because
+ * that broker may have the newest log.
  */
 export function rescueQuorum({ voters, quorum }: MetaGroup, brokers: readonly string[]): number | undefined {
   const isOnline = (broker: string) => voters.some(({ name, isOffline }) => name === broker && !isOffline);
   return brokers.every(isOnline) ? Math.min(brokers.length, quorum) : undefined;
 }
 
-/** @param report the answer to `VARZ`: https://docs.nats.io/running-a-nats-service/nats_admin/monitoring */
+/** @param report the response to `VARZ`: https://docs.nats.io/running-a-nats-service/nats_admin/monitoring */
 export function metaGroupOf(report: JsonObject): MetaGroup {
   const { jetstream, server_name: ownName } = report;
   const meta = isObject(jetstream) && isObject(jetstream['meta']) ? jetstream['meta'] : {};

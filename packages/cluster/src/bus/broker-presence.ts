@@ -1,4 +1,4 @@
-/** How a broker shows itself to the other processes of its cluster, and how it sees them. */
+/** Announces a broker to the other processes of its cluster, and tracks those processes. */
 import type { BrokerLogger } from '@grevy/broker';
 import type { Runtime } from '@grevy/protocol';
 import type { ClusterChannel } from '../cluster-channel.js';
@@ -40,7 +40,7 @@ export class BrokerPresence {
   /** See `Membership.markBusy`. */
   readonly markBusy = (): void => this.#membership?.markBusy();
 
-  /** From now on the others know of the broker, and may send commands. */
+  /** Starts announcing the broker, after which other processes may send commands to it. */
   join(broker: Omit<MembershipOptions, keyof BrokerPresenceOptions>, syncMs: () => number): Membership {
     this.#membership = new Membership({
       ...broker,

@@ -2,11 +2,11 @@
  * Requests that any process of a cluster sends to a broker, and notifications that brokers publish to everybody. Both
  * are plain JSON.
  *
- *     question.<broker>.<asker>.<number>     answered with the end of the answer, behind the number of its other pieces
- *     piece.<asker>.<number>                 the pieces before it, in order: an answer may be larger than a message
- *     pending.<broker>.<asker>.<number>      answered with whether the broker is still handling that request
- *     cancel.<broker>.<asker>.<number>       the asker no longer waits
- *     news                                   to whoever listens
+ *     question.<broker>.<asker>.<number>     a request; the reply has the number of earlier pieces, and then the last piece
+ *     piece.<asker>.<number>                 the earlier pieces, in order, of a response that is larger than one message
+ *     pending.<broker>.<asker>.<number>      asks whether the broker is still handling that request
+ *     cancel.<broker>.<asker>.<number>       cancels that request
+ *     news                                   notifications to all processes
  *     workers, workers.<asker>               a survey of the workers of all gateways, and its responses
  */
 import { partitionsInUse, type Runtime, type Timer } from '@grevy/protocol';
@@ -16,7 +16,7 @@ import { ANSWER_PIECE_BYTES, BROKER_REQUEST_PROBE_MS, BROKER_REQUEST_TIMEOUT_MS 
 import type { ClusterView } from './cluster-view.js';
 
 export interface BrokerRequestsOptions {
-  /** Name of this process. */
+  /** The member ID of this process. */
   readonly member: string;
   readonly channel: ClusterChannel;
   readonly view: ClusterView;
@@ -28,13 +28,13 @@ export interface BrokerRequestsOptions {
 /** The brokers that hold a partition. */
 export interface PartitionHolders {
   readonly partitionId: number;
-  /** Node ids; that of the leader is the first, if there is one. */
+  /** The brokers' node IDs. If the partition has a leader, the leader comes first. */
   readonly nodeIds: readonly number[];
-  /** Of the leader; it rises with each new one. */
+  /** The leader's epoch, which increases with each new leader. */
   readonly epoch: number;
 }
 
-/** Errors are answers as well: what is thrown here is that there is none. */
+/** Handles a request. Errors have to be returned as responses: if the handler throws, no response is sent. */
 type Answering = (request: unknown, signal?: AbortSignal) => Promise<unknown>;
 
 type NotificationSubject = 'news' | 'workers' | `workers.${string}`;
@@ -65,7 +65,7 @@ export class BrokerRequests {
     );
   }
 
-  /** Name of this process. */
+  /** The member ID of this process. */
   get member(): string {
     return this.#options.member;
   }
@@ -74,7 +74,7 @@ export class BrokerRequests {
     return this.#options.nodeId;
   }
 
-  /** Every partition that is in use; undefined until a broker has said how many there are. */
+  /** The brokers of every partition in use; undefined until a broker has announced the number of partitions. */
   get partitions(): readonly PartitionHolders[] | undefined {
     const { topology } = this.#options.view;
     if (topology === undefined) return undefined;
@@ -96,7 +96,7 @@ export class BrokerRequests {
     return topology.brokerIds ?? Array.from({ length: topology.clusterSize }, (_, nodeId) => nodeId);
   }
 
-  /** Whether a single broker has everything on its own disk: only such a one leads without an epoch. */
+  /** Whether this is a single broker with all data on its own disk. Only such a broker leads partitions without an epoch. */
   get isOneBroker(): boolean {
     const [broker] = this.#options.view.topology?.brokers ?? [];
     return (
@@ -115,7 +115,7 @@ export class BrokerRequests {
         const id = requestIdOf(message);
         const canceling = new AbortController();
         pending.set(id, canceling);
-        // Without an answer, the asker tries elsewhere.
+        // A failure is ignored here, because a requester that gets no response tries another broker.
         void this.#answer(message, (request) => listener(request, canceling.signal))
           .catch(() => undefined)
           .finally(() => pending.delete(id));
@@ -128,7 +128,7 @@ export class BrokerRequests {
   }
 
   /**
-   * @param signal is passed on to the broker, whose response says what has become of the request
+   * @param signal cancels the request at the broker, whose response still reports the outcome
    * @throws {ClusterError} UNREACHABLE when the broker is gone, a message is lost, or the response is late
    */
   async ask(nodeId: number, request: unknown, signal?: AbortSignal): Promise<unknown> {
@@ -166,7 +166,7 @@ export class BrokerRequests {
     }
   }
 
-  /** Does nothing when it is closed. */
+  /** Publishes a notification to all processes. Does nothing after `close`. */
   publish(notification: unknown, subject: NotificationSubject = 'news'): void {
     if (!this.#isClosed) this.#options.channel.publish(subject, encode(notification));
   }
@@ -199,7 +199,10 @@ export class BrokerRequests {
     answer(end);
   }
 
-  /** A broker that hangs says nothing any more; nobody waits for it longer than the topology shows it. */
+  /**
+   * Detects that a broker has left the topology. A broker that hangs stops sending heartbeats, so this also ends the wait for its
+   * response.
+   */
   #whenGone(nodeId: number, broker: string): FailureDetector {
     const { view } = this.#options;
     let gone: () => void = () => undefined;
@@ -213,8 +216,8 @@ export class BrokerRequests {
   }
 
   /**
-   * A short outage loses messages while the broker stays in the topology. Messages keep their order, so a request that is no
-   * longer pending there has no response on its way.
+   * Detects a lost request or response, as after a short outage during which the broker stays in the topology. Messages keep
+   * their order, so if the request is no longer pending at the broker, no response is in flight.
    */
   #whenLost(id: string): FailureDetector {
     const { channel, runtime } = this.#options;
@@ -243,7 +246,7 @@ function unreachable(nodeId: number, why: string): ClusterError {
   return new ClusterError('UNREACHABLE', `Broker ${nodeId} does not respond: ${why}.`);
 }
 
-/** In an array, since JSON has no text for `undefined`. */
+/** Encodes a value as JSON. The value is wrapped in an array, because JSON cannot represent a bare `undefined`. */
 function encode(value: unknown): Uint8Array {
   return new TextEncoder().encode(JSON.stringify(value === undefined ? [] : [value]));
 }

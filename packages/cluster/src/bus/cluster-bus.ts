@@ -43,7 +43,7 @@ export interface ClusterBusOptions {
   readonly runtime: Runtime;
   /** The node id of the broker in this process; undefined when there is none. */
   readonly nodeId?: number;
-  /** Is called before that broker gets a command. */
+  /** Called before the broker in this process gets a command. */
   readonly onWork?: () => void;
 }
 
@@ -185,7 +185,10 @@ export class ClusterBus implements Bus, CommandTarget {
     }
   }
 
-  /** A former leader may still respond, or say that a request came too late: the heartbeat can overtake its response. */
+  /**
+   * Waits a while before failing the requests to a former leader. The new leader's heartbeat can overtake the former leader's
+   * last responses.
+   */
   #awaitLastAnswers(partitionId: number, former: PartitionLeader, epoch: number): void {
     // This probe closes the channel at once if the previous leader's process has exited, which ends its requests.
     this.#peers.get(former.nodeId)?.channel.signOfLife();
@@ -212,7 +215,7 @@ export class ClusterBus implements Bus, CommandTarget {
     const channel = channels.open(member);
     const client = new BusClient(channel, runtime, {
       jobsAvailable: (jobType, partitionId) => this.#jobsAvailable(jobType, partitionId),
-      // The heartbeats say more, and of all brokers.
+      // The peer's topology is ignored, because the heartbeats have more detail and cover all brokers.
       topologyChanged: () => undefined,
       onCommand: () => undefined,
     });
@@ -231,7 +234,10 @@ export class ClusterBus implements Bus, CommandTarget {
       if (leader.nodeId === nodeId) this.#reconnected(partitionId);
   }
 
-  /** An older broker would take a subscription for a stream, and lock jobs for it. */
+  /**
+   * Opens a job stream at a peer. Subscriptions are not opened at an older broker, which would mistake them for streams and lock
+   * jobs for them.
+   */
   #openAtPeer(nodeId: number, client: BusClient, stream: JobStream): void {
     const knowsSubscriptions = this.options.view.featureLevelOf(nodeId) >= FEATURE_LEVELS.GREVY_1_7;
     if (stream.spec.isPollSubscription !== true || knowsSubscriptions) openAt(client, stream);
@@ -246,7 +252,7 @@ export class ClusterBus implements Bus, CommandTarget {
   }
 }
 
-/** A single broker has no epochs. */
+/** Returns the leader's epoch, or undefined for a single broker, which has no epochs. */
 function epochOf({ epoch }: PartitionLeader): number | undefined {
   return epoch === 0 ? undefined : epoch;
 }

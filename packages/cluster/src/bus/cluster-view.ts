@@ -32,7 +32,7 @@ interface Node {
 
 export class ClusterView {
   readonly #nodes = new Map<number, Node>();
-  /** By node id. A broker that is down keeps the level that it announced last. */
+  /** The feature level of each broker, by node ID. A broker that is down keeps the level that it announced last. */
   readonly #featureLevels = new Map<number, number>();
   #featureLevel: number = FEATURE_LEVELS.INITIAL;
   readonly #listeners = new Set<() => void>();
@@ -115,7 +115,7 @@ export class ClusterView {
     if (hasChanged) this.#update();
   }
 
-  /** Takes a broker out once it has been silent for too long. */
+  /** Removes a broker from the view once it has been silent for too long. */
   #watch(nodeId: number, delayMs: number): Timer {
     return this.runtime.after(delayMs, () => {
       const node = this.#nodes.get(nodeId);

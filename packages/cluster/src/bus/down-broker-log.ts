@@ -1,5 +1,5 @@
 /**
- * Logs the brokers that are down. Nothing else need show their loss: the partitions fail over, and the `nats-server` of a
+ * Logs the brokers that are down. Their loss could otherwise go unnoticed: the partitions fail over, and the `nats-server` of a
  * killed broker keeps its replicas of the logs up to date.
  */
 import type { BrokerLogger } from '@grevy/broker';

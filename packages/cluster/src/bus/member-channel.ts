@@ -1,9 +1,8 @@
 /**
- * Bytes from one process of a cluster to another, in order, or not at all.
+ * An ordered byte channel between two processes of a cluster, over messages that may be lost.
  *
- * Messages between processes may get lost. Each frame has a number, `u32` little-endian, and the content follows; a gap ends
- * the channel, and so does content that cannot be read, so that whoever waits for an answer hears that none will come. The
- * highest numbers are signals.
+ * Each frame has a sequence number (`u32`, little-endian), followed by its content. A gap or unreadable content closes the
+ * channel, so that pending requests fail instead of waiting. The highest sequence numbers mark control frames.
  */
 import type { Channel } from '@grevy/protocol';
 
@@ -23,7 +22,7 @@ export class MemberChannel implements Channel {
 
   /**
    * @param publish sends a frame, which may get lost; `sent` is the number of content frames before this one
-   * @param unreadable is told why content could not be read
+   * @param unreadable called with the error if content cannot be read
    */
   constructor(
     private readonly publish: (frame: Uint8Array, sent: number) => void,
@@ -44,7 +43,7 @@ export class MemberChannel implements Channel {
     this.#closedListeners.add(listener);
   }
 
-  /** Tells the other side that there is a channel. */
+  /** Announces the new channel to the other side. */
   open(): void {
     this.#isOpener = true;
     this.publish(frameOf(Signal.OPENED), 0);
@@ -78,9 +77,10 @@ export class MemberChannel implements Channel {
   }
 
   /**
-   * The loss of a last frame, such as the announcement of a job, leaves no gap. So an opener that lacks frames is told how many were
-   * sent. Frames keep their order, and those that have not arrived before that count are lost.
-   * @param count undefined if the frame is truncated
+   * Detects lost frames at the end of the stream, such as a job announcement, which leave no gap. If the opening side has
+   * received too few frames, the other side replies with the number that it has sent. Frames keep their order, so the opening
+   * side then knows that frames are lost, and closes the channel.
+   * @param count the other side's frame count; undefined if the frame is truncated
    */
   #compareCounts(count: number | undefined): void {
     if (count === undefined) return;
@@ -118,9 +118,9 @@ export function isClosing(frame: Uint8Array): boolean {
 }
 
 /**
- * Ends a channel.
- * @param arrived the number of content frames that this side has received, as `f64` little-endian, if it is known. Later frames
- * had no effect, and can be sent again.
+ * Builds the frame that closes a channel.
+ * @param arrived the number of content frames that this side has received, if known; it is encoded as `f64` little-endian. Later
+ * frames had no effect, and can be sent again.
  */
 export function closingFrame(arrived?: number): Uint8Array {
   return arrived === undefined ? frameOf(Signal.CLOSED) : countingFrame(Signal.CLOSED, arrived);

@@ -1,9 +1,9 @@
 /**
- * The channels of one process to others, and of others to it.
+ * The outgoing and incoming channels of one process. They use these subjects:
  *
- *     call.<to>.<from>.<number>             frames of who has opened the channel
- *     answer.<to>.<from>.<number>           frames of the other side
- *     lost.<to>.<from>.<number>.<sent>      nobody was there for a frame of the first kind
+ *     call.<to>.<from>.<number>             frames from the side that has opened the channel
+ *     answer.<to>.<from>.<number>           frames from the other side
+ *     lost.<to>.<from>.<number>.<sent>      the notice that a `call` frame had no subscriber
  */
 import type { BrokerLogger } from '@grevy/broker';
 import type { Channel, Runtime, Timer } from '@grevy/protocol';
@@ -13,12 +13,12 @@ import { CHANNEL_SIGN_MS, CHANNEL_SILENCE_MS, GONE_AFTER_MS } from '../limits.js
 import { closingFrame, hasContent, isClosing, isOpening, MemberChannel } from './member-channel.js';
 
 export interface MemberChannelsOptions {
-  /** Name of this process: letters and digits. */
+  /** The member ID of this process, which consists of letters and digits. */
   readonly member: string;
   readonly channel: ClusterChannel;
   readonly runtime: Pick<Runtime, 'after' | 'monotonicMs' | 'now'>;
   readonly logger: Pick<BrokerLogger, 'error'>;
-  /** Is called before this process reads what another one asks of it. */
+  /** Called before this process reads a request from another process. */
   readonly onWork?: () => void;
 }
 
@@ -29,7 +29,7 @@ interface Accepted {
 }
 
 export class MemberChannels {
-  /** By the other process and their number. */
+  /** The channels that this process has opened, keyed by the other process and the channel's number. */
   readonly #opened = new Map<string, MemberChannel>();
   readonly #accepted = new Map<string, Accepted>();
   readonly #subscriptions: (() => void)[] = [];
@@ -51,7 +51,10 @@ export class MemberChannels {
     this.#tick();
   }
 
-  /** See `Fitness.links`. A process keeps a channel open only to a broker that it hears, so its frames prove both directions. */
+  /**
+   * See `Fitness.links`. A process keeps a channel open only to a broker whose heartbeats it receives, so an incoming frame
+   * proves that the link works in both directions.
+   */
   get links(): readonly string[] {
     const { member, runtime } = this.options;
     const nowMs = runtime.monotonicMs();
@@ -59,7 +62,7 @@ export class MemberChannels {
     return [...new Set([member, ...live.map((each) => each.member)])];
   }
 
-  /** Takes the channels that other processes open. They must not hear of this one before. */
+  /** Accepts the channels that other processes open. Call this before announcing this process to them. */
   accept(listener: (channel: Channel) => void): void {
     const { member, channel } = this.options;
     this.#subscriptions.push(
@@ -67,7 +70,7 @@ export class MemberChannels {
     );
   }
 
-  /** Opens a channel to a process; it closes when nobody is there. */
+  /** Opens a channel to a process. The channel closes if that process does not exist. */
   open(member: string): MemberChannel {
     const { channel, member: own } = this.options;
     const number = (this.#lastNumber += 1);
@@ -133,7 +136,7 @@ export class MemberChannels {
   }
 }
 
-/** What a subject says behind its kind and the receiver. */
+/** Parses the parts of a subject that follow its kind and its receiver. */
 function endsOf(subject: string): { readonly other: string; readonly number: string; readonly sent: string } {
   const [, , other = '', number = '', sent = ''] = subject.split('.');
   return { other, number, sent };

@@ -1,4 +1,4 @@
-/** A broker as the coordinator of changes sees it. */
+/** Describes a broker for the coordinator of cluster changes. */
 import { FEATURE_LEVELS } from '@grevy/protocol';
 import type { ObservedBroker } from '@grevy/scaling';
 import type { NodeHeartbeat } from '../roles/node-heartbeat.js';

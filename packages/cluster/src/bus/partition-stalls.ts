@@ -6,7 +6,7 @@ import type { ClusterView } from './cluster-view.js';
 
 type View = Pick<ClusterView, 'topology' | 'leaders' | 'heartbeats'>;
 
-/** @param refusal why the brokers do not let this process in, if that is known */
+/** @param refusal the reason why the brokers refuse this process, if it is known */
 export function partitionStalls(view: View, member: string, refusal?: string): readonly Stall[] {
   const { topology, leaders, heartbeats } = view;
   if (topology === undefined) {

@@ -1,4 +1,4 @@
-/** What heartbeats say of the configuration, so that gateways and threads need not read it. */
+/** The part of the configuration that heartbeats carry, so that gateways and threads need not read the configuration itself. */
 import type { Routing } from '@grevy/protocol';
 import {
   currentDimensions,
@@ -9,7 +9,7 @@ import {
 import { isObject } from '../jetstream/jetstream-api.js';
 
 export interface ClusterLayout {
-  /** Of the configuration. */
+  /** The version of the configuration. */
   readonly version: number;
   readonly brokerIds: readonly number[];
   readonly routing: Routing;
@@ -17,9 +17,9 @@ export interface ClusterLayout {
 }
 
 export interface AnnouncedCluster {
-  /** The field has this name in the heartbeats of every version. */
+  /** The cluster's dimensions. The field is named `shape` because the heartbeats of all versions use that name. */
   readonly shape: ClusterDimensions;
-  /** Undefined until the cluster has changed: the dimensions say everything then. */
+  /** Undefined until the cluster has changed, because the dimensions fully describe an unchanged cluster. */
   readonly layout?: ClusterLayout | undefined;
 }
 

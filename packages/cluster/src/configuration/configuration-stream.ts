@@ -22,7 +22,10 @@ export interface StoredConfiguration {
   readonly sequence: number;
 }
 
-/** Five replicas survive the loss of as many brokers as any partition does. */
+/**
+ * Returns the number of replicas for the configuration's stream. Five are enough to survive the loss of as many brokers as any
+ * partition does.
+ */
 export function configurationReplicas(brokers: number): number {
   return brokers >= 5 ? 5 : Math.min(brokers, 3);
 }
@@ -39,7 +42,10 @@ export class ConfigurationStream {
     this.#subject = `${channelPrefix(clusterName)}config`;
   }
 
-  /** Undefined when the stream is empty or does not exist. @throws when its leader does not respond */
+  /**
+   * Reads the newest configuration from the stream's leader. Returns undefined if the stream is empty or does not exist.
+   * @throws if the leader does not respond
+   */
   async readFromLeader(): Promise<StoredConfiguration | undefined> {
     try {
       const { message } = await this.#request('MSG.GET', { last_by_subj: this.#subject });
@@ -52,7 +58,10 @@ export class ConfigurationStream {
     }
   }
 
-  /** It needs no majority, and may not be the newest version. Undefined when no replica responds with one. */
+  /**
+   * Reads the configuration from any replica, which needs no majority but may return an old version. Returns undefined if no
+   * replica has a configuration.
+   */
   async readFromAnyReplica(): Promise<ClusterConfiguration | undefined> {
     const request = JSON.stringify({ last_by_subj: this.#subject });
     return this.connection
@@ -62,8 +71,8 @@ export class ConfigurationStream {
   }
 
   /**
-   * Does nothing if it exists. It asks for no tag: any voter may have it.
-   * @param fewest replicas that will do when servers are down
+   * Creates the stream unless it exists. The stream has no placement tag, so any voter may store it.
+   * @param fewest the smallest acceptable number of replicas while servers are down
    * @throws when JetStream refuses or does not respond
    */
   async create(replicas: number, fewest = replicas): Promise<void> {
@@ -77,8 +86,8 @@ export class ConfigurationStream {
   }
 
   /**
-   * @param lastSequence 0 for an empty stream
-   * @returns false when something else has been appended after it
+   * @param lastSequence the expected last sequence; 0 for an empty stream
+   * @returns false if another message has been appended after `lastSequence`
    * @throws when the outcome is unknown
    */
   async append(configuration: ClusterConfiguration, lastSequence: number): Promise<boolean> {
@@ -101,8 +110,8 @@ export class ConfigurationStream {
   }
 
   /**
-   * One attempt to give the stream so many replicas. NATS chooses the servers.
-   * @returns the servers that have it; undefined while they change
+   * Makes one attempt to change the stream's number of replicas. NATS chooses the servers.
+   * @returns the servers that store the stream; undefined while they are changing
    * @throws when JetStream refuses or does not respond
    */
   async resize(replicas: number): Promise<readonly string[] | undefined> {

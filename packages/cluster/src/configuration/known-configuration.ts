@@ -1,11 +1,15 @@
-/** The last version of the configuration that a broker has seen. It needs its name and tags before NATS runs. */
+/**
+ * The last version of the configuration that a broker has seen. The broker needs it for its server's name and tags before NATS
+ * runs.
+ */
 import { mkdir } from 'node:fs/promises';
 import { ConfigurationFile } from '@grevy/broker';
 import { hasChanged, initialConfiguration } from '@grevy/scaling';
 import type { ClusterSettings } from '../cluster-settings.js';
 
 /**
- * Until the cluster has changed, it is what the settings say; the bootstrap note decides whether they are right.
+ * Opens the file with the last known configuration. Until the cluster has changed, the configuration is derived from the
+ * settings, which are later checked against the bootstrap record.
  * @throws {DataDirectoryError} CORRUPT
  */
 export async function openKnownConfiguration(settings: ClusterSettings): Promise<ConfigurationFile> {

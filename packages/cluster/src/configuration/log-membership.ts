@@ -1,4 +1,4 @@
-/** Tells the operator whether a broker is a member of its cluster, and where its settings no longer apply. */
+/** Logs whether a broker is a member of its cluster, and which of its settings no longer apply. */
 import type { BrokerLogger } from '@grevy/broker';
 import {
   brokerOf,
@@ -16,7 +16,7 @@ const CHANGES: Readonly<Record<BrokerConfiguration['state'], string>> = {
   LEAVING: 'is leaving the cluster',
 };
 
-/** Logs what is unusual at the start, and every later change of this broker's state. */
+/** Logs anything unusual about this broker's membership at the start, and every later change of its state. */
 export function logMembership(
   configuration: ConfigurationSource,
   settings: ClusterSettings,

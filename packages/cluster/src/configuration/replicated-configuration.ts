@@ -60,7 +60,10 @@ export class ReplicatedConfiguration implements ConfigurationStore {
     return stored?.sequence;
   }
 
-  /** Another broker has this version. If reading it fails, that broker's next heartbeat is the next attempt. */
+  /**
+   * Reads the configuration if another broker has announced a newer version. If the read fails, that broker's next heartbeat
+   * triggers a retry.
+   */
   heardOf(version: number): void {
     if (version <= this.current.version || this.#isCatchingUp) return;
     this.#isCatchingUp = true;
@@ -71,8 +74,8 @@ export class ReplicatedConfiguration implements ConfigurationStore {
   }
 
   /**
-   * Reads periodically, since a writer may exit before any heartbeat has its version. It also stores the first version
-   * while all brokers are there.
+   * Refreshes the configuration periodically, because a writer may exit before any heartbeat announces its version. It also
+   * stores the first version, once all brokers are running.
    */
   keepCurrent(waiting: WaitingOptions): void {
     repeatUntilClosed(CONFIGURATION_CHECK_PERIOD_MS, waiting, async () => {
@@ -86,7 +89,7 @@ export class ReplicatedConfiguration implements ConfigurationStore {
     if (stored !== undefined) await this.known.follow(stored);
   }
 
-  /** Whether `current` is known to be that of the cluster, and more than the settings of this broker. */
+  /** Whether `current` is confirmed to be the cluster's configuration, and is not merely derived from this broker's settings. */
   async #isConfirmed(): Promise<boolean> {
     if (brokerOf(this.current, this.settings.nodeId) === undefined) return false;
     if (hasChanged(this.current)) return true;
@@ -95,7 +98,8 @@ export class ReplicatedConfiguration implements ConfigurationStore {
   }
 
   /**
-   * @param mayLackBrokers a change that is accepted while brokers are down removes them, and resizes the stream when it does
+   * @param mayLackBrokers allows a stream with fewer replicas, for a change that removes brokers that are down. That change
+   * resizes the stream afterwards.
    * @returns the last sequence of the stream
    */
   async #storeFirst({ mayLackBrokers }: { readonly mayLackBrokers: boolean }): Promise<number> {
@@ -104,7 +108,7 @@ export class ReplicatedConfiguration implements ConfigurationStore {
       const replicas = configurationReplicas(this.current.brokers.length);
       await this.stream.create(replicas, mayLackBrokers ? Math.floor(replicas / 2) + 1 : replicas);
     } else await this.stream.create(existingNats.replicas ?? replicationFactor);
-    // Several brokers may come here at once. Only the first one appends, and all read.
+    // Several brokers may get here at once. Only the first append succeeds, and all brokers then read the result.
     await this.stream.append(this.current, 0);
     const first = await this.refresh();
     if (first === undefined) throw new Error('the configuration of the cluster has not been stored yet');

@@ -14,7 +14,8 @@ export interface UntilCurrentOptions
 }
 
 /**
- * The evidence is a response of the leader of the configuration's stream, or the heartbeat of a running broker.
+ * Waits until the configuration is known to be current, from a response of its stream's leader or from a running broker's
+ * heartbeat.
  * @throws {ClusterError} CLOSED
  */
 export async function untilConfigurationIsCurrent(options: UntilCurrentOptions): Promise<void> {
@@ -32,7 +33,8 @@ export async function untilConfigurationIsCurrent(options: UntilCurrentOptions):
       configuration.heardOf(heardVersion);
       if (heardVersion > configuration.current.version) throw error;
       if (heardVersion === 0) {
-        // In a large cluster, that stream may lack its majority while most partitions have theirs.
+        // The wait is limited if JetStream works, because in a large cluster the configuration's stream may lack a majority while
+        // most partitions have one.
         await pingJetStream();
         jetStreamSinceMs ??= runtime.monotonicMs();
         if (runtime.monotonicMs() - jetStreamSinceMs < CONFIGURATION_WAIT_MS) throw error;

@@ -1,4 +1,7 @@
-/** The installation with which a broker starts its `nats-server`. Its data binds it to one, whatever its settings say (ADR 76). */
+/**
+ * Determines the installation, the original or a restored one, in which a broker starts its `nats-server`. The broker's data
+ * decides this, whatever its settings say (ADR 76).
+ */
 import { existsSync } from 'node:fs';
 import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -13,12 +16,17 @@ import { readGreetings } from './greetings.js';
 import { refuseOriginalOfOlderCopy } from './older-copy.js';
 import { isUnfinished } from './restore-id.js';
 
-/** The founders of a converted cluster start JetStream before they have a configuration with the ID. */
+/**
+ * The file that stores the restore ID. It is needed because the first brokers of a converted cluster start JetStream before they
+ * have a configuration with that ID.
+ */
 const FILE = 'restore-id';
 
 export interface BrokerInstallation {
   readonly restoreId: string | undefined;
-  /** Without data, the broker follows its contact points until it is admitted. */
+  /**
+   * Whether the broker's data ties it to the installation. A broker without data follows its contact points until it is admitted.
+   */
   readonly isBound: boolean;
 }
 
@@ -43,12 +51,15 @@ export async function installationOfBroker(
   return { restoreId: found?.restoreId, isBound: false };
 }
 
-/** To be called before the server first starts JetStream. */
+/** Records the installation in the directory. Must be called before the server first starts JetStream. */
 export async function bindToInstallation(directory: string, restoreId: string | undefined): Promise<void> {
   if (restoreId !== undefined) await writeFileAtomically(join(directory, FILE), `${restoreId}\n`);
 }
 
-/** Such a restore could do no harm, but would wait for its other brokers forever. */
+/**
+ * Throws if a contact point is a broker that does not take part in this restore. Such a restore would do no harm, but would wait
+ * for its other brokers forever.
+ */
 async function refuseRunningInstallation(settings: ClusterSettings, waiting: WaitingOptions): Promise<void> {
   const running = (await readGreetings(settings, waiting.runtime)).find(
     ({ serverName, restoreId }) => isBrokerServer(serverName) && restoreId !== settings.restoreId,

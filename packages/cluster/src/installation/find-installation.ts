@@ -18,9 +18,10 @@ interface Installation {
 }
 
 /**
- * Members decide. Other servers count only if none responds: one may be converting a single broker, or have heard of a member.
- * @returns undefined if the greetings do not tell
- * @throws {ClusterError} SETTINGS when they lead to several installations
+ * Determines the installation from the greetings of member brokers. Other servers count only if no member responds, because such
+ * a server may be converting a single broker or may have heard of a member.
+ * @returns undefined if the greetings are inconclusive
+ * @throws {ClusterError} SETTINGS if the greetings come from several installations
  */
 export function installationOf(greetings: readonly Greeting[]): Installation | undefined {
   const finished = greetings.filter(({ restoreId }) => !isUnfinished(restoreId));
@@ -40,7 +41,10 @@ function onlyRestore(restoreIds: readonly (string | undefined)[]): Installation 
   return restoreId === undefined || others.length > 0 ? undefined : { restoreId };
 }
 
-/** Keeps looking while no broker is connected: the brokers may start later, or be replaced by a restore. */
+/**
+ * Keeps polling the contact points for their installation while no broker is connected, because the brokers may start later or be
+ * replaced by a restore.
+ */
 export class InstallationFollower {
   readonly #stopped = new AbortController();
   #moving: Promise<void> = Promise.resolve();
@@ -56,7 +60,7 @@ export class InstallationFollower {
     repeatUntilClosed(GREETING_PERIOD_MS, { runtime: waiting.runtime, closed }, () => this.#round());
   }
 
-  /** Afterwards the server stays with its installation. */
+  /** Stops polling, so that the server stays in its current installation. */
   async stop(): Promise<void> {
     this.#stopped.abort();
     await this.#moving.catch(() => undefined);
@@ -92,7 +96,8 @@ export class InstallationFollower {
         greetings.some(({ contactPoint }) => contactPoint === point),
       );
     if (!knowsOnlyItself) return installationOf(greetings);
-    // The only contact point of a cluster has nobody to ask, but all other brokers dial it.
+    // A process that is the cluster's only contact point cannot query any other. It learns the installation from the refused
+    // logins of the brokers that dial it.
     if (this.#unconnectedRounds < ROUNDS_UNTIL_CALLERS_COUNT) return undefined;
     return onlyRestore(refusedRestoreIds(sinceLastStart(await readServerLog(settings.directory))));
   }

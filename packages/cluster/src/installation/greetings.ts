@@ -14,7 +14,10 @@ export interface Greeting {
   readonly restoreId: string | undefined;
 }
 
-/** A name may stand for several servers. Those that do not respond in time, or have another cluster name, are left out. */
+/**
+ * Reads the greeting of each server that the contact points resolve to. Servers that do not respond in time, or have another
+ * cluster name, are omitted.
+ */
 export async function readGreetings(
   settings: MemberSettings,
   runtime: Runtime,

@@ -1,6 +1,6 @@
 /**
- * A copy that 1.5.0 has restored keeps the route password of its original, so that it can be upgraded and rolled back broker by
- * broker. Its broker therefore checks where each contact point leads before it starts its `nats-server` (ADR 76).
+ * A copy that was restored by 1.5.0 keeps the route password of its original, so that it can be upgraded and rolled back broker
+ * by broker. Each of its brokers therefore checks where each contact point leads before starting its `nats-server` (ADR 76).
  */
 import { randomBytes } from 'node:crypto';
 import type { Restore } from '@grevy/scaling';
@@ -14,10 +14,13 @@ import { startConnected } from '../nats/start-connected.js';
 import { decodeHeartbeat, type NodeHeartbeat } from '../roles/node-heartbeat.js';
 import { readGreetings } from './greetings.js';
 
-/** With this port, `nats-server` takes a free one. */
+/** This value makes `nats-server` choose a free port. */
 const ANY_PORT = -1;
 
-/** Contact points that are down cannot be checked. @throws {ClusterError} SETTINGS */
+/**
+ * Throws if a contact point of the copy leads to its original. Contact points that are down cannot be checked.
+ * @throws {ClusterError} SETTINGS
+ */
 export async function refuseOriginalOfOlderCopy(
   settings: MemberSettings,
   restore: Restore | undefined,
@@ -40,8 +43,8 @@ export async function refuseOriginalOfOlderCopy(
 }
 
 /**
- * Listens through a temporary server without JetStream. Servers introduce their peers to each other, so this one has a single contact
- * point, and a port that the other brokers of the copy do not dial.
+ * Listens for a heartbeat through a temporary server without JetStream. Servers gossip their peers, so the temporary server gets
+ * a single contact point, and a port that the copy's other brokers do not dial.
  */
 async function firstHeartbeatAt(
   contactPoint: string,

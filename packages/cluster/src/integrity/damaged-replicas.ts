@@ -19,7 +19,7 @@ const FOLDER = 'damaged';
 
 export interface StoreReport {
   readonly store: 'log' | 'documents' | 'snapshots' | 'configuration';
-  /** Stays true until the replica is rebuilt. */
+  /** Whether the replica is damaged. This stays true until the replica has been rebuilt. */
   readonly isDamaged: boolean;
   readonly repairedAtMs?: number | undefined;
 }
@@ -30,7 +30,7 @@ export function markerOf(directory: string, name: string, state: 'pending' | 'ir
 
 export class DamagedReplicas {
   readonly #pending = new Set<string>();
-  /** An operator may have removed some of their markers since. */
+  /** The replicas that were found irreparable. An operator may have removed some of their marker files since. */
   readonly #irreparable = new Set<string>();
   readonly #rebuilding = new Set<string>();
   readonly #repairedAtMs = new Map<StoreReport['store'], number>();
@@ -57,7 +57,7 @@ export class DamagedReplicas {
     for (const name of await this.#marked('irreparable')) this.#irreparable.add(name);
   }
 
-  /** For a server whose data was removed. */
+  /** Forgets all findings, after the server's data was removed. */
   async clear(): Promise<void> {
     this.#pending.clear();
     for (const state of ['pending', 'irreparable'] as const) {
@@ -75,7 +75,10 @@ export class DamagedReplicas {
     await writeFileAtomically(markerOf(this.directory, name, 'pending'), `${evidence}\n`);
   }
 
-  /** The server must not have the files open. It then starts with an empty replica, which the leader fills. */
+  /**
+   * Moves a replica's files aside. The server must not have them open. It then starts with an empty replica, which the leader
+   * fills.
+   */
   async setAside(replica: ReplicaFiles): Promise<void> {
     const { name } = replica;
     const aside = join(this.directory, FOLDER, `${name}.replaced`);
@@ -114,7 +117,7 @@ export class DamagedReplicas {
     );
   }
 
-  /** Called when all replicas have caught up and agree with those of the other brokers. */
+  /** Called when all replicas have caught up and agree with the replicas on the other brokers. */
   completeRepairs(): void {
     for (const name of this.#rebuilding) {
       this.#repairedAtMs.set(storeOf(name), this.waiting.runtime.now());

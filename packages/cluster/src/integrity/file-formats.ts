@@ -33,7 +33,7 @@ export class MessageBlock {
     this.#key = keyOf(`${owner}-${index}`);
   }
 
-  /** Undefined if the record is incomplete or has a wrong checksum. */
+  /** Returns the record at an offset, or undefined if the record is incomplete or has a wrong checksum. */
   recordAt(offset: number): BlockRecord | undefined {
     const length = this.#lengthAt(offset);
     if (length < HEADER_BYTES + CHECKSUM_BYTES || offset + length > this.bytes.length) return undefined;

@@ -1,12 +1,17 @@
-/** Whether a damaged replica may be given up. It may only if another one is intact and has everything that this one had. */
+/**
+ * Decides whether a damaged replica may be discarded. That is allowed only if another replica is intact and has everything that
+ * the damaged replica had.
+ */
 import type { PeerReports, VerifyResult } from './replica-peers.js';
 
 export interface DamagedReplica {
   readonly name: string;
   readonly nodeId: number;
-  /** Undefined if the files cannot be verified. */
+  /** The last committed sequence of the damaged replica; undefined if its files cannot be verified. */
   readonly committedSequence: number | undefined;
-  /** Otherwise its server still replicates, and the repair takes it out of all majorities for a moment. */
+  /**
+   * Whether the server runs without streams. If not, it still replicates, and the repair briefly removes it from all majorities.
+   */
   readonly isQuarantined: boolean;
 }
 
@@ -38,12 +43,12 @@ export function repairVerdict(own: DamagedReplica, { reports, silentNodeIds }: P
     const behind = intactUpTo(1);
     return behind === undefined ? { kind: 'keep' } : wait(behind.nodeId, 'lacks the newest messages');
   }
-  // An empty replica is filled by the leader.
+  // The leader fills the emptied replica, so the leader's own replica must be intact.
   const leader = reports.find(
     ({ states, verified }) => states[own.name]?.isLeader === true && verified?.isIntact !== true,
   );
   if (leader !== undefined) return wait(leader.nodeId, 'leads with a damaged replica');
-  // Any peer may be the leader by then, so each must have checked all that it can.
+  // Any peer may have become the leader by the time of the rebuild, so every peer must have verified all blocks that it can.
   const kind = withUnchecked('older-blocks') === undefined ? 'rebuild' : 'verify-more';
   if (own.isQuarantined) return { kind };
   const first = reports.find(

@@ -1,4 +1,4 @@
-/** Which files of a `nats-server` belong to which replica. Paths are relative to the server's directory. */
+/** Maps the files of a `nats-server` to its replicas. Paths are relative to the server's directory. */
 import { readdir, readFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { systemErrorCode } from '@grevy/log';
@@ -11,7 +11,7 @@ const GROUPS = join('jetstream', 'SYS', '_js_');
 export interface ReplicaFiles {
   /** The name of the stream, or `META_GROUP`. */
   readonly name: string;
-  /** The directories of its Raft log and snapshot. A stream with a single replica has none. */
+  /** The directories of the replica's Raft log and snapshot. A stream with a single replica has none. */
   readonly groups: readonly string[];
 }
 
@@ -23,7 +23,7 @@ export async function listReplicas(directory: string): Promise<readonly ReplicaF
       group === META_GROUP ? group : /"stream":"([^"/]+)"/.exec(await metadataOf(directory, path))?.[1];
     if (name !== undefined) groupsOf.set(name, [...(groupsOf.get(name) ?? []), path]);
   }
-  // The server hides a directory behind a dot before it deletes it.
+  // The server renames a directory to begin with a dot before deleting it, so such directories are skipped.
   return [...groupsOf].filter(([name]) => !name.startsWith('.')).map(([name, groups]) => ({ name, groups }));
 }
 
@@ -48,7 +48,10 @@ export function directoriesOf({ name, groups }: ReplicaFiles): readonly string[]
   return [...groups, streamDirectory(name)];
 }
 
-/** Leaves out the files that the server verifies and rebuilds by itself, such as the index of the blocks. */
+/**
+ * Lists the files of a replica, except for files that the server verifies and rebuilds by itself, such as the index of the
+ * blocks.
+ */
 export async function filesOf(directory: string, replica: ReplicaFiles): Promise<readonly string[]> {
   const folders = directoriesOf(replica).flatMap((path) => [
     path,

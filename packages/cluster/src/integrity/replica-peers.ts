@@ -13,7 +13,7 @@ export interface VerifyRequest {
 export interface VerifyResult {
   /** Whether no damage is known. That proves nothing about the files in `unchecked`. */
   readonly isIntact: boolean;
-  /** The files that the budget did not suffice for, or all if their format is unknown. */
+  /** The files that were not verified: the older blocks if the time budget ran out, or all files if their format is unknown. */
   readonly unchecked?: 'older-blocks' | 'all';
   readonly lastSequence: number;
 }
@@ -21,7 +21,7 @@ export interface VerifyResult {
 export interface PeerReport {
   readonly nodeId: number;
   readonly states: ReplicaStates;
-  /** Whether its server runs with streams, and has caught up with all of them. */
+  /** Whether the broker's server runs with streams, and has caught up with all of them. */
   readonly isHealthy: boolean;
   readonly hasPendingRepairs: boolean;
   /** The result of a `VerifyRequest`; undefined if the broker has no such replica. */

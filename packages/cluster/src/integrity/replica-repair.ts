@@ -42,7 +42,7 @@ export class ReplicaRepair {
     repeatUntilClosed(SERVER_CHECK_PERIOD_MS, waiting, repair);
   }
 
-  /** @throws while a replica has to wait */
+  /** @throws while the repair of a replica has to wait */
   async #attempt(): Promise<void> {
     const { store, restartServer } = this.options;
     const reasons: string[] = [];
@@ -55,7 +55,8 @@ export class ReplicaRepair {
         await store.damaged.keep(replica, (await store.verify(replica, Infinity)).damagedFiles);
       else if (store.isQuarantined) await this.#setAside(replica);
       else {
-        // The replica has stored more messages since the verdict, which is therefore repeated in quarantine.
+        // The replica may have stored more messages since the verdict, so the server restarts in quarantine and the verdict is
+        // repeated.
         await restartServer();
         throw new Error('nats-server has been restarted without streams');
       }
@@ -69,7 +70,10 @@ export class ReplicaRepair {
     await this.#attempt();
   }
 
-  /** The peers verify all their files only when nothing else stands in the way, because the wait may be long. */
+  /**
+   * Decides how to repair a replica. The peers are asked to verify all their files only when nothing else prevents the repair,
+   * because that may take long.
+   */
   async #verdictOn(replica: ReplicaFiles): Promise<RepairVerdict> {
     const { store, peers } = this.options;
     const { name } = replica;
@@ -110,7 +114,8 @@ export class ReplicaRepair {
 
   async #setAside(replica: ReplicaFiles): Promise<void> {
     const { store, server } = this.options;
-    // Two servers without a meta group must not found a new cluster, which would delete all streams as orphans.
+    // The routes are padded so that two servers without a meta group cannot bootstrap a new cluster, which would delete all
+    // streams as orphans.
     if (replica.name === META_GROUP && server.role !== undefined)
       await server.setRole(withPaddedRoutes(server.role));
     await store.damaged.setAside(replica);

@@ -56,7 +56,10 @@ export class ReplicaScrubber {
     });
   }
 
-  /** Undefined if the server is healthy and none of its replicas awaits a repair. @throws when the server does not respond */
+  /**
+   * Returns a description of the problem, or undefined if the server is healthy and no replica awaits a repair.
+   * @throws when the server does not respond
+   */
   async healthProblem(): Promise<string | undefined> {
     const { store } = this;
     const { starts } = store;
@@ -82,21 +85,24 @@ export class ReplicaScrubber {
   }
 
   /**
-   * The server cuts a damaged block off when a client reads it, and only its log tells of that. The lines from before it was
-   * first healthy are skipped, since they may be about torn tails.
+   * Searches the server's log file for damage. The server truncates a damaged block when a client reads it, and reports that only
+   * in its log. Lines from before the server was first healthy are skipped, because they may be about torn tails.
    */
   async #checkServerLog(starts: number): Promise<void> {
     const log = await readFile(join(this.store.directory, 'server.log'), 'latin1').catch(() => undefined);
     if (log === undefined || starts !== this.store.starts) return;
     const known = this.#readLog?.starts === starts ? this.#readLog.length : log.length;
     this.#readLog = { starts, length: log.length };
-    // A shorter log has been rotated.
+    // If the log file has become shorter, it has been rotated and is read from its start.
     const unread = known > log.length ? log : log.slice(known);
     for (const [, name = ''] of unread.matchAll(/Filestore \[(grevy_\S+)\] \w+ corrupt record state/g))
       await this.store.damaged.add(name, 'nats-server has dropped messages that it could not read');
   }
 
-  /** The first round finds suspects without delay. Two more give the peers time to apply the same deletions. */
+  /**
+   * Compares the replicas with those of the peers. The first round finds suspects at once, and two more rounds give the peers
+   * time to apply the same deletions.
+   */
   async #compare(): Promise<void> {
     const { store, system, peers } = this;
     const { starts } = store;
@@ -150,7 +156,7 @@ export class ReplicaScrubber {
       if (damagedFiles.length > 0) return { ...result, evidence: formatDamagedFiles(damagedFiles) };
       const after = await stateNow();
       if (!isComplete || before === undefined || after === undefined) return result;
-      // The server keeps counting the messages of a block that has vanished until somebody reads them.
+      // The server keeps counting the messages of a missing block until a client reads them.
       const expected = Math.min(before.lastSequence, after.lastSequence) - absentMessages(after);
       return {
         ...result,

@@ -1,4 +1,4 @@
-/** What a running `nats-server` says about its own replicas, and how those of two servers are compared. */
+/** Reads the state of the replicas from a running `nats-server`, and compares the states of two servers. */
 import { objectOf, objectsOf } from '../jetstream/jetstream-api.js';
 import type { SystemAccount } from '../nats/system-account.js';
 import { META_GROUP } from './replica-files.js';
@@ -9,12 +9,12 @@ export interface ReplicaState {
   readonly firstSequence: number;
   readonly lastSequence: number;
   readonly messages: number;
-  /** The Raft index to which the numbers above belong lies between these two. */
+  /** The message counts and sequences of this state belong to a Raft index between `minIndex` and `maxIndex`. */
   readonly minIndex: number;
   readonly maxIndex: number;
 }
 
-/** By the name of the replica. */
+/** The states of a server's replicas, by replica name. */
 export type ReplicaStates = Readonly<Record<string, ReplicaState>>;
 
 /** @throws when the server does not respond */
@@ -42,12 +42,18 @@ export async function replicaStates(system: Pick<SystemAccount, 'askOwnServer'>)
   return states;
 }
 
-/** Only deletions raise this number, so it can be compared while messages are appended. */
+/**
+ * Returns the number of deleted or missing messages. Appends do not change this number, so it can be compared while the stream is
+ * written.
+ */
 export function absentMessages({ lastSequence, messages }: ReplicaState): number {
   return lastSequence - messages;
 }
 
-/** A peer that has applied every deletion that this replica knows of cannot have kept more, unless this replica has lost some. */
+/**
+ * Whether this replica has lost messages. That is so if a peer has applied every deletion that this replica knows of, and still
+ * has more messages.
+ */
 export function hasLostMessages(own: ReplicaState, peer: ReplicaState): boolean {
   const isAsFar =
     peer.group === own.group && peer.minIndex >= own.maxIndex && peer.lastSequence >= own.lastSequence;

@@ -28,7 +28,7 @@ export async function writeManifest(directory: string): Promise<void> {
   await writeFile(join(directory, MANIFEST), `${await checksumOf(directory, text)}\n${text}`);
 }
 
-/** Undefined after a crash, and if the manifest is damaged or outdated. */
+/** Reads the manifest. Returns undefined after a crash, and if the manifest is damaged or outdated. */
 export async function readManifest(directory: string): Promise<readonly ListedReplica[] | undefined> {
   const [checksum, text = ''] = (await readFile(join(directory, MANIFEST), 'utf8').catch(() => '')).split(
     '\n',
@@ -60,7 +60,10 @@ async function fingerprintOf(path: string): Promise<number | string> {
   return path.endsWith('.blk') ? (await stat(path)).size : sha256(await readFile(path));
 }
 
-/** Includes the time of the server's last start, since a broker that was rolled back to 1.0.0 leaves the manifest in place. */
+/**
+ * Computes the manifest's checksum. It includes the time of the server's last start, because a broker that was rolled back to
+ * 1.0.0 leaves the manifest in place.
+ */
 async function checksumOf(directory: string, text: string): Promise<string> {
   const pidFile = await stat(join(directory, 'server.pid')).catch(() => undefined);
   return sha256(`${pidFile?.mtimeMs} ${text}`);

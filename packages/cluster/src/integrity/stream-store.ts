@@ -1,6 +1,6 @@
 /**
- * The files of the `nats-server` beside a broker. They are verified before each start of the server: it would cut a damaged block
- * off, take the missing messages for deleted, and as a leader delete them on other replicas too (ADR 267).
+ * The files of the `nats-server` beside a broker. They are verified before each start, because the server would truncate a
+ * damaged block, treat the missing messages as deleted, and as a leader delete them on the other replicas too (ADR 267).
  */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -26,10 +26,12 @@ export class StreamStore implements StartGuard {
   isQuarantined = false;
   /** Whether the server has been healthy since it opened the files. */
   isRecovered = false;
-  /** Counts the starts of the server. A check that spans one is void. */
+  /** The number of starts of the server. A check is discarded if the server has restarted during it. */
   starts = 0;
   #minorVersion: string | undefined;
-  /** A manifest knows the Raft group of a stream even if the group's own metadata is damaged. */
+  /**
+   * The replicas that the manifest lists. The manifest names a stream's Raft group even if the group's own metadata is damaged.
+   */
   #listed: readonly ListedReplica[] = [];
 
   constructor(
@@ -39,12 +41,18 @@ export class StreamStore implements StartGuard {
     this.damaged = new DamagedReplicas(directory, waiting);
   }
 
-  /** False with a server whose file format is unknown: its intact files could look damaged. */
+  /**
+   * Whether the files can be verified. That is false for a server version with an unknown file format, whose intact files could
+   * look damaged.
+   */
   get canVerify(): boolean {
     return this.#minorVersion === TESTED_MINOR_VERSION;
   }
 
-  /** A store whose files are not verified is left out, unless the server itself has shown damage. */
+  /**
+   * Reports the state of each store. A store whose files cannot be verified is omitted, unless the server itself has reported
+   * damage.
+   */
   report(): readonly StoreReport[] {
     return this.damaged.report().filter(({ isDamaged }) => isDamaged || this.canVerify);
   }
@@ -74,8 +82,8 @@ export class StreamStore implements StartGuard {
   }
 
   /**
-   * By default, every block is read anew and at full speed.
-   * @param budgetMs afterwards, only the newest blocks are read
+   * Verifies a replica. By default, every block is reread at full speed.
+   * @param budgetMs the time after which only the newest blocks are read
    */
   verify(
     replica: ListedReplica,

@@ -26,7 +26,7 @@ interface IntactPrefix {
 
 export interface VerifiedBlock extends IntactPrefix {
   readonly isIntact: boolean;
-  /** The intact record with which the file ends, behind a bad one. */
+  /** The intact record at the end of the file, if it follows a bad record. */
   readonly finalRecord: BlockRecord | undefined;
   readonly prefixCrc: number;
   /** Changes when the file is written or replaced. */

@@ -1,4 +1,4 @@
-/** Verifies the files of one replica, and tells damage from a write that a crash has interrupted. It changes no file. */
+/** Verifies the files of one replica, and distinguishes damage from a write that a crash has interrupted. It changes no file. */
 import { readFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { systemErrorCode } from '@grevy/log';
@@ -20,7 +20,7 @@ export interface VerifyOptions {
   readonly directory: string;
   /** Whether the server has opened the files, and so has removed the torn tails of an earlier crash. */
   readonly isRecovered: boolean;
-  /** From then on, only the two newest blocks of the stream and of its Raft log are read. */
+  /** Once this returns true, only the two newest blocks of the stream and of its Raft log are read. */
   readonly isOverBudget: () => boolean;
   readonly pace: Pace;
   readonly verifiedBlocks: VerifiedBlocks;
@@ -31,7 +31,7 @@ export interface Verification {
   readonly damagedFiles: readonly string[];
   /** Whether all blocks were read. */
   readonly isComplete: boolean;
-  /** The last sequence in the files. That of the meta group is a Raft index. */
+  /** The last sequence in the files. For the meta group, this is a Raft index. */
   readonly lastSequence: number;
   /** Everything up to this sequence was committed, so a replica that replaces this one must have reached it. */
   readonly committedSequence: number;
@@ -86,7 +86,7 @@ export async function verifyReplica(replica: ListedReplica, options: VerifyOptio
     const last = await verifyBlocks(owner, isStream);
     if (isStream || isMeta) lastSequence = Math.max(lastSequence, last);
   }
-  // A stream has only committed messages, but a Raft log may end with entries that never were.
+  // A stream contains only committed messages, but a Raft log may end with uncommitted entries.
   const committedSequence = Math.max(snapshotSequence, isMeta ? 0 : lastSequence);
   return { damagedFiles: [...damaged], isComplete, lastSequence, committedSequence };
 }

@@ -10,7 +10,10 @@ import { electionSubject } from './stream-leader.js';
 
 export class AppendRequests {
   readonly #inbox = createInbox();
-  /** By reply subject. No subject is used twice, so a late response cannot confirm another append. */
+  /**
+   * The callbacks of the pending appends, by reply subject. No subject is used twice, so a late response cannot confirm another
+   * append.
+   */
   readonly #waiting = new Map<string, (response: Uint8Array | Error) => void>();
   #sent = 0;
 
@@ -22,7 +25,8 @@ export class AppendRequests {
     subscribeLasting(connection, `${this.#inbox}.*`, ({ subject, headers, data }) =>
       this.#waiting.get(subject)?.(headers?.code === NO_RESPONDERS ? new Error('no responders') : data),
     );
-    // The stream's former leader does not respond to the appends that it had accepted.
+    // An election rejects all pending appends, because the stream's former leader does not respond to the appends that it had
+    // accepted.
     subscribeLasting(connection, electionSubject(stream), () =>
       this.#rejectAll('the stream has a new leader'),
     );

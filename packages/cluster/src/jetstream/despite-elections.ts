@@ -1,4 +1,4 @@
-/** Repeats work on streams while one of them has no leader, as after the restart of a broker's `nats-server`. */
+/** Retries work on streams while a stream has no leader, as after the restart of a broker's `nats-server`. */
 import type { Runtime } from '@grevy/protocol';
 import { sleep } from '@grevy/runtime';
 import { errors } from '@nats-io/transport-node';
@@ -9,7 +9,7 @@ const TEMPORARILY_UNAVAILABLE = 10008;
 
 /**
  * @param work must continue where an earlier attempt has ended
- * @throws any other error at once, and the last one `TRANSFER_SILENCE_MS` after the first
+ * @throws the last error if there is still no leader `TRANSFER_SILENCE_MS` after the first error, and any other error at once
  */
 export async function despiteElections<Result>(
   runtime: Runtime,
@@ -26,7 +26,10 @@ export async function despiteElections<Result>(
   }
 }
 
-/** Until the replicas notice that their leader is gone, a request times out or has no responder. */
+/**
+ * Whether an error means that the stream has no leader. Until the replicas notice that their leader is gone, a request times out
+ * or has no responder.
+ */
 function isWithoutLeader(error: unknown): boolean {
   return (
     (error instanceof JetStreamError && error.code === TEMPORARILY_UNAVAILABLE) ||

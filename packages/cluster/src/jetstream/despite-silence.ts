@@ -22,7 +22,7 @@ export async function despiteSilence<Result>(
     try {
       return await untilCancelled(request(TRANSFER_REQUEST_TIMEOUT_MS + silenceMs()), stopped);
     } catch (error) {
-      // The status 429 means that a buffer is full, which passes by itself.
+      // Status 429 means that a buffer is full. That is temporary, so it does not count as a limit.
       const isLimit =
         error instanceof JetStreamError && error.status !== 429 && jetStreamLimit(error.code) !== undefined;
       if (isLimit || silenceMs() >= TRANSFER_SILENCE_MS) throw error;

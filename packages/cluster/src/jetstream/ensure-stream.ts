@@ -1,4 +1,7 @@
-/** Makes sure that a stream exists and is fit for Grevy. It reads first: creating needs a majority of all brokers. */
+/**
+ * Makes sure that a stream exists and has the configuration that Grevy needs. The stream is read first, because creating it needs
+ * a majority of all brokers.
+ */
 import type { NatsConnection } from '@nats-io/transport-node';
 import { ClusterError } from '../cluster-error.js';
 import { requestJetStream, type JsonObject } from './jetstream-api.js';
@@ -8,14 +11,16 @@ import { untilAnswered, type WaitingOptions } from './until-answered.js';
 export interface StreamDefinition {
   readonly name: string;
   readonly subjects: readonly string[];
-  /** Subject under which the stream repeats what it has stored. */
+  /** The subject on which the stream republishes each stored message. */
   readonly tailSubject?: string;
   readonly replicas: number;
-  /** Whether a setting fixes that number. Otherwise a stream may have another one while the cluster changes. */
+  /**
+   * Whether a setting fixes the number of replicas. Otherwise the stream may have a different number while the cluster changes.
+   */
   readonly hasFixedReplicas: boolean;
-  /** That of the servers on which it is created; undefined where NATS chooses them. */
+  /** The placement tag of the servers on which the stream is created; undefined if NATS chooses the servers. */
   readonly tag: string | undefined;
-  /** Otherwise it is waited for. */
+  /** Whether this broker may create the stream. Otherwise it waits until the stream exists. */
   readonly mayCreate: boolean;
 }
 
@@ -30,7 +35,7 @@ export function streamName(clusterName: string, kind: StreamKind, partitionId: n
 }
 
 /**
- * Waits for the majority that a stream needs, at the first start for all brokers.
+ * Retries until the stream exists. That needs a majority of its replicas, or all brokers at the cluster's first start.
  * @param define is called for each attempt, since the configuration of the cluster may change meanwhile
  * @throws {ClusterError} OTHER_STREAM, CLOSED
  */
@@ -57,7 +62,7 @@ export async function ensureStreamOnce(
   const info = await streamInfo(connection, name);
   if (info !== undefined) return refuseDifference(definition, info.config);
   if (!mayCreate) throw new Error('NATS does not find it');
-  // If it exists after all, NATS either changes nothing or rejects this.
+  // If the stream exists after all, NATS either changes nothing or rejects the request.
   await requestJetStream(connection, `STREAM.CREATE.${name}`, {
     ...lastingConfigurationOf(definition),
     num_replicas: replicas,
@@ -65,7 +70,7 @@ export async function ensureStreamOnce(
   });
 }
 
-/** What no change of the cluster touches. */
+/** Returns the part of a stream's configuration that stays the same when the cluster changes. */
 function lastingConfigurationOf({ name, subjects, tailSubject }: StreamDefinition): JsonObject {
   return {
     name,

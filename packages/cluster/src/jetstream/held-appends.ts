@@ -1,18 +1,18 @@
-/** Lets appends pass, or holds them back for a moment. They leave in the order in which they came. */
+/** Sends appends at once, or holds them back temporarily. Held appends are sent in their original order. */
 export class HeldAppends {
-  /** Undefined while they pass. */
+  /** The held appends; undefined while appends are sent at once. */
   #held: (() => void)[] | undefined;
   #onTheWay = 0;
   #whenNoneIs: (() => void) | undefined;
 
-  /** @param send never rejects */
+  /** @param send must never reject */
   pass<Outcome>(send: () => Promise<Outcome>): Promise<Outcome> {
     const held = this.#held;
     if (held === undefined) return this.#send(send);
     return new Promise((resolve) => held.push(() => resolve(this.#send(send))));
   }
 
-  /** Does `work` while no append is on its way. Does nothing while they are held already. */
+  /** Holds new appends, and runs `work` once no append is in flight. Does nothing if appends are already being held. */
   async during(work: () => Promise<void>): Promise<void> {
     if (this.#held !== undefined) return;
     const held: (() => void)[] = [];

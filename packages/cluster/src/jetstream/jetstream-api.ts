@@ -1,15 +1,15 @@
-/** Requests to JetStream, whose answers are JSON. */
+/** Requests to the JetStream API, whose responses are JSON. */
 import type { NatsConnection } from '@nats-io/transport-node';
 import { REQUEST_TIMEOUT_MS } from '../limits.js';
 import { jetStreamLimit, withLimit } from '../nats/nats-limits.js';
 
-/** An answer that refuses the request. */
+/** An error response of JetStream. */
 export class JetStreamError extends Error {
   override readonly name = 'JetStreamError';
 
   constructor(
     readonly status: number,
-    /** Tells the cause (`err_code`). */
+    /** The `err_code` of the response, which identifies the cause. */
     readonly code: number,
     message: string,
   ) {
@@ -19,7 +19,7 @@ export class JetStreamError extends Error {
 
 export type JsonObject = Readonly<Record<string, unknown>>;
 
-/** Codes that the log decides by. */
+/** The JetStream error codes that the log handles specifically. */
 export const WRONG_LAST_SEQUENCE = 10071;
 export const STREAM_NOT_FOUND = 10059;
 const NO_MESSAGE_FOUND = 10037;
@@ -31,15 +31,18 @@ export function hasTooFewServers(error: unknown): error is JetStreamError {
   return error instanceof JetStreamError && [NO_SUITABLE_SERVERS, REPLICAS_NEED_CLUSTER].includes(error.code);
 }
 
-/** A stream that is not found has the same status, but a server that has just joined says that of streams that exist. */
+/**
+ * Whether the error means that the message does not exist. The status alone is not enough: "stream not found" has the same
+ * status, and a server that has just joined returns that even for existing streams.
+ */
 export function isNoMessage(error: unknown): boolean {
   return error instanceof JetStreamError && error.code === NO_MESSAGE_FOUND;
 }
 
 /**
  * @param operation such as `STREAM.INFO.<name>`
- * @throws {JetStreamError} when it refuses
- * @throws the connection's error when nobody answers in time
+ * @throws {JetStreamError} if JetStream rejects the request
+ * @throws the connection's error if no response arrives in time
  */
 export async function requestJetStream(
   connection: NatsConnection,
@@ -66,7 +69,7 @@ export function isObject(value: unknown): value is JsonObject {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** For a field that NATS leaves out when it is empty. */
+/** Returns the value as an object, or an empty object, because NATS omits empty fields. */
 export function objectOf(value: unknown): JsonObject {
   return isObject(value) ? value : {};
 }

@@ -22,9 +22,9 @@ export interface JetStreamEntriesOptions {
   readonly stream: string;
   /** Where entries are published. */
   readonly subject: string;
-  /** Where the stream repeats what it has stored. */
+  /** The subject on which the stream republishes each stored entry. */
   readonly tailSubject: string;
-  /** Is told why an entry was rejected, when a limit of NATS is the reason. The log retries by itself. */
+  /** Called with the reason if an entry was rejected because of a NATS limit. The log retries by itself. */
   readonly onLimit: (message: string) => void;
 }
 

@@ -31,7 +31,10 @@ export class JetStreamObjects {
     return new StreamErasure(this.connection, this.stream, this.subject);
   }
 
-  /** Resolves when a majority has synced it. @returns false if the name is taken */
+  /**
+   * Stores an object, and resolves when a majority has synced it.
+   * @returns false if the name is taken
+   */
   create(folder: string, name: string, bytes: Uint8Array): Promise<boolean> {
     const onlyIfAbsent = headers();
     onlyIfAbsent.set('Nats-Expected-Last-Subject-Sequence', '0');
@@ -51,12 +54,13 @@ export class JetStreamObjects {
     return (await this.#message(this.#subjectOf(folder, name)))?.bytes;
   }
 
-  /** Does nothing if the object has other bytes than `expected`. */
+  /** Removes an object. If `expected` is given and the object has different bytes, nothing is removed. */
   async remove(folder: string, name: string, expected?: Uint8Array): Promise<void> {
     const filter = this.#subjectOf(folder, name);
     const purge = async (request: JsonObject): Promise<void> => {
       await this.#request('PURGE', request);
-      // The erasure may be moving the object. Its copy is stored before a second purge, so the next read finds it.
+      // The purge is repeated, because an erasure pass may be moving the object. Its copy is stored before the second purge, so
+      // the next read finds any copy that remains.
       await this.#request('PURGE', request);
     };
     if (expected === undefined) await purge({ filter });
@@ -81,7 +85,7 @@ export class JetStreamObjects {
     }
   }
 
-  /** Asks the leader of the stream: another replica may still have what was removed, or lack what was just created. */
+  /** Reads a message from the stream's leader, because another replica may still have a removed object, or lack a new one. */
   async #message(subject: string): Promise<{ bytes: Buffer; sequence: number } | undefined> {
     try {
       const { message } = await this.#request('MSG.GET', { last_by_subj: subject });

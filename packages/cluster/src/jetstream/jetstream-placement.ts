@@ -22,13 +22,16 @@ import {
 import { serverStreams, type ServerStreams } from './server-streams.js';
 import { streamInfo, type StreamInfo } from './stream-info.js';
 
-/** The wanted servers of a partition, and what they have at the moment. */
+/** The target servers of a partition, and the streams that each of them currently has. */
 interface Destination extends WantedPlace {
   readonly streamsOf: ReadonlyMap<string, ServerStreams>;
 }
 
 export class JetStreamPlacement implements StreamPlacement {
-  /** By stream, its last sequence when it had reached its servers. Under load, a follower may never be at the very end. */
+  /**
+   * The last sequence of each stream at the time when it reached its target servers. Followers only have to reach this sequence,
+   * because under load they may never be at the very end.
+   */
   readonly #catchUpSequences = new Map<string, number>();
 
   /** @param system undefined with an external NATS */
@@ -53,7 +56,7 @@ export class JetStreamPlacement implements StreamPlacement {
     return progress.find(({ isDone }) => !isDone) ?? DONE;
   }
 
-  /** Undefined where NATS chooses the servers. */
+  /** Returns the target servers of a partition, or undefined if NATS chooses the servers. */
   async #destinationOf(
     { id, placement, previousPlacement }: PartitionConfiguration,
     configuration: ClusterConfiguration,

@@ -1,4 +1,4 @@
-/** How much the stream of a log holds. */
+/** Reads the size of a log's stream. */
 import type { NatsConnection } from '@nats-io/transport-node';
 import { isObject, requestJetStream } from './jetstream-api.js';
 

@@ -1,6 +1,6 @@
 /**
- * A log that this broker has the state of is never created anew: its records would get positions that others have had. It is
- * gone when the directories of all `nats-server`s were lost or exchanged, and those of the brokers were not.
+ * Prevents recreating a log whose state this broker has, because new records would reuse old positions. A log is gone if the
+ * directories of all `nats-server`s were lost or replaced, but the brokers' directories were not.
  */
 import type { NatsConnection } from '@nats-io/transport-node';
 import { ClusterError } from '../cluster-error.js';
@@ -12,13 +12,16 @@ export interface LostLogOptions extends WaitingOptions {
   readonly connection: NatsConnection;
   readonly stream: string;
   readonly partitionId: number;
-  /** Up to which this broker has the state; `existing` when it only knows that there was a log. */
+  /** The position up to which this broker has the state, or `existing` if the broker only knows that a log has existed. */
   readonly statePosition: number | 'existing';
-  /** 30 s by default. */
+  /** How long the stream may be missing before it counts as lost; 30 s by default. */
   readonly lostAfterMs?: number | undefined;
 }
 
-/** Waits for the majority that knows which streams there are. @throws {ClusterError} LOST_LOG, CLOSED */
+/**
+ * Throws if the log's stream no longer exists. Waits for a majority of JetStream, which knows the existing streams.
+ * @throws {ClusterError} LOST_LOG, CLOSED
+ */
 export async function refuseLostLog(options: LostLogOptions): Promise<void> {
   const { connection, stream, partitionId, statePosition, runtime, lostAfterMs = LOST_LOG_MS } = options;
   let missingSince: number | undefined;
@@ -47,7 +50,7 @@ export function lostLog(partitionId: number, statePosition: LostLogOptions['stat
   return new ClusterError('LOST_LOG', `The log of partition ${partitionId} is gone${but}. ${WAYS_BACK}`);
 }
 
-/** The log is there, but ends before a position or has other records up to it. */
+/** Builds the error for a log that exists, but ends before the position or has different records up to it. */
 export function lostRecords(partitionId: number, position: number): ClusterError {
   return new ClusterError(
     'LOST_LOG',

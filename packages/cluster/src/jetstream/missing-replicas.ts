@@ -1,10 +1,10 @@
-/** Which servers do not have all of a stream, as its leader sees it. */
+/** Finds the servers whose replica of a stream is incomplete, according to the stream's leader. */
 import type { NatsConnection } from '@nats-io/transport-node';
 import { streamInfo, type StreamFollower } from './stream-info.js';
 
 export interface MissingReplica {
   readonly server: string;
-  /** Entries of the stream's raft log that it lacks. */
+  /** The number of entries of the stream's Raft log that the replica lacks. */
   readonly lag: number;
   readonly isAway: boolean;
 }

@@ -1,10 +1,10 @@
 /**
- * The next step that brings a stream to the servers where it is wanted. Pure. The order follows from how NATS behaves (ADR 165):
+ * Computes the next step that moves a stream to its target servers. The order follows from how NATS behaves (ADR 165):
  *
- *  - It rejects an update that changes both the placement and the number of replicas.
- *  - A new placement moves the stream, also to a server that is down.
- *  - More replicas are chosen by the tag that the stream already has.
- *  - Fewer replicas are chosen regardless of tags: the leader stays, and those that lag least.
+ *  - NATS rejects an update that changes both the placement and the number of replicas.
+ *  - A new placement moves the stream, even to a server that is down.
+ *  - Additional replicas are placed by the tag that the stream already has.
+ *  - When replicas are removed, tags are ignored: NATS keeps the leader and the followers that lag least.
  */
 import type { StreamInfo } from './stream-info.js';
 
@@ -16,15 +16,15 @@ export interface WantedPlacement {
 
 export interface WantedPlace {
   readonly tag: string;
-  /** The wanted servers carry it as well. */
+  /** The tag of the previous placement, which the target servers carry too. */
   readonly previousTag: string | undefined;
   readonly servers: readonly string[];
-  /** Those of them that are down or keep no streams. */
+  /** The target servers that are down or run without streams. */
   readonly unavailableServers: readonly string[];
 }
 
 export type PlacementStep =
-  /** The stream is where it is wanted, but its followers may still be catching up. */
+  /** The stream is on its target servers, but its followers may still be catching up. */
   | { readonly kind: 'none' }
   /** `what` completes "Waiting for …". */
   | { readonly kind: 'wait'; readonly what: string }
@@ -32,14 +32,14 @@ export type PlacementStep =
   | { readonly kind: 'transfer-leadership'; readonly server: string }
   | { readonly kind: 'scale'; readonly replicas: number }
   | { readonly kind: 'move'; readonly tag: string }
-  /** Setting the tag again then counts as a move. */
+  /** Removes the stream's placement tag, so that NATS treats setting the tag again as a move. */
   | { readonly kind: 'clear-placement' };
 
 export function nextPlacementStep(stream: string, info: StreamInfo, wanted: WantedPlacement): PlacementStep {
   const { reconfiguration, leader } = info;
   const { replicas, place } = wanted;
   if (reconfiguration !== undefined) {
-    // The move of a change that was cancelled would wait for its target for ever.
+    // A move from a cancelled change would wait forever for its offline target, so the move is cancelled.
     if (reconfiguration.offlineServers.some((server) => place?.servers.includes(server) === false)) {
       if (info.tag !== place?.tag && info.replicas <= replicas) return { kind: 'cancel-move' };
     }
@@ -67,7 +67,10 @@ export function nextPlacementStep(stream: string, info: StreamInfo, wanted: Want
   return areAllWanted && servers.length === replicas ? { kind: 'none' } : { kind: 'clear-placement' };
 }
 
-/** If NATS keeps a follower that is not wanted, the move afterwards replaces it. */
+/**
+ * Returns the next step for reducing the number of replicas. If NATS keeps the wrong follower, a later move replaces that
+ * follower.
+ */
 function stepToFewerReplicas(
   stream: string,
   info: StreamInfo,

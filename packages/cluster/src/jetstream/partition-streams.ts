@@ -1,4 +1,4 @@
-/** The streams of a partition, as the configuration of the cluster wants them. */
+/** Derives the stream definitions of a partition from the cluster's configuration. */
 import { newPartition, type PartitionConfiguration } from '@grevy/scaling';
 import { channelPrefix } from '../cluster-channel.js';
 import type { ClusterSettings } from '../cluster-settings.js';
@@ -33,12 +33,15 @@ export function streamDefinition(
     replicas: existingNats?.replicas ?? placement.brokerIds.length,
     hasFixedReplicas: existingNats?.replicas !== undefined,
     tag: areStreamsBesideBrokers(settings) ? placement.tag : undefined,
-    // A cluster may be older than the stream of its documents.
+    // The documents' stream may always be created, because a cluster may predate that stream.
     mayCreate: kind === 'documents' || !hasEverMoved(partition),
   };
 }
 
-/** The streams of such a partition have existed, and an empty one in their place would hide that they are missing. */
+/**
+ * Whether a partition has been moved or is moving. Its streams must then already exist, and creating an empty stream would hide
+ * their loss.
+ */
 function hasEverMoved({ id, placement, replicas }: PartitionConfiguration): boolean {
   const firstTag = newPartition(id, [], 'ACTIVE').placement.tag;
   return placement.tag !== firstTag || replicas.some(({ state }) => state !== 'ACTIVE');

@@ -26,7 +26,7 @@ export async function* readOnce(
     maxWait: REQUEST_TIMEOUT_MS,
   });
   for await (const answer of answers) {
-    // The end of the batch, or the status that there is nothing.
+    // An empty message is a status, which means the end of the batch or that there are no messages.
     if (answer.data.length === 0) return;
     yield entryOf(answer);
   }
@@ -49,7 +49,7 @@ export async function readNext(
   return direct?.entry === from ? direct : readFromLeader(connection, stream, wanted, timeoutMs);
 }
 
-/** Undefined if the leader of the stream responds that there is no such message. */
+/** Reads a message from the stream's leader. Returns undefined if the leader responds that there is no such message. */
 export async function readFromLeader(
   connection: NatsConnection,
   stream: string,
@@ -68,7 +68,7 @@ export async function readFromLeader(
   }
 }
 
-/** A message that carries its place in the stream. */
+/** Converts a message to an entry, whose number is the stream sequence in the message's headers. */
 export function entryOf({ data, headers }: Msg): StreamEntry {
   return { entry: Number(headers?.get('Nats-Sequence')), bytes: data };
 }

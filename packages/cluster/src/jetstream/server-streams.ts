@@ -1,6 +1,6 @@
 /**
- * What one `nats-server` has on its own disk. The leader of a stream calls a follower current as soon as that has joined its raft
- * group, while most of the messages may still be on their way (ADR 165).
+ * Reads which streams one `nats-server` has on its own disk. A stream's leader reports a follower as current as soon as the
+ * follower has joined the Raft group, although most messages may still be in transit (ADR 165).
  */
 import type { SystemAccount } from '../nats/system-account.js';
 import { objectOf, objectsOf } from './jetstream-api.js';

@@ -1,4 +1,4 @@
-/** What the leader of a stream says about its configuration and its servers. */
+/** Reads a stream's configuration and servers from the stream's leader. */
 import type { NatsConnection } from '@nats-io/transport-node';
 import { MAX_FOLLOWER_SILENCE_MS } from '../limits.js';
 import {
@@ -12,42 +12,42 @@ import {
 } from './jetstream-api.js';
 
 export interface StreamInfo {
-  /** As an update has to repeat it. */
+  /** The stream's full configuration, which an update has to repeat. */
   readonly config: JsonObject;
   readonly replicas: number;
   readonly lastSequence: number;
-  /** The tag that its placement asks for. */
+  /** The tag of the stream's placement. */
   readonly tag: string | undefined;
-  /** Undefined during an election. */
+  /** The name of the leader's server; undefined during an election. */
   readonly leader: string | undefined;
   readonly followers: readonly StreamFollower[];
-  /** Undefined unless NATS is moving or scaling it. */
+  /** The running reconfiguration; undefined unless NATS is moving or scaling the stream. */
   readonly reconfiguration: Reconfiguration | undefined;
 }
 
 export interface StreamFollower {
   readonly server: string;
-  /** Under load, this flickers for a follower that keeps up. */
+  /** Whether NATS reports the follower as current. Under load, this flickers even for a follower that keeps up. */
   readonly isCurrent: boolean;
-  /** For a server that was killed, this takes about three minutes. */
+  /** Whether NATS reports the server as offline. After a server is killed, that takes about three minutes. */
   readonly isOffline: boolean;
-  /** It is offline, or the leader does not hear from it. */
+  /** Whether the server is offline, or the leader gets no responses from it. */
   readonly isDown: boolean;
-  /** Entries that it lacks. */
+  /** The number of entries that the follower lacks. */
   readonly lag: number;
 }
 
 export interface Reconfiguration {
   /** What NATS is doing or waiting for, in its own words. */
   readonly status: string | undefined;
-  /** The servers that the stream is to have and that are down. */
+  /** The stream's target servers that are down. */
   readonly offlineServers: readonly string[];
 }
 
 /**
- * @returns undefined when the server that responds does not know the stream. That is no proof that it is gone: a server that
- * has just joined says the same.
- * @throws when nobody responds
+ * @returns undefined if the responding server does not know the stream. The stream may still exist, because a server that has
+ * just joined responds in the same way.
+ * @throws if no server responds
  */
 export async function streamInfo(
   connection: NatsConnection,

@@ -1,6 +1,6 @@
 /**
- * Has the stream of a log led on the machine that leads its partition: an append saves a hop, and a machine that is lost
- * stops no partitions but its own.
+ * Moves the leader of a log's stream to the machine that leads the partition. An append then saves a network hop, and the loss of
+ * a machine stops only the partitions that it leads.
  */
 import { headers, type NatsConnection } from '@nats-io/transport-node';
 import { LOG_PROBE_TIMEOUT_MS, REQUEST_TIMEOUT_MS } from '../limits.js';
@@ -8,16 +8,16 @@ import type { HeldAppends } from './held-appends.js';
 import { requestJetStream } from './jetstream-api.js';
 import { followersOf } from './missing-replicas.js';
 
-/** Where the servers tell who leads a stream from now on. */
+/** Returns the subject on which the servers announce a stream's new leader. */
 export function electionSubject(stream: string): string {
   // https://docs.nats.io/reference/jetstream/advisory/stream-leader-elected
   return `$JS.EVENT.ADVISORY.STREAM.LEADER_ELECTED.${stream}`;
 }
 
 /**
- * Does nothing unless the server of the connection follows the stream and has all of it.
- * @param appends are held back meanwhile: a leader that steps down does not answer for what it has in hand
- * @throws when the stream does not answer, or has no new leader in time
+ * Makes the connection's server the leader of a stream. Does nothing unless that server is a fully caught-up follower.
+ * @param appends are held back meanwhile, because a leader that steps down does not respond to its pending appends
+ * @throws if the stream does not respond, or has no new leader in time
  */
 export async function leadStreamHere(
   connection: NatsConnection,
@@ -41,15 +41,18 @@ export async function leadStreamHere(
 }
 
 /**
- * Takes a stream from a leader with a slow disk, which would not respond to the checks of `leadStreamHere` in time. NATS rejects
- * the request if the server of the connection leads already.
+ * Takes over a stream from a leader with a slow disk, which would not respond to the checks of `leadStreamHere` in time. NATS
+ * rejects the request if the connection's server is already the leader.
  */
 export function claimStream(connection: NatsConnection, stream: string): void {
   const placement = { preferred: connection.info?.server_name };
   requestJetStream(connection, `STREAM.LEADER.STEPDOWN.${stream}`, { placement }).catch(() => undefined);
 }
 
-/** Only the leader of a stream listens on its subject. It rejects the probe, whose expected sequence can never match. */
+/**
+ * Returns whether the stream's leader responds. Only the leader listens on the stream's subject, and it rejects the probe, whose
+ * expected sequence can never match.
+ */
 export async function probeStream(connection: NatsConnection, subject: string): Promise<boolean> {
   const expectation = headers();
   expectation.set('Nats-Expected-Last-Sequence', String(Number.MAX_SAFE_INTEGER));

@@ -1,4 +1,4 @@
-/** Goes on asking JetStream while a majority is missing, and says now and then what it waits for. */
+/** Retries a JetStream request while a majority is missing, and periodically reports the reason for waiting. */
 import type { Runtime } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
 import { ClusterError } from '../cluster-error.js';
@@ -6,18 +6,18 @@ import { WAITING_LINE_MS } from '../limits.js';
 
 export interface WaitingOptions {
   readonly runtime: Runtime;
-  /** Called now and then with what is missing. */
+  /** Called periodically with the reason for waiting. */
   readonly onWaiting: (reason: string) => void;
-  /** Aborts when it is no longer wanted. */
+  /** Aborts when the caller no longer wants to wait. */
   readonly closed: AbortSignal;
 }
 
 const RETRY_MS = 200;
 
 /**
- * @param what is waited for, in the line that says so
- * @param attempt its `ClusterError`s end the waiting, all others lead to the next attempt
- * @throws {ClusterError} CLOSED, or that of an attempt
+ * @param what names the awaited thing in the log line
+ * @param attempt is retried after any error except a `ClusterError`
+ * @throws {ClusterError} CLOSED, or the `ClusterError` of an attempt
  */
 export async function untilAnswered<T>(
   what: string,

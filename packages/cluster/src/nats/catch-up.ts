@@ -1,44 +1,47 @@
 /**
- * Whether the `nats-server` beside a broker has everything that the others have of the logs. After a start without data it
- * takes a while; until then its vote does not count, and a log has no majority when one more server is lost.
+ * Tracks whether the `nats-server` beside a broker has caught up with all logs. After a start without data, that takes a while.
+ * Until then the server's vote does not count, so a log loses its majority if one more server fails.
  */
 import type { Runtime } from '@grevy/protocol';
 import { CATCH_UP_PAUSE_MS, WAITING_LINE_MS } from '../limits.js';
 import type { SystemAccount } from './system-account.js';
 
 export class CatchUp {
-  /** Stops handling requests; undefined before they have begun. */
+  /** Aborts the polling of the server; undefined before polling has begun. */
   #asking: AbortController | undefined;
   #isDone = false;
   #isClosed = false;
 
-  /** @param onWaiting is called now and then with what is missing */
+  /** @param onWaiting is called periodically with the reason why the server has not caught up */
   constructor(
     private readonly server: Pick<SystemAccount, 'healthProblem'>,
     private readonly runtime: Runtime,
     private readonly onWaiting: (reason: string) => void,
   ) {}
 
-  /** Stays true: a server that falls behind later is watched by its cluster, and a restart would not help it. */
+  /**
+   * Whether the server has caught up. This stays true if the server falls behind later, because its cluster monitors that and a
+   * restart would not help.
+   */
   get isDone(): boolean {
     return this.#isDone;
   }
 
-  /** Begins to ask, once there are streams that it could lack. */
+  /** Starts polling the server. Call this once there are streams that the server could lack. */
   begin(): void {
     if (this.#asking !== undefined) return;
     this.#asking = new AbortController();
     void this.#ask(this.#asking.signal);
   }
 
-  /** The server keeps no streams until the next `begin`. */
+  /** Stops polling, because the server runs without streams until the next `begin`. */
   forget(): void {
     this.#asking?.abort();
     this.#asking = undefined;
     this.#isDone = false;
   }
 
-  /** The server has been restarted, and may have missed something. */
+  /** Starts polling again after a restart of the server, which may have missed messages. */
   again(): void {
     if (this.#asking === undefined) return;
     this.forget();

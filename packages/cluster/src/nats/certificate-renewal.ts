@@ -1,4 +1,7 @@
-/** Has `nats-server` load a renewed certificate or CA. The server reads its TLS files only at a start or a reload, and a reload keeps its routes open. */
+/**
+ * Makes `nats-server` load a renewed certificate or CA. The server reads its TLS files only at a start or a reload, and a reload
+ * keeps its routes open.
+ */
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { messageOf } from '@grevy/protocol/message-of';
@@ -44,7 +47,7 @@ export class CertificateRenewal {
   }
 }
 
-/** A file that cannot be read counts as empty, and the server then says what is wrong with it. */
+/** Hashes the TLS files. An unreadable file counts as empty, and the server reports the problem when it reloads. */
 async function digestOf({ certificateChainPath, privateKeyPath, caPath }: ClusterTls): Promise<string> {
   const hash = createHash('sha256');
   for (const path of [certificateChainPath, privateKeyPath, caPath])

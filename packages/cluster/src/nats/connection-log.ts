@@ -1,4 +1,4 @@
-/** Tells the operator what happens to the connection to an existing NATS, which recovers by itself. */
+/** Logs the events of the connection to an external NATS. The connection recovers by itself. */
 import type { NatsConnection } from '@nats-io/transport-node';
 import type { WaitingOptions } from '../jetstream/until-answered.js';
 import { WAITING_LINE_MS } from '../limits.js';
@@ -19,8 +19,8 @@ export function throttledLog({ runtime, onWaiting }: Logging): (message: string)
 }
 
 /**
- * Resolves when the connection is closed.
- * @param problemOfServer checks each server that it reconnects to
+ * Logs the connection's events, and resolves when it is closed.
+ * @param problemOfServer checks each server that the client reconnects to
  */
 export async function logConnection(
   connection: NatsConnection,

@@ -12,7 +12,7 @@ import { CLIENT_USER, SYSTEM_USER, type ClientAccess } from './server-configurat
 
 export interface ConnectOptions {
   readonly user?: string;
-  /** Whether it is looked for again when it is gone; otherwise the connection ends. */
+  /** Whether the client reconnects if the server goes away. Otherwise the connection is closed. */
   readonly isLasting: boolean;
   readonly timeoutMs: number;
 }
@@ -25,22 +25,28 @@ const RECONNECTING = {
   ignoreAuthErrorAbort: true,
   pingInterval: CLIENT_PING_INTERVAL_MS,
   maxPingOut: CLIENT_UNANSWERED_PINGS,
-  // It uses the servers that it was given, and no others.
+  // The client uses only the servers that it was given.
   ignoreClusterUpdates: true,
   noAsyncTraces: true,
 } as const;
 
-/** The client reports that a server has joined or left only if it also learns their addresses, which it must never dial. */
+/**
+ * Enables cluster updates, without which the client does not report that a server has joined or left. The updates include
+ * addresses, which the client must never dial.
+ */
 const WITH_CLUSTER_UPDATES: NodeConnectionOptions = {
   ignoreClusterUpdates: false,
   reconnectToServer(pool) {
     const server = pool.find(({ gossiped }) => !gossiped);
-    // The client paces its attempts by the server that it would have chosen itself.
+    // The delay is explicit, because the client otherwise paces its attempts by the server that it would have chosen itself.
     return server === undefined ? null : { server, delay: RECONNECTING.reconnectTimeWait };
   },
 };
 
-/** To the `nats-server` beside this process. @throws when nobody answers in time, or refuses the password */
+/**
+ * Connects to the `nats-server` beside this process.
+ * @throws if the server does not respond in time, or rejects the password
+ */
 export function connectTo(
   { port, password }: ClientAccess,
   { user = CLIENT_USER, isLasting, timeoutMs }: ConnectOptions,
@@ -60,15 +66,17 @@ export function connectTo(
 /** @throws when none of the servers answers in time and accepts the login */
 export async function openConnection(options: NodeConnectionOptions): Promise<NatsConnection> {
   const connection = await connect({ ...RECONNECTING, ...options });
-  // The client drops every server that was down during its first attempt, and would never fail over to it.
+  // The list is set again, because the client drops every server that was down during its first attempt and would never fail over
+  // to it.
   if (Array.isArray(options.servers)) connection.setServers(options.servers);
   void dropStaleSockets(connection);
   return connection;
 }
 
 /**
- * The client flushes a stale socket before it reconnects. With a frozen server and a full send buffer that never ends, and the
- * client has no public way to skip it. A test with a frozen server guards this use of its internals.
+ * Destroys stale sockets, which the client would flush before it reconnects. With a frozen server and a full send buffer, that
+ * flush never ends, and the client has no public way to skip it. A test with a frozen server guards this use of the client's
+ * internals.
  */
 async function dropStaleSockets(connection: NatsConnection): Promise<void> {
   for await (const { type } of connection.status()) {

@@ -1,4 +1,4 @@
-/** The connection to a NATS that somebody else runs, and what it must be like to keep logs (ADR 36). */
+/** Connects to an external NATS, and checks that it is safe for storing logs (ADR 36). */
 import { readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import {
@@ -23,8 +23,8 @@ import { SystemAccount } from './system-account.js';
 const JETSTREAM_NOT_ENABLED = [10039, 10076];
 
 /**
- * Waits until one of its servers answers.
- * @throws {ClusterError} SETTINGS when it refuses the login or its messages are too small, CLOSED
+ * Connects to an external NATS, and waits until one of its servers responds.
+ * @throws {ClusterError} SETTINGS if NATS rejects the login or its maximum payload is too small, CLOSED
  */
 export async function connectToExisting(
   nats: ExistingNats,
@@ -48,7 +48,7 @@ function payloadProblem(accepted: unknown, maxMessageSize: number): string | und
   return `NATS accepts messages of ${accepted} bytes, ${needed} are needed: raise max_payload or lower network.maxMessageSize.`;
 }
 
-/** @throws {ClusterError} SETTINGS when it could lose what it has confirmed, or keeps no streams for this user; CLOSED */
+/** @throws {ClusterError} SETTINGS if NATS could lose acknowledged messages, or offers no JetStream to this user; CLOSED */
 export async function refuseUnsafeNats(
   nats: ExistingNats,
   connection: NatsConnection,
@@ -75,7 +75,7 @@ async function logIn(nats: ExistingNats, login: NatsLogin, waiting: WaitingOptio
   };
   const attempt = () =>
     openConnection(options).catch(async (error: unknown) => {
-      // A login that took too long was not rejected.
+      // A login that has timed out is not treated as a rejection.
       if (error instanceof AuthorizationError && !/timeout/i.test(error.message)) {
         const who = login.kind === 'password' ? `user '${login.user}'` : 'this process';
         throw refusal(`NATS refuses ${who}: ${error.message}.`);
@@ -85,14 +85,14 @@ async function logIn(nats: ExistingNats, login: NatsLogin, waiting: WaitingOptio
   return untilAnswered('NATS', attempt, waiting);
 }
 
-/** The client passes on why a server has turned it away only if it does not reconnect. */
+/** Connects once without reconnecting, because only then does the client report why a server has turned it away. */
 async function limitError(options: NodeConnectionOptions): Promise<Error | undefined> {
   try {
     await (await openConnection({ ...options, reconnect: false })).close();
     return undefined;
   } catch (error) {
     const message = messageOf(error);
-    // Such a server closes the socket right after its greeting, and the client may never read the reason.
+    // A server at its connection limit closes the socket right after its greeting, and the client may never read the reason.
     if (/EPIPE|ECONNRESET/.test(message)) {
       return new Error(
         'the server closes new connections at once, as it does when max_connections is reached',
@@ -114,7 +114,10 @@ async function optionsOf(login: NatsLogin): Promise<NodeConnectionOptions> {
   }
 }
 
-/** The client reads `ca` for each connection. Its own option `caFile` cannot read a file with a byte order mark. */
+/**
+ * Returns the CA as the option `ca`, which the client reads for each connection. The client's option `caFile` cannot read a file
+ * with a byte order mark.
+ */
 async function trustOf(caFile: string): Promise<{ readonly ca: string }> {
   const content = await currentContent(caFile);
   return {
@@ -131,7 +134,7 @@ async function currentContent(path: string): Promise<() => Buffer> {
     try {
       content = pemOf(readFileSync(path));
     } catch {
-      // The file is being replaced.
+      // The file is probably being replaced, so the last content is used.
     }
     return content;
   };
@@ -151,9 +154,9 @@ async function refuseWithoutStreams(connection: NatsConnection): Promise<void> {
   });
 }
 
-/** Asks every server that is there now. */
+/** Checks the settings of every server that is currently running. */
 async function refuseUnfitServers(system: NatsConnection, maxMessageSize: number): Promise<void> {
-  // Nobody answers a user of another account.
+  // A user of any account other than the system account gets no response.
   const reports = await new SystemAccount(system).askAllServers('VARZ').catch(() => []);
   if (reports.length === 0) {
     throw refusal(

@@ -1,16 +1,19 @@
 /**
- * The temporary directory of the `nats-server` beside a standalone gateway. Neither outlives a gateway that is killed: a shell
- * that waits for the end of the gateway removes both. Where that is killed too, as in a container, the next gateway does.
+ * The temporary directory of the `nats-server` beside a standalone gateway. If the gateway is killed, a shell that waits for its
+ * exit stops the server and removes the directory. If that shell is killed too, as in a container, the next gateway cleans up.
  */
 import { spawn } from 'node:child_process';
 import type { Runtime } from '@grevy/protocol';
 import { createTemporaryDirectory, type TemporaryDirectory } from '@grevy/runtime/temporary-directory';
 import { stopOrphan } from './orphaned-server.js';
 
-/** Its input ends when the gateway does. The server keeps nothing that it would have to save. */
+/**
+ * The clean-up script, whose input ends when the gateway exits. It may kill the server, because a gateway's server has no data to
+ * save.
+ */
 const CLEAN_UP = 'read -r line; kill -9 "$(cat "$1/server.pid")"; rm -rf "$1"';
 
-/** Stop the `nats-server` before you remove it. */
+/** Creates the temporary directory. Stop the `nats-server` before removing the directory. */
 export async function createGatewayDirectory(runtime: Runtime, parent?: string): Promise<TemporaryDirectory> {
   const { path, remove } = await createTemporaryDirectory({
     prefix: 'grevy-gateway-',
@@ -21,7 +24,7 @@ export async function createGatewayDirectory(runtime: Runtime, parent?: string):
     stdio: ['pipe', 'ignore', 'ignore'],
     detached: true,
   });
-  // Windows has no such shell.
+  // Errors are ignored, because Windows has no POSIX shell.
   cleaner.on('error', () => undefined);
   cleaner.unref();
   return {

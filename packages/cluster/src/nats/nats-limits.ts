@@ -1,4 +1,4 @@
-/** Names the setting of NATS behind an error, since its own messages do not. */
+/** Names the NATS setting that has caused an error, because the error messages of NATS do not. */
 
 /** By `err_code`: https://docs.nats.io/reference/jetstream/errors */
 const JETSTREAM_LIMITS: ReadonlyMap<number, string> = new Map([

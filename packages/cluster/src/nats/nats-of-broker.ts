@@ -1,4 +1,4 @@
-/** The NATS that keeps the logs of a broker: the `nats-server` beside it, or one that is there already. */
+/** The NATS that stores a broker's logs: either the `nats-server` beside the broker, or an external NATS. */
 import type { ConfigurationFile } from '@grevy/broker';
 import type { NatsConnection } from '@nats-io/transport-node';
 import { admitToExistingNats } from '../admission/existing-nats-admission.js';
@@ -29,8 +29,8 @@ export function natsOfBroker(
 }
 
 /**
- * One more connection to what `natsOfBroker` has started or checked.
- * @param server undefined for a NATS that exists
+ * Opens a thread's own connection to the NATS that `natsOfBroker` has started or checked.
+ * @param server undefined for an external NATS
  * @throws {ClusterError} SETTINGS, CLOSED
  */
 export async function natsOfThread(
@@ -62,7 +62,7 @@ async function existing(
   const admitted = admitToExistingNats(settings, known, connection, waiting).then(() =>
     configuration.keepCurrent(waiting),
   );
-  // It may fail before anybody waits for it.
+  // This prevents an unhandled rejection if the admission fails before it is awaited.
   admitted.catch(() => undefined);
   const appliedVersion = () => known.current.version;
   const streams = new JetStreamPlacement(connection, undefined, settings);
@@ -73,7 +73,7 @@ async function existing(
   };
 }
 
-/** It looks after no server, and so after no replica of a log that others could miss. */
+/** Wraps a connection that manages no server. It has no replicas of its own, so it always counts as caught up. */
 function onlyConnected(connection: NatsConnection): NatsOfBroker {
   return {
     connection,

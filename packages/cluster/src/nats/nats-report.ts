@@ -1,4 +1,4 @@
-/** How NATS is doing, for the metrics. It is asked only when they are scraped. */
+/** The health of NATS for the metrics. It is queried only during a scrape. */
 import type { NatsConnection } from '@nats-io/transport-node';
 import { isObject } from '../jetstream/jetstream-api.js';
 import type { NatsServer } from './nats-server.js';
@@ -6,24 +6,24 @@ import type { SystemAccount } from './system-account.js';
 
 export interface NatsReport {
   readonly isUp: boolean;
-  /** Undefined for a NATS that somebody else runs. */
+  /** The number of restarts of `nats-server`; undefined for an external NATS. */
   readonly restarts?: number | undefined;
-  /** Whether the old cluster secret is still needed; undefined if this process has never had a new one. */
+  /** Whether the old cluster secret is still needed; undefined if this process has never been given a new secret. */
   readonly isRotatingSecret?: boolean | undefined;
-  /** Undefined as well while the server does not respond. */
+  /** The server's own report; undefined for an external NATS, and while the server does not respond. */
   readonly server?: NatsServerReport;
 }
 
 export interface NatsServerReport {
-  /** What its own health check says: it has a meta leader, and its streams are current. */
+  /** The result of the server's health check, which requires a meta leader and current streams. */
   readonly isHealthy: boolean;
   readonly memoryBytes: number;
   readonly storageBytes: number;
-  /** Connections that it has closed since its start because they did not keep up. */
+  /** The number of connections that the server has closed since its start because they did not keep up. */
   readonly slowConsumers: number;
-  /** The other servers that it is connected to. */
+  /** The number of other servers that this server is connected to. */
   readonly peers: number;
-  /** When the certificate that it has loaded for the cluster port expires; undefined without TLS. */
+  /** When the certificate that the server has loaded for the cluster port expires; undefined without TLS. */
   readonly certificateExpiresMs: number | undefined;
 }
 
@@ -52,7 +52,7 @@ export async function reportOfOwnServer(server: NatsServer, system: SystemAccoun
 }
 
 export function reportOfExistingNats(connection: NatsConnection): Promise<NatsReport> {
-  // It fails at once while the connection is broken.
+  // `rtt` fails at once while the connection is broken.
   return connection.rtt().then(
     () => ({ isUp: true }),
     () => ({ isUp: false }),

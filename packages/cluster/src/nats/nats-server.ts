@@ -1,8 +1,8 @@
 /**
- * The `nats-server` beside a broker or a gateway, as its child.
+ * Runs the `nats-server` beside a broker or a gateway as a child process.
  *
- * It is started again when it ends by itself, on the same port, so that connections find it again. It writes its log to a
- * file: when the broker is killed, it goes on, and so does the majority that it belongs to.
+ * A server that exits is restarted on the same port, so that clients can reconnect. It logs to a file, so that it keeps running,
+ * and keeps counting for majorities, if the broker is killed.
  */
 import type { ChildProcess } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
@@ -32,7 +32,7 @@ const CONFIGURATION_WITHOUT_STREAMS = 'server-without-streams.conf';
 
 /** Keeps the server from opening damaged files. */
 export interface StartGuard {
-  /** As of the latest `beforeStart`. A server in quarantine runs without streams. */
+  /** Whether the latest `beforeStart` has put the server in quarantine, where it runs without streams. */
   readonly isQuarantined: boolean;
   /** @throws {ClusterError} CLOSED */
   beforeStart(program: string, isPlannedRestart: boolean): Promise<void>;
@@ -43,7 +43,7 @@ export interface StartGuard {
 export class NatsServer {
   /** How often the server was restarted because it had exited or had stopped working. */
   unplannedRestarts = 0;
-  /** Is told when it has exited by itself. */
+  /** Called when the server has exited unexpectedly. */
   onExit: ((message: string) => void) | undefined;
   readonly client: ClientAccess;
   readonly #reserved: ReservedPort;
@@ -57,7 +57,7 @@ export class NatsServer {
   #passwords: RoutePasswords | undefined;
   #role: ServerRole | undefined;
   #isKeepingStreams = true;
-  /** Undefined once it is told to end. */
+  /** The server's process; undefined once it has been asked to stop. */
   #child: ChildProcess | undefined;
   #ending: Promise<void> = Promise.resolve();
   #guard: StartGuard | undefined;
@@ -75,8 +75,8 @@ export class NatsServer {
   }
 
   /**
-   * Starts it; whether it is ready, a connection tells.
-   * @param isAdmitted whether it begins with the streams of its role; otherwise they wait for `admit`
+   * Starts the server without waiting until it is ready, which only a successful connection shows.
+   * @param isAdmitted whether the server starts with the streams of its role; otherwise it runs without streams until `admit`
    * @throws {ClusterError} NO_SERVER
    */
   static async start(
@@ -110,7 +110,7 @@ export class NatsServer {
     return this.#child?.pid;
   }
 
-  /** Undefined while it is not admitted. */
+  /** The server's role; undefined while the server is not admitted. */
   get role(): ServerRole | undefined {
     return this.#role;
   }
@@ -119,7 +119,7 @@ export class NatsServer {
     return dataOwnerOf(this.#directory);
   }
 
-  /** @throws {ClusterError} SERVER_FAILED when it has ended although nobody stopped it, CLOSED when somebody has */
+  /** @throws {ClusterError} SERVER_FAILED if the server has exited unexpectedly, CLOSED if it was stopped */
   async refuseEnded(): Promise<void> {
     if (this.#isStopping) throw new ClusterError('CLOSED', 'nats-server was stopped during startup.');
     if (this.#restarts === 0) return;
@@ -135,15 +135,18 @@ export class NatsServer {
   }
 
   /**
-   * Starts a server that has streams anew, with them or without. Without, it leaves their files alone, and only connects its
-   * broker with the others.
+   * Restarts the server with or without its streams. Without streams, the server leaves their files untouched and only connects
+   * its broker to the other brokers.
    */
   keepStreams(isKeeping: boolean): Promise<void> {
     this.#isKeepingStreams = isKeeping;
     return this.restart();
   }
 
-  /** Starts a server that is not admitted anew, with streams. What it stored under another name is of a removed voter. */
+  /**
+   * Restarts a newly admitted server with streams. Data that it has stored under another name belongs to a removed voter, and is
+   * deleted.
+   */
   async admit(role: ServerRole): Promise<void> {
     const owner = await this.dataOwner();
     if (owner !== undefined && owner !== role.name) {
@@ -154,25 +157,25 @@ export class NatsServer {
     await this.restart();
   }
 
-  /** Starts it anew without streams, unless it is not admitted anyway. */
+  /** Restarts an admitted server without streams. Does nothing if the server is not admitted. */
   async dismiss(): Promise<void> {
     if (this.#role === undefined) return;
     this.#role = undefined;
     await this.restart();
   }
 
-  /** The server has the tags after its next reload or start. */
+  /** Changes the server's tags, which take effect at its next reload or start. */
   async retag(tags: readonly string[]): Promise<void> {
     if (this.#role !== undefined) await this.setRole({ ...this.#role, tags });
   }
 
-  /** The server has the role after its next start. */
+  /** Changes the server's role, which takes effect at its next start. */
   async setRole(role: ServerRole): Promise<void> {
     this.#role = role;
     await this.#configure(CONFIGURATION, role);
   }
 
-  /** The server has the passwords after its next reload or start. */
+  /** Changes the route passwords, which take effect at the server's next reload or start. */
   async setPasswords(passwords: RoutePasswords): Promise<void> {
     this.#passwords = passwords;
     await Promise.all([...this.#files].map(([file, role]) => this.#configure(file, role)));
@@ -182,7 +185,7 @@ export class NatsServer {
     return this.#settings.restoreId;
   }
 
-  /** Starts a server without streams anew, in another installation. */
+  /** Restarts a server without streams in another installation. */
   async moveTo(restoreId: string | undefined, passwords: RoutePasswords): Promise<void> {
     this.#settings = { ...this.#settings, restoreId };
     await this.setPasswords(passwords);
@@ -192,11 +195,11 @@ export class NatsServer {
   async restart(): Promise<void> {
     await this.#end();
     this.#restarts = 0;
-    // Another restart may have waited for the same end.
+    // A concurrent restart may have waited for the same exit and started the server already.
     if (!this.#isStopping && this.#child === undefined) await this.#start(true);
   }
 
-  /** Lets it transfer the leadership of its streams, then ends it. */
+  /** Lets the server transfer the leadership of its streams, and then stops it. */
   async stop(): Promise<void> {
     this.#isStopping = true;
     const child = this.#child;
@@ -211,7 +214,7 @@ export class NatsServer {
     return this.#role !== undefined && this.#isKeepingStreams && this.#guard?.isQuarantined !== true;
   }
 
-  /** The server may be restarted at any moment, so it must never find half a file. */
+  /** Writes a configuration file atomically, because the server may restart at any time and must never read a partial file. */
   #configure(file: string, role: ServerRole): Promise<void> {
     this.#files.set(file, role);
     const path = join(this.#directory, file);
@@ -220,7 +223,7 @@ export class NatsServer {
       await writeFile(`${path}.new`, text, { mode: 0o600 });
       await rename(`${path}.new`, path);
     };
-    // Tags and passwords change independently of each other.
+    // Writes are serialized, because tags and passwords may change concurrently.
     this.#writing = this.#writing.then(write, write);
     return this.#writing;
   }

@@ -9,7 +9,10 @@ import type { ClientAccess } from './server-configuration.js';
 const ANSWER_TIMEOUT_MS = 500;
 const POLL_MS = 50;
 
-/** A process id may have passed to another program. Whoever accepts the password is the server of this directory. */
+/**
+ * Stops a leftover server. The stored process ID may have been reused, so the process is signalled only if a server accepts this
+ * directory's password.
+ */
 export async function stopOrphan(directory: string, runtime: Runtime): Promise<void> {
   const access = await accessOf(join(directory, 'server.conf'));
   if (access === undefined || !(await answers(access))) return;
@@ -40,7 +43,7 @@ async function answers(access: ClientAccess): Promise<boolean> {
   }
 }
 
-/** @returns whether the process is there */
+/** @returns whether the process exists */
 function signal(pid: number, name: NodeJS.Signals | 0): boolean {
   try {
     return process.kill(pid, name);

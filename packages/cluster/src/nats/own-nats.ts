@@ -38,14 +38,17 @@ import { connectWhenReady, startConnected } from './start-connected.js';
 
 export interface NatsOfBroker {
   readonly connection: NatsConnection;
-  /** As the server has said it at the start: a connection does not know it while it reconnects. */
+  /** The limit that the server reported at the start. It is cached because a connection does not know it while reconnecting. */
   readonly maxPayloadBytes: number;
   /** See `Cluster.admitted`. */
   readonly admitted: Promise<void>;
   /** The access to the `nats-server` that was started for this broker; undefined if none was started. */
   readonly server: ClientAccess | undefined;
   readonly catchUp: Pick<CatchUp, 'begin' | 'isDone'>;
-  /** Has this machine keep its replicas, or leave them as they are; undefined where it has none. */
+  /**
+   * Starts or stops the replication of streams on this machine, without deleting their files. Undefined if this machine has no
+   * replicas.
+   */
   readonly keepReplicas: ((isKeeping: boolean) => Promise<void>) | undefined;
   readonly report: () => Promise<NatsReport>;
   close(): Promise<void>;
@@ -59,7 +62,7 @@ export interface ClusterMember {
   readonly streams: StreamPlacement;
   /** The newest version of the configuration whose tags and JetStream role the `nats-server` has. */
   readonly appliedVersion: () => number;
-  /** Undefined where the streams are not on this disk. */
+  /** Reports damaged stream replicas. Undefined if the streams are not on this machine's disk. */
   readonly storeReports?: () => readonly StoreReport[];
 }
 
@@ -90,7 +93,7 @@ export async function startOwnNats(
     isAlone ||
     (isConfirmed && configured !== undefined && configured.name === (dataOwner ?? configured.name));
   const assumed = configured ?? brokerRole(settings);
-  // Until its admission, the server's file has to say whose the data is.
+  // Until the admission, the configuration file keeps the name of the data's owner, because that file is the record of the owner.
   const role = { ...assumed, name: dataOwner ?? assumed.name };
   const onRestart = (): void => catchUp.again();
   const store = new StreamStore(directory, waiting);
@@ -143,7 +146,8 @@ export async function startOwnNats(
         await (await connectWhenReady(server, runtime)).close();
       }
     }
-    // A broker whose settings the cluster has not confirmed could take real brokers for strays.
+    // Stray voters are removed only after the cluster has confirmed this broker's settings. Otherwise real brokers could be
+    // mistaken for strays.
     admission.confirm().then(
       (isSame) => isSame && removeStrayVoters({ system, configuration, nodeId }, waiting),
       () => undefined,

@@ -1,4 +1,7 @@
-/** Says once why other processes of the cluster do not let this one in: only the log of its `nats-server` knows. */
+/**
+ * Reports once why other processes of the cluster refuse this process. The reason appears only in the log file of its
+ * `nats-server`.
+ */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Runtime, Timer } from '@grevy/protocol';
@@ -42,7 +45,7 @@ export class Refusals {
 
   async #check(): Promise<void> {
     const reason = refusalIn(await readServerLog(this.directory));
-    // Refusals are part of a rotation of the secret, which says itself whom it waits for.
+    // Refusals are expected during a rotation of the secret, and the rotation itself reports which servers it waits for.
     if (this.#timer === undefined || this.secret.isRotating !== undefined) return;
     if (reason === undefined) this.#plan();
     else this.onRefused(reason);

@@ -2,7 +2,7 @@
 import { afterAligned } from '@grevy/runtime';
 import type { WaitingOptions } from '../jetstream/until-answered.js';
 
-/** @param check a failure is left to the next one: the server may be restarting, or electing a leader */
+/** @param check a failed check is ignored until the next period, because the server may be restarting or electing a leader */
 export function repeatUntilClosed(
   periodMs: number,
   { runtime, closed }: Pick<WaitingOptions, 'runtime' | 'closed'>,

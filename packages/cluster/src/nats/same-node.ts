@@ -1,4 +1,6 @@
-/** The data of a broker belongs to its node id: under another one its replicas would count as those of somebody else. */
+/**
+ * Checks that a broker's data belongs to its node ID. Under another ID, its replicas would count as those of a different broker.
+ */
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';

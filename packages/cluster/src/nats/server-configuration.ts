@@ -8,27 +8,30 @@ import { onlyPassword, routePassword, type RoutePasswords } from '../secret/rout
 import { brokerOf, partitionsOf, placementTagsOf, type ClusterConfiguration } from '@grevy/scaling';
 
 export interface ClientAccess {
-  /** On loopback. */
+  /** The server's client port on the loopback interface. */
   readonly port: number;
   readonly password: string;
 }
 
 export const CLIENT_USER = 'grevy';
-/** May ask the server how it is. */
+/** The user of the system account, which may query the server's health. */
 export const SYSTEM_USER = 'sys';
 
-/** Which of the servers of a cluster it is. */
+/** The identity and the function of a server within its cluster. */
 export interface ServerRole {
-  /** The raft identity: it must never change for a directory. */
+  /** The server's name, which is its Raft identity and must never change for a directory. */
   readonly name: string;
   readonly tags: readonly string[];
   /** Whether the server stores logs and snapshots. */
   readonly hasStreams: boolean;
-  /** The number of servers with streams. A new cluster is founded by as many as there are routes. */
+  /** The number of servers with streams. It sets the number of routes, from which NATS derives the size of a new cluster. */
   readonly brokers: number;
 }
 
-/** Undefined when the broker is no member, or leaves: its server runs without JetStream. */
+/**
+ * Returns the role that the configuration gives a broker's server. Returns undefined if the broker is not a member or is leaving,
+ * in which case the server runs without JetStream.
+ */
 export function configuredRole(configuration: ClusterConfiguration, nodeId: number): ServerRole | undefined {
   const broker = brokerOf(configuration, nodeId);
   if (broker === undefined || broker.state === 'LEAVING') return undefined;
@@ -40,7 +43,7 @@ export function configuredRole(configuration: ClusterConfiguration, nodeId: numb
   };
 }
 
-/** The role in a cluster that has not changed. */
+/** Returns a broker's role in a cluster that still has its initial configuration. */
 export function brokerRole(settings: ClusterSettings): ServerRole {
   const { nodeId, clusterSize } = settings;
   return {
@@ -52,16 +55,18 @@ export function brokerRole(settings: ClusterSettings): ServerRole {
 }
 
 /**
- * The server of a broker that joins an existing cluster with an empty directory. With more routes than all brokers together can
- * outvote, empty servers that start at the same time cannot found a cluster of their own. The leader tells them the real size.
+ * Returns the role for a server that joins an existing cluster with an empty directory. Its route list is padded so that not even
+ * all brokers form a majority of it, which keeps empty servers from bootstrapping their own cluster. The leader later tells the
+ * server the real size.
  */
 export function withPaddedRoutes(role: ServerRole): ServerRole {
   return { ...role, brokers: 2 * role.brokers + 1 };
 }
 
 /**
- * The server of a broker that keeps no streams for a time. Under its own name, the others would count on it. The name is unique,
- * since a broker with the same node id must be able to connect to be refused.
+ * Returns the role for a broker's server that temporarily runs without streams. The server gets another name, so that the other
+ * servers do not count on it. That name is unique, because a broker with a duplicate node ID must be able to connect in order to
+ * be refused.
  */
 export function withoutStreams(role: ServerRole): ServerRole {
   const name = `gateway-of-${role.name}-${randomBytes(4).toString('hex')}`;
@@ -72,7 +77,10 @@ function brokerName(nodeId: number): string {
   return `broker-${nodeId}`;
 }
 
-/** The file's text. It is JSON, which the server reads too, so that no value can be taken for syntax. */
+/**
+ * Returns the text of the server's configuration file. It is written as JSON, which the server accepts, so that no value can be
+ * mistaken for syntax.
+ */
 export function serverConfiguration(
   settings: MemberSettings,
   { name, tags, hasStreams, brokers }: ServerRole,
@@ -112,13 +120,13 @@ export function serverConfiguration(
     accounts: {
       SYS: { users: [{ user: SYSTEM_USER, password: client.password }] },
       GREVY: {
-        // A server without streams then forwards requests for JetStream to those that have them.
+        // With this setting, a server without streams forwards JetStream requests to the servers that have streams.
         jetstream: 'enabled',
         users: [{ user: CLIENT_USER, password: client.password }],
       },
     },
     system_account: 'SYS',
-    // Streams of a single server work only where there are no routes.
+    // A single server with streams gets no cluster section, because its streams work only without routes.
     ...(hasStreams && brokers === 1 ? {} : { cluster: routesOf(settings, brokers, passwords) }),
   };
   return `${JSON.stringify(configuration, undefined, 2)}\n`;
@@ -128,7 +136,7 @@ export function maxPayloadOf(maxMessageSize: number): number {
   return Math.max(MIN_PAYLOAD_BYTES, maxMessageSize + PAYLOAD_MARGIN_BYTES);
 }
 
-/** Streams ask for it, so that the replicas of a partition's log are the brokers of the partition. */
+/** Returns the placement tag of a partition's streams, which puts their replicas on the brokers of that partition. */
 export function partitionTag(partitionId: number): string {
   return `partition:${partitionId}`;
 }
@@ -137,7 +145,10 @@ export function contactPointsOf({ initialContactPoints }: MemberSettings): reado
   return initialContactPoints.map((point) => point.trim()).filter((point) => point !== '');
 }
 
-/** Without one, those who only hear of this process look for it at the address from which it called others. */
+/**
+ * Returns the address that this process advertises. If there is none, other servers dial the address from which this process has
+ * connected.
+ */
 export function advertisedAddress({ internalApi }: MemberSettings): string | undefined {
   const { host, port, advertised } = internalApi;
   return advertised ?? (isEverywhere(host) ? undefined : hostAndPort(host, port));
@@ -147,7 +158,8 @@ function routesOf(settings: MemberSettings, brokers: number, { accepted, dialled
   const { clusterName, internalApi, tls } = settings;
   const user = routeUser(settings.restoreId);
   const points = contactPointsOf(settings);
-  // A short list is filled up with the own address in other spellings: the server counts them, and knows itself.
+  // A short route list is padded with variants of this server's own address. The server counts them as routes, but recognises
+  // itself.
   const own = hostAndPort(isEverywhere(internalApi.host) ? '127.0.0.1' : internalApi.host, internalApi.port);
   const fill = Array.from(
     { length: Math.max(0, brokers - points.length) },
@@ -156,7 +168,7 @@ function routesOf(settings: MemberSettings, brokers: number, { accepted, dialled
   const further = [...dialled.keys()].filter((address) => !points.includes(address));
   const urlOf = (address: string): string => {
     const { password, redials } = dialled.get(address) ?? { password: accepted, redials: 0 };
-    // At a reload, the server replaces a route whose URL has changed.
+    // Appending `redials` changes the URL, which makes the server replace the route at its next reload.
     return `nats://${user}:${password}@${address}${redials === 0 ? '' : `/${redials}`}`;
   };
   const advertised = advertisedAddress(settings);

@@ -4,19 +4,25 @@ import { promisify } from 'node:util';
 import { messageOf } from '@grevy/protocol/message-of';
 import { ClusterError } from '../cluster-error.js';
 
-/** Older ones can lose acknowledged records after a failed write (ADR 267), and move the replicas of a stream in another way. */
+/**
+ * The oldest supported version. Older versions can lose acknowledged records after a failed write (ADR 267), and move the
+ * replicas of a stream differently.
+ */
 const OLDEST = [2, 15, 0] as const;
-/** Grevy reads the files of this version. NATS may change their format in any other. */
+/** The version of `nats-server` whose files Grevy can read. NATS may use a different file format in any other version. */
 export const TESTED_MINOR_VERSION = '2.15';
 const WHERE_TO_GET = `Download ${TESTED_MINOR_VERSION}.x from https://github.com/nats-io/nats-server/releases, and put it on the PATH or set GREVY_NATS_SERVER to its path.`;
 const VERSION_TIMEOUT_MS = 10_000;
 
-/** Names on the PATH. The first lets an operator give brokers another server than the rest of the machine uses. */
+/**
+ * The program names that are searched on the PATH. The first lets an operator give brokers a different server than the rest of
+ * the machine uses.
+ */
 const PROGRAMS = ['grevy-nats-server', 'nats-server'] as const;
 
 /**
- * @param path as configured; otherwise it is looked for on the PATH
- * @returns what to run
+ * @param path the configured path; if it is undefined, the PATH is searched
+ * @returns the program to run
  * @throws {ClusterError} NO_SERVER
  */
 export async function findServerProgram(path: string | undefined): Promise<string> {
@@ -44,12 +50,15 @@ async function versionOf(program: string): Promise<string> {
   return (await promisify(execFile)(program, ['--version'], { timeout: VERSION_TIMEOUT_MS })).stdout;
 }
 
-/** Such as `2.15`. @throws if the program does not start */
+/**
+ * Returns the program's major and minor version, such as `2.15`.
+ * @throws if the program does not start
+ */
 export async function minorVersionOf(program: string): Promise<string> {
   return /\d+\.\d+/.exec(await versionOf(program))?.[0] ?? 'of an unknown version';
 }
 
-/** @param text has the version somewhere */
+/** @param text any text that contains the version */
 export function isTooOld(text: string): boolean {
   const version = /(\d+)\.(\d+)\.(\d+)/.exec(text)?.slice(1).map(Number) ?? [];
   const difference =

@@ -15,13 +15,13 @@ export interface ServerRoleFollowerOptions {
 
 export class ServerRoleFollower {
   #appliedVersion = 0;
-  /** What the server was last seen with; undefined during a change. */
+  /** A description of the role that the server was last seen with; undefined during a change. */
   #applied: string | undefined;
   #following: Promise<void> = Promise.resolve();
 
   constructor(private readonly options: ServerRoleFollowerOptions) {}
 
-  /** The newest version that the server has followed; 0 before it is admitted. */
+  /** The newest configuration version that has been applied to the server; 0 before the server is admitted. */
   get appliedVersion(): number {
     return this.#appliedVersion;
   }
@@ -40,7 +40,7 @@ export class ServerRoleFollower {
     const attempt = () => this.#apply(configuration.current);
     this.#following = this.#following
       .then(() => untilAnswered('nats-server to follow the configuration of the cluster', attempt, waiting))
-      // It fails only when the broker stops.
+      // The promise rejects only when the broker stops.
       .catch(() => undefined);
   }
 
@@ -64,7 +64,8 @@ export class ServerRoleFollower {
     }
     await server.dismiss();
     if (wanted === undefined) return;
-    // Only the admission at a start can tell whether another process runs under that name.
+    // The server must not take over another name here, because only the admission at a start can detect another process with that
+    // name.
     if (brokerOf(configuration, nodeId)?.state !== 'JOINING' && (await server.dataOwner()) !== wanted.name) {
       throw new Error(
         `this broker was removed, and another one was added with node id ${nodeId}. Stop this one`,

@@ -8,22 +8,25 @@ import { DISK_PROBE_BYTES, SERVER_CHECK_PERIOD_MS, UNANSWERED_CHECKS_UNTIL_RESTA
 import type { WaitingOptions } from '../jetstream/until-answered.js';
 import { repeatUntilClosed } from './repeat-until-closed.js';
 
-/** Answers of its health check that stay until a restart. Others, such as a missing leader, pass by themselves. */
+/** The health check errors that persist until a restart. Other errors, such as a missing leader, resolve by themselves. */
 const LASTING_PROBLEM =
   /write error|apply error|JetStream not enabled|meta layer is not running|no space left|quota exceeded|file too large/i;
 
 export interface SupervisedServer {
-  /** Changes with each start; undefined while it is being stopped. */
+  /** The server's process ID, which changes with each start; undefined while the server is being stopped. */
   pid(): number | undefined;
-  /** Undefined when all is well. @throws when it does not answer */
+  /**
+   * Returns the server's health problem, or undefined if it is healthy.
+   * @throws if the server does not respond
+   */
   healthProblem(): Promise<string | undefined>;
   isDiskWritable(): Promise<boolean>;
   restart(): Promise<void>;
 }
 
-/** Checks periodically, until it is closed. */
+/** Checks the server periodically, until `waiting.closed` aborts. */
 export function superviseServer(server: SupervisedServer, waiting: WaitingOptions): void {
-  /** A server that loads large streams takes long until its first answer. */
+  /** The process that has responded at least once. A server that loads large streams takes long until its first response. */
   let answeringPid: number | undefined;
   let unansweredChecks = 0;
   let isWaitingForDisk = false;
@@ -46,7 +49,7 @@ export function superviseServer(server: SupervisedServer, waiting: WaitingOption
     if (pid === undefined) return;
     const problem = await lastingProblem();
     if (problem === undefined) return;
-    // A start on a full disk fails, and takes the routes away that the gateway of this broker still uses.
+    // The restart waits for free space. On a full disk it would fail, and drop the routes that this broker's gateway still uses.
     if (!(await server.isDiskWritable())) {
       if (!isWaitingForDisk) {
         waiting.onWaiting(
@@ -63,7 +66,7 @@ export function superviseServer(server: SupervisedServer, waiting: WaitingOption
   });
 }
 
-/** Tries it, since free blocks say nothing about quotas and inodes. */
+/** Writes a test file, because the number of free blocks says nothing about quotas and inodes. */
 export async function isDiskWritable(directory: string): Promise<boolean> {
   const file = join(directory, 'disk-probe');
   try {

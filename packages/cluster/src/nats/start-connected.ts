@@ -1,4 +1,4 @@
-/** The `nats-server` of this process, supervised, and the connections to it. */
+/** Starts and supervises the `nats-server` of this process, and connects to it. */
 import type { Runtime } from '@grevy/protocol';
 import type { NatsConnection } from '@nats-io/transport-node';
 import type { MemberSettings } from '../cluster-settings.js';
@@ -19,7 +19,7 @@ export interface ConnectedServer {
   readonly system: SystemAccount;
   readonly report: () => Promise<NatsReport>;
   readonly secret: Pick<ClusterSecret, 'isRotating'>;
-  /** Only for a server without streams: it restarts with the passwords of another installation. */
+  /** Restarts the server with the passwords of another installation. Only a server without streams may be moved. */
   moveTo(restoreId: string | undefined): Promise<void>;
   /** Ends the connections and the server. */
   close(): Promise<void>;
@@ -29,9 +29,9 @@ export interface StartOptions {
   /** See `NatsServer.start`; true by default. */
   readonly isAdmitted?: boolean;
   readonly guard?: StartGuard;
-  /** Is told why the server does not work, and how a rotation of the secret goes. */
+  /** Called with the reason if the server does not work, and with the progress of a secret rotation. */
   readonly onProblem?: (message: string) => void;
-  /** Called when it was restarted for that reason. */
+  /** Called when the server was restarted because it had stopped working. */
   readonly onRestart?: () => void;
   /** The names of the servers that a rotation of the secret must wait for. */
   readonly members?: () => readonly string[];

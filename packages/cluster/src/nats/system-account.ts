@@ -7,13 +7,13 @@ import { subscribeLasting } from './lasting-subscription.js';
 export class SystemAccount {
   constructor(private readonly connection: NatsConnection) {}
 
-  /** @throws when nobody answers in time */
+  /** @throws if no response arrives in time */
   async request(subject: string, body: JsonObject): Promise<Uint8Array> {
     const options = { timeout: SYSTEM_REQUEST_TIMEOUT_MS };
     return (await this.connection.request(subject, JSON.stringify(body), options)).data;
   }
 
-  /** @throws when it does not answer in time */
+  /** @throws if the server does not respond in time */
   async askOwnServer(
     report: 'HEALTHZ' | 'JSZ' | 'RAFTZ' | 'ROUTEZ' | 'VARZ',
     options: JsonObject = {},
@@ -21,13 +21,16 @@ export class SystemAccount {
     return reportOf(await this.request(this.#subjectOfOwnServer(report), options));
   }
 
-  /** @throws when it does not answer in time */
+  /** @throws if the server does not respond in time */
   async askServer(name: string, report: 'VARZ' | 'JSZ', options: JsonObject = {}): Promise<JsonObject> {
     const filter = { server_name: name, exact_match: true };
     return reportOf(await this.request(`$SYS.REQ.SERVER.PING.${report}`, { ...options, ...filter }));
   }
 
-  /** Has it read its configuration file again. @throws when it rejects the file, or does not answer in time */
+  /**
+   * Makes the server reread its configuration file.
+   * @throws if the server rejects the file, or does not respond in time
+   */
   async reloadOwnServer(): Promise<void> {
     readAnswer(await this.request(this.#subjectOfOwnServer('RELOAD'), {}));
   }
@@ -47,9 +50,9 @@ export class SystemAccount {
   }
 
   /**
-   * The server's own health check, which rolling updates of NATS go by.
-   * @returns undefined when all is well
-   * @throws when it does not answer in time
+   * Runs the server's health check, which NATS also uses for rolling updates.
+   * @returns undefined if the server is healthy
+   * @throws if the server does not respond in time
    */
   async healthProblem(): Promise<string | undefined> {
     const { status, error } = await this.askOwnServer('HEALTHZ');
@@ -57,8 +60,8 @@ export class SystemAccount {
   }
 
   /**
-   * Calls when a process has connected to any server of the cluster or has gone, and when this server has gained or lost the
-   * routes to another one. It lasts as long as the connection.
+   * Calls the listener when a process connects to or disconnects from any server of the cluster, and when this server gains or
+   * loses the routes to another server. The subscription lasts as long as the connection.
    */
   async onConnectionChange(listener: () => void): Promise<void> {
     // https://docs.nats.io/running-a-nats-service/configuration/sys_accounts

@@ -1,4 +1,4 @@
-/** What the brokers of a partition share when somebody has decided that it goes on with what is left of its log. */
+/** Lets a partition continue with the remainder of its log, after an operator has accepted the loss of records. */
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type PartitionEnd, type PositionStore, replayToEnd } from '@grevy/broker';
@@ -13,9 +13,9 @@ import { readLog } from './read-log.js';
 import { sharedPositions } from './shared-positions.js';
 
 /**
- * Makes sure that snapshot and log give a state, and lets exporters that were further go on at the end of the log. No broker
- * may run.
- * @param scratch a directory that may be used, and is removed
+ * Checks that a state can be rebuilt from the snapshot and the log, and rewinds exporters that were ahead to the end of the log.
+ * No broker may be running.
+ * @param scratch a temporary directory, which is removed afterwards
  * @returns the position at which the log ends
  * @throws {ClusterError} LOST_LOG when the log is gone, or ends before the snapshot; nothing was changed then
  */
@@ -28,7 +28,7 @@ export async function acceptEndOfLog(
   const { position, entry } = await log.find(Number.MAX_SAFE_INTEGER).finally(() => log.close());
   // NATS creates a stream anew, without entries, when all its replicas come back empty.
   if (entry === 0) throw lostLog(partitionId, 'existing');
-  // The state in a snapshot may be further than its cursor.
+  // The snapshot's own position is read, because its state may be ahead of its cursor.
   const needed = await withSnapshot(cluster, partitionId, scratch, (snapshot) => snapshot.position);
   if (needed > position) {
     throw new ClusterError(
@@ -41,7 +41,7 @@ export async function acceptEndOfLog(
   return position;
 }
 
-/** @throws when snapshot and log give no state */
+/** @throws if no state can be rebuilt from the snapshot and the log */
 export function replayStreams(cluster: Cluster, log: PartitionLog, scratch: string): Promise<PartitionEnd> {
   return withSnapshot(cluster, log.partitionId, scratch, async (snapshot) =>
     replayToEnd(log.partitionId, snapshot, readLog(log, await log.find('start'), await endOf(log))),
@@ -86,7 +86,7 @@ async function endOf(log: PartitionLog): Promise<number> {
   return (await log.find(Number.MAX_SAFE_INTEGER)).position;
 }
 
-/** Without a snapshot, the checkpoints are empty. */
+/** Runs a function on the checkpoints of the newest snapshot. If there is no snapshot, the checkpoints are empty. */
 async function withSnapshot<Result>(
   cluster: Cluster,
   partitionId: number,
@@ -106,7 +106,7 @@ async function withSnapshot<Result>(
   }
 }
 
-/** An exporter does not open at a position that the log lacks. */
+/** Lowers the exporters' positions to the end of the log, because an exporter cannot open at a position that the log lacks. */
 async function rewind(store: PositionStore, end: number): Promise<void> {
   const positions = [...(await store.load())].map(([id, stored]) => {
     const { position, deliveredPosition } = stored;

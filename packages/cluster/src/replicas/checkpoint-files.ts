@@ -35,7 +35,7 @@ export class CheckpointFiles implements ReplicaDisk {
     private readonly onQuarantine?: (damage: Error, keptAs: string) => void,
     private readonly watermarks?: DiskWatermarks,
   ) {
-    // The copy of a killed broker would take the space that its next snapshot needs.
+    // A copy that a killed broker has left is removed, because it would take the space that the next snapshot needs.
     rmSync(`${directory}.leaving`, { recursive: true, force: true });
     try {
       this.#checkpoints = CheckpointStore.open(directory);
@@ -123,7 +123,7 @@ export class CheckpointFiles implements ReplicaDisk {
         onProgress?.(doneBytes);
         if (doneBytes - checkedBytes < SNAPSHOT_SPACE_CHECK_BYTES) continue;
         checkedBytes = doneBytes;
-        // One sync of gigabytes at the end would delay the syncs of the logs on this disk.
+        // The file is synced in steps, because one sync of gigabytes at the end would delay the syncs of the logs on this disk.
         await file.datasync();
         await this.requireSpace(snapshot.byteLength - doneBytes);
       }

@@ -26,7 +26,7 @@ export class CompactionBound {
   readonly #options: CompactionBoundOptions;
   readonly #others: ReplicaCompactionBounds;
   readonly #stopListening: readonly (() => void)[];
-  /** A running backup needs the whole log. */
+  /** Whether a backup is running, which needs the whole log. */
   isBackedUp = false;
 
   constructor(options: CompactionBoundOptions) {
@@ -56,8 +56,9 @@ export class CompactionBound {
   }
 
   /**
-   * A read model that cannot be written keeps the log until a disk is full. Then only the other replicas count, so that the
-   * cluster goes on, and the read model is later fetched from one of them (ADR 49).
+   * The lowest position that the replicas need. A read model that cannot be written holds back compaction until a disk is full.
+   * From then on only the other replicas count, so that the cluster keeps working, and the read model is later copied from
+   * another replica (ADR 49).
    */
   get #positionOfReplicas(): number {
     const { exporting, processing, statePosition, runtime } = this.#options;

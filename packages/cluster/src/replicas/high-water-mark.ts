@@ -1,7 +1,6 @@
 /**
- * The high-water mark is the newest batch that a replica has read or written. A log that has lost its end and was
- * written on has the same positions with other records: only the hash tells a start that its state does not belong to
- * that log.
+ * The high-water mark is the newest batch that a replica has read or written. If a log loses its end and is then appended to, the
+ * same positions have different records. Only the mark's hash shows at a start that the state does not match that log.
  */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -13,9 +12,9 @@ import { isObject } from '../jetstream/jetstream-api.js';
 import { HIGH_WATER_MARK_PERIOD_MS } from '../limits.js';
 
 export interface HighWaterMark {
-  /** Of its last record. */
+  /** The position of the batch's last record. */
   readonly position: number;
-  /** In base64. */
+  /** The hash of the batch, in base64. */
   readonly hash: string;
 }
 
@@ -36,7 +35,7 @@ export class HighWaterMarkFile {
     this.#timer = this.#storeLater();
   }
 
-  /** @param cursor behind a batch with records */
+  /** @param cursor the cursor after a batch that has records */
   follows(cursor: LogCursor): void {
     this.#followed = cursor;
     this.#writer = undefined;
@@ -68,13 +67,16 @@ export class HighWaterMarkFile {
       );
       this.#storedPosition = cursor.position;
     };
-    // On a full disk the older note stays, which is still true.
+    // If the write fails, as on a full disk, the previous mark stays, which is still valid.
     this.#storing = this.#storing.then(write).catch(() => undefined);
     return this.#storing;
   }
 }
 
-/** Undefined when the replica has noted none. @throws when the file cannot be read */
+/**
+ * Reads the stored high-water mark, or returns undefined if there is none.
+ * @throws when the file cannot be read
+ */
 export async function readHighWaterMark(directory: string): Promise<HighWaterMark | undefined> {
   const file = join(directory, FILE);
   try {
@@ -88,7 +90,7 @@ export async function readHighWaterMark(directory: string): Promise<HighWaterMar
   throw new Error(`${file} is damaged. It only serves to check the log: delete it, and start again.`);
 }
 
-/** Whether a log that reaches so far has other records in its place. Compacted records cannot be compared. */
+/** Whether the log has different records at the position of the high-water mark. Compacted records cannot be compared. */
 export async function hasOtherBatch(log: PartitionLog, highWaterMark: HighWaterMark): Promise<boolean> {
   const end = new AbortController();
   try {

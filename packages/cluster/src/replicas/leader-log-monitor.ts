@@ -13,7 +13,10 @@ export interface LogStream
   extends Pick<StreamReplicaMonitorOptions, 'missingReplicas'>, Pick<StallMonitorOptions, 'probe'> {
   /** See `Cluster.claimStreams`. */
   readonly claim: () => void;
-  /** Has it led on this machine, if that has a replica which is up to date. @throws when it does not succeed */
+  /**
+   * Moves the stream's leader to this machine, if this machine's replica is up to date.
+   * @throws if the move fails
+   */
   readonly leadHere: () => Promise<void>;
 }
 

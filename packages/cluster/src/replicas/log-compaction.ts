@@ -1,13 +1,13 @@
 /**
- * Keeps the shared log of a partition as short as its readers allow. The broker that leads the partition does it:
+ * Keeps the shared log of a partition as short as its readers allow. The partition's leader takes these steps:
  *
- *  1. it copies a new checkpoint, and reads the copy;
- *  2. it stores that as a snapshot, and reads it back (snapshots/jetstream-snapshots.ts);
+ *  1. it copies a new checkpoint, and verifies the copy;
+ *  2. it stores the copy as a snapshot, and reads it back (snapshots/jetstream-snapshots.ts);
  *  3. it deletes the older snapshots, once no replica is downloading one;
  *  4. it compacts the log below what the snapshot, the exporters and the replicas still need.
  *
- * Each step rests on what the one before has made durable, so a crash leaves more of the log than is needed, never less. For
- * the same reason a leader that was deposed and does not know it yet does no harm.
+ * Each step begins only after the previous step is durable, so a crash leaves more of the log than is needed, never less. For
+ * the same reason, a deposed leader that has not noticed the failover does no harm.
  */
 import { neededPosition, type BrokerLogger, type ReportProgress, type Transfers } from '@grevy/broker';
 import type { PartitionLog } from '@grevy/log';
@@ -32,7 +32,9 @@ export interface LogCompactionOptions {
   /** Lowest position that an exporter or a replica still has to read. */
   readonly neededPosition: () => number;
   readonly periodMs: number;
-  /** A snapshot is due when the log has grown by so much since the last one, and by more than that one's size. */
+  /**
+   * A snapshot is due when the log has grown by this many bytes since the last snapshot, and by more than that snapshot's size.
+   */
   readonly compactionBytes: number;
   readonly runtime: Runtime;
   readonly logger: BrokerLogger;
@@ -53,12 +55,18 @@ export class LogCompaction {
     this.#checkAfter(periodMs + staggerMs(periodMs, { nodeId, partitionId: log.partitionId }));
   }
 
-  /** Writes a snapshot now, if there is anything new, and compacts the log. @throws when it does not succeed */
+  /**
+   * Writes a snapshot now if the state has changed, and compacts the log.
+   * @throws if that fails
+   */
   now(): Promise<void> {
     return this.#next(true);
   }
 
-  /** Compacts the log, with a new snapshot unless one reaches the position. Resolves to whether the log begins behind it. */
+  /**
+   * Compacts the log, after writing a new snapshot unless an existing snapshot covers the position. Resolves to whether the log
+   * then begins after the position.
+   */
   async upTo(position: number): Promise<boolean> {
     const { snapshots, log } = this.#options;
     // An erasure pass also has to delete the snapshots that an earlier leader has left.
@@ -67,7 +75,7 @@ export class LogCompaction {
     return (await log.find('start')).position >= position && !this.#hasSuperseded;
   }
 
-  /** A snapshot that is being written ends without a result. */
+  /** Stops compacting, and aborts a snapshot that is being written. */
   stop(): void {
     this.#stopped.abort();
     this.#timer?.cancel();
@@ -126,7 +134,10 @@ export class LogCompaction {
     }
   }
 
-  /** NATS reads every block that it deletes, and stores no entry meanwhile. One large purge would block the partition for seconds. */
+  /**
+   * Splits a compaction into slices. NATS reads every block that it deletes and stores no entry meanwhile, so one large purge
+   * would block the partition for seconds.
+   */
   async #slicesBefore(position: number): Promise<readonly number[]> {
     const { log, logSize } = this.#options;
     const { bytes, firstEntry, lastEntry } = await logSize();
@@ -143,7 +154,7 @@ export class LogCompaction {
   async #write(newest: StoredSnapshot | undefined): Promise<number | undefined> {
     const { log, disk, snapshots, takeCheckpoint, peers, transfers } = this.#options;
     await takeCheckpoint();
-    // The copy may be of a later checkpoint, which needs no more of the log than this one.
+    // The copy may be taken from a later checkpoint, but a later checkpoint never needs more of the log than the current one.
     const cursor = await log.find(neededPosition(disk.checkpoints));
     if (cursor.position <= (newest?.cursor.position ?? 0)) return undefined;
     // A replica that downloads a snapshot needs the log after it, so a newer snapshot would free nothing.

@@ -1,4 +1,4 @@
-/** Opens the replica of a partition with what it needs of its cluster, on whichever thread. */
+/** Opens the replica of a partition with its cluster dependencies, on the broker's thread or a worker thread. */
 import {
   PartitionHost,
   type PartitionContext,
@@ -23,14 +23,14 @@ import { StreamReplica } from './stream-replica.js';
 
 /** What the replicas of a broker have in common. */
 export interface ReplicaDependencies {
-  /** A simulation has no servers that lead streams or keep replicas. */
+  /** The cluster's services. Some are optional, because a simulation has no servers that lead streams or store replicas. */
   readonly cluster: Pick<Cluster, 'log' | 'probeLog' | 'logSize' | 'metadata' | 'snapshots'> &
     Partial<Pick<Cluster, 'leadStreamHere' | 'claimStreams' | 'missingReplicas'>>;
   readonly configuration: ConfigurationSource;
   readonly membership: Membership;
   readonly leadership: LeadershipSettings;
   readonly fillReadModel?: FillReadModel | undefined;
-  /** Called when the others can be reached, before the replica takes part; rejects when this broker cannot. */
+  /** Called once the other brokers are reachable, before the replica starts. It rejects if this broker may not join. */
   readonly mayJoin?: (() => Promise<void>) | undefined;
   /** Where a replica keeps its checkpoints; in the data directory by default. */
   readonly openDisk?: ((partitionId: number) => ReplicaDisk) | undefined;
@@ -38,7 +38,10 @@ export interface ReplicaDependencies {
   readonly stopped?: AbortSignal | undefined;
 }
 
-/** Waits for the majority of its log. @throws as `Cluster.log` and `StreamReplica.open` */
+/**
+ * Opens a replica, and waits for the majority of its log.
+ * @throws as `Cluster.log` and `StreamReplica.open`
+ */
 export function openReplica(
   dependencies: ReplicaDependencies,
   settings: PartitionSettings,
@@ -131,7 +134,7 @@ function checkpointFiles({ settings, context }: ReplicaEnvironment): CheckpointF
       ),
     settings.diskWatermarks,
   );
-  // The replica serves no commands yet, so none has to compete with the start of the thread.
+  // The writer thread is started now, while the replica serves no commands, so that its start delays none of them.
   files.checkpoints.startWriterThread();
   return files;
 }

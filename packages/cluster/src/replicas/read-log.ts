@@ -1,7 +1,10 @@
-/** Reads a part of a shared log that is there already. */
+/** Reads an existing range of a replicated log. */
 import type { LogBatch, LogCursor, PartitionLog } from '@grevy/log';
 
-/** The batches with records behind a cursor, up to the one that holds a position. @throws {LogError} TRIMMED */
+/**
+ * Yields the batches with records after a cursor, up to the batch that contains a position.
+ * @throws {LogError} TRIMMED
+ */
 export async function* readLog(
   log: PartitionLog,
   from: LogCursor,

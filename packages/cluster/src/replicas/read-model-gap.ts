@@ -1,4 +1,4 @@
-/** What a replica still knows of records that were compacted before it had read them. */
+/** Fills the gap in a read model whose records were compacted before the replica had read them. */
 import { decodeRecords, type PartitionLog } from '@grevy/log';
 import type { AnyRecord } from '@grevy/protocol';
 import type { Checkpoints } from '@grevy/store';
@@ -6,7 +6,7 @@ import { readLog } from './read-log.js';
 
 export interface KnownPast {
   readonly partitionId: number;
-  /** Of the oldest record that the log still has. */
+  /** The position of the oldest record that the log still has. */
   readonly firstPosition: number;
   /** The state, which includes the effects of all records before `firstPosition`. */
   readonly checkpoints: Checkpoints;
@@ -21,7 +21,7 @@ export interface KnownPast {
  */
 export type FillReadModel = (past: KnownPast, defersGap: boolean) => Promise<boolean>;
 
-/** @returns the position up to which nobody misses what the log no longer has; undefined if a gap remains */
+/** @returns the position up to which the read model no longer needs compacted records; undefined if a gap remains */
 export async function fillReadModelGap(
   log: PartitionLog,
   checkpoints: Checkpoints,

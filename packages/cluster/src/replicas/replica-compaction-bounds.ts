@@ -24,7 +24,10 @@ export class ReplicaCompactionBounds {
     this.setReplicas(others, nowMs);
   }
 
-  /** @param others node ids. A new one needs everything until it is heard, and one that is left out needs nothing. */
+  /**
+   * @param others the node IDs of the other replicas. A new replica needs the whole log until its first heartbeat, and an omitted
+   * replica needs nothing.
+   */
   setReplicas(others: readonly number[], nowMs: number): void {
     const unheard = { position: 0, heardMs: nowMs };
     this.#bounds = new Map(others.map((nodeId) => [nodeId, this.#bounds.get(nodeId) ?? unheard]));
@@ -40,7 +43,7 @@ export class ReplicaCompactionBounds {
     return [...this.#bounds.values()].filter(({ heardMs }) => nowMs - heardMs < this.timeoutMs);
   }
 
-  /** Infinite when all replicas have been down for too long. */
+  /** Returns the lowest position that another replica needs; infinite if all of them have been down for too long. */
   lowestPosition(nowMs: number): number {
     return Math.min(...this.current(nowMs).map(({ position }) => position));
   }

@@ -5,7 +5,7 @@ import type { SnapshotContent } from '../snapshots/snapshot-store.js';
 export interface ReplicaDisk {
   /** The current checkpoints. `replace` and `quarantine` open new ones. */
   readonly checkpoints: Checkpoints;
-  /** @throws {InsufficientSpaceError} if so many bytes of a snapshot would take the disk below a threshold */
+  /** @throws {InsufficientSpaceError} if a snapshot of this size would take the disk below a threshold */
   requireSpace(bytes: number): Promise<void>;
   /** Copies the newest checkpoint, and verifies the copy; undefined when there is no checkpoint. */
   copy(): Promise<CheckpointCopy | undefined>;
@@ -16,7 +16,7 @@ export interface ReplicaDisk {
    * @throws when the download fails. The old checkpoints then stay, and the next call continues the download.
    */
   replace(snapshot: SnapshotContent, options?: DownloadOptions): Promise<void>;
-  /** Moves damaged checkpoints aside, which nobody may use meanwhile, and goes on without any. */
+  /** Moves damaged checkpoints aside and continues without a checkpoint. The checkpoints must not be used meanwhile. */
   quarantine?(damage: Error): Promise<void>;
   close(): Promise<void>;
 }

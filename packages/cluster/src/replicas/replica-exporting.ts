@@ -177,7 +177,8 @@ export class ReplicaExporting {
       ...led,
       phase,
       exporters: [...led.exporters, ...own.exporters],
-      // Each of the leader's exporters reports its own failure. Here it would also count against the read model, and stop searches.
+      // Only the failure of the replica's own exporters is reported here, because it stops searches. Each of the leader's
+      // exporters reports its own failure.
       failure: own.failure,
     };
   }

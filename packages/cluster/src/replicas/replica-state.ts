@@ -1,4 +1,4 @@
-/** The checkpoints of a replica. When the log no longer goes back to them, the newest snapshot takes their place. */
+/** The checkpoints of a replica. If the log no longer reaches back to them, the newest snapshot replaces them. */
 import { neededPosition, Transfers, type BrokerLogger } from '@grevy/broker';
 import { isTrimmed, type PartitionLog } from '@grevy/log';
 import type { Runtime } from '@grevy/protocol';
@@ -39,16 +39,16 @@ export class ReplicaState {
     return this.options.disk.checkpoints;
   }
 
-  /** Whether the log goes back to the newest checkpoint. */
+  /** Whether the log reaches back to the newest checkpoint. */
   async isWithinLog(): Promise<boolean> {
     const { position } = await this.options.log.find('start');
     return position < neededPosition(this.checkpoints);
   }
 
   /**
-   * Gets the newest snapshot if the log no longer goes back to the newest checkpoint, and tries until it has one. Nobody may
-   * use the checkpoints meanwhile.
-   * @returns whether it was needed
+   * Downloads the newest snapshot if the log no longer reaches back to the newest checkpoint, and retries until that succeeds.
+   * The checkpoints must not be used meanwhile.
+   * @returns whether a snapshot was needed
    * @throws {LogError} CLOSED
    */
   async catchUp(closed: AbortSignal): Promise<boolean> {
@@ -114,8 +114,8 @@ export class ReplicaState {
   }
 
   /**
-   * Makes sure that the log has what is in the newest checkpoint, and what the replica has seen last. One that has lost its
-   * end, or was created anew, gives their positions to other records.
+   * Checks that the log contains the records of the newest checkpoint and the replica's high-water mark. A log that has lost its
+   * end, or was recreated, would reuse their positions for other records.
    * @throws {ClusterError} LOST_LOG
    */
   async refuseLostLog(seen?: HighWaterMark): Promise<void> {

@@ -1,7 +1,7 @@
-/** How a replica is whose partition another broker leads. */
+/** The status of a replica that is a follower. */
 import type { ProcessingStatus } from '@grevy/broker';
 
-/** @param position of the last record that it has read */
+/** @param position the position of the last record that the follower has read */
 export function statusOfFollower(
   position: number,
   checkpoint: ProcessingStatus['checkpoint'],

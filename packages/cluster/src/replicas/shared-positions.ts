@@ -1,4 +1,4 @@
-/** Positions of exporters, which the next leader of the partition goes on from. */
+/** Stores the exporters' positions where the partition's next leader can resume from them. */
 import { positionsOf, positionsText, type PositionStore } from '@grevy/broker';
 import type { PartitionMetadata } from '../snapshots/partition-metadata.js';
 

@@ -4,13 +4,19 @@ import type { Runtime } from '@grevy/protocol';
 import { GONE_AFTER_MS, TRANSFER_SILENCE_MS } from '../limits.js';
 import type { NodeHeartbeat, PartitionHeartbeat } from '../roles/node-heartbeat.js';
 
-/** A replica that cannot even begin, for example for lack of space, must hold back neither snapshots nor the log. */
+/**
+ * Whether a replica is downloading a snapshot. A replica that cannot begin, for example for lack of space, must not delay
+ * snapshots or compaction.
+ */
 export function isDownloading({ role, transfer }: PartitionHeartbeat): boolean {
   return role === 'follower' && transfer !== undefined && transfer.doneBytes > 0;
 }
 
 export class SnapshotPeers {
-  /** By node id, when a download was last reported. It counts for a while, because a restarted broker continues it. */
+  /**
+   * The time of each broker's last reported download, by node ID. A download counts as running for a while, because a restarted
+   * broker continues it.
+   */
   readonly #downloadsMs = new Map<number, number>();
   readonly #disks = new Map<number, Pick<NodeHeartbeat, 'disk'> & { readonly heardMs: number }>();
 
@@ -33,7 +39,8 @@ export class SnapshotPeers {
   }
 
   /**
-   * A broker that is already below its threshold does not count. It would prevent compaction until the other disks were full too.
+   * Checks that the other replicas have space for a snapshot. A broker that is already below its threshold is ignored, because it
+   * would prevent compaction until the other disks were full too.
    * @throws {InsufficientSpaceError}
    */
   requireSpace(bytes: number): void {

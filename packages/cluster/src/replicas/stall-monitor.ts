@@ -1,4 +1,4 @@
-/** Tells when the log confirms nothing that a leader has appended. A silent log is probed, so an idle leader notices it too. */
+/** Detects when the log stops confirming a leader's appends. A silent log is probed, so an idle leader notices a stall too. */
 import type { BrokerLogger } from '@grevy/broker';
 import type { LogWriter } from '@grevy/log';
 import type { Runtime, Timer } from '@grevy/protocol';
@@ -65,7 +65,10 @@ export class StallMonitor {
     if (wasStalled !== isStill) onChange();
   }
 
-  /** A slow log still responds, and is no reason to step down: the next leader would wait for the same disks. */
+  /**
+   * Steps down only if the log is completely silent. A slow log is no reason to step down, because the next leader would wait for
+   * the same disks.
+   */
   #checkSilence(): void {
     const { writer, probe, stepDown } = this.options;
     this.#silentMs = writer.confirmed === this.#lastConfirmed ? this.#silentMs + STALL_MS : 0;

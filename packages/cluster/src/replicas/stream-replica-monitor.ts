@@ -1,6 +1,6 @@
 /**
- * Tells when a replica of a log is away or stays behind: the partition works, but the loss of one more broker may stop
- * it. A replica that is behind and gets closer is not reported.
+ * Reports when a replica of a log is down or keeps lagging. The partition still works then, but the loss of one more broker may
+ * stop it. A lagging replica that is catching up is not reported.
  */
 import type { BrokerLogger } from '@grevy/broker';
 import type { Runtime, Timer } from '@grevy/protocol';
@@ -17,13 +17,13 @@ export interface StreamReplicaMonitorOptions {
 
 interface Watched {
   readonly lag: number;
-  /** For how long it has not come closer. */
+  /** How long the replica's lag has not decreased. */
   readonly stuckMs: number;
   readonly wasTold: boolean;
 }
 
 export class StreamReplicaMonitor {
-  /** By the name of the server. */
+  /** The replicas that are down or lagging, by server name. */
   #watched: ReadonlyMap<string, Watched> = new Map();
   #timer: Timer;
 
@@ -38,7 +38,7 @@ export class StreamReplicaMonitor {
   #checkLater(): Timer {
     return this.options.runtime.after(REPLICA_CHECK_PERIOD_MS, () => {
       this.#timer = this.#checkLater();
-      // A log that does not answer is for the watch of stalls to tell.
+      // Errors are ignored, because the stall monitor reports a log that does not respond.
       this.options.missingReplicas().then(
         (replicas) => this.#seen(replicas),
         () => undefined,

@@ -59,14 +59,14 @@ export class StreamReplica implements Replica {
   readonly #compactionBound: CompactionBound;
   readonly #peers: SnapshotPeers;
   readonly #stopHearingPeers: () => void;
-  /** Undefined without a directory. */
+  /** The file with the replica's high-water mark; undefined if the replica has no directory. */
   readonly #seen: HighWaterMarkFile | undefined;
   readonly #closed = new AbortController();
-  /** While this broker leads. */
+  /** Compacts the log; set only while this replica leads. */
   #compaction: LogCompaction | undefined;
   #logMonitor: LeaderLogMonitor | undefined;
   #following: EngineState | undefined;
-  /** What the checkpoint of the newest backup needs of the log. */
+  /** The first position of the log that the newest backup's checkpoint needs. */
   #backupPosition = 1;
 
   /**
@@ -79,7 +79,7 @@ export class StreamReplica implements Replica {
     const { snapshots } = compaction;
     const state = new ReplicaState({ disk, log, snapshots, runtime, logger: context.logger });
     const exporting = exportingOf(options);
-    // From now on the leader keeps what is in the log.
+    // The replica announces itself at once, so that the leader stops compacting the log.
     const leave = membership.add(partitionId, () => ({
       partitionId,
       role: 'follower',
@@ -197,7 +197,7 @@ export class StreamReplica implements Replica {
     );
   }
 
-  /** Compacts the shared log as well, as far as nobody needs it. */
+  /** Takes a checkpoint, and also compacts the records of the replicated log that no reader needs. */
   async checkpoint(): Promise<void> {
     if (this.#compaction !== undefined) await this.#compaction.now();
     else await this.checkpointLocally();
@@ -221,7 +221,8 @@ export class StreamReplica implements Replica {
       position: await mark(),
       compact: async () => {
         const isCompacted = await this.#compaction?.upTo(paddedPosition);
-        // A snapshot that is being downloaded stays before the seal, and the search for messages would read all of it.
+        // Messages are not moved while a snapshot is being downloaded. That snapshot stays before the seal, so the search for
+        // messages would read all of it.
         if (isCompacted === true || !this.#peers.areDownloading) await erasure?.moveBehind(seal);
         return isCompacted === true;
       },
@@ -249,7 +250,10 @@ export class StreamReplica implements Replica {
       : this.exporting.resume(() => fillGap(this.#options, this.#state, defersGap));
   }
 
-  /** All that the log has. @throws when that does not go back to the checkpoint of the backup */
+  /**
+   * Reads the log from its first retained record.
+   * @throws if the log does not reach back to the backup's checkpoint
+   */
   async *readLog(lastPosition: number): AsyncGenerator<LogBatch> {
     const { log } = this.#options;
     const start = await log.find('start');
@@ -259,7 +263,7 @@ export class StreamReplica implements Replica {
     yield* readLog(log, start, lastPosition);
   }
 
-  /** Steps down, so that another broker leads at once. It ends without a majority as well. */
+  /** Steps down, so that another broker leads at once, and closes the replica. This completes even if the log has no majority. */
   async close(): Promise<void> {
     const { log, disk, runtime } = this.#options;
     this.#closed.abort();
@@ -281,7 +285,7 @@ export class StreamReplica implements Replica {
   }
 
   async #load(): Promise<FollowingState> {
-    // A snapshot that is damaged itself must not be fetched for ever.
+    // The state is rebuilt only once, so that a damaged snapshot is not downloaded forever.
     let isRebuilt = false;
     for (;;) {
       if (await this.#state.catchUp(this.#closed.signal)) {
@@ -297,7 +301,7 @@ export class StreamReplica implements Replica {
           await this.#options.disk.quarantine?.(error);
           continue;
         }
-        // The log may have been compacted since.
+        // The load is retried only if the log has been compacted beyond the checkpoint meanwhile.
         if (this.#closed.signal.aborted || (await this.#state.isWithinLog())) throw error;
       }
     }
@@ -309,7 +313,7 @@ export class StreamReplica implements Replica {
     const options = partitionOptions(settings, {
       log,
       checkpoints: this.#state.checkpoints,
-      // Another replica may need what this one does not.
+      // A checkpoint must not compact the log here, because another replica may need records that this replica does not.
       exporters: {
         lowestPosition: () => -1,
         historyPosition: () => this.exporting.historyPosition(),

@@ -1,6 +1,6 @@
 /**
- * An alert says that some process of the cluster may have come or gone. Brokers then probe their leaders and send heartbeats at
- * the full rate for a while. It proves nothing, so one too many does no harm (ADR 35).
+ * An alert signals that a process of the cluster may have started or stopped. Brokers then probe their leaders and send
+ * heartbeats at the full rate for a while. An alert is only a hint, so a spurious alert does no harm (ADR 35).
  */
 import { NO_BYTES } from '@grevy/protocol';
 import type { ClusterChannel } from '../cluster-channel.js';

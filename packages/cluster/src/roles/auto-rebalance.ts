@@ -1,6 +1,6 @@
 /**
- * Decides when a leader gives the partition back to the preferred replica after a restart, a failover or a late first
- * start. Pure: it is told what was heard, and the time.
+ * Decides when a leader returns the partition to the preferred replica after a restart, a failover or a late first start. The
+ * class is pure: the caller passes in the heartbeats and the time.
  */
 import { MAX_REBALANCE_BACKOFF, REBALANCE_SLOT_MS, REBALANCE_SILENCE_MS } from '../limits.js';
 import { couldLead } from './could-lead.js';
@@ -10,11 +10,11 @@ import type { ReplicaSet } from './replica-set.js';
 export interface AutoRebalanceOptions {
   readonly delayMs: number;
   readonly replicas: Pick<ReplicaSet, 'electable' | 'isClusterChanging' | 'partitionCount'>;
-  /** Of this replica. */
+  /** Returns the pauses that are set on this replica. */
   readonly pauses: () => Pauses;
 }
 
-/** For how long the preferred replica has been in one role and in good order. */
+/** How long the preferred replica has been healthy and in the same role. */
 interface Streak {
   readonly member: string;
   readonly role: PartitionHeartbeat['role'];
@@ -24,29 +24,35 @@ interface Streak {
 
 export class AutoRebalance {
   #streak: Streak | undefined;
-  /** Doubles with each transfer, until the preferred replica has kept the leadership for the delay. */
+  /**
+   * The factor for the rebalancing delay. It doubles with each transfer, until the preferred replica has kept the leadership for
+   * the whole delay.
+   */
   #backoff = 1;
-  /** The preferred replica has never led. There is no failure to wait out then, so it leads as soon as it can (ADR 35). */
+  /**
+   * Whether the preferred replica has never led. There is then no failure to wait out, so it gets the leadership as soon as
+   * possible (ADR 35).
+   */
   #isFirstTransferDue = false;
 
   constructor(private readonly options: AutoRebalanceOptions) {}
 
-  /** This replica has read nothing yet, so it is told of every leader that the partition has had. */
+  /** Notes that this replica starts with an empty state, so that its replay will show every leader that the partition has had. */
   startsEmpty(): void {
     this.#isFirstTransferDue = true;
   }
 
-  /** Is told who leads, or has led. */
+  /** Notes that a broker leads the partition, or has led it. */
   leads(nodeId: number): void {
     if (nodeId === this.options.replicas.electable[0]) this.#isFirstTransferDue = false;
   }
 
-  /** This replica has become the leader. Whatever made it so, the cluster has to be calm for the whole delay again. */
+  /** Restarts the delay when this replica becomes the leader, so that the cluster has to be stable for the whole delay again. */
   restart(): void {
     this.#streak = undefined;
   }
 
-  /** Is told every heartbeat of another replica of the partition. */
+  /** Must be called for every heartbeat of another replica of the partition. */
   heard(nodeId: number, member: string, heartbeat: PartitionHeartbeat, nowMs: number): void {
     if (nodeId !== this.options.replicas.electable[0]) return;
     const { role } = heartbeat;
@@ -62,8 +68,8 @@ export class AutoRebalance {
   }
 
   /**
-   * For the leader, right after `heard`.
-   * @returns whether to give way to that broker
+   * The leader calls this right after `heard`.
+   * @returns whether to transfer the leadership to that broker
    */
   takeTransferTo(nodeId: number, partitionId: number, wallMs: number): boolean {
     const { replicas, delayMs } = this.options;

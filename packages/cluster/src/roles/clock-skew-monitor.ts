@@ -1,8 +1,8 @@
 /**
- * Says when the clock of another broker is ahead: timers jump when the leader changes.
+ * Warns when the clock of another broker is ahead, because timers then jump when the leader changes.
  *
- * Each looks only for those ahead. What was on its way for long, or waited here, looks older than it is, never newer; and who is
- * behind is told so by the others.
+ * Each broker checks only for clocks that are ahead, because a delayed heartbeat can look older than it is but never newer. A
+ * broker whose clock is behind sees the other clocks as ahead, and logs the warning itself.
  */
 import { MAX_CLOCK_DIFFERENCE_MS } from '../limits.js';
 
@@ -11,7 +11,7 @@ export class ClockSkewMonitor {
 
   constructor(private readonly warn: (message: string) => void) {}
 
-  /** @param itsMs the other's time when it sent the heartbeat; undefined from a version that does not tell */
+  /** @param itsMs the other broker's time when it sent the heartbeat; undefined if its version does not send the time */
   heard(nodeId: number, itsMs: number | undefined, ownMs: number): void {
     if (itsMs === undefined) return;
     const aheadMs = itsMs - ownMs;

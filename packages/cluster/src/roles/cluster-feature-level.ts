@@ -3,7 +3,7 @@ import { FEATURE_LEVELS, LATEST_FEATURE_LEVEL } from '@grevy/protocol';
 import { brokerIdsOf, versionOf, type AnnouncedCluster } from '../configuration/cluster-layout.js';
 
 export class ClusterFeatureLevel {
-  /** By node id. A broker that is down keeps the level that it announced last. */
+  /** The feature level of each broker, by node ID. A broker that is down keeps the level that it announced last. */
   readonly #announced = new Map<number, number>();
   #level: number = FEATURE_LEVELS.INITIAL;
 
@@ -14,7 +14,10 @@ export class ClusterFeatureLevel {
     this.announced(ownNodeId, LATEST_FEATURE_LEVEL);
   }
 
-  /** The initial level until every broker has been heard. Brokers that wait to be added do not count. */
+  /**
+   * The cluster's feature level. It is the initial level until every broker has been heard. Brokers that wait to be added do not
+   * count.
+   */
   get level(): number {
     return this.#level;
   }
@@ -25,7 +28,7 @@ export class ClusterFeatureLevel {
     this.#update();
   }
 
-  /** Only the newest version counts. */
+  /** Takes an announced configuration, and ignores it if a newer version is known. */
   configured(cluster: AnnouncedCluster): void {
     if (versionOf(cluster) <= versionOf(this.cluster)) return;
     this.cluster = cluster;

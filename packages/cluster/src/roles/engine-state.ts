@@ -1,4 +1,4 @@
-/** The state of a partition with the engine behind it, as a replica follows and leads with it. */
+/** Adapts the engine's state of a partition to the follower and leader roles of a replica. */
 import {
   PartitionFollower,
   type Partition,
@@ -18,13 +18,16 @@ import { STEP_DOWN_TIMEOUT_MS } from '../limits.js';
 import type { FollowingState, LeadingState } from './role-states.js';
 
 export interface EngineStateOptions extends Omit<PartitionOptions, 'listener'> {
-  /** Who listens to the partition while it leads; `ended` is to be its `failed`. */
+  /** Creates the listener for the partition while it leads. The listener's `failed` method must call `ended`. */
   readonly listener: (ended: (error: unknown) => void) => PartitionListener;
   /** Called with the partition while this broker leads it, and with undefined when it no longer does. */
   readonly onPartition: (partition: Partition | undefined) => void;
 }
 
-/** Begins with the newest checkpoint. @throws {LogError} CORRUPT when the log does not go back to it */
+/**
+ * Loads the state from the newest checkpoint.
+ * @throws {LogError} CORRUPT if the log does not reach back to that checkpoint
+ */
 export async function loadEngineState(options: EngineStateOptions): Promise<EngineState> {
   let end: (error: unknown) => void = () => undefined;
   const fenced = new Promise<void>((resolve, reject) => {
@@ -34,7 +37,7 @@ export async function loadEngineState(options: EngineStateOptions): Promise<Engi
       else reject(error);
     };
   });
-  // It may fail before anybody waits for it.
+  // This prevents an unhandled rejection if the partition fails before the promise is awaited.
   fenced.catch(() => undefined);
   const listener = options.listener((error) => end(error));
   const follower = await PartitionFollower.load({ ...options, listener });
@@ -86,7 +89,8 @@ export class EngineState implements FollowingState {
     this.onPartition(partition);
     const stepDown = async (): Promise<LeadershipTransfer | undefined> => {
       this.onPartition(undefined);
-      // Without a majority the log confirms nothing. Whoever leads next goes on with what it has.
+      // The writer is closed after a timeout, because a log without a majority confirms nothing. The next leader continues with
+      // whatever the log has stored.
       const timer = this.runtime.after(STEP_DOWN_TIMEOUT_MS, () => void writer.close());
       await partition.drain();
       timer.cancel();

@@ -5,9 +5,9 @@
 import { CAUGHT_UP_WITHIN_MS } from '../limits.js';
 
 export class FollowerLag {
-  /** The end of the log that it is reading towards, and when the leader reported it. */
+  /** The end of the log that the follower is reading towards, and the time at which the leader reported that end. */
   #target: { readonly entry: number; readonly heardMs: number } | undefined;
-  /** It has everything that the log had at this time. */
+  /** The follower has all entries that the log had at this time. */
   #levelAtMs = -Infinity;
   #leaderEntry: number | undefined;
 

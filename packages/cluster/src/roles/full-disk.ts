@@ -1,6 +1,6 @@
 /**
- * A broker whose disk has hardly room for the logs leads nothing and keeps no replicas, until there is room again. A
- * `nats-server` that finds its disk full would keep none until it is restarted, and may leave files half written.
+ * A broker whose disk is almost too full for the logs stops leading and replicating until space is free again. A `nats-server`
+ * that finds its disk full would stop replicating until it is restarted, and may leave partially written files.
  */
 import type { BrokerLogger } from '@grevy/broker';
 import type { Runtime } from '@grevy/protocol';
@@ -9,9 +9,9 @@ import type { Membership } from './membership.js';
 
 export interface FullDiskOptions {
   readonly membership: Pick<Membership, 'setIneligible' | 'leadsAny'>;
-  /** Whether its partitions have other replicas, which can lead them. */
+  /** Whether the broker's partitions have other replicas that can lead them. */
   readonly hasOthers: () => boolean;
-  /** Undefined where the replicas are not on this disk. */
+  /** Starts or stops replication on this machine. Undefined if the replicas are not on this machine's disk. */
   readonly keepReplicas: ((isKeeping: boolean) => Promise<void>) | undefined;
   readonly runtime: Runtime;
   readonly logger: BrokerLogger;
@@ -22,7 +22,7 @@ export class FullDisk {
 
   constructor(private readonly options: FullDiskOptions) {}
 
-  /** Changes happen one after the other. */
+  /** Reports whether the disk has space for the logs. Changes are applied one after the other. */
   setCapacity(hasCapacity: boolean): void {
     const { logger } = this.options;
     this.#changes = this.#changes
@@ -36,7 +36,8 @@ export class FullDisk {
     const { membership, hasOthers, keepReplicas, runtime, logger } = this.options;
     if (hasOthers()) {
       membership.setIneligible(true);
-      // The others hear of it only as long as the server runs.
+      // Replication stops only after the leaders have stepped down, because the other brokers can learn of that only while the
+      // server runs.
       for (
         let waitedMs = 0;
         membership.leadsAny && waitedMs < REPLICA_STOP_TIMEOUT_MS;

@@ -1,6 +1,6 @@
 /**
- * Each replica keeps on its own disk whether an operator has paused processing or exporting. A replica that joins was not there
- * to be asked, so it takes over the pauses that the leader reports in its heartbeats.
+ * Each replica stores on its own disk whether an operator has paused processing or exporting. A joining replica has missed the
+ * operator's request, so it adopts the pauses that the leader reports in its heartbeats.
  */
 import type { ExportingOperation } from '@grevy/management';
 import type { Pauses } from './node-heartbeat.js';
@@ -20,7 +20,7 @@ const EXPORTING_OPERATIONS = {
 
 export class InheritedPauses {
   #isApplying = false;
-  /** One that has failed may be in effect without being stored. */
+  /** The last operation that has failed. It may be in effect without having been stored. */
   #failed: PauseOperation | undefined;
   #isLikeLeader = false;
 
@@ -30,7 +30,7 @@ export class InheritedPauses {
     return this.#isLikeLeader;
   }
 
-  /** Applies one difference. The next heartbeat brings the next one, or the retry. */
+  /** Applies one difference from the leader's pauses. The next heartbeat triggers the next difference, or a retry. */
   leaderReported(pauses: Pauses): void {
     if (this.#isApplying) return;
     const operation = this.#failed ?? operationTowards(pauses, this.replica.pauses());

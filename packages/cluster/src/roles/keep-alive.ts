@@ -2,17 +2,17 @@
  * Keeps a broker in its cluster while one long command blocks its thread (ADR 35).
  *
  * Invariants:
- *  1. Only the engine's progress causes a sign of life, so a thread that hangs still falls silent.
- *  2. The thread reads no heartbeats meanwhile, so that time does not count as the silence of others.
+ * 1. Only the engine's progress causes a heartbeat, so a thread that hangs still falls silent.
+ * 2. The thread reads no heartbeats meanwhile, so that time does not count as the silence of other brokers.
  */
 import type { Runtime, Timer } from '@grevy/protocol';
 import { HEARTBEAT_MS, MAX_KEEP_ALIVE_MS } from '../limits.js';
 
 export class KeepAlive {
-  /** For failure detectors: its monotonic time and its timers stand still during a long command. */
+  /** The runtime for failure detectors. Its monotonic time and its timers stop during a long command. */
   readonly runtime: Runtime;
   #blockedMs = 0;
-  /** Undefined once the event loop has run again. */
+  /** The computation that is blocking the thread; undefined once the event loop has run again. */
   #computation: { readonly startedMs: number; lastSignMs: number } | undefined;
 
   /** @param sendSignsOfLife must not depend on the event loop */

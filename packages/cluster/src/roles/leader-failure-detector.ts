@@ -1,7 +1,7 @@
 /**
- * When a follower may try to lead. Pure: it is told what was heard, and the time.
+ * Decides when a follower may try to become the leader. The class is pure: the caller passes in the heartbeats and the time.
  *
- * Trying too early costs an initial entry on the log, never a record: the log decides (ADR 35).
+ * Trying too early costs only an initial entry on the log and never a record, because the log decides who leads (ADR 35).
  */
 import {
   CANDIDATE_STEP_MS,
@@ -13,19 +13,19 @@ import {
 import type { ReplicaSet } from './replica-set.js';
 
 export interface LeaderFailureDetectorSettings {
-  /** A leader that says nothing for so long hangs, or is cut off. */
+  /** A leader that is silent for this long is assumed to be hung or unreachable. */
   readonly electionTimeoutMs: number;
-  /** The later a broker comes among the electable ones, the longer it waits. */
+  /** The partition's replicas. The later a broker comes in `electable`, the longer it waits before it tries to lead. */
   readonly replicas: Pick<ReplicaSet, 'nodeId' | 'electable'>;
 }
 
 export class LeaderFailureDetector {
-  /** Undefined until one was heard of. */
+  /** The last known leader; undefined until a leader has been heard of. */
   #leader: { readonly nodeId: number; readonly epoch: number } | undefined;
   #heardMs: number;
-  /** Since when it is known that nobody leads. */
+  /** The time since which the partition is known to have no leader. */
   #goneSinceMs: number | undefined;
-  /** Whether the leader has named this replica as its successor; undefined when it has named none. */
+  /** Whether the leader has named this replica as its successor; undefined if the leader has named no successor. */
   #isNamed: boolean | undefined;
   #awaitsPreferredUntilMs = -Infinity;
   #backoff = { factor: 1, untilMs: -Infinity };
@@ -41,7 +41,7 @@ export class LeaderFailureDetector {
     return this.#leader?.nodeId;
   }
 
-  /** The highest epoch that was heard of; 0 before. */
+  /** The highest known epoch; 0 if no leader has been heard of. */
   get epoch(): number {
     return this.#leader?.epoch ?? 0;
   }
@@ -50,35 +50,35 @@ export class LeaderFailureDetector {
     return nowMs - this.#heardMs >= LEADERLESS_MS;
   }
 
-  /** The replica has read nothing yet, so the partition may never have had a leader. */
+  /** Notes that the replica has read nothing yet, so the partition may never have had a leader. */
   startsEmpty(nowMs: number): void {
     this.#awaitsPreferredUntilMs = nowMs + FIRST_LEADER_MS;
   }
 
-  /** A broker is running. If it is the preferred one of a new partition, it is about to lead (ADR 35). */
+  /** Notes that a broker is running. If it is the preferred leader of a new partition, it is about to lead (ADR 35). */
   heardBroker(nodeId: number, nowMs: number): void {
     if (this.#leader !== undefined || nowMs >= this.#awaitsPreferredUntilMs) return;
     if (nodeId === this.settings.replicas.electable[0]) this.#heardMs = nowMs;
   }
 
-  /** A heartbeat or an initial entry says who leads. One of an earlier epoch is out of date. */
+  /** Notes the leader that a heartbeat or an initial entry names. A leader of an earlier epoch is ignored. */
   leads(nodeId: number, epoch: number, nowMs: number): void {
     if (epoch < this.epoch) return;
-    // What has gone does not come back in the same epoch, but for a leader that was only slow.
+    // A leader that was considered gone is accepted again in the same epoch, because it was only slow.
     this.#leader = { nodeId, epoch };
     this.#heardMs = nowMs;
     this.#goneSinceMs = undefined;
     this.#isNamed = undefined;
   }
 
-  /** The process of a broker has ended. */
+  /** Notes that the process of a broker has ended. */
   gone(nodeId: number, nowMs: number): void {
     if (nodeId === this.leaderId) this.#goneSinceMs ??= nowMs;
   }
 
   /**
-   * The leader has given up its epoch, or has failed.
-   * @param isNamed whether it has named this replica as the next leader; undefined when it has named none
+   * Notes that the leader has stepped down or failed.
+   * @param isNamed whether the leader has named this replica as its successor; undefined if it has named none
    */
   steppedDown(nodeId: number, epoch: number, nowMs: number, isNamed?: boolean): void {
     if (nodeId !== this.leaderId || epoch < this.epoch) return;
@@ -87,8 +87,8 @@ export class LeaderFailureDetector {
   }
 
   /**
-   * This replica was replaced while it was leading. The command that kept it silent may do the same to every successor,
-   * so the election timeout grows until one of them has the time to finish that command.
+   * Notes that this replica was deposed while it was leading. The long command that kept it silent may do the same to every
+   * successor, so the election timeout grows until a leader has the time to finish that command.
    */
   deposed(nowMs: number): void {
     const { multiplier, maxFactor, durationMs } = ELECTION_BACKOFF;
@@ -96,7 +96,9 @@ export class LeaderFailureDetector {
     this.#backoff = { factor, untilMs: nowMs + durationMs };
   }
 
-  /** The time at which to try to lead, unless something is heard before; infinite for a replica that is not electable. */
+  /**
+   * The time at which this replica tries to lead, unless it hears of a leader first; infinite if the replica is not electable.
+   */
   get candidateAtMs(): number {
     const { nodeId, electable } = this.settings.replicas;
     const rank = electable.indexOf(nodeId);
@@ -111,12 +113,12 @@ export class LeaderFailureDetector {
     return timeMs < this.#backoff.untilMs ? this.#backoff.factor : 1;
   }
 
-  /** Place among those who may try to lead. */
+  /** Returns this replica's place in the order of candidates. */
   #turnOf(rank: number, electable: readonly number[]): number {
     if (this.#isNamed === true) return 0;
-    // The others wait for the successor: two that try at once only hold each other up.
+    // The other replicas wait for the named successor, because two simultaneous candidates only delay each other.
     const turn = this.#isNamed === false ? rank + 1 : rank;
-    // Who is behind the leader that is gone moves up.
+    // Replicas that rank after the lost leader move up by one place.
     return electable.slice(0, rank).some((nodeId) => nodeId === this.leaderId) ? turn - 1 : turn;
   }
 }

@@ -1,8 +1,14 @@
-/** When the leadership of a partition moves. Plain data: it is passed whole to every replica, also on other threads. */
+/**
+ * The settings for moving the leadership of a partition. They are plain data, because they are passed to replicas on other
+ * threads too.
+ */
 
 export interface LeadershipSettings {
   /** Silence of a leader after which another broker tries to lead. */
   readonly electionTimeoutMs: number;
-  /** How long the preferred replica must be caught up before it gets the leadership back; undefined for never. */
+  /**
+   * How long the preferred replica must be caught up before it gets the leadership back. If this is undefined, leadership never
+   * returns automatically.
+   */
   readonly rebalanceDelayMs?: number | undefined;
 }

@@ -1,4 +1,4 @@
-/** Tells the other brokers how this one is, and hears how they are. */
+/** Publishes this broker's heartbeats, and receives the heartbeats of the other brokers. */
 import { LATEST_FEATURE_LEVEL, NO_BYTES, type Runtime, type Timer } from '@grevy/protocol';
 import { afterAligned } from '@grevy/runtime';
 import { type ConfigurationSource, isCopy } from '@grevy/scaling';
@@ -18,10 +18,10 @@ import {
 } from './node-heartbeat.js';
 import { ProcessFailureDetector } from './process-failure-detector.js';
 
-/** Subject of the wish that the preferred replicas lead. */
+/** The subject of the request to move all leaderships to the preferred replicas. */
 const REBALANCE = 'rebalance';
 
-/** Has every leader that is not the preferred one give way, wherever it is. */
+/** Asks every leader in the cluster that is not the preferred replica to step down. */
 export function rebalance(channel: ClusterChannel): void {
   channel.publish(REBALANCE, NO_BYTES);
 }
@@ -31,19 +31,28 @@ export interface MembershipOptions extends BrokerIdentity {
   readonly runtime: Runtime;
   /** See `ProcessFailureDetectorOptions.hasAlerts`. */
   readonly hasAlerts?: boolean;
-  /** Of its replicas. Without it or without alerts, it needs heartbeats at the full rate. */
+  /**
+   * The election timeout of this broker's replicas. If it is undefined, or there are no alerts, the broker needs heartbeats at
+   * the full rate.
+   */
   readonly electionTimeoutMs?: number;
-  /** A replica is caught up only if its read model is, which it cannot see from its own thread. */
+  /**
+   * Returns whether a partition's read model has caught up. A replica counts as caught up only then, but cannot see its read
+   * model from its own thread.
+   */
   readonly isReadModelCaughtUp?: ((partitionId: number) => boolean) | undefined;
-  /** What heartbeats announce in place of `shape` and `layout`, as it changes. */
+  /** The source of the current configuration, which heartbeats then announce instead of the fixed `shape` and `layout`. */
   readonly configuration?: ConfigurationSource | undefined;
   /** See `ClusterMember.appliedVersion`; the current version by default. */
   readonly appliedVersion?: (() => number) | undefined;
   readonly fitness?: () => Fitness;
   readonly disk?: () => NodeHeartbeat['disk'];
-  /** On a thread that has some of the partitions: it sends no heartbeats itself, but reports to the thread that does. */
+  /**
+   * Set on a worker thread that has some of the partitions. Such a thread sends no heartbeats itself, but reports to the thread
+   * that does.
+   */
   readonly thread?: {
-    /** Unique in the cluster: letters and digits. */
+    /** The thread's name, which is unique in the cluster and consists of letters and digits. */
     readonly name: string;
     publish(partitions: readonly PartitionHeartbeat[], hasChanged: boolean): void;
   };
@@ -55,16 +64,19 @@ export class Membership {
   readonly #listeners = new Set<(heartbeat: NodeHeartbeat) => void>();
   readonly #eligibilityListeners = new Set<() => void>();
   readonly #subscriptions: readonly (() => void)[];
-  /** Undefined where it is never reduced. */
+  /** Decides when to send fewer heartbeats; undefined if the rate is never reduced. */
   readonly #rate: HeartbeatRate | undefined;
   readonly #processes: ProcessFailureDetector;
   readonly #featureLevel: ClusterFeatureLevel;
   readonly #stopFollowing: (() => void) | undefined;
-  /** A release takes effect at the next start. */
+  /**
+   * Whether the broker was started as part of a restored copy. The value is read once, so releasing the copy takes effect at the
+   * next start.
+   */
   readonly #isCopy: boolean;
   #cluster: AnnouncedCluster;
   #timer: Timer | undefined;
-  /** Whether that timer runs for the longer period. */
+  /** Whether the heartbeat timer runs with the longer idle period. */
   #isRateReduced = false;
   #fitness: Fitness | undefined;
   #isIneligible = false;
@@ -118,7 +130,7 @@ export class Membership {
     return { nodeId, member, version, host, port, ...this.#cluster };
   }
 
-  /** The time in which the silence of other brokers is measured. */
+  /** The runtime whose clock measures the silence of other brokers. */
   get runtime(): Runtime {
     return this.#options.runtime;
   }
@@ -132,12 +144,12 @@ export class Membership {
     return this.#featureLevel.level;
   }
 
-  /** Whether this broker leaves it to the others to lead. */
+  /** Whether this broker is ineligible to lead partitions. */
   get isIneligible(): boolean {
     return this.#isIneligible;
   }
 
-  /** As this broker has last announced it. Threads learn it from the heartbeat too. */
+  /** The fitness that this broker has last announced. Its threads learn the value from its heartbeats. */
   get fitness(): Fitness | undefined {
     return this.#fitness;
   }
@@ -151,54 +163,60 @@ export class Membership {
     for (const listener of this.#eligibilityListeners) listener();
   }
 
-  /** Calls when `isIneligible` has been set. */
+  /** Calls the listener when `isIneligible` has been set. */
   onEligibilityChange(listener: () => void): () => void {
     this.#eligibilityListeners.add(listener);
     return () => this.#eligibilityListeners.delete(listener);
   }
 
-  /** Adds a partition to the heartbeats, as long as its state is known. @returns a function that takes it out */
+  /**
+   * Adds a partition to the heartbeats, which include it whenever its state is known.
+   * @returns a function that removes the partition
+   */
   add(partitionId: number, state: () => PartitionHeartbeat | undefined): () => void {
     this.#partitions.set(partitionId, state);
     this.markBusy();
     return () => {
       this.#partitions.delete(partitionId);
-      // The thread may end before its next heartbeat.
+      // The removal is published at once, because the thread may end before its next heartbeat.
       this.#options.thread?.publish(this.#heartbeats(), false);
     };
   }
 
-  /** Something has changed that the others wait for. */
+  /** Sends a heartbeat at once, for a change that other brokers are waiting for. */
   announce(): void {
     if (!this.#isRateReduced) this.#publish(true);
     this.markBusy();
   }
 
-  /** For a blocked thread, which cannot measure its links and its disk. */
+  /** Sends a heartbeat with the last known fitness, because a blocked thread cannot measure its links and its disk. */
   repeatHeartbeat(): void {
     this.#publish(false, this.#fitness);
   }
 
-  /** Work is about to begin. An idle broker sends a heartbeat first, so that the work has the whole election timeout. */
+  /**
+   * Must be called before work begins. An idle broker then sends a heartbeat first, so that the work has the whole election
+   * timeout.
+   */
   markBusy(): void {
     this.#rate?.markBusy();
     if (this.#isRateReduced) this.#heartbeat();
   }
 
-  /** Calls with the heartbeats of other brokers. */
+  /** Calls the listener with each heartbeat of another broker. */
   onHeartbeat(listener: (heartbeat: NodeHeartbeat) => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
   }
 
-  /** Calls when leaders that are not the preferred ones are to give way. */
+  /** Calls the listener when the leaders that are not the preferred replica are asked to step down. */
   onRebalance(listener: () => void): () => void {
     return this.#options.channel.subscribe(REBALANCE, listener);
   }
 
   /**
-   * Calls when the process of a broker has ended, again and again while it is away.
-   * @param nodeId the broker that matters at present
+   * Calls `ended` when a broker's process has ended, and repeatedly while that broker is down.
+   * @param nodeId returns the broker that is currently to be monitored
    */
   whenEnded(nodeId: () => number | undefined, ended: (nodeId: number) => void): () => void {
     return this.#processes.add(nodeId, ended);

@@ -18,27 +18,27 @@ export interface Pauses {
 export interface PartitionHeartbeat extends Pauses {
   readonly partitionId: number;
   readonly role: ReplicaRole;
-  /** The highest one that it has heard of. */
+  /** The highest epoch that the replica has heard of. */
   readonly epoch: number;
-  /** Last entry of the log that it has read or written. */
+  /** The last entry of the log that the replica has read or written. */
   readonly entry: number;
   /** The broker that is to lead next; a leader that steps down names it. */
   readonly successor?: number;
-  /** The last entry of its epoch; a leader that steps down with nothing on its way says it. */
+  /** The last entry of the leader's epoch. A leader reports it if it steps down with no appends in flight. */
   readonly finalEntry?: number;
-  /** Position from which on it still has to read the log; undefined when it does not say. */
+  /** The first position of the log that the replica still needs; undefined if the replica does not report one. */
   readonly neededPosition?: number;
-  /** Whether it takes no commands for the time being. */
+  /** Whether the replica temporarily accepts no commands. */
   readonly isUnhealthy?: boolean;
-  /** Whether it leads, but its log makes no progress. */
+  /** Whether the replica leads, but its log makes no progress. */
   readonly isStalled?: true;
-  /** Whether it would reject commands as the leader, as with too little disk space. */
+  /** Whether the replica would reject commands as the leader, for example for lack of disk space. */
   readonly isBlocked?: true;
   /** Whether the replica's read model cannot be written. */
   readonly isHistoryFailing?: true;
-  /** Whether it could lead at once: it follows the end of the log, and its read model has no gap. */
+  /** Whether the replica could lead at once: it is at the end of the log, and its read model has no gap. */
   readonly isCaughtUp?: boolean;
-  /** Only while a change of the cluster adds this replica or removes it. */
+  /** Set only while a change of the cluster adds or removes this replica. */
   readonly change?: 'JOINING' | 'LEAVING';
   /** The snapshot that a follower is downloading, or that a leader is uploading. */
   readonly transfer?: TransferProgress | undefined;
@@ -46,31 +46,34 @@ export interface PartitionHeartbeat extends Pauses {
 
 /** A broker's evidence that its links and its disk work (ADR 35). */
 export interface Fitness {
-  /** The members, brokers and gateways alike, that it has a link with in both directions. It is one of them. */
+  /**
+   * The members, both brokers and gateways, to which the broker has a working link in both directions. The list includes the
+   * broker itself.
+   */
   readonly links: readonly string[];
-  /** The partitions whose leaders it hears. */
+  /** The partitions from whose leaders the broker receives heartbeats. */
   readonly heardPartitions: readonly number[];
-  /** The latency of its disk. */
+  /** The sync latency of the broker's disk. */
   readonly syncMs: number;
 }
 
 export interface NodeHeartbeat extends AnnouncedCluster {
   readonly nodeId: number;
-  /** Tells the starts of a broker apart. */
+  /** A unique ID for this start of the broker. */
   readonly member: string;
   /** Whether the broker was started as part of a restored copy. */
   readonly isCopy?: true;
   readonly version: string;
-  /** Address that clients are shown. */
+  /** The address that is advertised to clients. */
   readonly host: string;
   readonly port: number;
-  /** Its clock when it said so. */
+  /** The broker's wall time when it sent the heartbeat. */
   readonly wallMs?: number;
-  /** The highest feature level that it can read; a broker that names none reads the initial one. */
+  /** The highest feature level that the broker can read. If it is absent, the broker reads only the initial level. */
   readonly featureLevel?: number;
   /** See `ObservedBroker.configurationVersion`. */
   readonly configurationVersion?: number | undefined;
-  /** Whether heartbeats at the reduced rate are enough for it (heartbeat-rate.ts). */
+  /** Whether heartbeats at the reduced rate are enough for this broker (heartbeat-rate.ts). */
   readonly isIdle?: true;
   readonly fitness?: Fitness | undefined;
   /** Undefined if the disk is not monitored. */
@@ -78,7 +81,7 @@ export interface NodeHeartbeat extends AnnouncedCluster {
   readonly partitions: readonly PartitionHeartbeat[];
 }
 
-/** What the heartbeats of a process say besides its partitions. */
+/** The fields of a heartbeat that describe the process itself and not its partitions. */
 export type BrokerIdentity = Omit<
   NodeHeartbeat,
   'partitions' | 'wallMs' | 'featureLevel' | 'configurationVersion' | 'isIdle' | 'fitness' | 'disk'
@@ -91,10 +94,10 @@ export function encodeHeartbeat(heartbeat: NodeHeartbeat): Uint8Array {
   return Buffer.from(JSON.stringify(heartbeat));
 }
 
-/** What was decoded already: all that listen in a process get the same bytes. */
+/** Caches decoded heartbeats, because all listeners in a process get the same bytes. */
 const decoded = new WeakMap<Uint8Array, { readonly heartbeat: NodeHeartbeat | undefined }>();
 
-/** Undefined for what is none, or one of a version that cannot be understood. */
+/** Returns undefined if the bytes are not a heartbeat, or are a heartbeat of an unsupported version. */
 export function decodeHeartbeat(bytes: Uint8Array): NodeHeartbeat | undefined {
   const known = decoded.get(bytes);
   if (known !== undefined) return known.heartbeat;

@@ -1,8 +1,9 @@
 /**
- * Refuses a broker whose node id another living one has. Their `nats-server`s would count as one, and confirm for each other.
+ * Refuses a broker that has the same node ID as another running broker. Their `nats-server`s would count as one server, and
+ * acknowledge writes for each other.
  *
- * The two hear nothing of each other, since servers of one name do not connect. So each broker remembers whom it has heard, and
- * a new one asks the others.
+ * The two brokers cannot hear each other, because servers with the same name do not connect. Each broker therefore remembers the
+ * brokers that it has heard, and a new broker queries the others.
  */
 import type { Runtime } from '@grevy/protocol';
 import type { ClusterChannel } from '../cluster-channel.js';
@@ -30,21 +31,25 @@ export class NodeIds {
     string,
     { readonly nodeId: number; readonly address: string; readonly atMs: number }
   >();
-  /** The node ids that it responds for. */
+  /** The node IDs for which this broker responds to queries. */
   readonly #known = new Set<number>();
   readonly #startedMs: number;
 
-  /** Its subscriptions last as long as the connection. */
+  /** The subscriptions of this object last as long as the connection. */
   constructor(private readonly options: NodeIdsOptions) {
     this.#startedMs = options.runtime.monotonicMs();
     options.channel.subscribe('beat', ({ bytes }) => this.#heartbeat(bytes));
   }
 
-  /** Asks when others can be reached. @throws {ClusterError} SETTINGS */
+  /**
+   * Throws if another running broker has this node ID. Call this once the other brokers are reachable.
+   * @throws {ClusterError} SETTINGS
+   */
   async refuseTwin(): Promise<void> {
     const { nodeId, channel, runtime } = this.options;
     if ((await this.#twinSince(this.#startedMs)) === undefined) return;
-    // What its predecessor said last may have waited on the way: only one that goes on speaking is there.
+    // The last heartbeat of this broker's previous process may have been delayed, so only a duplicate that keeps sending counts
+    // as running.
     const askedMs = runtime.monotonicMs();
     alertBrokers(channel);
     await new Promise<void>((resolve) => runtime.after(3 * HEARTBEAT_MS, resolve));

@@ -1,13 +1,13 @@
 /**
- * Decides when a leader gives way to the preferred replica after a change of the cluster. Priorities change one step at a time,
- * so it waits for the last step of the partition: clients then see one pause at most.
+ * Decides when a leader steps down for the preferred replica after a change of the cluster. Priorities change one step at a time,
+ * so the leader waits for the partition's last step, and clients see at most one pause.
  */
 import type { PartitionHeartbeat } from './node-heartbeat.js';
 import type { ReplicaSet } from './replica-set.js';
 
 export class PreferredLeader {
   #preferred: number | undefined;
-  /** A change has concerned the partition, and the preferred replica has not led since. */
+  /** Whether a change has affected the partition, and the preferred replica has not led since. */
   #isTransferDue: boolean;
 
   constructor(private readonly replicas: Pick<ReplicaSet, 'electable' | 'isChanging'>) {
@@ -21,14 +21,14 @@ export class PreferredLeader {
     this.#preferred = preferred;
   }
 
-  /** Is told who leads, which may be this broker. */
+  /** Notes which broker leads the partition, which may be this broker. */
   leads(nodeId: number): void {
     if (nodeId === this.#preferred && !this.replicas.isChanging) this.#isTransferDue = false;
   }
 
   /**
-   * For the leader, with the heartbeat of a follower.
-   * @returns whether to give way to it; that is true once for each change
+   * The leader calls this with a follower's heartbeat.
+   * @returns whether to transfer the leadership to that follower, which is true once for each change
    */
   takeTransferTo(nodeId: number, { isCaughtUp, isUnhealthy }: PartitionHeartbeat): boolean {
     if (!this.#isTransferDue || nodeId !== this.#preferred || this.replicas.isChanging) return false;

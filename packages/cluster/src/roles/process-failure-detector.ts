@@ -1,10 +1,10 @@
 /**
- * Notices when the process of a broker has ended: `nats-server` closes its subscriptions with its connection, and says so to
- * whoever sends it something. One that hangs is still there; only its heartbeats are missing. Where
- * alerts tell of every closed connection, it probes only after one, or when heartbeats are overdue (ADR 35).
+ * Detects that the process of a broker has ended. `nats-server` then removes the broker's subscriptions, and reports that a probe
+ * has no subscriber. A broker that hangs keeps its subscriptions, so only its missing heartbeats reveal it. If every closed
+ * connection causes an alert, the detector probes only after an alert, or when heartbeats are overdue (ADR 35).
  *
- *     node.<id>                 asks nothing, and is answered only where nobody is
- *     ended.<member>.<id>       nobody was there
+ *     node.<id>                 the probe, which gets a response only if it has no subscriber
+ *     ended.<member>.<id>       the response that a probe had no subscriber
  */
 import { NO_BYTES, type Runtime, type Timer } from '@grevy/protocol';
 import type { ClusterChannel } from '../cluster-channel.js';
@@ -22,16 +22,18 @@ import {
 export interface ProcessFailureDetectorOptions {
   readonly nodeId: number;
   readonly member: string;
-  /** Whether another thread of this process shows that it is there. */
+  /** Whether this detector only observes, because another thread of this process already signals that the process is alive. */
   readonly isObserver?: boolean;
-  /** Whether an alert comes when a connection of the cluster opens or closes. Otherwise it probes all the time. */
+  /**
+   * Whether an alert arrives when a connection in the cluster opens or closes. Without alerts, the detector probes continuously.
+   */
   readonly hasAlerts?: boolean;
   readonly channel: ClusterChannel;
   readonly runtime: Runtime;
 }
 
 interface Watched {
-  /** Which broker matters at present. */
+  /** Returns the broker that is currently to be monitored. */
   readonly nodeId: () => number | undefined;
   readonly ended: (nodeId: number) => void;
 }
@@ -47,18 +49,18 @@ export class ProcessFailureDetector {
   /** When a broker was heard for the first time since its process had ended. */
   readonly #heardSince = new Map<number, number>();
   readonly #lastHeardMs = new Map<number, number>();
-  /** Since it was last heard, nobody was there. */
+  /** For each broker, the probes that have found no subscriber since its last heartbeat. */
   readonly #misses = new Map<number, Misses>();
   readonly #subscriptions: readonly (() => void)[];
   #probeUntilMs = Infinity;
-  /** Undefined while it does not probe. */
+  /** The timer of the next probe; undefined while the detector is not probing. */
   #timer: Timer | undefined;
 
   constructor(options: ProcessFailureDetectorOptions) {
     this.#options = options;
     const { nodeId, member, channel, isObserver = false } = options;
     this.#subscriptions = [
-      // As long as somebody subscribes, the process is there.
+      // This subscription shows the other brokers' probes that this process is alive.
       ...(isObserver ? [] : [channel.subscribe(`node.${nodeId}`, () => undefined)]),
       channel.subscribe(`ended.${member}.>`, ({ subject, isUndelivered = false }) => {
         if (isUndelivered) this.#missed(Number(subject.split('.').at(-1)));
@@ -67,14 +69,14 @@ export class ProcessFailureDetector {
     this.alert();
   }
 
-  /** @returns a function that ends it */
+  /** @returns a function that stops the monitoring */
   add(nodeId: Watched['nodeId'], ended: Watched['ended']): () => void {
     const watched = { nodeId, ended };
     this.#watched.add(watched);
     return () => this.#watched.delete(watched);
   }
 
-  /** A broker has said something. */
+  /** Notes a heartbeat of a broker. */
   heard(nodeId: number): void {
     const nowMs = this.#options.runtime.monotonicMs();
     this.#misses.delete(nodeId);
@@ -82,14 +84,20 @@ export class ProcessFailureDetector {
     if (!this.#heardSince.has(nodeId)) this.#heardSince.set(nodeId, nowMs);
   }
 
-  /** A process may have ended. The first probe waits a moment, until the servers have removed its subscriptions. */
+  /**
+   * Starts probing, because a process may have ended. The first probe is delayed briefly, so that the servers can remove that
+   * process's subscriptions.
+   */
   alert(): void {
     const { runtime, hasAlerts = false } = this.#options;
     if (hasAlerts) this.#probeUntilMs = runtime.monotonicMs() + PROBE_AFTER_ALERT_MS;
     this.#timer ??= runtime.after(PROBE_AGAIN_MS, () => this.#probeAll());
   }
 
-  /** An alert may get lost, or may have come before the broker was known to lead. */
+  /**
+   * Probes if a monitored broker's heartbeat is overdue. An alert may have been lost, or may have come before that broker was
+   * known to lead.
+   */
   probeIfSilent(): void {
     const overdueMs = this.#options.runtime.monotonicMs() - IDLE_HEARTBEAT_MS - HEARTBEAT_MS;
     const isSilent = (nodeId: number) => (this.#lastHeardMs.get(nodeId) ?? -Infinity) < overdueMs;
@@ -101,7 +109,7 @@ export class ProcessFailureDetector {
     for (const unsubscribe of this.#subscriptions) unsubscribe();
   }
 
-  /** Each of the other brokers once, however many partitions it leads. */
+  /** Returns the IDs of the other brokers that are monitored, each ID once even if its broker leads several partitions. */
   #watchedIds(): readonly number[] {
     const nodeIds = new Set([...this.#watched].flatMap((watched) => watched.nodeId() ?? []));
     return [...nodeIds].filter((nodeId) => nodeId !== this.#options.nodeId);
@@ -134,7 +142,10 @@ export class ProcessFailureDetector {
     for (const watched of this.#watched) if (watched.nodeId() === nodeId) watched.ended(nodeId);
   }
 
-  /** Servers that have just met drop and renew connections, and do not know of each other's subscriptions meanwhile. */
+  /**
+   * Whether a broker has been heard for long enough to trust a failed probe. Servers that have just connected drop and renew
+   * routes, and meanwhile do not know each other's subscriptions.
+   */
   #isSteady(nodeId: number, nowMs: number): boolean {
     return nowMs - (this.#heardSince.get(nodeId) ?? nowMs) >= STEADY_AFTER_MS;
   }

@@ -6,7 +6,7 @@ import type { Runtime } from '@grevy/protocol';
 import { REPLAY_PAUSE_MS } from '../limits.js';
 
 export class ReplayPause {
-  /** Undefined unless the follower pauses. */
+  /** Ends the current pause; undefined unless the follower is pausing. */
   #resume: (() => void) | undefined;
   #caughtUp = Promise.resolve();
 

@@ -16,7 +16,7 @@ import { couldLead } from './could-lead.js';
 import type { Fitness, NodeHeartbeat, PartitionHeartbeat, Pauses } from './node-heartbeat.js';
 import type { ReplicaSet } from './replica-set.js';
 
-/** What another replica has, compared with this one. */
+/** How another replica compares with this replica. */
 type Difference = 'a faster disk' | 'more working links' | 'a slower disk' | 'fewer working links' | 'none';
 
 interface Peer {
@@ -47,13 +47,16 @@ export class ReplicaRanking {
     this.#peers.set(nodeId, { nodeId, replica, fitness, difference, sinceMs, heardMs: nowMs });
   }
 
-  /** Whether this replica outranks that of a broker. */
+  /** Whether this replica outranks the replica on the given broker. */
   outranks(nodeId: number): boolean {
     const peer = this.#peers.get(nodeId);
     return peer !== undefined && has(peer, 'a slower disk', 'fewer working links');
   }
 
-  /** For the leader. Undefined unless a replica that outranks it could take over at once. */
+  /**
+   * Returns the reason why the leader should step down, or undefined unless a replica that outranks the leader could take over at
+   * once.
+   */
   reasonToStepDown(pauses: Pauses, nowMs: number): string | undefined {
     const peer = this.#fitterFollowers(nowMs).find(({ replica }) => couldLead(replica, pauses));
     return peer && `broker ${peer.nodeId} has ${peer.difference}`;
@@ -63,7 +66,8 @@ export class ReplicaRanking {
   candidacyDelayMs(leaderId: number | undefined, nowMs: number): number {
     const heard = this.#present(nowMs).filter(({ heardMs }) => nowMs - heardMs < GONE_AFTER_MS);
     const leader = heard.find(({ nodeId }) => nodeId === leaderId);
-    // As with Raft's pre-vote: a leader that another replica still follows is not gone, only the link to it is.
+    // As with Raft's pre-vote, a leader that another replica still follows is not considered gone. Only this replica's link to it
+    // has failed.
     const isCutOff =
       leaderId !== this.replicas.nodeId &&
       leader === undefined &&
@@ -87,7 +91,10 @@ export class ReplicaRanking {
     );
   }
 
-  /** Whether another replica has a slow disk, and this one is the leader or will be the next. */
+  /**
+   * Whether this replica should claim the streams: another replica has a slow disk, and this replica is the leader or will be the
+   * next leader.
+   */
   shouldClaimStreams(leaderId: number | undefined, nowMs: number): boolean {
     const { nodeId, electable } = this.replicas;
     const present = this.#present(nowMs);

@@ -14,7 +14,7 @@ export class ReplicaSet {
     readonly nodeId: number,
   ) {}
 
-  /** That of this broker's replica. One that is not listed counts as leaving. */
+  /** The state of this broker's replica. A replica that is not listed counts as leaving. */
   get ownState(): ReplicaConfiguration['state'] {
     return replicaOf(this.source.current, this.partitionId, this.nodeId)?.state ?? 'LEAVING';
   }
@@ -42,12 +42,12 @@ export class ReplicaSet {
     return this.source.current.pendingChange !== undefined;
   }
 
-  /** Of the whole cluster. */
+  /** The number of partitions in the whole cluster. */
   get partitionCount(): number {
     return this.source.current.partitions.length;
   }
 
-  /** Calls when the configuration has changed, whether or not that concerns this partition. */
+  /** Calls the listener when the configuration has changed, whether or not the change affects this partition. */
   onChange(listener: () => void): () => void {
     return this.source.onChange(listener);
   }

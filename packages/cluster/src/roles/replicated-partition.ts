@@ -4,12 +4,12 @@
  * | role | ends when |
  * |---|---|
  * | follower | the leader is gone (leader-failure-detector.ts): it tries to write the next initial entry |
- * | leader | another initial entry is on the log: its state holds what was never confirmed, so it begins anew as a follower |
+ * | leader | another initial entry is on the log: the state may have unconfirmed changes, so it restarts as a follower |
  * | | its log is silent, or another replica outranks it (replica-ranking.ts): it steps down |
  * | failed | never: its state or the log cannot be read |
  *
- * While the configuration lists it as joining, it follows but never tries to lead. While it is leaving, or its broker is
- * ineligible to lead (full-disk.ts), it gives way and is a follower that reads nothing.
+ * A replica that the configuration lists as joining follows but never tries to lead. While it is leaving, or its broker is
+ * ineligible to lead (full-disk.ts), it steps down and is a follower that reads nothing.
  */
 import {
   LogError,
@@ -40,11 +40,11 @@ export interface ReplicatedPartitionOptions extends LeaderFailureDetectorSetting
   readonly membership: Membership;
   readonly replicas: ReplicaSet;
   readonly runtime: Runtime;
-  /** The state of the newest checkpoint, or an empty one. */
+  /** Loads the state of the newest checkpoint, or an empty state if there is none. */
   readonly load: () => Promise<FollowingState>;
-  /** Position from which on this replica still has to read the log. */
+  /** Returns the first position of the log that this replica still needs. */
   readonly neededPosition?: () => number;
-  /** Whether it takes no commands for the time being. */
+  /** Whether the replica temporarily accepts no commands. */
   readonly isUnhealthy?: () => boolean;
   /** See `PartitionHeartbeat.isBlocked`. */
   readonly isBlocked?: () => boolean;
@@ -56,7 +56,7 @@ export interface ReplicatedPartitionOptions extends LeaderFailureDetectorSetting
   readonly claimStreams?: () => void;
   /** Called when the leader steps down because of a fault. */
   readonly onStepDown?: (reason: string) => void;
-  /** Undefined where nothing can be paused. */
+  /** Access to the replica's pauses; undefined if the replica cannot be paused. */
   readonly pausable?: PausableReplica;
   readonly onRole?: (role: ReplicaRole, epoch: number) => void;
   /** Called once, when the replica has failed. */
@@ -73,9 +73,9 @@ export class ReplicatedPartition {
   #epoch = 0;
   #entry = 0;
   #leading: LeadingState | undefined;
-  /** While it leads. */
+  /** The log's writer; set only while this replica leads. */
   #writer: LogWriter | undefined;
-  /** Of the leader that has stepped down last, which may be this one. */
+  /** The transfer of the last leader that has stepped down, which may be this replica. */
   #leadershipTransfer: LeadershipTransfer | undefined;
   readonly #successors = new Successors();
   readonly #lag = new FollowerLag();
@@ -88,7 +88,7 @@ export class ReplicatedPartition {
   #outrun: () => void = () => undefined;
   #beginGivingWay: () => void = () => undefined;
   #givesWay = false;
-  /** To be called when this replica may be able to lead earlier than it was known. */
+  /** Must be called when this replica may be able to lead earlier than previously calculated. */
   #notify: () => void = () => undefined;
 
   constructor(options: ReplicatedPartitionOptions) {
@@ -113,7 +113,7 @@ export class ReplicatedPartition {
         },
       ),
       membership.onRebalance(() => {
-        // The preferred one has nobody to give way to.
+        // The preferred replica ignores the request, because it is the replica that should lead.
         if (replicas.electable[0] !== replicas.nodeId) this.#askToGiveWay();
       }),
       membership.onEligibilityChange(() => this.#checkEligibility()),
@@ -124,7 +124,7 @@ export class ReplicatedPartition {
       }),
     ];
     this.#running = this.#run().catch((error: unknown) => {
-      // It may have waited for something that is no longer wanted.
+      // Errors after closing are expected, because closing aborts whatever the replica was waiting for.
       if (this.#closed.signal.aborted && !(error instanceof InvariantError)) return;
       this.#become('failed');
       options.onFailure(error);
@@ -135,7 +135,7 @@ export class ReplicatedPartition {
     return this.#role;
   }
 
-  /** The highest one that it has heard of; its own while it leads. */
+  /** The highest epoch that this replica has heard of, which is its own epoch while it leads. */
   get epoch(): number {
     return this.#epoch;
   }
@@ -208,7 +208,7 @@ export class ReplicatedPartition {
         await state.close?.();
         return;
       }
-      // The log was compacted before it has read it: it begins anew, with a snapshot.
+      // The log was compacted before the replica had read it, so the replica starts again from a snapshot.
       if (leading === 'too-late') continue;
       this.#leading = leading;
       this.#autoRebalance?.restart();
@@ -228,7 +228,7 @@ export class ReplicatedPartition {
     }
   }
 
-  /** Resolves when it takes part again, or it is closed. */
+  /** Resolves when the replica takes part in the partition again, or is closed. */
   async #whenTakingPart(): Promise<void> {
     while (!this.#takesPart && !this.#closed.signal.aborted) {
       await new Promise<void>((resolve) => {
@@ -237,14 +237,20 @@ export class ReplicatedPartition {
     }
   }
 
-  /** Another one leads a later epoch, so its initial entry is on the log. Who has nothing to append would not notice. */
+  /**
+   * Resolves when another replica is known to lead a later epoch. Without this, a deposed leader that has nothing to append would
+   * not notice.
+   */
   #whenOutrun(): Promise<void> {
     return new Promise((resolve) => {
       this.#outrun = resolve;
     });
   }
 
-  /** Somebody wants the preferred replica to lead, or this one no longer takes part, possibly since the failover. */
+  /**
+   * Resolves when this leader has to step down, because the preferred replica should lead or this replica no longer takes part.
+   * The latter may already be the case when it becomes the leader.
+   */
   #whenGivingWay(): Promise<void> {
     this.#givesWay = false;
     return new Promise((resolve) => {
@@ -268,7 +274,7 @@ export class ReplicatedPartition {
     this.#failureDetector.steppedDown(membership.nodeId, this.#epoch, nowMs, false);
   }
 
-  /** Undefined when the replica was closed. */
+  /** Follows the log until this replica becomes the leader. Returns undefined if the replica was closed. */
   async #followUntilLeading(state: FollowingState): Promise<LeadingState | undefined> {
     const { log, membership, runtime } = this.#options;
     const { nodeId, member, version } = membership;
@@ -280,7 +286,8 @@ export class ReplicatedPartition {
         await this.#whenTakingPart();
         continue;
       }
-      // A read that was under way may have brought the initial entry of a new leader, which an attempt from here would depose.
+      // The wait is checked again, because a pending read may have returned a new leader's initial entry, and a candidacy would
+      // depose that leader.
       if (this.#candidacyWaitMs() > 0) continue;
       const leadership = await log.lead(
         state.cursor,
@@ -306,7 +313,7 @@ export class ReplicatedPartition {
     return undefined;
   }
 
-  /** Follows up to an entry at least, and then for as long as somebody leads. */
+  /** Follows the log at least up to `lastEntry`, and then for as long as the partition has a leader. */
   async #follow(state: FollowingState, lastEntry: number): Promise<void> {
     const { log, runtime } = this.#options;
     const end = new AbortController();
@@ -375,7 +382,10 @@ export class ReplicatedPartition {
     claimStreams?.();
   }
 
-  /** An initial entry of its own that it follows is one whose answer came too late: nobody leads. */
+  /**
+   * Handles an initial entry from the log. If this process wrote the entry, its confirmation came too late, so the partition has
+   * no leader.
+   */
   #marked({ nodeId, member }: LeaderInfo, epoch: number): void {
     this.#leads(nodeId, epoch);
     if (member !== this.#options.membership.member) return;
@@ -399,7 +409,8 @@ export class ReplicatedPartition {
     // The link to the new leader may be cut, so a follower's epoch counts too.
     if (heartbeat.epoch > this.#epoch) {
       this.#outrun();
-      // An initial entry that is replayed after its leader has gone would count as a sign of life.
+      // Pending entries are replayed now, because an initial entry that was replayed after its leader had gone would count as a
+      // sign of life.
       void this.catchUp();
     }
     this.#ranking.heard({ nodeId, fitness }, heartbeat, nowMs);
@@ -444,7 +455,7 @@ export class ReplicatedPartition {
 
   #heartbeat(): PartitionHeartbeat {
     const { log, neededPosition, isUnhealthy, isBlocked, pausable, replicas, runtime } = this.#options;
-    // Who gives way or leaves for good leaves it to the order of the replicas.
+    // Only a leader whose broker is stopping names a successor. After a transfer or a removal, the order of the replicas decides.
     const isStopping =
       this.#role === 'resigned' && this.#closed.signal.aborted && replicas.ownState === 'ACTIVE';
     const successor = isStopping

@@ -1,13 +1,13 @@
-/** Whom a leader that steps down names as the next one: of the replicas that are there, the one that has read furthest. */
+/** Chooses the successor that a leader names when it steps down: the running replica that has read furthest. */
 import { HEARTBEAT_MS, IDLE_HEARTBEAT_MS } from '../limits.js';
 import type { PartitionHeartbeat } from './node-heartbeat.js';
 
-/** A replica whose next heartbeat is so late is not named. */
+/** A replica whose heartbeat is overdue by this much is not chosen as the successor. */
 const OVERDUE_MS = 2 * HEARTBEAT_MS;
 
 interface Replica {
   readonly entry: number;
-  /** When its next heartbeat is expected at the latest. */
+  /** The latest time at which the replica's next heartbeat is expected. */
   readonly dueMs: number;
 }
 
@@ -25,7 +25,7 @@ export class Successors {
     else this.#followers.delete(nodeId);
   }
 
-  /** Undefined when none of the electable brokers is there. */
+  /** Returns the best successor, or undefined if no electable broker is running. */
   best(electable: readonly number[], nowMs: number): number | undefined {
     const [first] = [...this.#followers]
       .filter(([nodeId]) => electable.includes(nodeId))

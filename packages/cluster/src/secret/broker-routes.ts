@@ -4,7 +4,7 @@ import type { ProbedServer } from './probe-route.js';
 import type { DialledRoute } from './route-passwords.js';
 
 interface BrokerRoute extends ProbedServer, DialledRoute {
-  /** For so many rounds the server has responded to probes without being connected. */
+  /** The number of rounds in which the server has responded to probes without being connected. */
   readonly unconnectedRounds: number;
 }
 
@@ -20,7 +20,7 @@ export class BrokerRoutes {
     return [...this.#routes.values()].some((route) => route.password === password);
   }
 
-  /** The addresses at which that server is dialled with another password than this one. */
+  /** Returns the addresses at which a server is dialled with a password other than the given password. */
   outdatedAddresses(serverId: string, password: string): readonly string[] {
     return [...this.#routes]
       .filter(([, route]) => route.serverId === serverId && route.password !== password)
@@ -30,7 +30,7 @@ export class BrokerRoutes {
   /**
    * Probes every address whose server is not connected.
    * @param announced the addresses that other processes know
-   * @param connected the ids of servers, with the own one
+   * @param connected the IDs of the connected servers, including this process's own server
    */
   async refresh(announced: readonly string[], connected: ReadonlySet<string>): Promise<void> {
     const addresses = new Set([...this.contactPoints, ...this.#routes.keys(), ...announced]);
@@ -50,7 +50,10 @@ export class BrokerRoutes {
     await Promise.all([...addresses].map(refreshOne));
   }
 
-  /** Probes one address. @returns undefined if that fails; what is known of it stays */
+  /**
+   * Probes one address.
+   * @returns undefined if the probe fails, in which case the known route is kept
+   */
   async update(address: string): Promise<BrokerRoute | undefined> {
     const probed = await this.probe(address);
     if (probed === undefined) return undefined;
@@ -59,7 +62,10 @@ export class BrokerRoutes {
     return route;
   }
 
-  /** Every contact point, and one address of each other broker: a second route to a server would compete with the first. */
+  /**
+   * Returns the routes to dial: every contact point, and one address of each other broker. A second route to a server would
+   * compete with the first.
+   */
   dialled(ownServerId: string | undefined): ReadonlyMap<string, DialledRoute> {
     const listed = new Set(this.contactPoints.map((address) => this.#routes.get(address)?.serverId));
     const dialled = new Map<string, DialledRoute>();

@@ -23,7 +23,7 @@ export class ClusterSecret {
     this.#wanted = routePassword(settings.clusterName, settings.secret, settings.restoreId);
   }
 
-  /** Undefined if this process has never had a new secret. */
+  /** Whether a rotation is in progress; undefined if this process has never been given a new secret. */
   get isRotating(): boolean | undefined {
     return this.#rotation && !this.#rotation.isFinished;
   }

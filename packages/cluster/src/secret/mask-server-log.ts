@@ -1,6 +1,6 @@
 /**
- * `nats-server` logs the URL of a route that a reload removes, with its password, and has no setting against that. The password is
- * overwritten in place, which does not disturb the server's appends.
+ * Masks passwords in the log file of `nats-server`. The server logs the URL of a route that a reload removes, including the
+ * password, and no setting prevents that. The password is overwritten in place, which does not disturb the server's appends.
  */
 import { open, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -14,7 +14,7 @@ export async function maskServerLog(directory: string): Promise<void> {
   for (const name of names) {
     const file = await open(join(directory, name), 'r+');
     try {
-      // In this encoding, an index is an offset in the file.
+      // In latin1, a string index equals the byte offset in the file.
       const text = await file.readFile('latin1');
       for (const { 0: password, index } of text.matchAll(PASSWORD_IN_URL)) {
         await file.write('*'.repeat(password.length), index);

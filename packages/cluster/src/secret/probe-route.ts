@@ -37,7 +37,10 @@ export async function probeRoute(
   return undefined;
 }
 
-/** @returns the id of the server, or undefined if it refuses the password. @throws when it does not respond */
+/**
+ * @returns the ID of the server, or undefined if the server rejects the password
+ * @throws if the server does not respond
+ */
 async function logIn(
   address: string,
   password: string,

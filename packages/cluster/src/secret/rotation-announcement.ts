@@ -1,19 +1,22 @@
-/** What the processes that have a new cluster secret tell each other. It is neither stored nor logged. */
+/** The announcements that processes with a new cluster secret exchange. They are neither stored nor logged. */
 import { scrypt } from 'node:crypto';
 import { isObject } from '../jetstream/jetstream-api.js';
 import type { PeerState } from './rotation-step.js';
 
 export interface RotationAnnouncement extends PeerState {
   readonly serverId: string;
-  /** Of the new secret. */
+  /** The fingerprint of the new secret. */
   readonly fingerprint: string;
-  /** Of its route port. Without a host, that is the address from which its routes come. */
+  /** The address of the process's route port. If none is advertised, the host is the address from which its routes connect. */
   readonly address: { readonly advertised?: string | undefined; readonly port: number };
-  /** The addresses of the brokers that it is connected to, for a process that has reached only some of them. */
+  /** The addresses of the brokers that the sender is connected to, for receivers that have reached only some brokers. */
   readonly brokers: readonly string[];
 }
 
-/** A guess costs 32 MB of memory, and the result is too short to confirm more than a likely match. */
+/**
+ * The parameters for the fingerprint. Each guess of the secret costs 32 MB of memory, and the fingerprint is too short to confirm
+ * more than a likely match.
+ */
 const SCRYPT = { N: 2 ** 15, r: 8, p: 1, maxmem: 64 * 1024 * 1024 } as const;
 const FINGERPRINT_BYTES = 4;
 
@@ -26,7 +29,7 @@ export function fingerprintOf(password: string, clusterName: string): Promise<st
   });
 }
 
-/** Undefined for what is none. */
+/** Returns undefined if the text is not an announcement. */
 export function decodeAnnouncement(text: string): RotationAnnouncement | undefined {
   try {
     const value: unknown = JSON.parse(text);

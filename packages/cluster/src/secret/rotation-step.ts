@@ -1,28 +1,37 @@
-/** What a process does next in a rotation of the cluster secret (ADR 163). Pure: it is told what the process sees. */
+/**
+ * Decides the next step of a process in a rotation of the cluster secret (ADR 163). The function is pure: the caller passes in
+ * the process's view.
+ */
 
-/** What a process that has the new secret tells the others. */
+/** The state that a process with the new secret announces to the other processes. */
 export interface PeerState {
   readonly hasSwitched: boolean;
-  /** Its server is healthy and connected to all brokers. */
+  /** Whether the process's server is healthy and connected to all brokers. */
   readonly isSettled: boolean;
 }
 
 export interface RotationView {
-  /** Of the own server. */
+  /** The name of this process's own server. */
   readonly name: string;
   readonly own: PeerState;
   /** Whether any server is known to accept the new secret. */
   readonly hasBegun: boolean;
-  /** The servers of the brokers that are members. A gateway knows none. */
+  /** The server names of the member brokers. The list is empty on a gateway. */
   readonly members: readonly string[];
-  /** The connected servers by name. One is undefined if it has no new secret or another one, or has finished. */
+  /**
+   * The states of the connected servers, by name. A state is undefined if that server has no new secret, has a different new
+   * secret, or has finished.
+   */
   readonly peers: ReadonlyMap<string, PeerState | undefined>;
 }
 
 export type RotationStep =
   { readonly kind: 'switch' | 'finish' } | { readonly kind: 'wait'; readonly reason: string };
 
-/** The servers that every process needs a route to. Those of waiting and removed brokers are named like gateways. */
+/**
+ * Whether a server belongs to a member broker, so that every process needs a route to it. The servers of waiting and removed
+ * brokers are named like those of gateways.
+ */
 export function isBrokerServer(name: string): boolean {
   return name.startsWith('broker-');
 }

@@ -3,18 +3,21 @@ import { hkdfSync } from 'node:crypto';
 
 export interface DialledRoute {
   readonly password: string;
-  /** Raised to make the server drop the route and dial it again. */
+  /** A counter that is incremented to make the server drop the route and dial it again. */
   readonly redials: number;
 }
 
 export interface RoutePasswords {
   /** A server accepts one password only. It also dials with that one, except for the routes in `dialled`. */
   readonly accepted: string;
-  /** By `host:port`. An address that is no contact point becomes a further route. */
+  /** The routes with their own password, by `host:port`. An address that is not a contact point becomes an additional route. */
   readonly dialled: ReadonlyMap<string, DialledRoute>;
 }
 
-/** Without a secret it only keeps clusters of different names, and restored installations, apart. */
+/**
+ * Derives the route password. Without a secret, the password only separates clusters with different names, and restored
+ * installations.
+ */
 export function routePassword(clusterName: string, secret: string | undefined, restoreId?: string): string {
   const purpose = restoreId === undefined ? 'routes' : `routes of ${restoreId}`;
   const bytes = hkdfSync('sha256', secret ?? `open:${clusterName}`, 'grevy', purpose, 24);

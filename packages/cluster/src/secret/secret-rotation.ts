@@ -1,6 +1,7 @@
 /**
- * Takes the `nats-server` of one process to a new cluster secret (ADR 163). A server accepts one password, but one direction is
- * enough for a route. So while the servers switch one by one, every process dials each broker with the password that it accepts.
+ * Switches the `nats-server` of one process to a new cluster secret (ADR 163). A server accepts only one password, but a route
+ * works if either side can dial the other. So while the servers switch one by one, every process dials each broker with the
+ * password that this broker accepts.
  */
 import type { Runtime } from '@grevy/protocol';
 import type { NatsConnection } from '@nats-io/transport-node';
@@ -40,7 +41,7 @@ export interface SecretRotationOptions {
   readonly runtime: Runtime;
   /** The password of the new secret. */
   readonly wanted: string;
-  /** Those that other servers may still accept. The own one accepts the first. */
+  /** The former passwords that other servers may still accept. This process's own server accepts the first of them. */
   readonly former: readonly [string, ...string[]];
 }
 
@@ -77,12 +78,15 @@ export class SecretRotation {
     return this.#accepted;
   }
 
-  /** Whether this process and all that it is connected to accept only the new secret. */
+  /** Whether this process and all connected processes accept only the new secret. */
   get isFinished(): boolean {
     return this.#isFinished;
   }
 
-  /** For a server that has not started yet. If the rotation has begun, it never accepts the old secret. */
+  /**
+   * Returns the passwords for a server that has not started yet. If the rotation has already begun, that server never accepts the
+   * old secret.
+   */
   async initialPasswords(): Promise<RoutePasswords> {
     await this.#routes.refresh([], new Set());
     if (this.#hasBegun) this.#accepted = this.#options.wanted;
@@ -93,7 +97,7 @@ export class SecretRotation {
     const subscription = rotated.connection.subscribe(this.#subject, {
       callback: (error, message) => {
         const announcement = error === null ? decodeAnnouncement(message.string()) : undefined;
-        // The next round makes up for a failure.
+        // A failure is ignored, because the next round retries.
         if (announcement !== undefined) this.#hear(announcement, rotated).catch(() => undefined);
       },
     });
@@ -142,7 +146,8 @@ export class SecretRotation {
     const address = { advertised: advertisedAddress(settings), port: settings.internalApi.port };
     const announcement = { ...own, hasSwitched: this.#hasSwitched, serverId, fingerprint, address, brokers };
     connection.publish(this.#subject, JSON.stringify(announcement satisfies RotationAnnouncement));
-    // The reload closes routes, and the others must know before that.
+    // The announcement is flushed first, because the reload closes routes and the other processes must know of the switch before
+    // that.
     await connection.flush();
     await this.#load(rotated);
     if (step !== undefined) rotated.log(messageOf(step));
@@ -157,12 +162,16 @@ export class SecretRotation {
     await this.#load(rotated);
   }
 
-  /** Returns a step once, when it has been the same for some rounds: a process that has just connected is not heard yet. */
+  /**
+   * Returns a step only after it has stayed the same for several rounds, because a process that has just connected has not been
+   * heard yet.
+   */
   #steadyStep(step: RotationStep): RotationStep | undefined {
     const text = messageOf(step);
     const rounds = this.#lastStep?.text === text ? this.#lastStep.rounds + 1 : 1;
     this.#lastStep = { text, rounds };
-    // A wait is logged once, but a round that has failed must not lose an action.
+    // A wait is returned only once, so that it is logged once. An action is returned in every round, so that it is retried after
+    // a failure.
     const isDue = step.kind === 'wait' ? rounds === ROTATION_STEADY_ROUNDS : rounds >= ROTATION_STEADY_ROUNDS;
     return isDue ? step : undefined;
   }
@@ -188,7 +197,10 @@ export class SecretRotation {
     }
   }
 
-  /** No route is added before the rotation has begun, because brokers that found a cluster count their routes. */
+  /**
+   * Loads the current passwords into the server. No route is added before the rotation has begun, because bootstrapping brokers
+   * count their routes.
+   */
   async #load({ server, system, connection }: RotatedServer): Promise<void> {
     if (!this.#hasBegun || this.#ended.signal.aborted) return;
     const passwords = { accepted: this.#accepted, dialled: this.#routes.dialled(connection.info?.server_id) };
@@ -200,7 +212,10 @@ export class SecretRotation {
   }
 }
 
-/** The servers with all their connections: those of the pool, and one for the system account. */
+/**
+ * Returns the servers to which all connections are open: the connections of the route pool, and the connection for the system
+ * account.
+ */
 async function connectedPeers(system: SystemAccount): Promise<readonly ConnectedPeer[]> {
   const { routes } = await system.askOwnServer('ROUTEZ');
   const connections = (Array.isArray(routes) ? routes : []).filter(isObject).map((route) => ({

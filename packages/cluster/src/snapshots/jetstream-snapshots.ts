@@ -63,7 +63,10 @@ export class JetStreamSnapshots implements SnapshotStore {
     this.#closed = closed;
   }
 
-  /** Moves only the partition metadata, which shares the stream. The next snapshot replaces everything else. */
+  /**
+   * The erasure of this stream. It moves only the partition metadata, which shares the stream, because the next snapshot replaces
+   * everything else.
+   */
   get erasure(): StreamErasure {
     return new StreamErasure(this.connection, this.stream, this.subject, `${this.subject}.note.>`);
   }

@@ -5,9 +5,9 @@ import { isNoMessage, isObject, readAnswer, requestJetStream } from '../jetstrea
 import { REQUEST_TIMEOUT_MS } from '../limits.js';
 
 export interface PartitionMetadata {
-  /** Undefined when nobody has written it. */
+  /** Reads a value, or returns undefined if it has never been written. */
   read(name: string): Promise<Uint8Array | undefined>;
-  /** Takes the place of what was there. */
+  /** Writes a value, and replaces any previous value. */
   write(name: string, bytes: Uint8Array): Promise<void>;
 }
 
@@ -19,7 +19,7 @@ export class JetStreamPartitionMetadata implements PartitionMetadata {
   constructor(
     private readonly connection: NatsConnection,
     private readonly stream: string,
-    /** The names come behind it. */
+    /** The subject prefix, to which the name of each value is appended. */
     private readonly subject: string,
   ) {}
 
@@ -41,7 +41,8 @@ export class JetStreamPartitionMetadata implements PartitionMetadata {
     const subject = `${this.subject}.${name}`;
     const { data } = await this.connection.request(subject, bytes, { timeout: REQUEST_TIMEOUT_MS });
     const seq = Number(readAnswer(data)['seq']);
-    // NATS skips a purge with `keep` when it replays its Raft log, and the other replicas would then look damaged (ADR 267).
+    // The purge uses `seq` and not `keep`. NATS skips a purge with `keep` when it replays its Raft log, and the other replicas
+    // would then look damaged (ADR 267).
     if (seq > 1)
       await requestJetStream(this.connection, `STREAM.PURGE.${this.stream}`, { filter: subject, seq });
   }

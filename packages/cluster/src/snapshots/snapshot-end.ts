@@ -1,4 +1,4 @@
-/** The last entry of a snapshot: what it holds, and the proof that it is whole. */
+/** The end message of a snapshot, which describes the snapshot's content and proves that it is complete. */
 import type { LogCursor } from '@grevy/log';
 import { isObject } from '../jetstream/jetstream-api.js';
 
@@ -14,7 +14,7 @@ export function encodeSnapshotEnd({ cursor, ...end }: SnapshotEnd): Uint8Array {
   return new TextEncoder().encode(JSON.stringify({ ...end, cursor: { ...cursor, hash } }));
 }
 
-/** @throws {Error} when the bytes are no end of a snapshot */
+/** @throws {Error} if the bytes are not a snapshot's end message */
 export function decodeSnapshotEnd(bytes: Uint8Array): SnapshotEnd {
   const end: unknown = JSON.parse(new TextDecoder().decode(bytes));
   const cursor = isObject(end) ? end['cursor'] : undefined;

@@ -24,7 +24,7 @@ export interface StoredSnapshot extends SnapshotContent {
 }
 
 export interface SnapshotStore {
-  /** Undefined in a simulation, which has no files. */
+  /** Erases purged messages from the stream's files. Undefined in a simulation, which has no files. */
   readonly erasure?: StreamErasure;
   /** Whether a snapshot takes space on the disk of each replica, rather than in an external NATS. */
   readonly isOnBrokerDisks: boolean;

@@ -1,4 +1,4 @@
-/** What a broker and a thread of its replicas tell each other besides what every thread of partitions is told (ADR 26). */
+/** The messages between a broker and a replica thread, in addition to the messages of every partition thread (ADR 26). */
 import type { ClusterConfiguration } from '@grevy/scaling';
 import type { ClusterSettings } from '../cluster-settings.js';
 import type { ClientAccess } from '../nats/server-configuration.js';
@@ -11,11 +11,11 @@ export interface ReplicaProgram<Own = unknown> {
   readonly own: Own;
 }
 
-/** What the thread begins with. */
+/** The data with which a replica thread starts. */
 export interface ReplicaThreadData<Own = unknown> {
   readonly settings: ClusterSettings;
   readonly configuration: ClusterConfiguration;
-  /** Of the `nats-server` beside the broker; undefined where it has none. */
+  /** The access to the `nats-server` beside the broker; undefined if the broker has no such server. */
   readonly server: ClientAccess | undefined;
   readonly identity: BrokerIdentity;
   readonly leadership: LeadershipSettings;
@@ -25,12 +25,12 @@ export interface ReplicaThreadData<Own = unknown> {
 export type ToReplicas =
   | { readonly kind: 'eligibility'; readonly isIneligible: boolean }
   | { readonly kind: 'configuration'; readonly configuration: ClusterConfiguration }
-  /** Those that have not opened yet wait for no other broker any more. */
+  /** Makes the replicas that are still opening stop waiting for other brokers. */
   | { readonly kind: 'stop-waiting' };
 
 export interface FromReplicas {
   readonly kind: 'heartbeats';
   readonly partitions: readonly PartitionHeartbeat[];
-  /** Whether the other brokers wait for it. */
+  /** Whether the report has a change that other brokers are waiting for. */
   readonly hasChanged: boolean;
 }

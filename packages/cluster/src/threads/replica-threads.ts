@@ -13,13 +13,13 @@ export interface ReplicaThreadsOptions extends Pick<JoiningBroker, 'leadership' 
   readonly cluster: Pick<Cluster, 'server' | 'configuration' | 'metadata' | 'beginCatchingUp'>;
   readonly settings: ClusterSettings;
   readonly program: ReplicaProgram;
-  /** Called when the others can be reached; rejects when this broker cannot take part. */
+  /** Called once the other brokers are reachable. It rejects if this broker may not join. */
   readonly mayJoin: () => Promise<void>;
 }
 
 export class ReplicaThreads {
   readonly #workers = new Set<Worker>();
-  /** Also of threads that have ended: their replicas are reported as failed. */
+  /** The heartbeats of all threads. Threads that have ended stay in the list, so that their replicas are reported as failed. */
   readonly #heartbeats: ThreadHeartbeats[] = [];
 
   constructor(private readonly options: ReplicaThreadsOptions) {}
@@ -32,7 +32,8 @@ export class ReplicaThreads {
     cancelled: AbortSignal | undefined,
   ): Promise<readonly PartitionPort[]> {
     const { cluster, mayJoin, stopped } = this.options;
-    // The others can be reached when a stream answers. Only its replica may create a log: it knows whether there was one.
+    // A response from a stream shows that the other brokers are reachable. The metadata stream is used because only the replica
+    // knows whether it may create the log.
     await untilCancelled(Promise.all(partitionIds.map((id) => cluster.metadata(id))), cancelled);
     await mayJoin();
     stopped?.throwIfAborted();

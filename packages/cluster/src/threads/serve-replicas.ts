@@ -1,6 +1,6 @@
 /**
- * A thread of replicas. It has a connection to NATS of its own, over which it reads and writes its logs and hears the other
- * brokers. How its replicas are, it tells the broker's thread, which sends the heartbeats for all.
+ * A replica thread. It has its own connection to NATS, over which it reads and writes its logs and receives heartbeats. It
+ * reports the state of its replicas to the broker's thread, which sends the heartbeats for all threads.
  */
 import { threadId, type MessagePort } from 'node:worker_threads';
 import { ServingThread, type BrokerLogger } from '@grevy/broker';
@@ -24,13 +24,13 @@ export function serveReplicas(
   const stop = new AbortController();
   const configuration = new KnownConfiguration(data.configuration);
   const joining = join(port, data, configuration, thread.logger, stop.signal);
-  // Each attempt to open a replica fails with the reason.
+  // The error is ignored here, because each attempt to open a replica fails with it.
   joining.catch(() => undefined);
   port.on('message', (message: ToReplicas) => {
     if (message.kind === 'stop-waiting') stop.abort();
     if (message.kind === 'configuration') configuration.update(message.configuration);
     if (message.kind !== 'eligibility') return;
-    // If it has not joined, its start has failed with the reason.
+    // A failure to join is ignored here, because opening a replica already reports it.
     joining.then(({ membership }) => membership.setIneligible(message.isIneligible)).catch(() => undefined);
   });
   const fillReadModel = fillReadModelWith(thread.logger);

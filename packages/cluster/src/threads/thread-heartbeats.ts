@@ -38,7 +38,7 @@ export class ThreadHeartbeats {
     if (hasChanged) this.membership.announce();
   }
 
-  /** The replica has left the broker. */
+  /** Removes a replica that has left the broker from the heartbeats. */
   forget(partitionId: number): void {
     this.#added.get(partitionId)?.();
     this.#added.delete(partitionId);
