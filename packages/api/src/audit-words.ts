@@ -3,9 +3,9 @@ import { type AuditedKind, parseAuditDescription, RESTART_LABEL } from '@grevy/p
 import type { AuditLog } from './resources/audit-logs.js';
 
 export interface AuditWords {
-  /** Such as `Add user eve to role admin`. */
+  /** The description of the change, such as `Add user eve to role admin`. */
   readonly change: string;
-  /** Why it has failed, or what else the entry says; empty if there is nothing. */
+  /** The reason why the change failed, or further details of the entry. It is empty if there are none. */
   readonly detail: string;
 }
 
@@ -27,7 +27,7 @@ const ACTIONS: Readonly<Partial<Record<AuditedKind, string>>> = {
 
 export function auditWordsOf(entry: AuditLog): AuditWords {
   const { entityType, operationType, entityKey, entityDescription } = entry;
-  // The description of a changed process variable is its name, which may be the same as a kind.
+  // A changed process variable is described by its name, which could be mistaken for a kind of entry.
   const hasKind = entry.result === 'FAIL' || entry.processInstanceKey === null;
   const description = entityDescription ?? '';
   const { kind, detail } = hasKind

@@ -18,11 +18,11 @@ const MEANT_AS_NUMBER = [
   /^-?\p{Sc} ?-?\d|^-?\d[\d.,]* ?(?:[\p{Sc}%k]|EUR|USD|GBP|CHF)$/u,
 ];
 
-/** What scripts leave in place of a value that they do not have. */
+/** Matches the placeholders that scripts produce for a missing value, such as `undefined` or `${name}`. */
 const NO_VALUE =
   /^(?:true|false|null|undefined|None|NaN|-?Infinity|Invalid Date)$|^(?:\$[{(A-Za-z]|\{\{|%\w+%)/;
 
-/** What to write instead of the bound; undefined if it is fine. */
+/** Returns advice on how to correct an ambiguous bound, or undefined if the bound is valid. */
 export function adviceOnBound(bound: string): string | undefined {
   if (writtenTimeOf(bound) !== undefined) return undefined;
   if (MEANT_AS_DATE.some((form) => form.test(bound)))

@@ -1,4 +1,4 @@
-/** Tells real dates from impossible ones, which `Date.parse` moves on: it reads 30 February as a day in March. */
+/** Detects impossible dates, which `Date.parse` accepts: it reads 30 February as a day in March. */
 
 /** Whether the day that an ISO 8601 text begins with exists, and its hour is below 24. */
 export function isOnCalendar(text: string): boolean {

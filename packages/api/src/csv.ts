@@ -8,7 +8,7 @@ export interface JsonCell {
   readonly text: string;
 }
 
-/** Null is a missing value. */
+/** The value of one CSV field. Null stands for a missing value. */
 export type Cell = string | number | boolean | null | JsonCell;
 
 /** `raw` is for programs: it has no byte order mark, and adds nothing to a value. */
@@ -18,7 +18,7 @@ export type CsvDialect = 'spreadsheet' | 'raw';
 export const BYTE_ORDER_MARK = '\uFEFF';
 export const CSV_LINE_END = '\r\n';
 
-/** Spreadsheets take such a string for a formula, also after white space and with full-width signs. */
+/** Matches the strings that spreadsheets evaluate as formulas, including those with leading white space or full-width signs. */
 const FORMULA = /^(?:[\t\r\n]|\s*[=+\-@＝＋－＠])/;
 /**
  * Where the list separator is a semicolon or a tab, a cell begins after it, whatever the quotes say. The lookahead stops at the next

@@ -30,7 +30,7 @@ export function formatRemains(preview: ErasurePreview, counted: Counted): readon
   ];
 }
 
-/** A server before 1.7 does not report the linked instances. */
+/** Describes the instances that restarts link to the erased cases. A server before 1.7 does not report these instances. */
 export function formatLinked({ linked = [] }: Partial<ErasurePreview>, counted: Counted): readonly string[] {
   if (linked.length === 0) return [];
   const keysOf = (instances: typeof linked) => instances.map((each) => each.processInstanceKey).join();

@@ -4,7 +4,7 @@ import { reasonsIn } from './response-reasons.js';
 
 export interface MessageLine {
   readonly text: string;
-  /** Whether it belongs to a stack trace and names a place in the code, not what went wrong. */
+  /** Whether the line is a stack frame, which names a code location and not the error. */
   readonly isFrame: boolean;
 }
 
@@ -54,9 +54,11 @@ function statementsOf(message: string): readonly string[] {
 const MONTH_OR_WEEKDAY =
   /\b(?:Jan(?:uary)?|Feb(?:ruary)?|Mar(?:ch)?|Apr(?:il)?|May|June?|July?|Aug(?:ust)?|Sep(?:t|tember)?|Oct(?:ober)?|(?:Nov|Dec)(?:ember)?|(?:Mon|Fri|Sun)(?:day)?|Tue(?:sday)?|Wed(?:nesday)?|Thu(?:rsday)?|Sat(?:urday)?|[AP]M|[A-Z]{1,2}[SDE]T)\b/g;
 
-/** In the order in which they are applied. */
+/**
+ * The patterns for the parts of a message that vary between incidents, each with its placeholder. They are applied in this order.
+ */
 const VARYING_PARTS: readonly (readonly [RegExp, string])[] = [
-  // Quoted text; an apostrophe within a word opens none.
+  // Matches quoted text. An apostrophe within a word does not open a quote.
   [
     /"(?:[^"\\\n]|\\.)*"|(?<![a-z])'[^'\n]*'|`[^`\n]*`|[“„][^”“\n]*[”“]|‘[^’\n]*’|«[^»\n]*»|「[^」\n]*」/gi,
     '…',
@@ -74,14 +76,15 @@ const VARYING_PARTS: readonly (readonly [RegExp, string])[] = [
 /** An HTTP status code of a failure: at the start, in brackets, or after a word that announces it. */
 const STATUS_CODE =
   /(?:30[0-8]|4[0-3]\d|451|499|5[0-3]\d)(?<=(?:^|[[(]|(?:status|code|http(?:\/[\d.]{1,3})?|error|exception|response|returned|responded|(?:responded|failed) with)[\s"'\\:=]{1,6})\d{3})(?!\w|[.,:/-]\d| ?ms\b)/i;
-/** After a colon, a word with a capital letter may also begin a sentence. */
+/** Matches a capitalized word inside a sentence. After a colon, a word that begins a new sentence is not matched. */
 const NAME = /(?:(?<=[^.!?:] |[\p{L}]-|\()|(?<=: )(?!\p{L}+ \p{Ll}))\p{Lu}\p{Ll}+(?![\p{L}\d_])/gu;
 /** A private-use character, which keeps the place of the status code while the other numbers are replaced. */
 const STATUS_PLACE = '\ue000';
 
 /**
- * What the messages of one cause have in common: no stack frames, `#` for ids, dates and numbers other than a status code, and `…`
- * for quoted text and addresses, followed by the reasons in a quoted response. The read model stores it, so an incident keeps the cause and the ID that it was created with.
+ * Returns the text that all messages with the same cause share. It has no stack frames, `#` for ids, dates and numbers other than
+ * a status code, and `…` for quoted text and addresses. The reasons in a quoted response are appended. The read model stores this
+ * text, so an incident keeps the cause and the cause ID that it was created with.
  */
 export function causeOf(message: string): string {
   const text = statementsOf(message).join('\n').slice(0, MAX_CAUSE_LENGTH);
@@ -91,14 +94,18 @@ export function causeOf(message: string): string {
   return distinct.size === 0 ? outlineOf(text) : `${outlineOf(text)} (${[...distinct].join('; ')})`;
 }
 
-/** A capital letter inside a sentence begins the name of a customer or a product. A title such as "Not Found" has no names. */
+/**
+ * Replaces capitalized words inside a sentence with `…`, because they name customers or products. A title such as "Not Found" is
+ * kept.
+ */
 function withoutNames(reason: string): string {
   if (!/(?<!\p{L})\p{Ll}{2}/u.test(reason)) return reason;
   return reason.replace(NAME, '…').replace(/…(?:[ -]…)+/g, '…');
 }
 
 function outlineOf(quoted: string): string {
-  // Spring's clients put a response between quotes without escaping those inside, which would swap its strings and its syntax.
+  // Spring's clients quote a JSON response without escaping its inner quotes. The outer quotes are removed so that the inner ones
+  // pair up correctly.
   const text = quoted.replace(/"(\{"[^]*\})"/, '$1');
   const [status] = STATUS_CODE.exec(text) ?? [];
   if (status === undefined) return withPlaceholders(text);
@@ -115,7 +122,7 @@ function withPlaceholders(text: string): string {
     .replace(/([#…])(?:(?:[.,:/+=-]|[,:] )?[#…])+/g, '$1');
 }
 
-/** A word with a digit, a hash that happens to have none, or random letters of both cases. */
+/** Whether a word looks like an ID: it has a digit, or is a hash without digits, or is a random mix of upper and lower case. */
 function isId(word: string): boolean {
   if (/(?:Exception|Error)$/.test(word)) return false;
   if (/\d|^[a-f]{7,}$/i.test(word)) return true;

@@ -12,7 +12,7 @@ export const MEDIA_TYPES: Readonly<Record<ExportFormat, string>> = {
   jsonl: 'application/x-ndjson',
 };
 
-/** Below `/v2`. */
+/** Returns the path of an export, relative to `/v2`. */
 export function exportPath(content: ExportContent): string {
   return `/grevy/history/export/${content}`;
 }

@@ -1,4 +1,4 @@
-/** The events of an instance for the monitor and the command line: how their pages are read, and their words. */
+/** Pages through the events of an instance and formats them as sentences, for the monitor and the command line. */
 import type { Actor } from './grevy/actor.js';
 import type { EventOmission, EventScope, InstanceEvent, InstanceEvents } from './grevy/instance-events.js';
 import { entryOf, formatUnknownKind } from './unknown-kind.js';
@@ -8,7 +8,7 @@ export interface WantedEvents {
   readonly allSteps: boolean;
 }
 
-/** The path of the latest events, or of those before the known ones. */
+/** Returns the path of the latest events, or of the events before `known`. */
 export function eventsPath(key: string, { limit, allSteps }: WantedEvents, known?: InstanceEvents): string {
   const page =
     known === undefined ? limit : `${limit - known.items.length}&before=${known.earlierCursor ?? ''}`;

@@ -16,7 +16,7 @@ export function hasSameScope(one: PolicyScope, other: PolicyScope): boolean {
   );
 }
 
-/** `charge`, `charge in order` or `charge in order/pay`, as in the audit log. */
+/** Formats a policy's name as the audit log does: `charge`, `charge in order` or `charge in order/pay`. */
 export function formatPolicyName({ jobType, processDefinitionId, elementId }: PolicyScope): string {
   if (processDefinitionId === null) return jobType;
   return `${jobType} in ${processDefinitionId}${elementId === null ? '' : `/${elementId}`}`;
@@ -28,7 +28,7 @@ export function formatPolicyDuration(ms: number): string {
   return `${ms / unitMs}${unit}`;
 }
 
-/** `paused, at most 5 active`; empty if none of the fields is set. */
+/** Formats a policy's settings, as in `paused, at most 5 active`. The result is empty if none of the fields is set. */
 export function formatPolicy({ paused, maxActive, rate, backoff, maxTimeouts }: Partial<JobPolicy>): string {
   const time = formatPolicyDuration;
   return [
@@ -43,7 +43,7 @@ export function formatPolicy({ paused, maxActive, rate, backoff, maxTimeouts }: 
     .join(', ');
 }
 
-/** `job policy ‘charge’ (at most 5 active)` */
+/** Names a policy with the given settings, as in `job policy ‘charge’ (at most 5 active)`. */
 function citePolicy(policy: JobPolicy, fields: Partial<JobPolicy>): string {
   return `job policy ‘${formatPolicyName(policy)}’ (${formatPolicy(fields)})`;
 }
@@ -92,7 +92,10 @@ const REASON_WORDS = {
   BACKOFF: 'backing off',
 } as const;
 
-/** `95 held by a limit, 2 backing off`; empty if all jobs wait for a worker. */
+/**
+ * Formats the reasons for a backlog, as in `95 held by a limit, 2 backing off`. The result is empty if all jobs wait for a
+ * worker.
+ */
 export function formatBacklog({ backlog = [] }: Partial<JobType>): string {
   return Object.entries(REASON_WORDS)
     .flatMap(([reason, words]) => {

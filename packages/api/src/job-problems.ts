@@ -14,7 +14,10 @@ export function problemsOfJob(problems: readonly ListedProblem[], job: Job): rea
   );
 }
 
-/** The incidents of a type. The list of problems has only the largest causes, and names no job type for them. */
+/**
+ * The incident count of a job type. It is separate because the list of problems has only the largest causes, without their job
+ * types.
+ */
 interface TypeIncidents {
   readonly kind: 'incidents';
   readonly count: number;
@@ -54,7 +57,7 @@ export function problemOfWaitState(
   });
 }
 
-/** `90 failing jobs, 2 incidents` */
+/** Formats the counts by kind of problem, as in `90 failing jobs, 2 incidents`. */
 export function formatProblemCounts(problems: readonly JobTypeProblem[]): string {
   const counts = new Map<ListedProblem['kind'], number>();
   for (const { kind, count } of problems) counts.set(kind, (counts.get(kind) ?? 0) + count);

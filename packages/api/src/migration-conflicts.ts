@@ -34,7 +34,10 @@ export function idOfProperty({ property, elementId, name }: KeptProperty): strin
   return idOf(property, elementId, name);
 }
 
-/** A model of the target's own element has the ID of the kept property that it explains. */
+/**
+ * Returns the conflict ID of a kept model. For an element of the target itself, it equals the ID of the corresponding kept
+ * property.
+ */
 export function idOfModel({ kind, calledProcessId, elementId }: KeptModel): string {
   return idOf(kind === 'form' ? 'FORM' : 'CALLED_PROCESS', calledProcessId ?? '', elementId);
 }
@@ -49,7 +52,10 @@ export function idOfTokenConflict({ kind, elementId, otherElementId }: TokenConf
 
 type Findings = MigrationResult & Partial<MigrationVariables>;
 
-/** A part that could not be checked is a conflict too. A kept version of a form or a called process is one only if it does not fit. */
+/**
+ * Lists the conflicts among the findings, including the parts that could not be checked. A kept form or called process is a
+ * conflict only if it does not fit the target.
+ */
 export function conflictsOf(findings: Findings): readonly MigrationConflict[] {
   const { tokenConflicts, keptProperties, keptModels = [], missingVariables = [] } = findings;
   const listed = <Entry extends { readonly count: number }>(

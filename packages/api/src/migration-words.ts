@@ -90,7 +90,7 @@ export const REMEDY_WARNINGS = {
   NONE: 'If the difference matters, set the variables that it affects, or leave these instances on their version.',
 } as const satisfies Readonly<Record<Remedy, string>>;
 
-/** Without the forms and called processes about which the kept models say more. */
+/** Returns the kept properties, except for the forms and called processes that `keptModels` describes in more detail. */
 export function listedProperties({
   keptProperties,
   keptModels,
@@ -102,7 +102,7 @@ export function listedProperties({
   );
 }
 
-/** @param instances their number with its noun */
+/** @param instances the number of instances with its noun, such as `3 process instances` */
 export function formatPartlyCompared(instances: string): string {
   return `Headers, inputs and tasks were not compared in ${instances}, because the server is older or its upgrade has not finished.`;
 }
@@ -161,14 +161,14 @@ export function formatMissingVariable({
 }
 
 /**
- * @param instances their number with its noun
- * @param reasons a server of 1.5 gives none
+ * @param instances the number of instances with its noun, such as `3 process instances`
+ * @param reasons why they were not checked; a server of 1.5 gives no reasons
  */
 export function formatUncheckedVariables(instances: string, reasons: readonly string[]): string {
   return [`The variables of ${instances} were not checked.`, ...reasons.map(withPermissionAdvice)].join(' ');
 }
 
-/** @param instances their number with its noun */
+/** @param instances the number of instances with its noun, such as `3 process instances` */
 export function formatUncheckedTokens(instances: string): string {
   return `The tokens of ${instances} were not compared with the gateways of the target, because the server is older or its upgrade has not finished.`;
 }
@@ -200,7 +200,7 @@ export const TOKEN_CONFLICT_ADVICE =
 export const MODIFICATION_ADVICE =
   'Until an instance is modified, all of its tokens go on, so pause the job type of a step that is to be terminated.';
 
-/** The command that repairs an instance after its migration. Undefined if no modification does. */
+/** Returns the command that repairs an instance after its migration, or undefined if no modification resolves the conflict. */
 export function commandToModify(
   { activateIds, terminateIds }: TokenConflict,
   key: string,

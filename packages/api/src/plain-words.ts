@@ -1,14 +1,14 @@
 /**
- * Texts of the engine in words for people. Clients compare rejections, incidents and warnings with those of Zeebe, so these
- * have the words of its XML parser and of Java; here the same things are said without them.
+ * Rewords the engine's messages for people. Clients compare rejections, incidents and warnings with those of Zeebe, so the
+ * originals keep the wording of Zeebe's XML parser and of Java.
  *
- * Invariant: a rule matches a whole message of ours from its first character to its last, and hands on the ids, values and
- * expressions in it unchanged. Nothing is searched for within a text, because any part of it may be a user's.
+ * Invariant: a rule matches a whole message from its first character to its last, and passes the ids, values and expressions in
+ * it on unchanged. No rule searches within a text, because any part of the text may come from a user.
  */
 
 type Rule = readonly [whole: RegExp, plain: (...groups: string[]) => string];
 
-/** The words of the first rule that matches; without one, the text itself. */
+/** Rewords the text by the first rule that matches. If no rule matches, the text is returned unchanged. */
 function reworded(text: string, rules: readonly Rule[]): string {
   for (const [whole, plain] of rules) {
     const match = whole.exec(text);
@@ -17,7 +17,7 @@ function reworded(text: string, rules: readonly Rule[]): string {
   return text;
 }
 
-/** What the XML reader says of a file that is not well-formed. */
+/** The rules for the XML reader's errors about a file that is not well-formed. */
 const SYNTAX: readonly Rule[] = [
   [
     /^Content is not allowed in prolog\.$/,
@@ -41,7 +41,7 @@ const SYNTAX: readonly Rule[] = [
   [/^(?:cvc-[\w.-]+|UndeclaredPrefix): (.*)$/, (violation) => reworded(violation, SCHEMA)],
 ];
 
-/** What it says of a file that does not follow the schema. */
+/** The rules for the XML reader's errors about a file that violates the schema. */
 const SCHEMA: readonly Rule[] = [
   [
     /^(Invalid content was found starting with element )'(?:\{"[^"]*":)?([^'{}]*)\}?'\. (.*)$/,
@@ -87,13 +87,16 @@ const SCHEMA: readonly Rule[] = [
   ],
 ];
 
-/** The names are those of the schema: `"http://www.omg.org/…/MODEL":flowElement, …` */
+/**
+ * The rules for lists of expected elements, which have the schema's qualified names: `"http://www.omg.org/…/MODEL":flowElement,
+ * …`
+ */
 const EXPECTATION: readonly Rule[] = [
   [/^One of '\{(.*)\}' is expected\.$/, expected],
   [/^'\{?"[^"]*":([\w.-]+)\}?'( is expected to occur .*)$/, (name, rest) => `'${name}'${rest}`],
 ];
 
-/** What the readers of BPMN and DMN say of one file. */
+/** The rules for the errors that the BPMN and DMN readers report about one file. */
 const MODEL: readonly Rule[] = [
   [/^(?:Fatal )?Error: URI=\S+ Line=(\d+): (.*)$/, inLine],
   [/^line (\d+): (.*)$/, inLine],
@@ -125,7 +128,7 @@ const VIOLATION: readonly Rule[] = [
   ],
 ];
 
-/** One line of the rejection of a deployment. */
+/** The rules for one line of a deployment's rejection. */
 const DEPLOYMENT: readonly Rule[] = [
   [/^( {4}- ERROR: )(.*)$/, (start, violation) => start + reworded(violation, VIOLATION)],
   [
@@ -162,7 +165,7 @@ const JAVA_EXCEPTION: readonly Rule[] = [
 ];
 
 const FEEL_WARNING: readonly Rule[] = [
-  // A string of the user would stand in double quotes.
+  // This cannot match a user's string, which the message would put in double quotes.
   [
     /^(Can't subtract '.*' from )'ZonedTime\(([\d:.]+),([^(),]+),(?:None|Some\(([^()]+)\))\)'$/s,
     (start, time, offset, zone) => `${start}'${time}${zone === '' ? offset : `@${zone}`}'`,
@@ -190,10 +193,10 @@ const FEEL: readonly Rule[] = [
   ...FEEL_WARNING,
 ];
 
-/** How the other failures of FEEL begin. They quote an expression, whose lines are not ours. */
+/** Matches the beginning of the remaining FEEL failures. They quote a user's expression, whose lines must not be reworded. */
 const FEEL_FAILURE = /^(?:failed to (?:parse|evaluate)|Assertion failure on evaluate the) expression '/;
 
-/** What Node.js says of a file or a port, alone or behind the words with which a command passes it on. */
+/** The rules for the errors of Node.js about a file or a port, with or without the prefix that a command adds. */
 const SYSTEM: readonly Rule[] = [
   [
     /^(.*? cannot be (?:read|written): )?E(?:NOENT|ACCES|ISDIR|NOTDIR|PERM|EXIST|NOSPC|ROFS): ([a-z -]+), [a-z]+( '.*')?$/,
@@ -211,7 +214,7 @@ const SYSTEM: readonly Rule[] = [
 
 const DEPLOYMENT_REJECTED = 'Expected to deploy new resources, but encountered the following errors:';
 
-/** A rejection, a failure or warning of FEEL, or the error of a command. */
+/** Rewords a rejection, a FEEL failure or warning, or the error of a command. */
 export function inPlainWords(text: string): string {
   const [, rejection, message = text] = /^(Command '\w+' rejected with code '\w+': )(.*)$/s.exec(text) ?? [];
   if (rejection !== undefined && !message.startsWith(DEPLOYMENT_REJECTED)) return message;
@@ -224,7 +227,7 @@ export function inPlainWords(text: string): string {
     .join('\n');
 }
 
-/** One problem of a file, without its place. */
+/** Rewords the message of one problem in a file. The message does not include the location. */
 export function problemInPlainWords(message: string): string {
   return reworded(message, [...VIOLATION, ...SYNTAX, ...MODEL]);
 }
@@ -234,7 +237,7 @@ export function isOutOfRetries(errorType: string): boolean {
   return errorType.endsWith('_NO_RETRIES');
 }
 
-/** The message of an incident. What a worker has reported is its own text and stays as it is. */
+/** Rewords the message of an incident. A message that a worker has reported is returned unchanged. */
 export function incidentInPlainWords(errorType: string, message: string): string {
   return isOutOfRetries(errorType) || errorType === 'UNHANDLED_ERROR_EVENT'
     ? message

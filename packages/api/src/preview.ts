@@ -5,18 +5,18 @@ export type PreviewKind = 'form' | 'bpmn' | 'dmn';
 /** Each event of `GET /preview/events`. */
 export interface PreviewState {
   readonly files: readonly PreviewFile[];
-  /** The model file that was saved last, itself or its sample file. */
+  /** The model file that was saved last. Saving its sample file counts as saving the model file. */
   readonly saved: { readonly path: string; readonly stamp: string } | undefined;
-  /** Why one of the given paths has no files. */
+  /** The reasons why some of the given paths have no files. */
   readonly problems: readonly string[];
 }
 
 export interface PreviewFile {
   readonly path: string;
   readonly kind: PreviewKind;
-  /** Changes when the file or its sample file is saved. */
+  /** A token that changes whenever the file or its sample file is saved. */
   readonly stamp: string;
-  /** Whether the file cannot be shown as it is now. Its content is then the last one that could be shown. */
+  /** Whether the current version of the file cannot be shown. The preview then has the last content that could be shown. */
   readonly isBroken: boolean;
   readonly formId: string | undefined;
   readonly findings: readonly PreviewFinding[];
@@ -33,7 +33,7 @@ export interface PreviewFinding {
   readonly excerpt?: string | undefined;
   readonly elementId?: string | undefined;
   readonly label?: string | undefined;
-  /** In a decision table. Both count from 0, and outputs follow the inputs. */
+  /** The cell of a decision table that has the finding. Both indexes start at 0, and output columns follow the input columns. */
   readonly cell?: { readonly rule: number; readonly column: number } | undefined;
 }
 
@@ -41,9 +41,9 @@ export interface PreviewFinding {
 export interface PreviewContent {
   readonly text: string;
   readonly sample: PreviewSample;
-  /** Of a process. */
+  /** The forms that a process uses. */
   readonly forms: readonly ElementForm[];
-  /** Of a DMN file. */
+  /** The decisions in a DMN file. */
   readonly decisions: readonly { readonly id: string; readonly name: string }[];
 }
 
@@ -62,7 +62,7 @@ export type ElementForm = { readonly elementId: string } & (
   | { readonly kind: 'external'; readonly reference: string }
 );
 
-/** The body of `POST /preview/evaluation?path=` is the variables. Its response has one of these for each decision. */
+/** The result of one decision in the response of `POST /preview/evaluation?path=`, whose request body is the variables. */
 export interface PreviewEvaluation {
   readonly decisionId: string;
   /** JSON text, as are the values below. Undefined if the evaluation has failed. */

@@ -7,15 +7,20 @@ import { entryOf } from './unknown-kind.js';
 
 interface KindWords {
   readonly title: string;
-  /** The words after a count. */
+  /** The singular and plural nouns that follow a count. */
   readonly counted: readonly [one: string, several: string];
-  /** One line that says what is wrong. By default, its advice assumes that the reader may follow it. */
+  /**
+   * Returns one line that describes the problem. By default, its advice assumes that the reader is permitted to make the repair.
+   */
   readonly describe: (problem: ListedProblem, mayRepair?: boolean) => string;
 }
 
 export const DEADLOCK_REPAIR = 'Modify the instance to add a token to each missing branch, or cancel it.';
 
-/** @param repair a sentence in the imperative */
+/**
+ * Returns the repair advice, prefixed with "Ask an operator to" if the reader may not make the repair.
+ * @param repair a sentence in the imperative
+ */
 export function advise(repair: string, mayRepair = true): string {
   return mayRepair ? repair : `Ask an operator to ${repair.charAt(0).toLowerCase()}${repair.slice(1)}`;
 }
@@ -122,12 +127,15 @@ export function isOutage(kind: ProblemKind): boolean {
 
 export const HISTORY_EXPORTER = 'read-model';
 
-/** The id of the read model's exporter ends with the identity of its database, which tells people nothing. */
+/**
+ * Returns an exporter's name for display. The database identity at the end of the read model's exporter id is removed, because it
+ * means nothing to users.
+ */
 export function exporterName(exporterId: string): string {
   return exporterId.replace(/^read-model-\d+$/, HISTORY_EXPORTER);
 }
 
-/** One line for each reason. */
+/** Describes the kinds of problems that could not be checked, with one line for each reason. */
 export function formatUnchecked({ unchecked, totals }: ProblemList): readonly string[] {
   return [...new Set(unchecked.map(({ reason }) => reason))].map((reason) => {
     const kinds = unchecked.filter((each) => each.reason === reason).map(({ kind }) => kind);

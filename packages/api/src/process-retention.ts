@@ -1,6 +1,9 @@
 /** Which of the entries of `grevy.readModel.retentionOfProcess` apply to a process. Periods are milliseconds, or null for ever. */
 
-/** What two spellings of a process ID have in common. The name of an environment variable keeps no more than this. */
+/**
+ * Reduces a process ID to its lower-case letters and digits, because the name of an environment variable preserves no more than
+ * these.
+ */
 export function looseProcessId(processId: string): string {
   return processId.toLowerCase().replaceAll(/[^\p{L}\p{N}]/gu, '');
 }
@@ -9,7 +12,10 @@ export function longerRetention(oneMs: number | null, otherMs: number | null): n
   return oneMs === null || otherMs === null ? null : Math.max(oneMs, otherMs);
 }
 
-/** An entry in another spelling may or may not mean the process, so it can lengthen the retention, but never shorten it. */
+/**
+ * Returns a function that gives the retention of a process. An entry whose ID is spelled differently may not mean that process,
+ * so it can lengthen the retention but never shorten it.
+ */
 export function retentionByProcess(
   defaultMs: number | null,
   entries: readonly (readonly [processId: string, retentionMs: number | null])[],

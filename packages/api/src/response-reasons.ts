@@ -1,7 +1,7 @@
 /** The reasons that a service gives in a response, which an error message quotes as JSON or as an object of the worker's language. */
 
 export interface Reasons {
-  /** Such as `E1042`. Unlike the numbers in a text, they tell causes apart. */
+  /** The error codes, such as `E1042`. Unlike other numbers in a message, they distinguish causes. */
   readonly codes: readonly string[];
   readonly texts: readonly string[];
 }
@@ -18,7 +18,7 @@ const CODE_KEY = /^(?:(?:err|error|fault|reason|result|decline|sub)[_-]?)?code$|
 const CODE = /^[a-z_.-]*\d{1,5}$/i;
 const REASON_KEY =
   /(?:message|msg|error|reason)s?$|^(?:error|fault|decline)[_-]?(?:code|description|details?|string|text|type)$|^(?:code|details?|title|type|status|cause|field|param)$/i;
-/** Under another key, a reason is a constant such as `CARD_EXPIRED`, or words that are no name. */
+/** Matches a constant such as `CARD_EXPIRED`. Under an unknown key, only such a constant or a phrase counts as a reason. */
 const CONSTANT = /^[a-z]+(?:_[a-z]+)+$/i;
 const SENTENCE = /\p{L}{2} \p{Ll}{2}/u;
 

@@ -1,6 +1,6 @@
-/** The connectors that models name, and what to tell somebody whose model waits for one (spec 34 §1). */
+/** The job types of connectors, and the advice for a user whose instance waits for a connector (spec 34 §1). */
 
-/** By job type, or by `inbound.type`: the names of those that `grevy connectors` runs. */
+/** The names of the connectors that `grevy connectors` runs, by job type or by `inbound.type`. */
 export const CONNECTOR_NAMES: ReadonlyMap<string, string> = new Map([
   ['io.camunda:http-json:1', 'REST'],
   ['io.camunda:connector-graphql:1', 'GraphQL'],
@@ -24,7 +24,10 @@ export const CONNECTOR_NAMES: ReadonlyMap<string, string> = new Map([
   ['io.camunda:connector-email-inbound:1', 'e-mail'],
 ]);
 
-/** `io.camunda:http-json:1` and `io.camunda.agenticai:aiagent:1`, but not the engine's own `io.camunda.zeebe:…`. */
+/**
+ * Matches types such as `io.camunda:http-json:1` and `io.camunda.agenticai:aiagent:1`, but not the engine's own
+ * `io.camunda.zeebe:…`.
+ */
 const CONNECTOR_TYPE = /^io\.camunda(?!\.zeebe:)(\.[\w.-]+)?:/;
 
 export function isConnectorType(jobType: string): boolean {
@@ -33,7 +36,7 @@ export function isConnectorType(jobType: string): boolean {
 
 export const HOW_TO_START_CONNECTORS = 'Run "grevy connectors", or start the server with --connectors.';
 
-/** Two sentences on how jobs of this type get done; undefined if it is not the type of a connector. */
+/** Returns advice on how to run the connector for a job type, or undefined if the type is not a connector's. */
 export function connectorAdvice(jobType: string): string | undefined {
   const name = CONNECTOR_NAMES.get(jobType);
   if (name !== undefined) return `It needs the ${name} connector. ${HOW_TO_START_CONNECTORS}`;

@@ -8,13 +8,13 @@ import { CREDENTIAL_INPUT, credentialReferenceOf } from '@grevy/protocol/stored-
 export interface LackingInput {
   /** The target of an input mapping, or the name of an inbound property. It includes the names below it. */
   readonly name: string;
-  /** Only these values are lacking; by default, every value is. */
+  /** The unsupported values of the input. By default, every value is unsupported. */
   readonly values?: readonly string[];
-  /** Every value but these is lacking. */
+  /** The only supported values of the input. */
   readonly except?: readonly string[];
-  /** The input may choose a stored credential. Every other source in the model is lacking, whatever its value. */
+  /** If set, the input may refer to a stored credential. Any other source expression is unsupported, whatever its value. */
   readonly exceptCredential?: true;
-  /** What to do instead, in whole sentences. */
+  /** The advice on what the user can do instead, in whole sentences. */
   readonly advice: string;
 }
 
@@ -63,7 +63,10 @@ const AGENT: readonly LackingInput[] = [
   ]),
 ];
 
-/** The agent itself rejects every other setting of these providers that it does not read. */
+/**
+ * The unsupported inputs of the AI agent whose providers have backends. The agent itself rejects any other provider setting that
+ * it does not read.
+ */
 const AGENT_WITH_BACKEND: readonly LackingInput[] = [
   AGENT_MEMORY,
   onlyOneOf('provider.type', ['openai', 'anthropic', 'bedrock']),
@@ -74,7 +77,7 @@ const AGENT_WITH_BACKEND: readonly LackingInput[] = [
   { name: 'provider.openai.api.completions.serverTools', advice: 'Model the tool as an element.' },
 ];
 
-/** By job type, or by `inbound.type`. */
+/** The unsupported inputs of each connector, by job type or by `inbound.type`. */
 const LACKING_INPUTS = new Map<string, readonly LackingInput[]>([
   ['io.camunda:http-json:1', HTTP],
   ['io.camunda:connector-graphql:1', HTTP],
@@ -112,8 +115,8 @@ export function lackingInputsOf(type: string): readonly LackingInput[] {
 }
 
 /**
- * Says that the connector lacks this value of the input; undefined if it has it, or if the value is empty.
- * @param value undefined if it is an expression whose result is not known yet
+ * Returns a message if the connector does not support this value of the input. Returns undefined for a supported or empty value.
+ * @param value undefined if the value is an expression whose result is not known yet
  */
 export function problemOfValue(
   { name, values, except, advice }: LackingInput,
@@ -123,7 +126,7 @@ export function problemOfValue(
   if (value?.trim() === '') return undefined;
   if (values === undefined && except === undefined)
     return `The ${noun} '${name}' is not supported. ${advice}`;
-  // A secret is not known yet either, and its value must not be quoted.
+  // The value of a secret is unknown here, like that of an expression, and must not be quoted in a message.
   if (value === undefined || value.includes('secrets.')) return undefined;
   const isAmong = (words: readonly string[]): boolean =>
     words.some((word) => word.toLowerCase() === value.trim().toLowerCase());
@@ -132,7 +135,7 @@ export function problemOfValue(
 }
 
 /**
- * What the text of a model shows to be lacking, with one message for each input.
+ * Returns the messages about the unsupported inputs that can be found in a model without running it.
  * @param settings the sources of input mappings by their targets, or the values of properties by their names
  */
 export function problemsOfSettings(
@@ -143,7 +146,7 @@ export function problemsOfSettings(
   return lackingInputsOf(type).flatMap((lacking) => problemsOfSources(lacking, settings, noun));
 }
 
-/** The same for one lacking input. */
+/** Returns the messages about the settings that use one unsupported input. */
 export function problemsOfSources(
   lacking: LackingInput,
   settings: readonly (readonly [name: string, text: string])[],

@@ -1,4 +1,4 @@
-/** Who has done something. */
+/** The actor who caused a change, such as a user, a client or a worker. */
 import { object } from '../schema/composites.js';
 import { type Result, typedAs } from '../schema/result.js';
 import { text } from '../schema/scalars.js';
@@ -7,9 +7,9 @@ import { nullable } from '../schema/schema.js';
 export type ActorKind = 'PROCESS' | 'USER' | 'CLIENT' | 'WORKER' | 'MESSAGE' | 'SIGNAL';
 
 export const actor = object({
-  /** `PROCESS`: the process itself, for example with a mapping. */
+  /** `PROCESS` means that the process itself made the change, for example with a variable mapping. */
   kind: typedAs<ActorKind>(text),
-  /** Of the user, client, worker, message or signal; null if it has none, as clients that do not sign in. */
+  /** The name of the user, client, worker, message or signal. It is null if there is none, as for an unauthenticated client. */
   name: nullable(text),
 });
 

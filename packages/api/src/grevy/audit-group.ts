@@ -6,9 +6,9 @@ import { nullable } from '../schema/schema.js';
 import { commandLogEntry } from './command-log.js';
 
 export const auditGroup = object({
-  /** Of the newest change, as are `command` and `auditLogKey`. */
+  /** The date of the newest change. `command` and `auditLogKey` also refer to that change. */
   date,
-  /** Null if the change is an entry of the audit log. */
+  /** The command of the newest change, or null if that change is an entry of the audit log. */
   command: nullable(commandLogEntry),
   auditLogKey: key,
   count: integer,
@@ -16,7 +16,7 @@ export const auditGroup = object({
   isIncomplete: flag,
   processDefinitionId: nullable(text),
   processInstanceCount: integer,
-  /** Of the newest changes, if there are many. */
+  /** The keys of the changed instances. If there are many, only those of the newest changes are listed. */
   processInstanceKeys: listOf(key),
 });
 

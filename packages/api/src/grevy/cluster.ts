@@ -15,12 +15,16 @@ const transfer = object({
 
 const clusterBroker = object({
   nodeId: integer,
-  /** `NO_RESPONSE`: it is a member, but has not reported its state in time, or its version cannot. */
+  /**
+   * `NO_RESPONSE` means that the broker is a member but has not reported its state in time, or that its version cannot report it.
+   */
   state: choice('UP', 'NO_RESPONSE', 'DOWN'),
   host: nullable(text),
   version: nullable(text),
   disk: nullable(object({ freeBytes: int64, neededBytes: int64 })),
-  /** Only while the broker sends or receives the state, the history or a backup of a partition. */
+  /**
+   * The running transfers. The field is present only while the broker sends or receives a partition's state, history or backup.
+   */
   transfers: optional(listOf(transfer)),
 });
 
@@ -32,23 +36,25 @@ const partitionReplica = object({
   lag: nullable(int64),
 });
 
-/** It has no error text, because a target's message may quote a record. */
+/**
+ * The status of an exporter on one partition. It has no error text, because an error from the export target may quote a record.
+ */
 const partitionExporter = object({
   exporterId: text,
   state: choice('EXPORTING', 'PAUSED', 'SOFT_PAUSED', 'BLOCKED', 'STOPPED'),
-  /** Records that it has yet to acknowledge. */
+  /** The number of records that the exporter has not acknowledged yet. */
   lag: int64,
-  /** Records that its target has refused, and that wait to be retried or discarded. */
+  /** The number of records that the export target has refused, and that wait to be retried or discarded. */
   refusedRecords: integer,
 });
 
 const clusterPartition = object({
   partitionId: integer,
-  /** Of the leader's last durable record. */
+  /** The position of the leader's last durable record. */
   position: nullable(int64),
-  /** Those on brokers that are members now, the leader first. */
+  /** The replicas on the brokers that are currently members, with the leader first. */
   replicas: listOf(partitionReplica),
-  /** As the leader reports them. */
+  /** The exporters of the partition, as its leader reports them. */
   exporters: listOf(partitionExporter),
 });
 
@@ -58,7 +64,10 @@ export const clusterStatus = object({
   change: nullable(text),
   brokers: listOf(clusterBroker),
   partitions: listOf(clusterPartition),
-  /** The entries of the kind `server` in the list of problems, as sentences. They need no read model here. */
+  /**
+   * The problems of the kind `server`, as sentences. Unlike in the list of problems, they are available here without a read
+   * model.
+   */
   problems: listOf(text),
 });
 
@@ -67,13 +76,13 @@ const backup = object({
   state: choice('DOES_NOT_EXIST', 'IN_PROGRESS', 'COMPLETED', 'FAILED', 'INCOMPLETE'),
   startDate: nullable(date),
   failureReason: nullable(text),
-  /** Only if the backup's history is incomplete. */
+  /** The periods for which the backup lacks history. The field is absent if its history is complete. */
   missingHistory: optional(listOf(missingHistory)),
 });
 
 export const backupList = object({
   hasStore: flag,
-  /** The newest first. */
+  /** The backups, newest first. */
   items: listOf(backup),
 });
 

@@ -12,12 +12,12 @@ export const commandLogEntry = object({
   /** Value type and intent of the record, such as `INCIDENT` and `RESOLVE`. */
   valueType: text,
   intent: text,
-  /** What it was sent to; null if it named nothing. */
+  /** The key of the entity that the command addressed, or null if the command had no key. */
   key: nullable(key),
   processInstanceKey: nullable(key),
-  /** Null if nobody knows: older versions did not note it. */
+  /** The sender of the command, or null if an older version did not record the sender. */
   sentBy: nullable(actor),
-  /** `PENDING` until it was processed. */
+  /** The result is `PENDING` until the command has been processed. */
   result: typedAs<'PENDING' | 'DONE' | 'REJECTED'>(text),
   rejectionType: nullable(text),
   rejectionReason: nullable(text),

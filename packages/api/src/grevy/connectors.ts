@@ -1,4 +1,4 @@
-/** What the processes that run connectors report about their inbound connectors, and what the monitor shows of it (ADR 160). */
+/** The reports that connector runtimes send about their inbound connectors, and the overview that the monitor shows (ADR 160). */
 import { listOf, object } from '../schema/composites.js';
 import type { Result } from '../schema/result.js';
 import { choice, date, flag, integer, key, text } from '../schema/scalars.js';
@@ -8,11 +8,11 @@ const outcome = choice('CREATED', 'PUBLISHED', 'CORRELATED', 'DUPLICATE', 'DROPP
 
 const inboundElement = object({ elementId: text, version: integer });
 
-/** It has nothing of the event's content. */
+/** The outcome of an inbound event. The entry contains none of the event's content. */
 const inboundEventEntry = object({
   date,
   outcome,
-  /** Equal events in a row are one entry, with the date of the last. */
+  /** The number of consecutive equal events that this entry combines. `date` is the date of the last event. */
   count: integer,
   version: optional(integer),
   processInstanceKey: optional(key),
@@ -23,42 +23,45 @@ const reportedListener = object({
   type: text,
   tenantId: text,
   processDefinitionId: text,
-  /** The newest version first. */
+  /** The elements that use the listener, newest process version first. */
   elements: listOf(inboundElement),
   address: optional(text),
   problem: optional(text),
-  /** The newest first. */
+  /** The listener's events, newest first. */
   events: listOf(inboundEventEntry),
 });
 
 export const connectorReportRequest = object({
-  /** Chosen anew at each start. */
+  /** The ID of the connector runtime, which chooses a new ID each time it starts. */
   runtimeId: text,
   host: text,
-  /** All of the caller's by default. */
+  /** The tenants that the runtime works for. The default is all of the caller's tenants. */
   tenantIds: optional(listOf(text)),
-  /** The last report of a process that stops. */
+  /** Whether this is the last report of a runtime that is shutting down. */
   isStopping: optional(flag, false),
   listeners: listOf(reportedListener),
 });
 
 export const webhookClaimRequest = object({
   webhookId: text,
-  /** The proposed owner. It is left out if the caller cannot tell which tenant had the ID first. */
+  /**
+   * The tenant that is proposed as the webhook's owner. It is absent if the caller does not know which tenant used the webhook ID
+   * first.
+   */
   tenantId: optional(text),
   /** The tenants that the connectors work for; all of the caller's by default. */
   tenantIds: optional(listOf(text)),
-  /** Replaces the owner that is stored for the caller. */
+  /** Whether the claim replaces the owner that is stored for the caller. */
   isMove: optional(flag, false),
 });
 
-/** The owner, or null if an operator has to choose one. */
+/** The tenant that owns the webhook ID, or null if an operator has to choose the owner. */
 export const webhookClaimResult = object({ tenantId: nullable(text) });
 
 const connectorRuntime = object({
-  /** Null unless the caller may read one of its connectors, or every definition. */
+  /** The runtime's host. It is null unless the caller may read one of the runtime's connectors, or every definition. */
   host: nullable(text),
-  /** False if its reports have ceased although it has not said that it stops. */
+  /** False if the runtime has stopped reporting without announcing a shutdown. */
   isRunning: flag,
 });
 
@@ -68,7 +71,7 @@ const inboundConnector = object({
   processDefinitionId: text,
   elements: listOf(inboundElement),
   addresses: listOf(text),
-  /** `DEGRADED`: it is up in some of the processes that run it. */
+  /** `DEGRADED` means that the connector is up in only some of its runtimes. */
   state: choice('UP', 'DEGRADED', 'DOWN'),
   problems: listOf(object({ host: text, problem: text })),
   /** Null if the caller may not read the instances of the process. */

@@ -14,29 +14,37 @@ export const correctionRequest = object(
     variables: optional(document),
     localVariables: optional(listOf(object({ scopeKey: key, variables: document }, 'refused'))),
     otherIncidentKeys: optional(listOf(key, MAX_CORRECTED_INCIDENTS - 1)),
-    /** The process or element whose `variables` are meant, and whose variables the edits without a `scopeKey` refer to. */
+    /** The ID of the process or element whose variables are changed by `variables` and by edits without a `scopeKey`. */
     scopeId: optional(text),
     refresh: optional(listOf(text, MAX_REFRESHED_COPIES)),
-    /** Also computes the copies of running steps and called processes again, unless they were changed since. */
+    /**
+     * Whether to recompute the copies of the variables in running steps and called processes. Copies that have been changed since
+     * are kept.
+     */
     refreshCopies: optional(flag),
-    /** Overrides the rejections of a result that looks like a mistake (`isOverridable` of `@grevy/protocol/correction-words`). */
+    /**
+     * Applies the correction even if its result looks like a mistake (see `isOverridable` of `@grevy/protocol/correction-words`).
+     */
     force: optional(flag),
-    /** Responds with the `changes` alone, as servers since 1.5 can. */
+    /** Requests a response that has only `changes`. Servers support this since 1.5. */
     reportChanges: optional(flag),
-    /** Responds with all that a dry run does. */
+    /** Requests the same full response that a dry run returns. */
     reportResult: optional(flag),
     operationReference: optional(int64),
   },
   'refused',
 );
 
-/** Values are JSON text, so that numbers stay exact, and have "(hidden)" for their masked parts. Null stands for no value. */
+/**
+ * One input of a step, before and after the correction. Values are JSON text, so that numbers stay exact, with "(hidden)" for
+ * masked parts. Null means that there is no value.
+ */
 const stepInput = object({
-  /** As the step sees it. */
+  /** The path of the input in the step's own scope. */
   path: text,
   before: nullable(text),
   after: nullable(text),
-  /** Two masked values look the same, so this says whether the correction reaches the input. */
+  /** Whether the correction changes the input. `before` and `after` cannot show this if both are masked. */
   isChanged: flag,
 });
 
@@ -46,9 +54,12 @@ export type StepInput = Result<typeof stepInput>;
 const editableField = object({
   path: text,
   scopeKey: key,
-  /** The process or the element with that key. */
+  /** The ID of the process or element whose instance has the key `scopeKey`. */
   elementId: text,
-  /** Also known for a masked value. MISSING is a variable or a last field that the step reads, but that does not exist. */
+  /**
+   * The type of the value, even if the value is masked. MISSING means that the step reads a variable or a final field that does
+   * not exist.
+   */
   type: choice('STRING', 'NUMBER', 'BOOLEAN', 'NULL', 'LIST', 'OBJECT', 'MISSING'),
   /** The JSON text before the correction, or null if it is MISSING. It can be sent as `expected`. */
   value: nullable(text),
@@ -58,7 +69,10 @@ const editableField = object({
 
 export type EditableField = Result<typeof editableField>;
 
-/** Objects and lists are listed by their single values. A connector's `error`, URLs and credentials are left out. */
+/**
+ * The values that a step with an incident reads. Objects and lists are flattened into single values. A connector's `error`, URLs
+ * and credentials are left out.
+ */
 const correctedStep = object({
   incidentKey: key,
   elementId: text,
@@ -75,12 +89,12 @@ const correctedStep = object({
 
 export type CorrectedStep = Result<typeof correctedStep>;
 
-/** Only `changes` is there for `reportChanges`. */
+/** The result of a correction. A response to `reportChanges` has only the field `changes`. */
 export const correctionResult = object({
   changes: listOf(correctedVariable),
   kept: optional(listOf(keptValue)),
   hasMoreKept: optional(flag),
-  /** In the order of the request's incidents. */
+  /** The corrected steps, in the order of the request's incidents. */
   steps: optional(listOf(correctedStep)),
   /** Whether there are more incidents than `steps`. */
   hasMoreSteps: optional(flag),

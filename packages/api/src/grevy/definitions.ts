@@ -7,7 +7,7 @@ export const finishedInstances = object({
   processDefinitionId: text,
   tenantId: text,
   finished: int64,
-  /** The same by hour, the oldest first. */
+  /** The number of finished instances in each hour, oldest hour first. */
   byHour: listOf(int64),
 });
 
@@ -16,7 +16,7 @@ export type FinishedInstances = Result<typeof finishedInstances>;
 export const elementDurations = object({
   elementId: text,
   count: int64,
-  /** Milliseconds, to within a fifth. */
+  /** The median duration in milliseconds. Both percentiles are accurate to within 20 %. */
   p50Ms: int64,
   p95Ms: int64,
 });

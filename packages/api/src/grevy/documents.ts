@@ -1,4 +1,4 @@
-/** How an administrator lists and deletes documents. */
+/** The requests and responses with which an administrator lists and deletes documents. */
 import { withCompleteValues } from '../schema/complete-values.js';
 import { listOf, object } from '../schema/composites.js';
 import type { Result } from '../schema/result.js';
@@ -24,7 +24,7 @@ export const documentSelection = withCompleteValues(
 );
 export type DocumentSelection = Read<typeof documentSelection>;
 
-/** The hash is left out, because it would permit the download. */
+/** A document in a list. Its content hash is left out, because the hash would allow downloading the document. */
 const listedDocument = object({
   documentId: text,
   storeId: text,

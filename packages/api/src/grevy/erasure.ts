@@ -24,11 +24,11 @@ const skippedInstance = object({
 export type SkippedInstance = Result<typeof skippedInstance>;
 
 const preview = {
-  /** One for each case. */
+  /** The key of one process instance for each erased case. */
   processInstanceKeys: listOf(key),
   erased: object({ cases: integer, calledInstances: integer, messages: integer, documents: integer }),
   kept: object({ sharedMessages: integer, waitingMessages: integer, documents: integer }),
-  /** One for each case that the filter matches, but that cannot be erased. */
+  /** The cases that match the filter but cannot be erased, with one entry per case. */
   skipped: listOf(skippedInstance),
   /** The instances that restarts link to the erased cases. They have copies of the variables, and are not erased with them. */
   linked: listOf(object({ processInstanceKey: key, isRunning: flag })),
@@ -41,7 +41,10 @@ export const erasureResult = object({
   ...preview,
   /** Null if there is nothing to erase. */
   batchOperationKey: nullable(key),
-  /** Whether all that `erased` counts was seen to be gone. Otherwise the server goes on by itself. */
+  /**
+   * Whether everything that `erased` counts is confirmed to be deleted. If not, the server continues the erasure in the
+   * background.
+   */
   isComplete: flag,
 });
 export type ErasureResult = Result<typeof erasureResult>;

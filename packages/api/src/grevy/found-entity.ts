@@ -1,4 +1,4 @@
-/** What a key belongs to. */
+/** The result of looking up the entity that has a given key. */
 import type { ResourceKind } from '../resources/resources.js';
 import { object } from '../schema/composites.js';
 import { type Result, typedAs } from '../schema/result.js';

@@ -18,14 +18,14 @@ const memberships = listOf(
 
 export const ownerQuery = { ownerType: choice(...OWNER_TYPES), ownerId: text };
 
-/** The scope `all` has the ID `*`. */
+/** The scopes to which a ready role applies. The scope `all` has the ID `*`. */
 const roleScopes = listOf(object({ kind: choice(...ROLE_SCOPE_KINDS), id: text }));
 
 const heldReadyRole = object({
   ...ownerQuery,
   role: choice(...READY_ROLE_IDS),
   scopes: roleScopes,
-  /** False if some of its permissions have been removed one by one. */
+  /** False if some of the role's permissions have been removed individually. */
   isComplete: flag,
 });
 
@@ -33,7 +33,10 @@ export type HeldReadyRole = Result<typeof heldReadyRole>;
 
 export const heldReadyRoles = object({ items: listOf(heldReadyRole) });
 
-/** Without any of the lists, a grant is for all processes, and a revocation takes the whole role. */
+/**
+ * A request to grant or revoke a ready role. If it has none of the lists, a grant applies to all processes, and a revocation
+ * removes the whole role.
+ */
 export const readyRoleRequest = object({
   ...ownerQuery,
   role: choice(...READY_ROLE_IDS),
@@ -42,7 +45,7 @@ export const readyRoleRequest = object({
   messages: optional(listOf(text)),
 });
 
-/** The list is empty if everything was as requested already. */
+/** The scopes that a grant or revocation has changed. The list is empty if no change was needed. */
 export const readyRoleChange = object({ changedScopes: roleScopes });
 
 export type ReadyRoleChange = Result<typeof readyRoleChange>;
@@ -50,7 +53,7 @@ export type ReadyRoleChange = Result<typeof readyRoleChange>;
 export const passwordChange = object({ currentPassword: text, newPassword: text });
 
 export const securitySettings = object({
-  /** `identity` stands for the settings of 8.3. */
+  /** The authentication method. `identity` means authentication with the settings of Zeebe 8.3. */
   method: choice('none', 'identity', 'basic', 'oidc'),
   isApiProtected: flag,
   checksPermissions: flag,
@@ -58,14 +61,14 @@ export const securitySettings = object({
   storesUsers: flag,
   /** The claim that replaces the stored members of groups. */
   groupsClaim: nullable(text),
-  /** Those that apply to the caller. */
+  /** The memberships that apply to the caller. */
   ownMemberships: memberships,
   ownReadyRoles: listOf(heldReadyRole),
 });
 
 export type SecuritySettings = Result<typeof securitySettings>;
 
-/** What an owner has, by itself and through its groups and roles. */
+/** The memberships, authorizations and ready roles that an owner has, directly or through its groups and roles. */
 export const ownerAccess = object({
   memberships,
   authorizations: listOf(authorizationResource.searchResult),

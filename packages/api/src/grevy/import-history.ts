@@ -7,20 +7,25 @@ import { int64, text } from '../schema/scalars.js';
 import { nullable } from '../schema/schema.js';
 import { entryOf } from './import.js';
 
-/** Below `/v2`. GET: `historyRetention`. POST `importedHistory`: 204; 400 for a key that the server may issue itself. */
+/**
+ * The path below `/v2`. GET returns `historyRetention`. POST takes `importedHistory` and returns 204, or 400 for a key that the
+ * server may generate itself.
+ */
 export const HISTORY_IMPORT_PATH = '/grevy/import/history';
 
-/** A definition comes before its instances, and a process instance before all that belongs to it. */
+/**
+ * A request with history entries. A definition must precede its instances, and a process instance must precede its other entries.
+ */
 export const importedHistory = object(
   { entries: listOf(entryOf(HISTORY_ENTRIES), MAX_IMPORT_ITEMS) },
   'refused',
 );
 
-/** Milliseconds after the end of an instance; null for ever. */
+/** How many milliseconds an instance is kept after its end. Null means for ever. */
 const afterEndMs = nullable(int64);
 
 export const historyRetention = object({
-  /** Null where the request has reached a standalone gateway, which does not know the settings of the brokers. */
+  /** The retention settings. They are null on a standalone gateway, which does not know the settings of the brokers. */
   retention: nullable(
     object({ afterEndMs, processes: listOf(object({ processDefinitionId: text, afterEndMs })) }),
   ),

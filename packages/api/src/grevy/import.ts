@@ -19,32 +19,50 @@ import type { Result } from '../schema/result.js';
 import { anyJson, choice, date, flag, int64, integer, key, text } from '../schema/scalars.js';
 import { nullable, optional, type Schema } from '../schema/schema.js';
 
-/** Below `/v2`. Only administrators may call them, except for `GET hold`. */
+/** The paths of the import API below `/v2`. Only administrators may call them, except for `GET hold`. */
 export const IMPORT_PATHS = {
-  /** GET: `importStatus`. */
+  /** GET returns `importStatus`. */
   status: '/grevy/import',
-  /** POST `importBeginning`: `importStatus`; 409 if the server is not empty, is on another hold, or has too few partitions. */
+  /**
+   * POST takes `importBeginning` and returns `importStatus`. It fails with 409 if the server is not empty, is on another hold, or
+   * has too few partitions.
+   */
   begin: '/grevy/import/begin',
-  /** POST `importedResources`, `importedInstances`, `importedMessages`: `importResults`; 409 unless this bundle is being imported. */
+  /**
+   * These three paths take a POST of `importedResources`, `importedInstances` or `importedMessages`, and return `importResults`.
+   * They fail with 409 unless the request's bundle is being imported.
+   */
   resources: '/grevy/import/resources',
   instances: '/grevy/import/instances',
   messages: '/grevy/import/messages',
-  /** POST `importEnding`: `importStatus`; 409 while a hierarchy lacks parts. After 503 or 504 the release goes on by itself. */
+  /**
+   * POST takes `importEnding` and returns `importStatus`, or 409 while a hierarchy lacks parts. After a 503 or 504, the release
+   * continues in the background.
+   */
   release: '/grevy/import/release',
-  /** POST `importEnding`: `importStatus`. Deletes definitions, instances and messages; identity data, cluster variables, global listeners and documents stay. */
+  /**
+   * POST takes `importEnding` and returns `importStatus`. It deletes definitions, instances and messages, but keeps identity
+   * data, cluster variables, global listeners and documents.
+   */
   abort: '/grevy/import/abort',
-  /** GET: `hold`. POST without a body starts the hold of an export: `importStatus`, once everything is at rest; 503 if that takes too long. */
+  /**
+   * GET returns `hold`. POST without a body puts the server on hold for an export. It returns `importStatus` once no commands are
+   * pending, or 503 if that takes too long.
+   */
   hold: '/grevy/import/hold',
-  /** POST without a body ends the hold of an export: `importStatus`. */
+  /** POST without a body ends the hold of an export and returns `importStatus`. */
   lift: '/grevy/import/hold/lift',
-  /** POST `stateRequest`: `statePage`; 409 without a hold. */
+  /** POST takes `stateRequest` and returns `statePage`, or 409 if the server is not on hold. */
   state: '/grevy/import/state',
 } as const;
 
-/** RELEASING: the import takes nothing more and cannot be aborted. */
+/** The reason why the server is on hold. In RELEASING, the import accepts no more entries and cannot be aborted. */
 const holdKind = choice('NONE', 'IMPORT', 'RELEASING', 'EXPORT');
 
-/** Only while the server is on hold: no timer fires, no job is handed out, and commands are rejected. */
+/**
+ * The purpose of the server's hold, absent without a hold. During a hold, no timer fires, no job is activated, and commands are
+ * rejected.
+ */
 export const holdPurpose = optional(choice<HoldPurpose>('IMPORT', 'EXPORT'));
 
 export type HoldPurpose = 'IMPORT' | 'EXPORT';
@@ -56,22 +74,22 @@ export type Hold = Result<typeof hold>;
 const partitionImportStatus = object({
   partitionId: integer,
   hold: holdKind,
-  /** Of the running import, or of the one that was released; otherwise null. */
+  /** The bundle ID of the running or released import, or null if there is no such import. */
   bundleId: nullable(text),
   /** Whether the partition has had no definition, instance or message since its start, a purge or an abort. */
   isEmpty: flag,
   /** Whether no command is waiting here or is on its way to another partition. */
   isAtRest: flag,
-  /** Of the last record on the log. */
+  /** The position of the last record in the log. */
   position: int64,
   highestKey: key,
-  /** What the running or released import has stored. Every partition has all resources. */
+  /** The number of resources that the running or released import has stored. Every partition stores all resources. */
   resources: integer,
   hierarchies: integer,
   messages: integer,
   /** Hierarchies of which the last part has not arrived. */
   incompleteHierarchies: integer,
-  /** An export does not move them. */
+  /** The number of unfinished batch operations, which an export does not include. */
   unfinishedBatchOperations: integer,
 });
 
@@ -79,7 +97,7 @@ export const importStatus = object({
   partitions: listOf(partitionImportStatus),
   /** The number of partitions over which correlation keys and business ids are hashed. */
   routingPartitionCount: integer,
-  /** The settings that a dry run needs. */
+  /** This and the following fields are the server settings that a dry run of an import needs. */
   enforcesUniqueBusinessIds: flag,
   runsUserTasksAsJobs: flag,
   allowsStraightThroughLoops: flag,
@@ -90,9 +108,9 @@ export type ImportStatus = Result<typeof importStatus>;
 
 export const importBeginning = object(
   {
-    /** Any text that tells this bundle from others, such as the checksum of its manifest. */
+    /** Any text that uniquely identifies the bundle, such as the checksum of its manifest. */
     bundleId: text,
-    /** One for each partition of the source. No entry may have a key with a higher counter than all of these. */
+    /** The highest key of each source partition. No entry may have a key whose counter exceeds the counters of all these keys. */
     highestKeys: listOf(key, MAX_IMPORT_ITEMS),
   },
   'refused',
@@ -116,17 +134,20 @@ export function entryOf<V extends Variants>(entries: V): Schema<VariantOf<V>> {
   };
 }
 
-/** In any order, but after the cluster variables that the start events of a process read. */
+/**
+ * A request with resources. Their order is free, except that a process must follow the cluster variables that its start events
+ * read.
+ */
 export const importedResources = object(
   { bundleId: text, entries: listOf(entryOf(RESOURCE_ENTRIES), MAX_IMPORT_ITEMS) },
   'refused',
 );
 
-/** The parts of a hierarchy are sent in order, and must be cut alike when they are sent again. */
+/** One part of an instance hierarchy. The parts are sent in order, and a retry must split the hierarchy in the same way. */
 const hierarchyPart = object(
   {
     rootKey: key,
-    /** From 1. */
+    /** The number of this part, starting at 1. */
     part: optional(integer, 1),
     partCount: optional(integer, 1),
     entries: listOf(entryOf(INSTANCE_ENTRIES), MAX_REQUEST_ITEMS),
@@ -134,13 +155,13 @@ const hierarchyPart = object(
   'refused',
 );
 
-/** After the resources. The hierarchies may belong to any partitions. */
+/** A request with instances, which is sent after the resources. Its hierarchies may belong to different partitions. */
 export const importedInstances = object(
   { bundleId: text, hierarchies: listOf(hierarchyPart, MAX_IMPORT_ITEMS) },
   'refused',
 );
 
-/** After the instances, because a start lock needs its instance. */
+/** A request with messages. It is sent after the instances, because the lock of a message start event refers to an instance. */
 export const importedMessages = object(
   { bundleId: text, entries: listOf(entryOf(MESSAGE_ENTRIES), MAX_IMPORT_ITEMS) },
   'refused',
@@ -152,7 +173,7 @@ const finding = object({ kind: text, verdict: choice(...FINDING_VERDICTS), reaso
 export const importResults = object({
   items: listOf(
     object({
-      /** STORED: a part before the last. UNCHANGED: the same content had been imported before. */
+      /** STORED means that a part other than the last was accepted. UNCHANGED means that the same content was imported before. */
       outcome: choice('IMPORTED', 'STORED', 'UNCHANGED', 'REJECTED'),
       findings: listOf(finding),
     }),
@@ -168,14 +189,17 @@ export const stateRequest = object(
     partitionId: optional(integer, 1),
     /** The `endCursor` of the page before. */
     after: optional(text, ''),
-    /** Only these hierarchies of the partition; the page leaves out those that do not exist. Without it all, ascending by root key. */
+    /**
+     * Limits the page to these hierarchies, skipping those that do not exist. By default, all hierarchies of the partition are
+     * listed in ascending order of root key.
+     */
     rootKeys: optional(listOf(key, MAX_IMPORT_ITEMS), []),
   },
   'refused',
 );
 
 export const statePage = object({
-  /** Of the sections RESOURCES and MESSAGES. */
+  /** The entries of the section RESOURCES or MESSAGES. */
   entries: listOf(anyJson),
   hierarchies: listOf(
     object({
@@ -183,7 +207,7 @@ export const statePage = object({
       bpmnProcessId: text,
       tenantId: text,
       entries: listOf(anyJson),
-      /** Such as `banned-instance` and `not-at-rest`; they come with the first entries of the hierarchy. */
+      /** The findings about the hierarchy, such as `banned-instance` and `not-at-rest`. They are sent with its first entries. */
       findings: listOf(finding),
       /** False if the next page has further entries of this hierarchy. */
       isComplete: flag,

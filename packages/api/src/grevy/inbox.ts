@@ -10,7 +10,7 @@ const inboxView = choice('mine', 'groups', 'later', 'done', 'all');
 
 export type InboxView = Read<typeof inboxView>;
 
-/** By `urgency`, overdue tasks come first, and then the order is that of `priority`. */
+/** The sort orders of an inbox. `urgency` puts overdue tasks first, and then sorts like `priority`. */
 const inboxSort = choice('urgency', 'dueDate', 'newest', 'oldest', 'priority');
 
 export type InboxSort = Read<typeof inboxSort>;
@@ -18,7 +18,7 @@ export type InboxSort = Read<typeof inboxSort>;
 const inboxFilter = object(
   {
     processDefinitionId: optional(text),
-    /** The ID of the element for a task without a name. */
+    /** The name of the task. For a task without a name, the element ID is compared. */
     taskName: optional(text),
     candidateGroup: optional(text),
     hasCandidateGroup: optional(flag),
@@ -37,13 +37,16 @@ export type InboxFilter = Partial<Read<typeof inboxFilter>>;
 export const inboxRequest = object(
   {
     view: optional(inboxView, 'mine'),
-    /** Whose inbox it is. Like every filter, it does not decide what the caller may see. */
+    /** The user whose inbox is requested. This only filters the tasks, and does not affect what the caller may see. */
     username: text,
     groups: optional(listOf(text, MAX_FILTER_CONDITIONS), []),
     /** Words in the name of the task, of its process or of its case. */
     search: optional(searchText, ''),
     filter: optional(inboxFilter),
-    /** Without it, `later` is in the order of follow-up dates, `done` has the last completed first, and the others go by urgency. */
+    /**
+     * The sort order. By default, the view `later` is sorted by follow-up date, `done` by latest completion, and the other views
+     * by urgency.
+     */
     sort: optional(inboxSort),
     /** How many tasks to skip. */
     from: optional(integer, 0),
@@ -65,11 +68,11 @@ export type InboxCount = Result<typeof inboxCount>;
 export const inbox = object({
   items: listOf(inboxItem),
   hasMore: flag,
-  /** False if `search` has not read all tasks of the view. */
+  /** False if the text search did not cover all tasks of the view. */
   isSearchComplete: flag,
-  /** Of the tasks on all pages of this request. */
+  /** The number of matching tasks across all pages. */
   total: inboxCount,
-  /** Of all tasks in these views, whatever is searched or filtered for. */
+  /** The number of tasks in each view, regardless of the search and the filter. */
   counts: object({ mine: inboxCount, groups: inboxCount, later: inboxCount }),
 });
 

@@ -13,29 +13,32 @@ export const incidentGroup = object({
   elementId: text,
   elementName: text,
   errorType: text,
-  /** Without stack frames; with `#` for numbers, ids and dates, and `…` for quoted text and addresses. */
+  /** The error message without stack frames, with `#` for numbers, ids and dates, and `…` for quoted text and addresses. */
   cause: text,
-  /** For filters; the same in all versions of the process. Null if it would give away the value of a masked variable. */
+  /**
+   * The ID of the cause for use in filters, which is the same in all versions of the process. It is null if it would reveal a
+   * masked variable.
+   */
   causeId: nullable(text),
-  /** The newest message as it was. */
+  /** The unmodified error message of the newest incident. */
   errorMessage: text,
-  /** Whether all have this very message. */
+  /** Whether all incidents of the group have exactly this message. */
   hasOneMessage: flag,
   activeIncidents: int64,
-  /** The instances that have them; one may have several. */
+  /** The number of instances with these incidents. An instance may have several incidents. */
   activeInstances: int64,
-  /** Those of the incidents that are recent. */
+  /** The number of the group's incidents that are recent. */
   recentIncidents: int64,
-  /** Of the oldest and of the newest incident that is still active. */
+  /** The creation date of the oldest active incident. `lastDate` is that of the newest. */
   firstDate: date,
   lastDate: date,
-  /** The instance with the newest one. */
+  /** The instance that has the newest incident. */
   processInstanceKey: key,
 });
 
 export type IncidentGroup = Result<typeof incidentGroup>;
 
-/** Hours without incidents are left out. */
+/** The number of incidents created in one hour. Hours without incidents have no entry. */
 export const incidentTrendEntry = object({
   hour: date,
   created: int64,

@@ -7,14 +7,17 @@ import { actor } from './actor.js';
 import { restartPoint } from './restart.js';
 
 const eventVariable = object({
-  /** If only parts of an object or a list were changed, each is listed with its path, as in `customer.country` or `items[2].qty`. */
+  /**
+   * The name of the variable. If only parts of an object or a list were changed, each part is listed by its path, as in
+   * `customer.country` or `items[2].qty`.
+   */
   name: text,
   /** JSON text. */
   value: text,
   isTruncated: flag,
   /** True if the variable or the field was removed. Its `value` is then `null`. */
   isRemoved: optional(flag),
-  /** Only for a variable that somebody has overwritten by hand. */
+  /** The previous value. It is set only for a variable that was overwritten manually. */
   former: nullable(object({ name: text, value: text, isTruncated: flag })),
 });
 
@@ -26,7 +29,7 @@ const eventScope = object({ name: text, item: nullable(integer) });
 export type EventScope = Result<typeof eventScope>;
 
 const instanceEvent = object({
-  /** Unique, and the cursor for the events before this one. */
+  /** The unique ID of the event, which also serves as the cursor for earlier events. */
   id: text,
   kind: choice(
     'INSTANCE_STARTED',
@@ -60,36 +63,38 @@ const instanceEvent = object({
     'JOB_TIMED_OUT',
     'VARIABLES_WRITTEN',
   ),
-  /** Null if the history does not have it. */
+  /** The date of the event, or null if the history does not have the date. */
   date: nullable(date),
-  /** The instance of the request, or one that it has called. */
+  /** The key of the requested instance, or of an instance that it has called. */
   processInstanceKey: key,
   /** The process that the instance ran at the time of a start or a migration. */
   processName: text,
-  /** Only for a start and for the target of a migration, if the audit log has it. */
+  /**
+   * The process version. It is set only for a start and for the target of a migration, and only if the audit log has the version.
+   */
   version: nullable(integer),
   /** The element of the event. The start and the end of an instance name its start event and its end event. */
   element: nullable(object({ id: text, name: text, type: text, item: nullable(integer) })),
-  /** The outermost first. */
+  /** The scopes around the event, outermost first. */
   scopes: listOf(eventScope),
-  /** Only for `MODIFIED` and for a restart: the elements that were activated, if the history has them. */
+  /** The activated elements, if the history has them. They are set only for `MODIFIED` and for a restart. */
   targets: optional(listOf(object({ id: text, name: text }))),
-  /** Only for the start of an instance that takes the place of an ended one. */
+  /** The origin of a restart. It is set only on the start event of an instance that replaces an ended instance. */
   restart: optional(object({ sourceProcessInstanceKey: key, from: restartPoint })),
   /**
-   * The person or client who acted, or who sent a message or a signal. Null if the process has acted by itself, or if the history
-   * does not say who has.
+   * The person or client who acted, or who sent a message or a signal. It is null if the process acted by itself, or if the
+   * history has no actor.
    */
   actor: nullable(actor),
   isBatchOperation: flag,
-  /** A user, or for `TASK_ASSIGNED_TO_GROUP` a group. */
+  /** The assigned user, or the assigned group for `TASK_ASSIGNED_TO_GROUP`. */
   assignee: nullable(text),
   messageName: nullable(text),
   signalName: nullable(text),
   errorCode: nullable(text),
   /** The first line of an error message, the description in the audit log, or why a message was missed or an outcome is unknown. */
   text: nullable(text),
-  /** How often the job had failed by then. */
+  /** The number of the job's failures up to this event. */
   failures: nullable(integer),
   /** The variables that have changed with the event. Only `allSteps` lists inputs, and the copies of a called instance. */
   variables: listOf(eventVariable),
@@ -101,9 +106,9 @@ export type InstanceEvent = Result<typeof instanceEvent>;
 export const instanceEvents = object({
   /** The latest events, the oldest first. */
   items: listOf(instanceEvent),
-  /** Pass it as `before` to get the earlier events. Null if there are none. */
+  /** The cursor to pass as `before` to get the earlier events, or null if there are no earlier events. */
   earlierCursor: nullable(text),
-  /** Why no page has some of the events. */
+  /** The reasons why some events are missing from all pages. */
   omissions: listOf(
     choice('BEFORE_HISTORY', 'GAP', 'REMOVED', 'NOT_PERMITTED', 'TOO_MANY_CALLS', 'PARTITION_UNAVAILABLE'),
   ),

@@ -15,17 +15,17 @@ export type StepKind =
   | 'VARIABLE_SET';
 
 export const instanceStep = object({
-  /** Of the record; several things can happen in one. */
+  /** The position of the step's record. Several steps can share one record. */
   position: int64,
-  /** Null where only the order is known. */
+  /** The date of the step, or null if only its order is known. */
   date: nullable(date),
   kind: typedAs<StepKind>(text),
-  /** Null for what concerns the process instance itself. */
+  /** Null if the step concerns the process instance itself. */
   elementInstanceKey: nullable(key),
   elementId: nullable(text),
   /** Name of the element or of the variable, or the message of the incident or failure. */
   text,
-  /** Of a job that has failed; else null. */
+  /** The remaining retries of a failed job. It is null for other kinds of steps. */
   retriesLeft: nullable(integer),
 });
 
@@ -33,7 +33,7 @@ export type InstanceStep = Result<typeof instanceStep>;
 
 export const instanceSteps = object({
   steps: listOf(instanceStep),
-  /** There are more steps than a result holds. */
+  /** Whether steps were left out because the result reached its size limit. */
   isIncomplete: flag,
   /** The username, if a person has started the instance. */
   startedBy: optional(text),
@@ -43,19 +43,19 @@ export type InstanceSteps = Result<typeof instanceSteps>;
 
 export const historyEntry = object({
   elementInstanceKey: key,
-  /** The element instance that it is directly in; null in the process instance itself. */
+  /** The key of the parent element instance, or null if the parent is the process instance. */
   scopeKey: nullable(key),
   elementId: text,
   elementName: text,
   type: text,
   state: text,
-  /** It ended in a gap of the history; its state is `TERMINATED`. */
+  /** Whether the element ended during a gap in the history. Its state is then reported as `TERMINATED`. */
   isOutcomeUnknown: flag,
   hasIncident: flag,
-  /** Null if it began before the history that is kept. */
+  /** Null if the element started before the beginning of the retained history. */
   startDate: nullable(date),
   endDate: nullable(date),
-  /** Whether it has entries of its own. */
+  /** Whether the element instance has child entries. */
   hasChildren: flag,
   calledProcessInstanceKey: nullable(key),
 });
@@ -78,7 +78,7 @@ export const instanceAt = object({
   variables: listOf(object({ variableKey: key, scopeKey: key, name: text, value: text })),
   /** Positions at which something in the instance has changed, ascending: the steps of a time slider. */
   positions: listOf(int64),
-  /** There are more elements, variables or positions than a result holds. */
+  /** Whether elements, variables or positions were left out because the result reached its size limit. */
   isIncomplete: flag,
 });
 
@@ -90,11 +90,11 @@ export const variableChange = object({
   /** Only the beginning of the value was kept, or is shown here. */
   isTruncated: flag,
   date,
-  /** Of the record that has set it. */
+  /** The position of the record that set the value. */
   position: int64,
-  /** Null if nobody knows: older versions did not note it. */
+  /** The actor who set the value, or null if an older version did not record the actor. */
   changedBy: nullable(actor),
-  /** The job with which the value came; null if it came in another way. */
+  /** The key of the job that set the value, or null if no job set it. */
   jobKey: nullable(key),
   jobType: nullable(text),
 });

@@ -28,7 +28,7 @@ export const caseSearch = object({
 
 export type CaseSearch = Result<typeof caseSearch>;
 
-/** Where an instance has a word that was searched for. */
+/** A value of an instance that contains a searched word. */
 export interface ValueMatch {
   /** A variable or a field such as `customer.name`, or else `business ID` or `tag`. */
   readonly name: string;
@@ -36,7 +36,7 @@ export interface ValueMatch {
   readonly text: string;
 }
 
-/** How a search for parts of values went. */
+/** The result of a substring search in the values of instances. */
 export const valueSearch = object({
   searchedInstances: integer,
   /** The matching values of the instances on this page. */

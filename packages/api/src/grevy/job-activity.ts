@@ -6,12 +6,15 @@ import { nullable } from '../schema/schema.js';
 
 export const jobActivity = object({
   type: text,
-  /** One count for each minute, up to the current one. A job may fail several times. */
+  /**
+   * The number of completed jobs in each minute, up to the current minute. `failed` counts failures likewise, and a job may fail
+   * several times.
+   */
   completed: listOf(int64),
   failed: listOf(int64),
   /** When the first backoff ends. */
   nextRetryDate: nullable(date),
-  /** By name. A worker with active jobs that neither polls nor streams is either full or dead. */
+  /** The workers, ordered by name. A worker that has active jobs but neither polls nor streams is either at capacity or dead. */
   workers: listOf(object({ name: text, activeJobs: int64, isPolling: flag, isStreaming: flag })),
 });
 

@@ -25,7 +25,7 @@ export const jobPolicyRequest = object(
       object({ initialDelayMs: decimal, factor: optional(decimal), maxDelayMs: optional(decimal) }),
     ),
     maxTimeouts: optional(integer),
-    /** If it is left out, a paused policy stays paused. */
+    /** Whether the policy pauses its jobs. If the field is omitted, a paused policy stays paused. */
     paused: optional(flag),
     maxActive: optional(integer),
     rate: optional(rate),

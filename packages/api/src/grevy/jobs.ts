@@ -7,21 +7,24 @@ import { jobPolicy } from './job-policies.js';
 
 export const jobTypeStatus = object({
   type: text,
-  /** Jobs that a worker could take, or could after their pause. */
+  /** The number of jobs that are activatable or in a backoff. */
   waiting: int64,
   activated: int64,
   /** Jobs without retries. */
   failed: int64,
-  /** Since when the oldest waiting job has been there; null if none waits. */
+  /** The date since which the oldest waiting job has waited, or null if no job waits. */
   oldestWaitingDate: nullable(date),
-  /** When a worker took jobs of this type last; null if none did. */
+  /** When a worker last activated jobs of this type, or null if no worker has. */
   lastActivationDate: nullable(date),
-  /** Where the oldest waiting job is, or any open one if none waits: most types belong to a single element. */
+  /**
+   * The process of the oldest waiting job, or of any open job if none waits. One example suffices, because most job types belong
+   * to a single element.
+   */
   processDefinitionId: text,
   processDefinitionName: nullable(text),
   elementId: text,
   elementName: text,
-  /** Of that job. A server of 1.0.0 does not send it. */
+  /** The tenant of the job that `processDefinitionId` and `elementId` describe. A server of 1.0.0 does not send it. */
   tenantId: optional(text),
 });
 
@@ -32,7 +35,9 @@ export const jobBacklog = object({
   reason: typedAs<'WORKER' | 'BACKOFF' | 'PAUSE' | 'LIMIT' | 'RATE'>(text),
   /** The policy with the pause, the limit or the rate. */
   policy: nullable(jobPolicy),
-  /** Whether the policy allows no activation now. If it does allow some, these jobs come after those. */
+  /**
+   * Whether the policy currently allows no activation. If it allows some, these jobs are queued behind the jobs that it allows.
+   */
   isExhausted: flag,
   count: int64,
   /** Null for a backoff, and for jobs at the head of a queue whose age is caused by a policy. */
@@ -45,11 +50,11 @@ export const jobType = object({
   ...jobTypeStatus.fields,
   /** The waiting jobs by the reason for which they wait. */
   backlog: listOf(jobBacklog),
-  /** Open job streams, which `workers` does not list. */
+  /** The number of open job streams, which `workers` does not list. */
   streams: integer,
-  /** A type with a similar name that workers ask for, while none asks for this one. */
+  /** A job type with a similar name that workers poll for while no worker polls for this type. */
   similarType: nullable(text),
-  /** How many workers ask for that type. */
+  /** The number of workers that poll for `similarType`. */
   similarWorkers: integer,
   workers: listOf(object({ name: text, lastAskedDate: date, waitsUntilDate: date })),
   /** The waiting jobs that are outside the permissions or the tenants of the workers, by process. */
@@ -74,12 +79,12 @@ export type Worker = JobType['workers'][number];
 
 export const jobFailure = object({
   date,
-  /** Of the record. */
+  /** The position of the failure's record. */
   position: int64,
-  /** Null for one without a name. */
+  /** The name of the worker, or null if it has no name. */
   worker: nullable(text),
   retriesLeft: integer,
-  /** Its beginning. */
+  /** The beginning of the error message. */
   errorMessage: text,
 });
 

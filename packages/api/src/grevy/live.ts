@@ -25,7 +25,10 @@ const updatePermissions = object({
   instancesOf: listOf(text),
 });
 
-/** Where one permission holds: for these IDs or `*`, and for the user tasks that name the user in one of these properties. */
+/**
+ * The extent of one permission. It applies to `resourceIds` (`*` for all), and to the user tasks that name the user in one of
+ * `properties`.
+ */
 const grantedPermission = object({
   resourceType: typedAs<ResourceType>(text),
   permissionType: typedAs<PermissionType>(text),
@@ -37,36 +40,45 @@ export const serverHealth = object({
   /** The partitions that have a leader. */
   partitions: listOf(partitionStatus),
   partitionsCount: integer,
-  /** Only while members of the cluster send no heartbeats. */
+  /** The cluster members that send no heartbeats. The field is absent if there are none. */
   downBrokerIds: optional(listOf(integer)),
-  /** Only while history is missing that retention would still keep, and nobody has accepted the loss. */
+  /**
+   * The periods of lost history. The field is present only while the retention would still keep that history and the loss has not
+   * been accepted.
+   */
   missingHistory: optional(listOf(missingHistory)),
   disk: nullable(object({ freeBytes: int64, neededBytes: int64 })),
   isReadOnly: flag,
-  /** Whether the monitor offers Play. */
+  /** Whether the monitor offers its Play feature. */
   hasPlay: flag,
   /** Whether variables are masked. If not, `(hidden)` is ordinary text. */
   hasMasks: flag,
-  /** Null where nobody needs to sign in. `groups` has ids and names, since a task may name a group by either. */
+  /**
+   * The signed-in user, or null if the server requires no sign-in. `groups` has both ids and names, since a task may name a group
+   * by either.
+   */
   user: nullable(
     object({
       name: text,
-      /** The stored name of the user, or the one in the token; else the same as `name`. */
+      /** The user's stored name, or the name in the token. It falls back to `name`. */
       displayName: text,
       role: typedAs<'viewer' | 'operator' | 'admin'>(text),
       groups: listOf(text),
       /** The tenants that a command of this user may name. Without multi-tenancy, that is the default one. */
       tenantIds: listOf(text),
       mayUpdate: updatePermissions,
-      /** Whether this server has stored their password, and takes changes. */
+      /** Whether this server stores the user's password and accepts changes to it. */
       canChangePassword: flag,
-      /** Null where permissions are not checked. */
+      /** The user's permissions, or null if the server does not check permissions. */
       permissions: nullable(listOf(grantedPermission)),
-      /** The processes, or `*`, whose instances they may repair through the ready role `support`. Absent without it. */
+      /**
+       * The IDs of the processes, or `*`, whose instances the user may repair through the ready role `support`. The field is
+       * absent without that role.
+       */
       repairedProcessIds: optional(listOf(text)),
     }),
   ),
-  /** The pages demand so many characters of a new password. */
+  /** The minimum length that the web pages require of a new password. */
   minPasswordLength: integer,
 });
 
@@ -78,25 +90,25 @@ export type SignedInUser = NonNullable<ServerHealth['user']>;
 export interface Change {
   readonly processInstanceKeys: readonly string[];
   readonly processDefinitionKeys: readonly string[];
-  /** Whether the definition of everything that has changed is named, even if not all instances are. */
+  /** Whether `processDefinitionKeys` is complete, even if `processInstanceKeys` is not. */
   readonly hasAllDefinitions: boolean;
-  /** Any instance may have changed. */
+  /** Whether the list of instances is incomplete, so that any instance may have changed. */
   readonly isIncomplete: boolean;
 }
 
 export const batchedQuery = object({
   method: choice('GET', 'POST'),
-  /** Below `/v2`, with its query. */
+  /** The path below `/v2`, including its query string. */
   path: text,
-  /** JSON, as it would be sent alone. */
+  /** The JSON body that the query would have as a separate request. */
   body: optional(content, ''),
 });
 
 export const batchedResponse = object({
-  /** 202 if the query has to be sent alone. */
+  /** The HTTP status of the query. 202 means that the query has to be sent as a separate request. */
   status: integer,
   answer: optional(document),
-  /** Why there is none. */
+  /** The reason why `answer` is absent. */
   detail: optional(text),
 });
 

@@ -1,4 +1,4 @@
-/** Messages beside the subscriptions that wait for them, with the reasons why they have missed each other. */
+/** The overview of messages and message subscriptions, with the reasons why they were not correlated. */
 import type { NearMiss, SentMessage, Subscription } from '../messages/near-misses.js';
 import { listOf, object } from '../schema/composites.js';
 import { typedAs } from '../schema/result.js';
@@ -10,7 +10,7 @@ export const MESSAGE_STATES = ['CORRELATED', 'BUFFERED', 'EXPIRED', 'REJECTED'] 
 export type MessageState = (typeof MESSAGE_STATES)[number];
 
 export interface ListedMessage extends SentMessage {
-  /** Null for a rejected one. */
+  /** Null if the message was rejected. */
   readonly messageKey: string | null;
   /** Empty if the sender gave none. */
   readonly messageId: string;
@@ -21,13 +21,15 @@ interface WithNearMisses {
   readonly nearMisses: readonly NearMiss<ListedMessage>[];
 }
 
-/** Both lists have the newest first. */
+/** The messages and the subscriptions, each listed newest first. */
 export interface MessageOverview {
   readonly messages: readonly (ListedMessage & WithNearMisses)[];
   readonly subscriptions: readonly (Subscription & WithNearMisses)[];
   readonly hasMoreMessages: boolean;
   readonly hasMoreSubscriptions: boolean;
-  /** Present if the caller may not read messages, so that the list of them is empty and no near miss is found. */
+  /**
+   * The permission that the caller lacks to read messages. If it is present, `messages` is empty and no near misses are reported.
+   */
   readonly missingPermission?: string;
 }
 

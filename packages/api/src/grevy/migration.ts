@@ -21,9 +21,9 @@ const planFields = {
     listOf(object({ sourceElementId: text, targetElementId: optional(text, '') })),
     [],
   ),
-  /** Catch events of the target that are to wait for what the target says, although they are mapped. */
+  /** The catch events of the target that subscribe again as the target model defines, even though they are mapped. */
   resubscribeElementIds: optional(listOf(text), []),
-  /** Elements of the target whose jobs are created anew if anything about them differs. */
+  /** The elements of the target whose jobs are recreated if the target defines them differently in any way. */
   recreateJobElementIds: optional(listOf(text)),
   /** User tasks of the target whose open tasks get the target's form. */
   replaceFormElementIds: optional(listOf(text), []),
@@ -33,7 +33,7 @@ const planFields = {
 
 export const automaticMigration = object({
   ...planFields,
-  /** From a dry run. The migration is rejected if the instance has moved on since then. */
+  /** The fingerprint that a dry run returned. The migration is rejected if the instance has advanced since that dry run. */
   fingerprint: optional(text),
 });
 
@@ -51,9 +51,9 @@ const instanceFields = {
 /** The instances that the engine would reject for one reason. */
 const migrationRejection = object({ reason: text, ...instanceFields });
 
-/** The instances in which a mapped catch event goes on waiting for something else than the target says. */
+/** The instances in which a mapped catch event keeps a subscription that differs from the target model. */
 const changedEvent = object({
-  /** In the target. */
+  /** The ID of the element in the target process. */
   elementId: text,
   property: choice(...CHANGED_EVENT_PROPERTIES),
   kept: text,
@@ -61,17 +61,20 @@ const changedEvent = object({
   ...instanceFields,
 });
 
-/** The instances in which a job keeps another type than the target gives it. */
+/** The instances in which a job keeps a type that differs from the type in the target model. */
 const changedJob = object({ elementId: text, kept: text, target: text, ...instanceFields });
 
-/** The instances in which an element or an event keeps something that the target declares otherwise. */
+/** The instances in which an element or an event keeps a property value that differs from the target model. */
 const keptProperty = object({
-  /** In the target. */
+  /** The ID of the element in the target process. */
   elementId: text,
   property: choice(...KEPT_PROPERTIES),
   /** The name of the header, the input or another property of which an element has several. */
   name: text,
-  /** Empty if the model lacks the property, and `…` if the text is withheld. */
+  /**
+   * The value that the instances keep. Like `target`, it is empty if the model lacks the property, and `…` if the text is
+   * withheld.
+   */
   kept: text,
   target: text,
   remedy: choice(...MIGRATION_REMEDIES),
@@ -79,10 +82,13 @@ const keptProperty = object({
   ...instanceFields,
 });
 
-/** The instances that lack a variable which the target reads ahead of them, but writes only in steps that they have passed. */
+/**
+ * The instances that lack a variable which the target reads in a later step, but writes only in steps that the instances have
+ * already passed.
+ */
 const missingVariable = object({
   name: text,
-  /** The ids of one such pair of elements in the target. */
+  /** The ID of a target element that writes the variable. `readBy` is the ID of an element that reads it. */
   writtenBy: text,
   readBy: text,
   ...instanceFields,
@@ -101,16 +107,22 @@ const keptModel = object({
   ...instanceFields,
 });
 
-/** The instances whose tokens do not fit the target. All ids are those of the target. */
+/** The instances whose tokens do not fit the target model. All element IDs refer to the target. */
 const tokenConflict = object({
   kind: choice(...TOKEN_CONFLICTS),
-  /** The join, one of the unjoined tokens, the step, or the process that is too large to be checked. */
+  /**
+   * Depending on `kind`, this is the join, one of the unjoined tokens, the repeated or skipped step, or the process that is too
+   * large to check.
+   */
   elementId: text,
   /** The end of the branch that gets no token, or the other unjoined token. */
   otherElementId: text,
   /** The first steps that both of the unjoined tokens would run. */
   repeatedIds: listOf(text),
-  /** A modification after the migration that leaves no conflict of tokens. Both are empty if none was found. */
+  /**
+   * The elements to activate after the migration to resolve all token conflicts. This list and `terminateIds` are empty if no
+   * such modification was found.
+   */
   activateIds: listOf(text),
   terminateIds: listOf(text),
   ...instanceFields,
@@ -124,21 +136,21 @@ const conflict = object({ id: text, message: text, count: integer });
 
 const reportFields = {
   tokenConflicts: listOf(tokenConflict),
-  /** During a rolling upgrade, no tokens are checked. */
+  /** The number of instances whose tokens were not checked, which happens during a rolling upgrade. */
   instancesWithUncheckedTokens: integer,
   keptProperties: listOf(keptProperty),
-  /** During a rolling upgrade, only events and job types are compared. */
+  /** The number of instances for which only events and job types were compared, which happens during a rolling upgrade. */
   partlyComparedInstances: integer,
   /** During a rolling upgrade, this list is empty. */
   immediateEvents: listOf(immediateEvent),
-  /** These two lists are the part of `keptProperties` that earlier releases have reported. */
+  /** `changedEvents` and `changedJobs` repeat the part of `keptProperties` that earlier releases reported. */
   changedEvents: listOf(changedEvent),
   changedJobs: listOf(changedJob),
 };
 
 export const migrationResult = object(reportFields);
 
-/** The kept properties are those of a dry run of the first instances. */
+/** The result of starting a batch migration. Its kept properties come from a dry run of the first instances. */
 export const batchMigrationResult = object({
   ...batchOperationCreatedFields,
   ...reportFields,
@@ -147,12 +159,12 @@ export const batchMigrationResult = object({
 export const migrationDryRun = object({
   checked: integer,
   migratable: integer,
-  /** The most frequent first. */
+  /** The rejections grouped by reason, most frequent first. */
   rejections: listOf(migrationRejection),
   ...reportFields,
   missingVariables: listOf(missingVariable),
   keptModels: listOf(keptModel),
-  /** How many of the migratable instances `missingVariables` and `keptModels` say nothing about. */
+  /** The number of migratable instances that were not checked for `missingVariables` and `keptModels`. */
   instancesWithUncheckedVariables: integer,
   uncheckedVariableReasons: listOf(text),
   conflicts: listOf(conflict),
@@ -184,7 +196,7 @@ export function groupedByReason(rejections: readonly MigrationRejection[]): read
   return grouped(rejections, ({ reason }) => reason);
 }
 
-/** The engine's report about one instance. */
+/** Converts the engine's report about one instance into a migration result. */
 export function resultOfReport(processInstanceKey: string, report: MigrationReport): MigrationResult {
   const counted = <Entry>(entry: Entry) => ({
     ...entry,
@@ -204,7 +216,7 @@ export function resultOfReport(processInstanceKey: string, report: MigrationRepo
   ]);
 }
 
-/** One entry for each change, the most frequent first. The results of an older server lack some lists. */
+/** Merges results into one entry per change, most frequent first. The results of an older server lack some lists. */
 export function groupedByChange(results: readonly Partial<MigrationResult>[]): MigrationResult {
   const events = results.flatMap(({ changedEvents = [] }) => changedEvents);
   const jobs = results.flatMap(({ changedJobs = [] }) => changedJobs);
@@ -232,7 +244,10 @@ export function groupedByChange(results: readonly Partial<MigrationResult>[]): M
   };
 }
 
-/** A server of 1.4 reports only events and job types, and does not name the element that a new correlation key has to restart. */
+/**
+ * Returns the kept properties of a result. For a server of 1.4 they are derived from its changed events and job types, which do
+ * not name the element to restart for a new correlation key.
+ */
 function keptPropertiesOf({
   keptProperties,
   changedEvents = [],

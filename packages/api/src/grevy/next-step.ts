@@ -11,9 +11,14 @@ import { waitState } from './wait-states.js';
 export const nextStepRequest = object(
   {
     elementIds: optional(listOf(text, MAX_NAMES_OF_STEP_WAIT), []),
-    /** Only the named elements and the instance's end count, and a named user task only while it can be completed. */
+    /**
+     * If true, only the elements in `elementIds` or the instance's end finish the wait. A named user task does so only while it
+     * can be completed.
+     */
     onlyNamed: optional(flag),
-    /** The key of the previous task or element instance. Neither that task nor an element that was reached until then counts. */
+    /**
+     * The key of the previous task or element instance. The wait ignores that task and all elements that were reached until then.
+     */
     afterKey: optional(key),
     fetchVariables: optional(listOf(text, MAX_NAMES_OF_STEP_WAIT), []),
     requestTimeout: optional(integer, DEFAULT_STEP_WAIT_MS),
@@ -24,7 +29,7 @@ export const nextStepRequest = object(
 export type NextStepRequest = Read<typeof nextStepRequest> & { readonly processInstanceKey: string };
 
 export const nextStep = object({
-  /** The first that applies. `ENDED` stands for an end that is in missing history. */
+  /** The first status in this list that applies. `ENDED` means that the instance ended during a gap in the history. */
   status: choice('COMPLETED', 'TERMINATED', 'ENDED', 'USER_TASK', 'INCIDENT', 'ELEMENT', 'TIMEOUT'),
   userTasks: listOf(userTaskResource.searchResult),
   incidents: listOf(incidentResource.searchResult),

@@ -1,4 +1,6 @@
-/** The directory of people: the stored names of users and groups, and those to whom a task can be handed over (ADR 205). */
+/**
+ * The directory of people: the stored names of users and groups, and the recipients to whom a task can be reassigned (ADR 205).
+ */
 import { MAX_DIRECTORY_IDS, MAX_REASSIGNED_TASKS } from '../limits.js';
 import { listOf, object } from '../schema/composites.js';
 import type { Result } from '../schema/result.js';
@@ -18,7 +20,7 @@ export type NamesRequest = Read<typeof namesRequest>;
 
 const storedName = object({ id: text, name: text });
 
-/** An ID without a stored name is left out, and so is one that the caller may not know. */
+/** The stored names of users and groups. An ID is left out if it has no stored name or if the caller may not see it. */
 export const storedNames = object({ users: listOf(storedName), groups: listOf(storedName) });
 
 export type StoredNames = Result<typeof storedNames>;
@@ -44,7 +46,10 @@ const person = object({
   /** Only the groups and tenants that the caller may read. */
   groupIds: listOf(text),
   tenantIds: listOf(text),
-  /** Of the sign-in at a provider that wrote the entry. A later one that changes nothing is not always written. */
+  /**
+   * The date of the sign-in at an identity provider that wrote this entry. A later sign-in that changes nothing is not always
+   * recorded.
+   */
   signInDate: nullable(date),
   /** Null unless the person is marked as having left. */
   departureDate: nullable(date),
@@ -58,7 +63,7 @@ export type ListedPeople = Result<typeof listedPeople>;
 
 export const recipientsRequest = object(
   {
-    /** The tasks that are to be handed over. */
+    /** The tasks that are to be reassigned. */
     userTaskKeys: listOf(key, MAX_REASSIGNED_TASKS),
     /** Words that occur in the name or in the ID. */
     search: optional(searchText, ''),
@@ -79,7 +84,7 @@ export type Recipient = Result<typeof recipient>;
 export const recipients = object({
   items: listOf(recipient),
   hasMore: flag,
-  /** Whether the server knows everybody to whom the caller could hand the tasks over. */
+  /** Whether the server knows all recipients to whom the caller could reassign the tasks. */
   isComplete: flag,
 });
 

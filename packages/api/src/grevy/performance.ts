@@ -6,11 +6,11 @@ import { nullable } from '../schema/schema.js';
 
 const FIGURES = {
   started: int64,
-  /** Those of the started instances that have had an incident at any time, also in an instance that they called. */
+  /** The number of started instances that have had an incident at any time, including incidents in their called instances. */
   hadIncident: int64,
   completed: int64,
   canceled: int64,
-  /** Of the completed instances. */
+  /** The median duration of the completed instances. */
   p50Ms: nullable(int64),
   p95Ms: nullable(int64),
   p99Ms: nullable(int64),
@@ -20,7 +20,7 @@ const performanceFigures = object(FIGURES);
 
 export type PerformanceFigures = Result<typeof performanceFigures>;
 
-/** Intervals and versions in which nothing happened are left out. */
+/** The performance figures of a process. Intervals and versions without activity are left out. */
 export const processPerformance = object({
   total: performanceFigures,
   intervals: listOf(object({ from: date, to: date, ...FIGURES })),
@@ -42,7 +42,7 @@ export type CommonPath = Result<typeof commonPath>;
 
 export const commonPaths = object({
   instances: int64,
-  /** If it is less than `instances`, the numbers of the paths are estimates. */
+  /** The number of instances that were sampled. If it is less than `instances`, the counts of the paths are estimates. */
   sampledInstances: int64,
   paths: listOf(commonPath),
 });
@@ -55,9 +55,9 @@ const slowInstance = object({
   businessId: nullable(text),
   startDate: date,
   durationMs: int64,
-  /** Where it has spent the most time. */
+  /** The elements in which the instance has spent the most time. */
   elements: listOf(object({ elementId: text, name: nullable(text), durationMs: int64 })),
-  /** Whether it has so many element instances that only some were read. */
+  /** Whether the instance has so many element instances that only some were read. */
   hasUnreadElements: flag,
 });
 
@@ -71,7 +71,10 @@ export const busyInstance = object({
   processInstanceKey: key,
   processDefinitionId: text,
   tenantId: text,
-  /** With those of the called instances. Only the newest elements of each partition are counted. */
+  /**
+   * The number of activated elements, including those of called instances. Only the newest elements of each partition are
+   * counted.
+   */
   activatedElements: int64,
 });
 
@@ -81,7 +84,7 @@ const elementTime = object({
   elementId: text,
   finished: int64,
   waiting: int64,
-  /** Of the finished and the waiting element instances together. */
+  /** The mean duration of the finished and the waiting element instances together. */
   meanMs: nullable(int64),
   p50Ms: nullable(int64),
   p95Ms: nullable(int64),

@@ -12,15 +12,18 @@ const common = object({
   tenantId: text,
   processDefinitionId: text,
   processDefinitionName: nullable(text),
-  /** Of incidents, jobs, tasks or instances; 1 for a schedule, a connector or the server. */
+  /** The number of affected incidents, jobs, tasks or instances. It is 1 for a schedule, a connector or the server. */
   count: int64,
-  /** When the oldest of them was created, or failed first. For a schedule, a connector or the server, the time of the check. */
+  /**
+   * When the oldest affected item was created or first failed. For a schedule, a connector or the server, it is the time of the
+   * check.
+   */
   sinceDate: date,
   /** The search that lists the affected instances of the process. */
   search: text,
 });
 
-/** These are present where the kind has them. */
+/** The fields that only some kinds of problems have. */
 const details = object({
   /** If the jobs are at several elements, the element with the most jobs. */
   elementId: optional(text),
@@ -28,13 +31,16 @@ const details = object({
   jobType: optional(text),
   /** The type of the incidents; for failing jobs, FAILED or TIMED_OUT. */
   errorType: optional(text),
-  /** Of the newest incident, the commonest error of the jobs, or what is wrong with a task, a connector or the server. */
+  /**
+   * The message of the newest incident, the most common error of the jobs, or a description of the fault of a task, a connector
+   * or the server.
+   */
   errorMessage: optional(text),
-  /** The instance that has this message. */
+  /** The instance in which `errorMessage` occurred. */
   processInstanceKey: optional(key),
-  /** Whether all incidents have this very message. */
+  /** Whether all incidents of the problem have exactly the message `errorMessage`. */
   hasOneMessage: optional(flag),
-  /** Absent if it could give away the value of a masked variable. */
+  /** The ID of the incidents' cause. It is absent if it could reveal the value of a masked variable. */
   causeId: optional(text),
   /** The versions that have the incidents. */
   processDefinitionKeys: optional(listOf(key)),
@@ -46,15 +52,15 @@ const details = object({
   backingOff: optional(int64),
   /** The permission that the workers lack on the process. */
   missingPermission: optional(text),
-  /** Whether a pause holds the backlog. */
+  /** Whether the backlog is caused by a paused job policy. */
   isPaused: optional(flag),
-  /** As the model has it. */
+  /** The missed deadline, as it is written in the model. */
   deadline: optional(text),
   /** The cause of a backlog or of a problem of the server, such as STALLED or DISK_FULL. */
   reason: optional(text),
   /** The worker that holds jobs of a stalled backlog. */
   worker: optional(text),
-  /** Whom the unreachable tasks name. */
+  /** The assignee of the unreachable tasks. The next two fields list their candidates. */
   assignee: optional(text),
   candidateUsers: optional(listOf(text)),
   candidateGroups: optional(listOf(text)),
@@ -68,7 +74,9 @@ export const problemList = object({
   items: listOf(typedAs<ListedProblem>(object({ ...common.fields, ...details.fields }))),
   /** For each kind, the number of all its problems and the sum of their counts. */
   totals: listOf(object({ kind, problems: int64, count: int64 })),
-  /** The kinds that may have further problems. All is well only if both this list and `items` are empty. */
+  /**
+   * The kinds of problems that could not be fully checked. There are no problems only if both this list and `items` are empty.
+   */
   unchecked: listOf(object({ kind, reason: text })),
 });
 

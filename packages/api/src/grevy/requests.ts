@@ -23,7 +23,9 @@ export const requestSearch = object(
     limit: optional(integer, DEFAULT_REQUESTS),
     /** The `nextCursor` of the page before. */
     after: optional(text),
-    /** Only these instances. A caller who has not signed in has no requests, and has to name them. */
+    /**
+     * Limits the search to these instances. An anonymous caller has no requests of their own, and must therefore list the keys.
+     */
     processInstanceKeys: optional(listOf(key, MAX_REQUEST_KEYS)),
   },
   'refused',
@@ -33,7 +35,7 @@ export type RequestSearch = Read<typeof requestSearch>;
 
 /** An active element of the instance, or of an instance that it has called. */
 const requestStep = object({
-  /** Of the element, or else of the nearest sub-process or call activity around it that has one. */
+  /** The name of the element, or else of the nearest enclosing sub-process or call activity that has a name. */
   name: nullable(text),
   isUserTask: flag,
   assignee: nullable(text),
@@ -52,10 +54,10 @@ const REQUEST_FIELDS = {
   processName: nullable(text),
   tenantId: text,
   caseName: nullable(text),
-  /** Null if the start is in missing history. */
+  /** Null if the instance started during a gap in the history. */
   startDate: nullable(date),
   endDate: nullable(date),
-  /** `DELAYED` stands for an incident, and `ENDED` for an end that is in missing history. */
+  /** `DELAYED` means that the instance has an incident, and `ENDED` that it ended during a gap in the history. */
   state: choice('ACTIVE', 'DELAYED', 'COMPLETED', 'CANCELED', 'ENDED'),
   steps: listOf(requestStep),
   hasMoreSteps: flag,
@@ -81,12 +83,12 @@ const pastStep = object({
 });
 
 const requestHistory = object({
-  /** Its start form has the labels of the submitted variables. */
+  /** The key of the process definition, whose start form provides the labels of the submitted variables. */
   processDefinitionKey: key,
   hasStartForm: flag,
   /** The variables with which the caller has created the instance, with their JSON text of that time. */
   submitted: listOf(object({ name: text, value: text, isTruncated: flag })),
-  /** The oldest first. */
+  /** The ended steps, oldest first. */
   timeline: listOf(pastStep),
   /** Whether a limit, the retention or a gap in the history has left something out. */
   isIncomplete: flag,
@@ -94,7 +96,7 @@ const requestHistory = object({
 
 export type RequestHistory = Result<typeof requestHistory>;
 
-/** Only a server of 1.1 responds with null for the history, during its upgrade from 1.0. */
+/** A request with its history. The history is null only on a server of 1.1 during its upgrade from 1.0. */
 export const requestWithHistory = object({ ...REQUEST_FIELDS, history: nullable(requestHistory) });
 
 export type RequestWithHistory = Result<typeof requestWithHistory>;

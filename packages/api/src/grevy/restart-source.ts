@@ -1,6 +1,6 @@
 /**
- * The history's facts about an instance that is to start again (ADR 320). The read model gives it to the gateway's plan. It has
- * unmasked values, so no response may contain it.
+ * The data from the history about an instance that is to be restarted (ADR 320). The read model passes this data to the gateway,
+ * which plans the restart. Its values are unmasked, so no response may contain it.
  */
 import type { BpmnElementType, ErrorType, JobKind, JobListenerEventType } from '@grevy/protocol';
 import type { RestartPoint } from './restart.js';
@@ -13,29 +13,38 @@ export interface RestartSource {
   readonly startedBy: string;
   readonly businessId: string;
   readonly tags: readonly string[];
-  /** Why the history cannot be relied on; null if it can. */
+  /** The reason why the instance's history is unreliable, or null if it is reliable. */
   readonly gap: string | null;
   readonly isMigrated: boolean;
   readonly wasSuspended: boolean;
   readonly hasRuntimeInstructions: boolean;
-  /** Null unless the source itself went on from the cancellation of another instance. */
+  /** Null unless the source instance was itself restarted from the cancellation of another instance. */
   readonly continuation: { readonly hasFirstVariables: boolean } | null;
   readonly firstVariables: SourceVariables;
-  /** Null if the instance ended before it had an element. The variables are those that an event has brought. */
+  /**
+   * The instance's first element, with the variables that its triggering event set. It is null if the instance ended before it
+   * activated an element.
+   */
   readonly firstElement: {
     readonly elementId: string;
     readonly type: BpmnElementType;
     readonly variables: SourceVariables;
   } | null;
-  /** Null unless a message with a correlation key has started the source. The holder runs now, and has the same key. */
+  /**
+   * Null unless a message with a correlation key started the source instance. `holderKey` is the running instance with the same
+   * correlation key.
+   */
   readonly messageLock: { readonly holderKey: string | null } | null;
   /** The position at which the cancellation began. */
   readonly position: number;
-  /** The process comes first, and every scope before its content. Loops and ad-hoc sub-processes are listed without content. */
+  /**
+   * The canceled elements. The process comes first, and every scope precedes its children. The children of loops and ad-hoc
+   * sub-processes are left out.
+   */
   readonly elements: readonly CanceledElement[];
   readonly runs: readonly ElementRuns[];
   readonly flows: readonly { readonly elementId: string; readonly taken: number; readonly since: number }[];
-  /** A JSON list of the values that masks need to recognize the copies. */
+  /** A JSON list of the values that masking needs to recognize copies of masked variables. */
   readonly repeatedValues: string;
   /** Missing if a broker of 1.6 has read the source. */
   readonly details?: SourceDetails;
@@ -46,17 +55,22 @@ export interface SourceDetails {
   readonly stoppedMs: number;
   /** The position of the last migration; 0 for none, and null if the audit log lacks it. */
   readonly migratedAt: number | null;
-  /** A restart before 1.7 has restored the elements before this position, without noting how far they had come. */
+  /**
+   * The progress of elements before this position is unknown, because a restart before 1.7 restored them without recording it.
+   */
   readonly unknownProgressBefore: number;
   /** The names of the variables that were written during a suspension that lasted until the cancellation; null if unknown. */
   readonly changedWhileSuspended: readonly string[] | null;
-  /** The listeners that a worker has had because of the cancellation, also in called instances. */
+  /** The listeners whose jobs a worker received because of the cancellation, including those in called instances. */
   readonly cancelListeners: readonly { readonly elementId: string; readonly jobType: string }[];
-  /** The steps that had finished inside each canceled loop, call activity or ad-hoc sub-process, whose key is the owner. */
+  /**
+   * The steps that had finished inside a canceled loop, call activity or ad-hoc sub-process. `owner` is the key of that enclosing
+   * element.
+   */
   readonly finishedSteps: readonly { readonly owner: number; readonly elementId: string }[];
   /** The messages that the canceled elements have waited for, also inside loops and called instances. */
   readonly awaitedMessages: readonly AwaitedMessage[];
-  /** The activities that the source has itself taken over from a restart, followed by its own element instances. */
+  /** The activities that the source instance inherited from an earlier restart, followed by its own element instances. */
   readonly steps: readonly SourceStep[];
   /** Whether `steps` has reached its limit. */
   readonly hasMoreSteps: boolean;
@@ -68,16 +82,19 @@ export interface AwaitedMessage {
   readonly correlationKey: string;
 }
 
-/** An instance of an activity, a scope or a boundary event. These show what can still be compensated. */
+/** An instance of an activity, a scope or a boundary event. The steps determine which activities can still be compensated. */
 export interface SourceStep {
   readonly key: number;
   readonly scopeKey: number;
   readonly elementId: string;
-  /** The position of its completion; 0 if the source has taken it over, and null if it has not completed. */
+  /**
+   * The position of the step's completion. It is 0 if the step was inherited from an earlier restart, and null if it has not
+   * completed.
+   */
   readonly completedAt: number | null;
 }
 
-/** What has happened on any partition since the source stopped. */
+/** The relevant changes on all partitions since the source instance ended. */
 export interface SinceCancellation {
   /** The first other root instance of the process that has started with the same business ID. */
   readonly sameBusinessId: readonly string[];
@@ -94,9 +111,9 @@ export interface CanceledElement {
   readonly type: BpmnElementType;
   readonly since: number;
   readonly variables: SourceVariables;
-  /** The flow of each token at a join. Null if a release before 1.6 has projected the cancellation. */
+  /** The sequence flow of each token that waited at a join. It is null if a release before 1.6 projected the cancellation. */
   readonly sequenceFlowIds: readonly string[] | null;
-  /** Whether something else was terminating the element already; null if that is unknown. */
+  /** Whether the element was already terminating before the cancellation, or null if that is unknown. */
   readonly wasTerminating: boolean | null;
   readonly jobs: readonly SourceJobs[];
   readonly incident: { readonly errorType: ErrorType; readonly isOfJob: boolean } | null;
@@ -112,26 +129,26 @@ export interface CanceledElement {
   readonly completions: readonly { readonly elementId: string; readonly username: string | null }[];
 }
 
-/** The jobs of one kind and event of an element instance. */
+/** The job counts of an element instance for one job kind and listener event type. */
 export interface SourceJobs {
   readonly kind: JobKind;
   readonly eventType: JobListenerEventType;
   readonly completed: number;
   readonly open: number;
-  /** How many of the open ones a worker has had. */
+  /** The number of open jobs that a worker has activated. */
   readonly activated: number;
 }
 
 /** The instances of one element in one scope. */
 export interface ElementRuns {
-  /** Null for all scopes that are not among the canceled elements. */
+  /** The key of the scope, or null if the scope is not among the canceled elements. */
   readonly scopeKey: number | null;
   readonly elementId: string;
   /** False for elements that ended before a migration. */
   readonly isOfVersion: boolean;
   readonly activated: number;
   readonly completed: number;
-  /** Positions; 0 for none. */
+  /** The positions of the last activation and the last completion. A position is 0 if there was no such event. */
   readonly lastActivation: number;
   readonly lastCompletion: number;
 }

@@ -8,9 +8,12 @@ export const restartPoint = choice('BEGINNING', 'CANCELLATION');
 export type RestartPoint = Result<typeof restartPoint>;
 
 export const restartRequest = object({
-  /** By default `CANCELLATION`. A completed instance can only start from the `BEGINNING`. */
+  /**
+   * The point from which the instance restarts, by default `CANCELLATION`. A completed instance can only restart from the
+   * `BEGINNING`.
+   */
   from: optional(restartPoint),
-  /** The steps that may run again as a whole if they were under way. */
+  /** The steps that may run again from their start if they were partly done. */
   rerunElementIds: optional(listOf(text)),
   /** Restarts the instance even if some of its completed activities can then no longer be compensated. */
   acceptLostCompensation: optional(flag),
@@ -69,14 +72,14 @@ export type RestartRefusal = Result<typeof refusal>;
 const plan = {
   sourceProcessInstanceKey: key,
   from: restartPoint,
-  /** The elements at which the new instance goes on, with the joins at which tokens wait. */
+  /** The elements at which the new instance continues, including the joins at which tokens wait. */
   elementIds: listOf(text),
   differences: listOf(difference),
 };
 
 export const restartPreview = object({
   ...plan,
-  /** Empty if the request would succeed. */
+  /** The reasons why the restart would be rejected. The list is empty if the request would succeed. */
   refusals: listOf(refusal),
   /** The instance that an earlier request has started. */
   restartedAs: nullable(key),
@@ -86,7 +89,7 @@ export type RestartPreview = Result<typeof restartPreview>;
 export const restartResult = object({
   ...plan,
   processInstanceKey: key,
-  /** An earlier request has started the instance, and this one has changed nothing. */
+  /** Whether an earlier request has already restarted the instance, so that this request changed nothing. */
   isRepeated: flag,
 });
 export type RestartResult = Result<typeof restartResult>;

@@ -21,7 +21,7 @@ export const boundModel = object({
   kind: choice('process', 'form', 'decision'),
   id: text,
   base64: text,
-  /** The model that each element would use now. */
+  /** The key of the model that each linking element would currently resolve to. */
   links: listOf(object({ elementId: text, key })),
 });
 
@@ -43,7 +43,7 @@ const openLink = object({
 /** The running instances that are in the same state. */
 export const instanceGroup = object({
   count: integer,
-  /** One of them. */
+  /** The key of one example instance of the group. */
   processInstanceKey: key,
   tokens: listOf(
     object({
@@ -54,7 +54,7 @@ export const instanceGroup = object({
     }),
   ),
   jobs: listOf(object({ type: text, elementId: text })),
-  /** A broker of 1.3 does not list them. */
+  /** The forms of open tasks and the versions of running called instances. A broker of 1.3 does not report them. */
   openLinks: nullable(listOf(openLink)),
   /** The requested paths that exist in the root scope. A masked value is `unknown`. */
   values: listOf(

@@ -5,11 +5,11 @@ import { date, flag, integer, key, text } from '../schema/scalars.js';
 import { nullable, optional } from '../schema/schema.js';
 
 export const changedTimer = object({
-  /** A rescheduled timer has a new one. */
+  /** The key of the timer. Rescheduling gives a timer a new key. */
   timerKey: key,
   /** The timer event. */
   elementId: text,
-  /** Of a timer start event: the instance that firing it has started, else null. */
+  /** The instance that was started by firing a timer start event. It is null in all other cases. */
   processInstanceKey: nullable(key),
   dueDate: date,
 });
@@ -21,7 +21,7 @@ export const startTimer = object({
   timerKey: key,
   elementId: text,
   dueDate: date,
-  /** Runs that are left, with this one; -1 for no end. */
+  /** The number of remaining runs, including this run. It is -1 if the timer repeats for ever. */
   repetitions: integer,
 });
 
@@ -29,9 +29,9 @@ export type StartTimer = Result<typeof startTimer>;
 
 const runs = {
   paused: flag,
-  /** The zone in which the schedule counts, such as `Europe/Berlin` or `UTC+01:00`. */
+  /** The time zone in which the schedule is evaluated, such as `Europe/Berlin` or `UTC+01:00`. */
   timeZone: text,
-  /** Up to three, with the offset of `timeZone`. A paused schedule has none. */
+  /** The next runs, at most three, written with the offset of `timeZone`. A paused schedule has no runs. */
   nextRuns: listOf(date),
 };
 
@@ -56,7 +56,7 @@ export const scheduleState = object({
   /** The MD5 of the latest version's file in hexadecimal; null if the process is not deployed. */
   checksum: nullable(text),
   timers: listOf(object({ elementId: text, dueDate: date, repetitions: integer })),
-  /** An empty ID stands for all timer start events. */
+  /** The IDs of the paused timer start events. An empty ID stands for all of them. */
   pausedElementIds: listOf(text),
   /** The clock and the zone of the engine. */
   now: date,
@@ -65,7 +65,7 @@ export const scheduleState = object({
 
 export type ScheduleState = Result<typeof scheduleState>;
 
-// A misspelled field is refused, because leaving one out widens the change.
+// Selects the schedules to change. A misspelled field is rejected, because ignoring it would select more schedules.
 export const scheduleScope = object(
   { tenantId: optional(text, ''), processDefinitionId: text, elementId: optional(text) },
   'refused',

@@ -1,4 +1,7 @@
-/** Edits of variables by path, and the report of their effects (spec 13 §9.7). Corrections use both too. */
+/**
+ * The requests that edit variables by path, and the report of their effects (spec 13 §9.7). Corrections use the same edits and
+ * report.
+ */
 import { MAX_VARIABLE_EDITS } from '@grevy/protocol';
 import { KEPT_VALUE_KINDS, ROW_PROBLEMS } from '@grevy/protocol/correction-reason';
 import { parseVariablePath } from '@grevy/protocol/variable-path';
@@ -7,20 +10,26 @@ import type { Result } from '../schema/result.js';
 import { anyJson, choice, document, flag, int64, integer, key, text } from '../schema/scalars.js';
 import { optional, type Read, type Schema } from '../schema/schema.js';
 
-/** Unlike in other optional properties, null is a value. */
+/** An optional JSON value. Unlike in other optional properties, null counts as a value and not as absent. */
 const jsonOrAbsent = { ...optional(anyJson), readsNull: true };
 
 const editFields = object(
   {
-    /** As in FEEL: `customer.iban`, `items[1].price` for the first item, and odd names in backticks. */
+    /**
+     * The path in FEEL syntax, such as `customer.iban`, or `items[1].price` for the first item. Names with special characters go
+     * in backticks.
+     */
     path: text,
-    /** Any JSON, also null. A missing variable or last field is created; nothing else on the path is. */
+    /**
+     * The new value, which may be any JSON including null. A missing variable or final field is created, but missing intermediate
+     * fields are not.
+     */
     value: jsonOrAbsent,
     /** Removes the variable, field or item. The positions in all edits refer to the lists before the request. */
     unset: optional(flag),
     /**
-     * The request is rejected unless the path has this value as the caller sees it, so a masked one is "(hidden)". Without another
-     * value and without `unset`, the edit only compares, and its path may lie within that of another edit.
+     * The value that the path must currently have, or else the request is rejected. A masked value is compared as "(hidden)". An
+     * edit without `value` and `unset` only compares, and its path may lie within the path of another edit.
      */
     expected: jsonOrAbsent,
     /**
@@ -55,11 +64,17 @@ export const variableEditsRequest = object(
     edits: optional(variableEdits),
     /** Whole values, as in `PUT /element-instances/{key}/variables`. */
     variables: optional(document),
-    /** Whether the variables are those of this very scope. By default they are the ones that it sees. */
+    /**
+     * Whether the request changes only the scope's local variables. By default it changes the variables that are visible in the
+     * scope.
+     */
     local: optional(flag),
     /** Skips each variable and path that has a value, even if that is null. */
     ifMissing: optional(flag),
-    /** Also computes the copies of running steps and called processes again, unless they were changed since. */
+    /**
+     * Whether to recompute the copies of the variables in running steps and called processes. Copies that have been changed since
+     * are kept.
+     */
     refreshCopies: optional(flag),
     /** Applies the edits although a running loop would process a row twice, skip one, or process a removed one. */
     force: optional(flag),
@@ -72,20 +87,23 @@ export const correctedVariable = object({
   /** REFRESHED is a copy that was computed again. For an edit, the kind is that of its path, so a new field is CREATED. */
   kind: choice('CREATED', 'REPLACED', 'REFRESHED', 'REMOVED'),
   name: text,
-  /** Only for an edit. */
+  /** The edited path. It is present only if the change came from an edit. */
   path: optional(text),
   /** The process or the element that has the variable, and the number of its instances in which it was changed. */
   elementId: text,
   count: integer,
   /** The paths of the fields that a replaced object no longer has. */
   lostFields: listOf(text),
-  /** Whether there are more than these, or the caller may not see them. */
+  /** Whether more fields were lost than `lostFields` lists, or the caller may not see them. */
   hasMoreLostFields: flag,
 });
 
 export type CorrectedVariable = Result<typeof correctedVariable>;
 
-/** Something that keeps an old value. `formatKeptValue` of `@grevy/protocol/correction-words` puts it into words. */
+/**
+ * A place in the instance that keeps an old value after the edit. `formatKeptValue` of `@grevy/protocol/correction-words`
+ * describes it in a sentence.
+ */
 export const keptValue = object({
   /**
    * - COPY: the input or loop item `name` of a running element
@@ -101,15 +119,21 @@ export const keptValue = object({
   kind: choice(...KEPT_VALUE_KINDS),
   /** A variable, or for SUBSCRIPTION and PROPERTY a property in words, such as "correlation key". */
   name: text,
-  /** The element or process, the first of its instances that keep the value, and their number. */
+  /**
+   * The element or process that keeps the value. `scopeKey` is the first of its instances that do so, and `count` is their
+   * number.
+   */
   elementId: text,
   scopeKey: key,
   count: integer,
-  /** Whether `refreshCopies` would give it the new value. */
+  /** Whether `refreshCopies` would replace the kept value with the new value. */
   isRefreshable: flag,
-  /** Only for a LOOP: what happens to which of its rows. `NamedRows` of `@grevy/protocol/correction-reason` explains the fields. */
+  /** The affected rows of a LOOP and their problem. `NamedRows` of `@grevy/protocol/correction-reason` explains the fields. */
   rows: optional(object({ problem: choice(...ROW_PROBLEMS), names: listOf(text), count: integer })),
-  /** Whether a RESULT only may have read the changed field, or a CALLED_PROCESS may have changed the value itself. */
+  /**
+   * Whether the finding is uncertain: a RESULT may not have read the changed field, or a CALLED_PROCESS may have changed the
+   * value itself.
+   */
   isUncertain: optional(flag),
 });
 

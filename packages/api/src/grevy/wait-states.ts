@@ -12,7 +12,7 @@ export const waitState = object({
   elementId: text,
   elementName: text,
   elementType: text,
-  /** Since when there is this reason, or the element runs; null where nobody knows. */
+  /** The date since which the reason has applied or the element has been active, or null if it is unknown. */
   sinceDate: nullable(date),
   reason: typedAs<WaitingReason>(document),
   /** The permission that the caller lacks on the called process in which an incident blocks this element. */
@@ -23,7 +23,7 @@ export type WaitState = Result<typeof waitState>;
 
 export const firstWaitingReason = object({
   processInstanceKey: key,
-  /** Null for an instance that waits for nothing, or is not there. */
+  /** The instance's first wait state, or null if the instance waits for nothing or does not exist. */
   place: nullable(waitState),
   moreReasons: int64,
 });
@@ -32,7 +32,7 @@ export type FirstWaitingReason = Result<typeof firstWaitingReason>;
 
 export interface UserTaskReason {
   readonly kind: 'USER_TASK';
-  /** The key of the user task. Only a job-based one has a job with this key. */
+  /** The key of the user task. It is also a job key only if the task is job-based. */
   readonly jobKey: string;
   readonly assignee: string | null;
   readonly candidateGroups: readonly string[];
@@ -49,7 +49,10 @@ export interface CalledIncident {
   readonly errorMessage: string;
 }
 
-/** The most important wait state of a called instance, or of the innermost one that it waits for and that the caller may read. */
+/**
+ * The most important wait state of a called instance. If that instance waits for further called instances, the innermost one that
+ * the caller may read is used.
+ */
 export interface CalledWait {
   readonly processInstanceKey: string;
   readonly place: {
@@ -64,7 +67,7 @@ export interface CalledWait {
 }
 
 interface OpenJob {
-  /** Absent for 0. */
+  /** The job's priority. The field is absent if the priority is 0. */
   readonly priority?: number;
   /** Present once the job has been activated with a lease: from then on, only a worker with leases gets it. */
   readonly isLeased?: true;
@@ -74,7 +77,7 @@ interface OpenJob {
   readonly jobType: string;
   readonly jobKind: JobKind;
   readonly listenerEventType: JobListenerEventType;
-  /** Tries that are left. */
+  /** The number of remaining retries. */
   readonly retries: number;
   /** The number of the job's failures. */
   readonly failures: number;
@@ -82,7 +85,7 @@ interface OpenJob {
   readonly errorMessage: string;
 }
 
-/** Dates are ISO 8601, `…Date` null if there is none. */
+/** The reason why an element waits. Dates are in ISO 8601, and a `…Date` field is null if there is no such date. */
 export type WaitingReason =
   | { readonly kind: 'BANNED'; readonly message: string; readonly position: number }
   /** `suspendedBy` is a username or a client id; null without authentication. */
@@ -112,7 +115,7 @@ export type WaitingReason =
       readonly timerKey: string;
       readonly targetElementId: string;
       readonly dueDate: string;
-      /** -1: for ever. */
+      /** The number of remaining repetitions, or -1 if the timer repeats for ever. */
       readonly repetitions: number;
     }
   | {
@@ -125,16 +128,19 @@ export type WaitingReason =
   | {
       readonly kind: 'CONDITION';
       readonly targetElementId: string;
-      /** As in the model, with its `=`. */
+      /** The condition as it is written in the model, including the leading `=`. */
       readonly condition: string;
-      /** The writes that have it evaluated: `create`, `update`. */
+      /** The variable events that trigger an evaluation of the condition: `create`, `update`. */
       readonly variableEvents: readonly string[];
     }
   | {
       readonly kind: 'CALLED_PROCESS';
       readonly calledProcessInstanceKey: string;
       readonly incident?: CalledIncident;
-      /** Absent with an incident, and after the first 20 call activities of an instance. */
+      /**
+       * The wait state of the called instance. It is absent if `incident` is set, and after the first 20 call activities of an
+       * instance.
+       */
       readonly waitsFor?: CalledWait;
     }
   /** An ad-hoc sub-process in which nothing runs, and which has no job. */
@@ -154,6 +160,6 @@ export type WaitingReason =
       readonly done: number;
       readonly active: number;
       readonly withIncident: number;
-      /** 0 if it is not known. */
+      /** The total number of items, or 0 if it is unknown. */
       readonly total: number;
     };

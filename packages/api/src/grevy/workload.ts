@@ -16,7 +16,7 @@ const groupWorkload = object({
   candidateGroup: nullable(text),
   ...figures,
   unassigned: integer,
-  /** Those with the most open tasks first. */
+  /** The assignees, in descending order of open tasks. */
   assignees: listOf(assigneeWorkload),
   hasMoreAssignees: flag,
 });
@@ -33,7 +33,7 @@ const taskWorkload = object({
 
 export type TaskWorkload = Result<typeof taskWorkload>;
 
-/** Both lists have those with the most open tasks first. */
+/** The open tasks by group and by task name. Both lists are in descending order of open tasks. */
 export const workload = object({
   groups: listOf(groupWorkload),
   hasMoreGroups: flag,

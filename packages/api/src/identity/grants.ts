@@ -30,7 +30,7 @@ export function isBuiltInAuthorization({ authorizationKey }: AuthorizationResult
   return isDefaultAuthorizationKey(authorizationKey);
 }
 
-/** The authorization that a change of this grant updates. */
+/** Finds the stored authorization that has the grant's owner and resource. Built-in authorizations are ignored. */
 export function storedFor(
   grant: Grant,
   all: readonly AuthorizationResult[],
@@ -49,7 +49,7 @@ export function requestToGrant(grant: Grant, all: readonly AuthorizationResult[]
   return requestToReplace(stored, [...new Set([...stored.permissionTypes, ...grant.permissions])]);
 }
 
-/** Without any permission, the authorization is deleted. */
+/** Returns the request that replaces an authorization's permissions, or that deletes the authorization if the list is empty. */
 export function requestToReplace(
   stored: AuthorizationResult,
   permissions: readonly string[],

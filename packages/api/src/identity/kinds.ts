@@ -3,7 +3,7 @@ import type { ContainerType, OwnerType } from '@grevy/protocol';
 import { isDefaultContainer } from '@grevy/identity/default-identities';
 
 export type IdentityType = OwnerType | ContainerType;
-/** A client is only an id. */
+/** The identity types that are stored as entities. Clients are excluded, because a client is only an id. */
 export type StoredType = Exclude<IdentityType, 'CLIENT'>;
 
 export interface Identity<Type extends IdentityType = IdentityType> {
@@ -22,7 +22,7 @@ export interface IdentityField {
 
 export interface IdentityKind {
   readonly noun: string;
-  /** Its name in paths. */
+  /** The name of the kind in URL paths. */
   readonly plural: string;
   readonly id: IdentityField;
   readonly fields: readonly IdentityField[];
@@ -92,12 +92,12 @@ export function idOf(type: IdentityType, item: IdentityItem): string {
   return item[IDENTITY_KINDS[type].id.name] ?? '';
 }
 
-/** As in `mapping rule 'admins'`. */
+/** Formats an identity, as in `mapping rule 'admins'`. */
 export function formatIdentity({ type, id }: Identity): string {
   return `${IDENTITY_KINDS[type].noun} '${id}'`;
 }
 
-/** As in `mapping rules`. */
+/** Returns the plural noun for a type, such as `mapping rules`. */
 export function pluralOf(type: IdentityType): string {
   return `${IDENTITY_KINDS[type].noun}s`;
 }
@@ -106,7 +106,7 @@ export function pluralOf(type: IdentityType): string {
 export function pathOf(...identities: readonly Identity[]): string {
   return identities
     .map(({ type, id }) => {
-      // A URL drops such a segment, and the request to remove a member would delete its group.
+      // URL normalization drops an empty, `.` or `..` segment, so a request to remove such a member would delete its group.
       if (/^\.{0,2}$/.test(id))
         throw new RangeError(`'${id}' cannot be the ID of a ${IDENTITY_KINDS[type].noun}`);
       return `/${IDENTITY_KINDS[type].plural}/${encodeURIComponent(id)}`;
@@ -125,7 +125,7 @@ export function accessPathOf({ type, id }: Identity<OwnerType>): string {
   return `/grevy/identity/access?ownerType=${type}&ownerId=${encodeURIComponent(id)}`;
 }
 
-/** The fields of a request that creates or updates. Whatever needs a name and has none is named after its id. */
+/** Returns the fields of a create or update request. Except for a user, an entity with a blank name gets its id as its name. */
 export function fieldsOf({ type, id }: Identity, values: IdentityItem): Readonly<Record<string, string>> {
   const fields = Object.fromEntries(
     IDENTITY_KINDS[type].fields.map(({ name }) => [name, values[name] ?? '']),

@@ -1,4 +1,4 @@
-/** What memberships mean: through what somebody has a role, and which removal would end it (spec 32 §3). */
+/** Helpers for memberships, which determine how a caller has a role and which removal would end that role (spec 32 §3). */
 import type { Membership } from '@grevy/identity';
 import type { ContainerType, OwnerType } from '@grevy/protocol';
 import { ADMIN_ROLE_ID } from '@grevy/identity/default-identities';
@@ -23,7 +23,10 @@ export interface Removal {
   readonly from?: Identity;
 }
 
-/** @param own all memberships that apply to the caller */
+/**
+ * Whether the removal would take the admin role away from the caller.
+ * @param own all memberships that apply to the caller
+ */
 export function endsAdminRole(own: readonly Membership[], { removed, from }: Removal): boolean {
   const isEnded = (membership: Membership): boolean =>
     from === undefined

@@ -1,8 +1,8 @@
-/** What the admin page and the command line ask about the directory of people. */
+/** The path at which the admin page and the command line search the directory of people. */
 export const PEOPLE_SEARCH_PATH = '/grevy/people/search';
 
 export function departurePathOf(username: string): string {
-  // A URL drops such a segment, and the request would then be about somebody called `departure`.
+  // URL normalization drops an empty, `.` or `..` segment, so the request would address a user named `departure`.
   if (/^\.{0,2}$/.test(username)) throw new RangeError(`'${username}' cannot be a username`);
   return `/grevy/people/${encodeURIComponent(username)}/departure`;
 }

@@ -1,7 +1,7 @@
-/** Says how somebody who checks a release or a migration gets a permission that the server has asked for. */
+/** Advice on how to get a permission that the server requires for checking a release or a migration. */
 import { READY_ROLES } from '@grevy/identity';
 
-/** The message of a refusal, followed by the role that has the permission. Any other message stays as it is. */
+/** Appends the role that has the missing permission to a permission error. Any other message is returned unchanged. */
 export function withPermissionAdvice(message: string): string {
   const [, permission = '', resourceType] =
     /^Unauthorized to perform operation '(\w+)' on resource '(\w+)'(?: \(FORBIDDEN\))?$/.exec(message) ?? [];

@@ -4,7 +4,7 @@ import type { PermissionOn, ResourceType, UserTaskProperty } from '@grevy/protoc
 export interface ResourceWords<Permission extends string = string> {
   readonly singular: string;
   readonly plural: string;
-  /** What names one of them; undefined if people do not type one. */
+  /** The label of the input for a resource's ID. It is undefined if users do not type IDs for this resource type. */
   readonly idLabel?: string;
   readonly permissions: Readonly<Record<Permission, string>>;
 }
@@ -16,7 +16,7 @@ function named(singular: string, idLabel?: string): Omit<ResourceWords, 'permiss
   return { singular, plural: `${singular}s`, ...(idLabel !== undefined && { idLabel }) };
 }
 
-/** What is granted most often comes first. */
+/** The wording for each resource type and its permissions. The most frequently granted entries come first. */
 const WORDS: { readonly [Type in ResourceType]: ResourceWords<PermissionOn<Type>> } = {
   PROCESS_DEFINITION: {
     ...named('process', 'Process ID'),
@@ -122,7 +122,7 @@ const WORDS: { readonly [Type in ResourceType]: ResourceWords<PermissionOn<Type>
   AUTHORIZATION: { ...named('authorization'), permissions: MANAGEMENT },
 };
 
-/** By resource type. A newer server may have types that are missing here. */
+/** The wording by resource type. A newer server may have types that are missing here. */
 export const RESOURCE_WORDS: ReadonlyMap<string, ResourceWords> = new Map(Object.entries(WORDS));
 
 const TASK_PROPERTY_WORDS: ReadonlyMap<string, string> = new Map(
@@ -143,13 +143,13 @@ export function isTaskProperty(resourceType: string, resource: string): boolean 
   return resourceType === 'USER_TASK' && TASK_PROPERTY_WORDS.has(resource);
 }
 
-/** The resources of a type that have words of their own. */
+/** Returns the fixed descriptions of a type's resources by resource ID, or undefined if the type has none. */
 export function wellKnownResources(resourceType: string): ReadonlyMap<string, string> | undefined {
   if (resourceType === 'USER_TASK') return TASK_PROPERTY_WORDS;
   return resourceType === 'COMPONENT' ? PAGE_WORDS : undefined;
 }
 
-/** As in `all processes`, `process 'order'` and `the task list`. */
+/** Formats a resource, as in `all processes`, `process 'order'` and `the task list`. */
 export function formatResource(resourceType: string, resource: string): string {
   const { singular = resourceType, plural = resourceType } = RESOURCE_WORDS.get(resourceType) ?? {};
   if (resource === '*') return `all ${plural}`;
@@ -158,7 +158,7 @@ export function formatResource(resourceType: string, resource: string): string {
   return words ?? `${singular} '${resource}'`;
 }
 
-/** As in `view instances, start instances`. */
+/** Formats permissions, as in `view instances, start instances`. */
 export function formatPermissions(resourceType: string, permissions: readonly string[]): string {
   const words = RESOURCE_WORDS.get(resourceType)?.permissions ?? {};
   const known = Object.entries(words).filter(([name]) => permissions.includes(name));

@@ -18,7 +18,10 @@ export function ownerOfRole({ ownerType, ownerId }: HeldReadyRole): Identity<Own
   return { type: ownerType, id: ownerId };
 }
 
-/** @throws RangeError without any scope, because a request without lists is for everything */
+/**
+ * Returns the body of a request that grants or revokes a ready role.
+ * @throws RangeError if `scopes` is empty, because a request without scopes would apply to everything
+ */
 export function bodyOfReadyRole(
   role: ReadyRoleId,
   owner: Identity<OwnerType>,
@@ -34,5 +37,5 @@ export function bodyOfReadyRole(
   return { role, ownerType: owner.type, ownerId: owner.id, ...lists };
 }
 
-/** It follows the name of a role whose owner has lost some of its permissions. */
+/** The note that is shown after the name of a role whose owner has lost some of its permissions. */
 export const INCOMPLETE_ROLE = 'Some of its permissions were removed. Grant it again to restore them.';

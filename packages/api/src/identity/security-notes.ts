@@ -1,7 +1,7 @@
 /** What a person must know before relying on the identity data of a server. */
 import type { SecuritySettings } from '../grevy/identity.js';
 
-/** Why permissions have no effect on this server; undefined if they have. */
+/** Returns the reason why this server does not check permissions, or undefined if it checks them. */
 export function whyPermissionsAreUnchecked(security: SecuritySettings): string | undefined {
   if (security.checksPermissions) return undefined;
   if (security.method === 'none')

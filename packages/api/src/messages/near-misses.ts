@@ -15,34 +15,37 @@ export interface SentMessage {
   readonly messageName: string;
   readonly correlationKey: string;
   readonly tenantId: string;
-  /** Absent if it has none. */
+  /** The business ID of the message, if it has one. */
   readonly businessId?: string;
   readonly publishDate: string;
-  /** The end of its time to live. */
+  /** The date at which the message's time to live ends. */
   readonly expiryDate: string;
-  /** Why it was not published. `NO_SUBSCRIPTION` answers a request to correlate it at once. */
+  /**
+   * The reason why the message was rejected, if it was. `NO_SUBSCRIPTION` is the rejection of a request to correlate the message
+   * immediately.
+   */
   readonly rejection: 'DUPLICATE_ID' | 'NO_SUBSCRIPTION' | null;
   readonly receivers: readonly MessageReceiver[];
 }
 
 export interface Subscription {
   readonly messageName: string;
-  /** Null for a start event, as are the keys of instances. */
+  /** Null for the subscription of a start event, whose instance keys are null as well. */
   readonly correlationKey: string | null;
   readonly tenantId: string;
   readonly processDefinitionId: string;
   readonly processInstanceKey: string | null;
   readonly elementInstanceKey: string | null;
   readonly elementId: string;
-  /** That of the instance when it began to wait; absent if it had none. */
+  /** The business ID that the instance had when it began to wait, if any. */
   readonly businessId?: string;
   readonly openDate: string;
   readonly closeDate: string | null;
-  /** The latest periods in which the instance was suspended, if there are any. One that lasts ends with the present time. */
+  /** The latest periods in which the instance was suspended, if any. An ongoing suspension has the current time as its end. */
   readonly suspensions?: readonly { readonly startDate: string; readonly endDate: string }[];
 }
 
-/** From the most telling to the least. */
+/** The reasons for a near miss, from the most informative to the least. */
 const MISS_REASONS = [
   'DUPLICATE_ID',
   'EXPIRED_SUSPENDED',
@@ -68,11 +71,14 @@ export type MissReason = (typeof MISS_REASONS)[number];
 export interface NearMiss<Message = SentMessage> {
   readonly message: Message;
   readonly subscription: Subscription;
-  /** Everything that stood between the two. */
+  /** All reasons why the message was not correlated with the subscription. */
   readonly reasons: readonly MissReason[];
 }
 
-/** The near misses among these pairs, the most telling first, and of equal ones the newest message first. */
+/**
+ * Returns the near misses among all pairs of messages and subscriptions. They are sorted by most informative reason, then by
+ * newest message.
+ */
 export function nearMisses<Message extends SentMessage>(
   messages: readonly Message[],
   subscriptions: readonly Subscription[],
@@ -92,7 +98,10 @@ export function nearMisses<Message extends SentMessage>(
     );
 }
 
-/** Empty if the two have nothing to do with each other, or if nothing keeps them apart. */
+/**
+ * Returns the reasons why the message missed the subscription. The list is empty if they are unrelated, or if nothing prevents
+ * their correlation.
+ */
 function missReasons(message: SentMessage, subscription: Subscription): readonly MissReason[] {
   const { correlationKey, closeDate } = subscription;
   const differences = [
@@ -101,15 +110,15 @@ function missReasons(message: SentMessage, subscription: Subscription): readonly
     ...(message.tenantId === subscription.tenantId ? [] : (['OTHER_TENANT'] as const)),
   ];
   if (differences.length === 0) return obstacles(message, subscription);
-  // A message that has arrived somewhere was meant for that place.
+  // A message that was correlated elsewhere is assumed to have reached its intended receiver.
   if (message.receivers.length > 0 || message.rejection === 'DUPLICATE_ID') return [];
   if (closeDate !== null && closeDate <= message.publishDate) return [];
-  // Something entirely different is a hint only if all the rest is the same.
+  // A completely different name or key counts as a near miss only if it is the only difference.
   const isUnlike = differences.some((each) => ['OTHER_NAME', 'OTHER_KEY', 'NO_KEY'].includes(each));
   return isUnlike && (differences.length > 1 || (correlationKey ?? '') === '') ? [] : differences;
 }
 
-/** What kept a message from a subscription with its very name, key and tenant (spec 12 §12.2.2). */
+/** Returns the reasons why a message missed a subscription that has the same name, key and tenant (spec 12 §12.2.2). */
 function obstacles(message: SentMessage, subscription: Subscription): readonly MissReason[] {
   const { publishDate, expiryDate, receivers } = message;
   const { openDate, closeDate, elementInstanceKey, processDefinitionId } = subscription;
@@ -148,7 +157,7 @@ function isTypo(one: string, other: string): boolean {
   return one === other || (same >= 2 && Math.max(one.length, other.length) - same <= Math.min(2, same));
 }
 
-/** Each removes one way in which two spellings of a key differ. */
+/** The normalizations of correlation keys. Each removes one kind of difference between two spellings of a key. */
 const KEY_SPELLINGS: readonly (readonly [MissReason, (key: string) => string])[] = [
   ['KEY_WHITESPACE', (key) => key.replace(/[\s\p{Cf}]/gu, '')],
   ['KEY_QUOTES', (key) => key.replace(/^(\s*)["']([^]*)["'](\s*)$/, '$1$2$3')],
@@ -232,7 +241,7 @@ function sentence(reason: MissReason, message: SentMessage, subscription: Subscr
   }
 }
 
-/** In quotes, with invisible characters made visible. */
+/** Puts a text in quotes and escapes its invisible characters. */
 export function quoted(text: string): string {
   const escaped = (character: string) => `\\u{${(character.codePointAt(0) ?? 0).toString(16)}}`;
   return `'${text.replace(/[^\S ]|\p{C}/gu, (each) => ({ '\n': '\\n', '\r': '\\r', '\t': '\\t' })[each] ?? escaped(each))}'`;

@@ -2,7 +2,7 @@
 import { type AnyRecord, keyToText, type RecordOf } from '@grevy/protocol';
 import type { MessageReceiver, SentMessage } from './near-misses.js';
 
-/** The last moment that a date with four digits for the year can name; a time to live may reach further. */
+/** The latest date with a four-digit year. A time to live may reach beyond it. */
 const LAST_DATE_MS = Date.UTC(9999, 11, 31);
 
 export interface MessageAttempt extends Pick<

@@ -30,7 +30,7 @@ export const clusterVariableResource = resource(
 
 export type ClusterVariable = Read<typeof clusterVariableResource.searchResult>;
 
-/** Its value is never truncated. */
+/** A cluster variable whose value is never truncated. */
 export type WholeClusterVariable = Read<typeof clusterVariableResource.getResult>;
 
 export const createClusterVariableRequest = named(

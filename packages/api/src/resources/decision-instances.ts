@@ -1,4 +1,4 @@
-/** Evaluated decisions. An evaluation has one for the requested decision and one for each that it required. */
+/** Decision instances. An evaluation creates one instance for the requested decision and one for each required decision. */
 import {
   basicComparisons,
   choiceComparisonsWithNotIn,
@@ -82,5 +82,5 @@ export const decisionInstanceResource = resource(
 
 export type DecisionInstance = Read<typeof decisionInstanceResource.searchResult>;
 
-/** With its inputs and matched rules. */
+/** A decision instance with its inputs and matched rules. */
 export type WholeDecisionInstance = Read<typeof decisionInstanceResource.getResult>;

@@ -21,7 +21,10 @@ export const elementInstanceResource = resource(
     type: { result: choice(...ELEMENT_TYPES), filter: choice(...ELEMENT_TYPES), sort: true },
     elementId: { result: text, filter: textComparisons, sort: true },
     elementName: { result: text, filter: textComparisons, sort: true },
-    /** Ours: it ended in a gap of the history. The published states have no word for that, so it is `TERMINATED`. */
+    /**
+     * A Grevy extension: whether the element ended during a gap in the history. The published API has no such state, so the state
+     * is `TERMINATED`.
+     */
     isOutcomeUnknown: { result: flag, filter: flag },
     hasIncident: { result: flag, filter: flag },
     tenantId: { result: text, filter: text, sort: true },

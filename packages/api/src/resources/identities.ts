@@ -69,7 +69,7 @@ export const ownAuthorizationSearchResult = named(
   }),
 );
 
-/** The members of which a search returns only the id. */
+/** The resources for members, whose searches return only the member's id. */
 export const userMemberResource = resource({}, { username: { result: text, sort: true } });
 export const clientMemberResource = resource({}, { clientId: { result: text, sort: true } });
 export const groupMemberResource = resource({}, { groupId: { result: text, sort: true } });

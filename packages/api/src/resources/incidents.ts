@@ -21,7 +21,7 @@ export const incidentResource = resource(
       sort: true,
     },
     errorMessage: { result: text, filter: textComparisons },
-    /** Ours: as in `GET /grevy/incidents/groups`. */
+    /** A Grevy extension: the ID of the cause, as `GET /grevy/incidents/groups` returns it. */
     causeId: { filter: textComparisons },
     elementId: { result: text, filter: textComparisons, sort: true },
     creationTime: { result: date, filter: dateComparisons, sort: true },

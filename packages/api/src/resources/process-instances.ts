@@ -37,12 +37,15 @@ export const processInstanceResource = resource(
       filter: choiceComparisons(...PROCESS_INSTANCE_STATES),
       sort: true,
     },
-    /** Ours: it ended in a gap of the history. The published states have no word for that, so it is `TERMINATED`. */
+    /**
+     * A Grevy extension: whether the instance ended during a gap in the history. The published API has no such state, so the
+     * state is `TERMINATED`.
+     */
     isOutcomeUnknown: { result: flag, filter: flag },
     hasIncident: { result: flag, filter: flag, sort: true },
     tenantId: { result: text, filter: textComparisons, sort: true },
     variables: { filter: variableConditions },
-    /** Ours: nested fields, comparisons, and values whose variable is not known. */
+    /** A Grevy extension that filters by nested fields, by comparisons, and by values in any variable. */
     values: { filter: valueConditions },
     processInstanceKey: { result: key, filter: keyComparisons, sort: true },
     parentProcessInstanceKey: { result: nullable(key), filter: keyComparisons, sort: true },
@@ -55,9 +58,9 @@ export const processInstanceResource = resource(
     elementId: { filter: textComparisons },
     hasElementInstanceIncident: { filter: flag },
     incidentErrorHashCode: { filter: integerComparisons },
-    /** Ours: it has an active incident with this `causeId` of `GET /grevy/incidents/groups`. */
+    /** A Grevy extension that matches instances with an active incident of this `causeId` (see `GET /grevy/incidents/groups`). */
     incidentCauseId: { filter: textComparisons },
-    /** Ours: it has a job of this type that waits for a worker. */
+    /** A Grevy extension that matches instances with a job of this type that waits for a worker. */
     waitingJobType: { filter: textComparisons },
     tags: { result: listOf(text), filter: tagConditions },
     businessId: { result: nullable(text), filter: textComparisons, sort: true },

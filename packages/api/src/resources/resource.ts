@@ -12,7 +12,7 @@ import { type SearchRequest, searchRequest } from '../schema/search-request.js';
 export interface ResourceField {
   /** The field's value in a response. Without it, the field serves only to filter or to sort. */
   readonly result?: Schema<unknown>;
-  /** Only a search returns the field, or only a request by key. By default both do. */
+  /** Restricts the field to search results or to requests by key. By default, both return the field. */
   readonly only?: 'search' | 'get';
   /** What a filter accepts for the field: a scalar such as `text` for equality alone, or comparisons. */
   readonly filter?: Schema<unknown>;
@@ -24,10 +24,12 @@ export type ResourceFields = Readonly<Record<string, ResourceField>>;
 /** The names of the schemas in the OpenAPI description. A schema without a name is written out where it is used. */
 interface SchemaNames {
   readonly filter?: string;
-  /** Of the filters within `$or`. Only a resource that has this name accepts `$or`. */
+  /** The schema name of the filters within `$or`. A resource accepts `$or` only if this name is set. */
   readonly alternative?: string;
   readonly searchResult?: string;
-  /** Needed if a request by key returns other fields than a search. */
+  /**
+   * The schema name of the result of a request by key. It is needed only if that result has other fields than a search result.
+   */
   readonly getResult?: string;
 }
 
@@ -76,7 +78,7 @@ export function resource<const F extends ResourceFields>(names: SchemaNames, fie
     );
   const returnedBy = (operation: Operation) =>
     schemas(({ result, only = operation }) => (only === operation ? result : undefined));
-  // `ResultOf` selects the same fields.
+  // The cast is safe because the type `ResultOf` selects the same fields as `returnedBy`.
   const resultOf = <Of extends Operation>(operation: Of, name: string | undefined) =>
     withName(name, object(returnedBy(operation))) as Schema<ResultOf<F, Of>>;
   const filterFields = schemas((field) => field.filter);

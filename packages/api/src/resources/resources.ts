@@ -20,7 +20,10 @@ import type { Resource } from './resource.js';
 import { userTaskResource } from './user-tasks.js';
 import { variableResource } from './variables.js';
 
-/** Written out, because the public types of `grevy` use it and would otherwise contain every description. */
+/**
+ * The names of the searchable resources. They are spelled out, because a derived type would pull every resource description into
+ * the public types of `grevy`.
+ */
 export type ResourceKind =
   | 'process-definitions'
   | 'process-instances'

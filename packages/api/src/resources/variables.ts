@@ -14,7 +14,10 @@ export const variableResource = resource(
     variableKey: { result: key, filter: keyComparisons, sort: true },
     scopeKey: { result: key, filter: keyComparisons, sort: true },
     processInstanceKey: { result: key, filter: keyComparisons, sort: true },
-    /** Ours: the variables that an element instance sees, which are its own and the unhidden ones of the scopes around it. */
+    /**
+     * A Grevy extension that matches the variables visible in an element instance: its own, and the unshadowed variables of
+     * enclosing scopes.
+     */
     effectiveIn: { filter: key },
     rootProcessInstanceKey: { result: nullable(key) },
   },
@@ -22,7 +25,7 @@ export const variableResource = resource(
 
 export type Variable = Read<typeof variableResource.searchResult>;
 
-/** Its value is never truncated. */
+/** A variable whose value is never truncated. */
 export type WholeVariable = Read<typeof variableResource.getResult>;
 
 /** A name that a variable has in the instances of a process definition. */

@@ -1,4 +1,6 @@
-/** What element instances wait for, in the form of the contract. `grevy/wait-states.ts` has more reasons. */
+/**
+ * The wait states of element instances, in the form of the published API. `grevy/wait-states.ts` has more reasons for waiting.
+ */
 import { choiceComparisons, keyComparisons, textComparisons } from '../schema/comparisons.js';
 import { document, key, text } from '../schema/scalars.js';
 import { nullable, type Read } from '../schema/schema.js';

@@ -33,13 +33,13 @@ export function compared(one: Json, other: Json): number {
   return first < second ? -1 : first > second ? 1 : 0;
 }
 
-/** The parts of a pattern are code points, or one of these for `*` and `?`. */
+/** A parsed pattern consists of code points and of these two markers, which stand for `*` and `?`. */
 const ANY = -1;
 const ONE = -2;
 
 const codePointOf = (character: string): number => character.codePointAt(0) ?? 0;
 
-/** Is told how many characters were compared since its last call, and may throw to end the comparison. */
+/** A callback that receives the number of characters compared since its last call. It may throw to abort the comparison. */
 export type CountSteps = (steps: number) => void;
 
 /** Whether a text matches the pattern. The time is linear, except that a `?` after a `*` can make it the product of both lengths. */

@@ -1,4 +1,4 @@
-/** What a filter may ask of a field: a plain value, or an object of operators that hold together. */
+/** The schemas for a filter's condition on one field: a plain value, or an object of operators that must all match. */
 import type { JsonText } from '@grevy/protocol';
 import { adviceOnBound } from '../bounds.js';
 import { MAX_PATTERN_LENGTH, MAX_REQUEST_ITEMS } from '../limits.js';
@@ -16,7 +16,7 @@ const ORDER = ['$eq', '$neq', '$exists', '$gt', '$gte', '$lt', '$lte', '$in'] as
 
 const pattern = textUpTo(MAX_PATTERN_LENGTH);
 
-/** What a comparison means for its field; a class, so that a filter tells it from a value. */
+/** The parsed comparisons of one field. This is a class so that a filter can distinguish it from a plain value. */
 export class Comparisons {
   constructor(readonly all: readonly Comparison[]) {}
 }
@@ -65,8 +65,8 @@ function excludesNothing(comparison: Comparison): boolean {
 }
 
 /**
- * The Java client sends the lists `$in` and `$notIn` with every operator, empty where nobody has filled them. Where nothing
- * else is asked, an empty list is meant: nothing is in it.
+ * Drops empty `$in` and `$notIn` lists, which the Java client sends beside every other operator. If there is no other comparison,
+ * the empty lists are kept and applied.
  */
 function withoutUnused(all: readonly Comparison[]): readonly Comparison[] {
   const used = all.filter(({ value }) => !Array.isArray(value) || value.length > 0);
@@ -115,7 +115,10 @@ function operandShape(operator: Operator, operand: Schema<Scalar>, components: C
     : operand.shape(components);
 }
 
-/** @param revise gives undefined for a comparison that it has rejected */
+/**
+ * Returns a schema that passes each parsed comparison through `revise`.
+ * @param revise returns undefined for a comparison that it has rejected
+ */
 function revised(
   schema: Schema<Comparisons>,
   revise: (comparison: Comparison, place: Place) => Comparison | undefined,
@@ -130,7 +133,7 @@ function revised(
 }
 
 export const textComparisons = comparisons(text, [...MEMBERSHIP, '$like']);
-/** For the whole value of a variable. */
+/** The comparisons on the whole JSON value of a variable. */
 export const contentComparisons = revised(comparisons(jsonOperand, [...MEMBERSHIP, '$like']), (each) =>
   each.operator === '$like' ? { ...each, value: jsonPattern(each.value) } : each,
 );

@@ -1,6 +1,6 @@
 /**
- * Requests that destroy data drop no condition. Other requests ignore `null`, `[]` and `{}`, because generated clients send them
- * for unset fields, but a failed look-up gives the same values.
+ * Keeps destructive requests from silently dropping a condition. Other requests ignore `null`, `[]` and `{}`, because generated
+ * clients send them for unset fields. But a failed lookup in the caller's code produces the same values.
  */
 import { JsonList, type JsonText } from '@grevy/protocol';
 import { propertiesOf } from './composites.js';

@@ -16,11 +16,14 @@ export type ReadFields<F extends Fields> = { readonly [Name in keyof F]: Read<F[
 
 /** How a schema treats a property that the contract does not know. */
 export type UnknownFields =
-  /** Newer clients send empty values for the fields that their caller does not use. */
+  /** An unknown property is accepted if it is empty, because newer clients send empty values for unused fields. */
   | 'allowed if empty'
-  /** In a filter an empty value is a condition too; without it an operation would hit everything. */
+  /**
+   * Every unknown property is rejected. In a filter, even an empty value is a condition, and ignoring it could make an operation
+   * match everything.
+   */
   | 'refused'
-  /** Where the contract says so. */
+  /** Unknown properties are ignored. This is used only where the API contract requires it. */
   | 'ignored';
 
 export interface ObjectSchema<F extends Fields> extends Schema<ReadFields<F>> {
@@ -31,7 +34,7 @@ export function object<F extends Fields>(
   fields: F,
   unknownFields: UnknownFields = 'allowed if empty',
 ): ObjectSchema<F> {
-  /** Made at the first request, since most schemas never get one. */
+  /** The list is built at the first request, because most schemas never read a request. */
   let schemas: readonly (readonly [string, Schema<unknown>])[] | undefined;
   return {
     fields,
@@ -49,7 +52,7 @@ export function object<F extends Fields>(
   };
 }
 
-/** The properties of an object by name; undefined if it is none. */
+/** Returns the properties of a JSON object by name, or undefined if the JSON is not an object. */
 export function propertiesOf(json: JsonText, place: Place): ReadonlyMap<string, JsonText> | undefined {
   if (!json.startsWith('{')) return place.unreadable();
   const properties = new Map<string, JsonText>();
@@ -141,7 +144,7 @@ export function mapOf<T>(value: Schema<T>, maxEntries = MAX_LIST_ITEMS): Schema<
   };
 }
 
-/** One of several objects: the one whose name-giving property is there. */
+/** A schema for one of two kinds of object. The identifying property that is present selects the kind. */
 export function eitherOf<A extends Fields, B extends Fields>(
   first: readonly [property: string, schema: Schema<ReadFields<A>>],
   second: readonly [property: string, schema: Schema<ReadFields<B>>],

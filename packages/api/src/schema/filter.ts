@@ -20,12 +20,15 @@ import { flag, text, timeZone, variablePath } from './scalars.js';
 
 export const EVERYTHING: Filter = { kind: 'all', filters: [] };
 
-/** A condition that is no comparison of a field; a class, so that a filter tells it from a value. */
+/**
+ * A filter condition other than a comparison of one field. This is a class so that a filter can distinguish it from a plain
+ * value.
+ */
 export class FilterCondition {
   constructor(readonly filter: Filter) {}
 }
 
-/** All fields that are given must hold. */
+/** Returns the schema of a filter whose given fields must all match. */
 export function filter(fields: Fields): Schema<Filter> {
   return {
     read: (json, place) => {
@@ -75,10 +78,16 @@ function condition<T>(schema: Schema<T>, meaning: (value: T) => Filter): Schema<
   };
 }
 
-/** What a variable without a condition on its value must meet: otherwise its name would not be applied. */
+/**
+ * The comparison for a variable that has no condition on its value. Without a comparison, the filter would ignore the variable's
+ * name.
+ */
 const EXISTS: Comparison = { operator: '$exists', value: true };
 
-/** @param value undefined when it was rejected */
+/**
+ * Returns the parsed comparisons, or `EXISTS` if there are none.
+ * @param value undefined if the comparisons were rejected
+ */
 function comparisonsOf(value: Comparisons | undefined): readonly Comparison[] {
   return value === undefined || value.all.length === 0 ? [EXISTS] : value.all;
 }
@@ -95,10 +104,10 @@ function conditionsOnVariables(scope: { readonly isLocal?: true }): Schema<Filte
   );
 }
 
-/** Variables that must all be there with these values, as JSON text. */
+/** The condition that all listed variables exist with the given values, which are JSON text. */
 export const variableConditions = conditionsOnVariables({});
 
-/** The same for the variables of a user task's own scope. */
+/** Like `variableConditions`, but for the local variables of a user task. */
 export const localVariableConditions = conditionsOnVariables({ isLocal: true });
 
 /** Business values that an instance must all have, as `ValueFilter` describes them. */
@@ -142,9 +151,9 @@ export function alternatives(schema: Schema<Filter>): Schema<unknown> {
 }
 
 /**
- * The filter of an operation that changes what it matches. Programs send null for a value that they do not have, and a
- * search goes without that condition. Here a comparison or an alternative must have a value, and only `{}` may ask for
- * everything. A whole field may still be null or an empty list, since generated clients send unset fields that way.
+ * Wraps the filter of an operation that changes what it matches. A search ignores a null value, but here every comparison and
+ * alternative must have a value, and only `{}` may match everything. A whole field may still be null or an empty list, since
+ * generated clients send unset fields that way.
  */
 export function targets(filter: Schema<Filter>): Schema<Filter> {
   const checked = narrowing(filter, 'send {} if that is meant');
@@ -154,7 +163,7 @@ export function targets(filter: Schema<Filter>): Schema<Filter> {
   };
 }
 
-/** Where it selects the targets of a change, the filter must have a condition. */
+/** Wraps a filter so that it must have a condition when it selects the targets of a change. */
 function narrowing(filter: Schema<Filter>, advice: string): Schema<Filter> {
   return {
     ...filter,
@@ -189,7 +198,7 @@ export function entryConditions(field: string): Schema<FilterCondition> {
   }));
 }
 
-/** All of these tags must be there. */
+/** The condition that all listed tags are present. */
 export const tagConditions = condition(listOf(text, MAX_FILTER_CONDITIONS), (tags) => ({
   kind: 'all',
   filters: tags.map(

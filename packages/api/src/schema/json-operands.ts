@@ -1,6 +1,6 @@
 /**
- * The values of variables are compared as JSON text. An operand that is no JSON means the string that it spells: as it stands, it
- * would equal nothing, and `$neq` would match everything.
+ * The values of variables are compared as JSON text. An operand that is not valid JSON is treated as a string, because it would
+ * otherwise equal nothing and `$neq` would match everything.
  */
 import { jsonString } from '@grevy/protocol';
 import { jsonOf } from '../whole-json.js';
@@ -20,7 +20,10 @@ export const jsonOperand: Schema<string> = {
   },
 };
 
-/** A pattern that no JSON text can match is meant for the content of a string. */
+/**
+ * Returns the `$like` pattern for a JSON value. A pattern that cannot match any JSON text is quoted, so that it matches the
+ * content of a string.
+ */
 export function jsonPattern(pattern: string): string {
   if (mayMatchJson(pattern)) return pattern;
   const escaped = pattern.replace(/\\(["\\])|["\p{Cc}]/gu, (match, character: string | undefined) =>

@@ -1,4 +1,4 @@
-/** What a search asks for, once its request has been read. */
+/** The types of a parsed search request. */
 
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [name: string]: Json };
 
@@ -9,37 +9,46 @@ export type Comparison =
     }
   | { readonly operator: '$exists'; readonly value: boolean }
   | { readonly operator: '$in' | '$notIn'; readonly value: readonly (string | number | boolean)[] }
-  /** `*` any characters, `?` one, `\` escapes; it matches the whole value. */
+  /** In the pattern, `*` matches any characters, `?` matches one, and `\` escapes. The pattern must match the whole value. */
   | { readonly operator: '$like'; readonly value: string };
 
 /**
- * What a row must be like; the parts of `all` hold together, of `any` at least one. No parts: `all` lets everything
- * through, `any` nothing.
+ * A condition on rows. `all` requires every part to match, and `any` at least one. Without parts, `all` matches every row and
+ * `any` matches none.
  *
- * Fields are those of the contract's filters and sorts. Incidents also have `withinProcessInstanceKey` and
- * `withinElementInstanceKey` (only `$eq`): incidents in there or in what was called from there.
+ * The fields are those of the API's filters and sorts. Incidents also have `withinProcessInstanceKey` and
+ * `withinElementInstanceKey` (only `$eq`), which match the incidents in that instance and in the instances that it has called.
  */
 export type Filter =
   | { readonly kind: 'field'; readonly field: string; readonly comparison: Comparison }
-  /** A variable of the instance (or of the scope, for element instances) with this JSON text; a local one is of a user task. */
+  /**
+   * Compares the JSON text of a variable of the process instance, or of the scope for element instances. `isLocal` selects a user
+   * task's local variable.
+   */
   | {
       readonly kind: 'variable';
       readonly name: string;
       readonly comparison: Comparison;
       readonly isLocal?: true;
-      /** As in `ValueFilter`. A pattern then does not match the hidden part of an ended task's former value. */
+      /**
+       * A regular expression for the names of masked variables, as in `ValueFilter`. If it is set, a pattern does not match the
+       * hidden part of an ended task's former value.
+       */
       readonly maskedNames?: string;
     }
   | ValueFilter
   | { readonly kind: 'all' | 'any'; readonly filters: readonly Filter[] };
 
 /**
- * A business value of a process instance. The operands are plain text, not JSON: `42` matches the number and the string. It is
- * a kind of its own so that an older broker fails on it, instead of ignoring the path.
+ * A condition on a business value of a process instance. The operands are plain text, not JSON: `42` matches the number and the
+ * string. It is a separate kind of filter so that an older broker fails on it, instead of ignoring the path.
  */
 export interface ValueFilter {
   readonly kind: 'value';
-  /** A variable and fields within it, joined by dots. Without it: the business id, a tag or any variable. */
+  /**
+   * A variable name and fields within it, joined by dots. Without a path, the filter matches the business id, a tag or any
+   * variable.
+   */
   readonly path?: string | undefined;
   /** Without a path, whether values within objects and lists count too. */
   readonly isDeep?: boolean | undefined;

@@ -3,7 +3,7 @@ import type { JsonDocument, JsonText } from '@grevy/protocol';
 import type { Json } from './query.js';
 import type { Read, Schema } from './schema.js';
 
-/** What `JSON.parse` makes of a response with this schema. */
+/** The type that `JSON.parse` returns for a response with this schema. */
 export type Result<S> = Parsed<Read<S>>;
 
 type Parsed<T> = unknown extends T
@@ -20,7 +20,7 @@ type Parsed<T> = unknown extends T
             ? { readonly [Name in keyof T]: Parsed<T[Name]> }
             : T;
 
-/** For a part of a response whose type is more exact than the OpenAPI description says. Requests are not checked against it. */
+/** Gives a part of a response a more exact type than the OpenAPI description has. Requests are not checked against this type. */
 export function typedAs<T>(schema: Schema<unknown>): Schema<T> {
   return schema as Schema<T>;
 }

@@ -1,4 +1,4 @@
-/** Texts, numbers, dates, keys: the values that contain no others. */
+/** The schemas of scalar values: strings, numbers, dates and keys. */
 import { type JsonDocument, jsonString, type JsonText } from '@grevy/protocol';
 import { isOnCalendar } from '../calendar.js';
 import {
@@ -14,7 +14,7 @@ import { REQUEST_MAXIMUM, type Schema, type Shape } from './schema.js';
 const NUMBER = /^-?\d/;
 const INTEGER = /^-?\d{1,25}(\.0+)?$/;
 const KEY = /^-?\d{1,25}$/;
-/** Date and time with an offset: without one it would mean another moment on every machine. */
+/** Matches a date and time with an offset. Without an offset, the instant would depend on the machine's time zone. */
 const DATE = /^\d{4}-\d\d-\d\dT\d\d:\d\d(:\d\d(\.\d+)?)?(Z|[+-]\d\d:?\d\d)$/i;
 
 function scalar<T>(shape: Shape, parse: (text: string) => T | undefined): Schema<T> {
@@ -28,17 +28,23 @@ function scalar<T>(shape: Shape, parse: (text: string) => T | undefined): Schema
   };
 }
 
-/** Like the reference, takes a number or a truth value where a text belongs, and the other way round. */
+/**
+ * Returns the text of a JSON string, number or boolean. Like Camunda, the API accepts a number or a boolean in place of a string,
+ * and vice versa.
+ */
 function scalarText(json: JsonText): string | undefined {
   if (json.startsWith('"')) return String(JSON.parse(json));
   return json === 'true' || json === 'false' || NUMBER.test(json) ? json : undefined;
 }
 
-/** Every schema of a string comes from here, so none lacks a maximum. */
+/**
+ * Returns the schema of a string with a maximum length. All string schemas are built with this function, so each has a maximum.
+ */
 export function textUpTo(maxLength: number): Schema<string> {
   return {
     read(json, place) {
-      // A number is parsed as a string too: as a slice, it would keep the whole body in memory for as long as it is cached.
+      // A number is parsed into a new string, because a slice of the body would keep the whole body in memory while the value is
+      // cached.
       const value = scalarText(NUMBER.test(json) ? jsonString(json) : json);
       if (value === undefined) return place.unreadable();
       return value.length > maxLength ? place.exceeds(value.length, maxLength, 'characters') : value;
@@ -53,7 +59,10 @@ export const text: Schema<string> = {
   shape: () => ({ type: 'string', [REQUEST_MAXIMUM]: MAX_TEXT_LENGTH }),
 };
 
-/** Only for a string whose cost is linear in its length, and that is not kept in memory after its request. */
+/**
+ * The schema of a long string. Use it only if processing the string takes linear time, and the string is not kept in memory after
+ * its request.
+ */
 export const content = textUpTo(MAX_CONTENT_LENGTH);
 
 export const searchText = textUpTo(MAX_SEARCH_TEXT_LENGTH);
@@ -80,7 +89,7 @@ export const timeZone: Schema<string> = {
   },
 };
 
-/** As decimal text, whatever it was sent as. */
+/** The schema of a key, which is read as a decimal string even if it was sent as a number. */
 export const key: Schema<string> = scalar(
   { type: 'string', pattern: '^-?[0-9]+$', minLength: 1, maxLength: 25, description: 'Key of an entity.' },
   (value) => (KEY.test(value) ? value : undefined),
@@ -110,7 +119,7 @@ export const flag: Schema<boolean> = scalar({ type: 'boolean' }, (value) =>
   value === 'true' ? true : value === 'false' ? false : undefined,
 );
 
-/** In UTC with milliseconds. */
+/** The schema of a date and time, which is normalized to UTC with milliseconds. */
 export const date: Schema<string> = scalar({ type: 'string', format: 'date-time' }, (value) => {
   const epochMs = DATE.test(value) && isOnCalendar(value) ? Date.parse(value.toUpperCase()) : NaN;
   return Number.isNaN(epochMs) ? undefined : new Date(epochMs).toISOString();
@@ -120,7 +129,7 @@ export function choice<T extends string>(...values: readonly T[]): Schema<T> {
   return scalar({ type: 'string', enum: values }, (value) => values.find((each) => each === value));
 }
 
-/** Unlike the other scalars, it tells `"5"` from `5`. */
+/** The schema of a string or a number. Unlike the other scalar schemas, it distinguishes `"5"` from `5`. */
 export const textOrNumber: Schema<string | number> = {
   read(json, place) {
     if (json.startsWith('"')) return content.read(json, place);
@@ -136,7 +145,7 @@ export const textOrNumber: Schema<string | number> = {
 /** Any JSON, as its text. */
 export const anyJson: Schema<JsonText> = { read: (json) => json, shape: () => ({}) };
 
-/** A JSON object, as its text: variables and the like. */
+/** The schema of a JSON object, such as variables, which is read as JSON text. */
 export const document: Schema<JsonDocument> = {
   read: (json, place) => (json.startsWith('{') ? (json as JsonDocument) : place.unreadable()),
   shape: () => ({ type: 'object', additionalProperties: true }),

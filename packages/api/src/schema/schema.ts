@@ -24,9 +24,9 @@ export type Shape = { readonly [keyword: string]: unknown } & Readonly<
 export type Components = Map<string, Shape>;
 
 export interface Schema<T> {
-  /** The value; undefined when it is refused, which the place has been told. */
+  /** Returns the parsed value. If the value is invalid, it reports the error to `place` and returns undefined. */
   read(json: JsonText, place: Place): T | undefined;
-  /** Adds the named shapes that it uses to the components. */
+  /** Returns the JSON Schema, and adds the named shapes that it uses to `components`. */
   shape(components: Components): Shape;
   /** The value of a property that is left out. Without such a value, the property is required. */
   readonly whenAbsent?: { readonly value: T };
@@ -54,7 +54,7 @@ export function validationErrorsText(validationErrors: readonly ValidationError[
   return `${details.join('. ')}.`;
 }
 
-/** Where in a request a value stands; it collects what is wrong there. */
+/** The location of a value within a request. It also collects the validation errors. */
 export class Place {
   constructor(
     readonly path: string,
@@ -150,14 +150,14 @@ export function nullable<T>(schema: Schema<T>): Schema<T | null> {
   };
 }
 
-/** Gives a shape the name under which the contract knows it. */
+/** Gives a schema the name under which it appears in the OpenAPI components. */
 export function named<T>(name: string, schema: Schema<T>): Schema<T> {
   return {
     ...schema,
     read: (json, place) => schema.read(json, place),
     shape: (components) => {
       if (!components.has(name)) {
-        // First an empty one, so that a shape may contain itself.
+        // An empty shape is registered first, so that a shape can refer to itself.
         components.set(name, {});
         components.set(name, schema.shape(components));
       }

@@ -13,7 +13,7 @@ export interface SearchRequest {
   readonly page: PageRequest;
 }
 
-/** Items of a page. */
+/** The schema of a request's page size. */
 export const pageLimit: Schema<number> = optional(
   {
     read: (json, place) => {
@@ -56,7 +56,7 @@ export const page: Schema<PageRequest> = {
   },
 };
 
-/** The order of a search by some of these fields. */
+/** Returns the schema of a sort order that may use the given fields. */
 export function sortOf(...fields: readonly string[]): Schema<readonly SortField[]> {
   const order = choice('ASC', 'DESC');
   const anyCase: Schema<'ASC' | 'DESC'> = {
@@ -70,7 +70,7 @@ export function sortOf(...fields: readonly string[]): Schema<readonly SortField[
   return optional({ ...list, read: (json, place) => withoutRepeats(list.read(json, place) ?? []) }, []);
 }
 
-/** A field that has been sorted by cannot change the order again. */
+/** Removes repeated sort fields, because sorting by a field a second time cannot change the order. */
 function withoutRepeats(sort: readonly SortField[]): readonly SortField[] {
   const byField = new Map<string, SortField>();
   for (const each of sort) if (!byField.has(each.field)) byField.set(each.field, each);

@@ -17,7 +17,7 @@ export const searchQueryPageResponse = named(
 /** The response to a search. */
 export interface SearchPage<Item> extends Items<Item> {
   readonly page: Result<typeof searchQueryPageResponse>;
-  /** Only if the request's `searchDepth` has left out older rows. All matches after this time are included. */
+  /** The time after which all matches are included. It is present only if the request's `searchDepth` has left out older rows. */
   readonly searchedSince?: string;
 }
 

@@ -12,7 +12,7 @@ export const HIDDEN = '"(hidden)"';
 /** The variable with which a model names its cases. */
 export const DISPLAY_NAME = 'taskContextDisplayName';
 
-/** How the names of identifying variables end. */
+/** The suffixes that mark a variable's name as an identifier. */
 export const IDENTIFIER_ENDINGS = ['Id', 'ID', 'id', 'Key', 'key', 'Number', 'number', 'No'];
 
 const NAMED_LIKE_IDENTIFIER = new RegExp(`^(.+?)_?(?:${IDENTIFIER_ENDINGS.join('|')})$`);
@@ -30,14 +30,14 @@ export interface CaseSources {
   readonly variables: readonly CaseVariable[];
   /** The name of a called instance's root. Only the instance's own display name takes precedence over it. */
   readonly rootName?: string;
-  /** False if the values are not masked. Otherwise a string with a hidden part names nothing. */
+  /** Whether the values may be masked. Unless this is false, a string with a hidden part is not used as a name. */
   readonly isMasked?: boolean;
 }
 
 /**
- * The name of a process instance's case. Models often set the display name by an input mapping of a user task, so the first
- * local one counts if the instance has none of its own.
- * @param localVariables of all its elements, the oldest first
+ * Returns the name of a process instance's case. Models often set the display name by an input mapping of a user task, so the
+ * first local display name is used if the instance has none of its own.
+ * @param localVariables the local variables of all the instance's elements, oldest first
  */
 export function instanceCaseName(
   sources: CaseSources,
@@ -67,8 +67,8 @@ function displayNameIn(variables: readonly CaseVariable[], { isMasked }: CaseSou
 }
 
 /**
- * The variable `businessKey`; else the one that is named like the process, such as `orderId` in `order`; else the first in the
- * alphabet that is named like an ID or a number.
+ * Returns the case's identifier. It prefers the variable `businessKey`, then a variable named after the process, such as
+ * `orderId` in `order`, and then the alphabetically first variable that is named like an ID or a number.
  */
 function identifierOf({ variables, processDefinitionId, isMasked }: CaseSources): string | undefined {
   const process = processDefinitionId.toLowerCase();
@@ -88,14 +88,16 @@ function identifierOf({ variables, processDefinitionId, isMasked }: CaseSources)
   return best?.text;
 }
 
-/** The text of a string or an integer. Other values, empty strings and strings with a hidden part name nothing. */
+/**
+ * Returns the text of a string or an integer. Returns undefined for other values, empty strings and strings with a hidden part.
+ */
 export function namingText(json: string, isMasked = true): string | undefined {
   if (/^-?\d+$/.test(json)) return json;
   if ((isMasked && mayHaveHiddenPart(json)) || !json.startsWith('"')) return undefined;
   try {
     return String(JSON.parse(json)).trim() || undefined;
   } catch {
-    // The value is truncated.
+    // The JSON cannot be parsed because the value is truncated.
     return undefined;
   }
 }

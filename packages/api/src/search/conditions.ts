@@ -1,10 +1,10 @@
-/** What the values of search terms ask of a field, in the form that `/v2` has for it (docs/reference/rest.md). */
+/** Converts the values of search terms into the field conditions of `/v2` (docs/reference/rest.md). */
 import { isOnCalendar } from '../calendar.js';
 import { SearchError } from './search-error.js';
 
 type Condition = string | number | Readonly<Record<string, unknown>>;
 
-/** One of several texts, separated by commas; or with `*` or `?` a pattern. */
+/** Returns the condition for a comma-separated list of alternatives, or for a pattern with `*` or `?`. */
 export function textCondition(value: string): Condition {
   if (/^(?:[<>]=?|!=?)[^<>]*$/.test(value)) {
     throw new SearchError(
@@ -21,7 +21,7 @@ export function textCondition(value: string): Condition {
   return { $like: value };
 }
 
-/** A text that contains this one. */
+/** Returns the condition that a field contains the given text. */
 export function containing(value: string): Condition {
   return { $like: `*${value.replace(/[\\*?]/g, '\\$&')}*` };
 }
@@ -38,7 +38,9 @@ export function looksLikeKey(text: string): boolean {
   return number >> 51n > 0n && BigInt.asUintN(51, number) >> 45n === 0n;
 }
 
-/** The key in a text that consists of one, also with the spaces with which a reference is read out. */
+/**
+ * Returns the key if the text consists of one key. The digits may be grouped by spaces, as when a reference number is read out.
+ */
 export function keyInText(text: string): string | undefined {
   const digits = text.replace(/\s/g, '');
   return looksLikeKey(digits) ? digits : undefined;
@@ -55,7 +57,7 @@ export function keyCondition(value: string, term: string): Condition {
   return oneOf(keys);
 }
 
-/** `3`, `1,2`, `>3`, `<=3`. */
+/** Parses a condition on an integer, such as `3`, `1,2`, `>3` or `<=3`. */
 export function integerCondition(value: string, term: string): Condition {
   const [, operator = '', digits = ''] = /^([<>]=?)?(.*)$/s.exec(value) ?? [];
   const numbers = valuesOf(digits).map((text) => (/^-?\d{1,9}$/.test(text) ? Number(text) : NaN));
@@ -75,7 +77,10 @@ export const OPERATORS: Readonly<Record<string, string>> = {
 
 const DATE = /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d(?::\d\d(?:\.\d+)?)?(?:Z|[+-]\d\d:\d\d)?))?$/;
 
-/** `2026-12-24`, `>2026-12-01`, `<2026-12-24T18:00`. Without an offset, in the local time zone. */
+/**
+ * Parses a condition on a date, such as `2026-12-24`, `>2026-12-01` or `<2026-12-24T18:00`. A value without an offset is in the
+ * local time zone.
+ */
 export function dateCondition(value: string, term: string): Condition {
   const [, operator = '', text = ''] = /^([<>]=?)?(.*)$/s.exec(value) ?? [];
   const [, day, time] = DATE.exec(text) ?? [];
@@ -94,7 +99,7 @@ export function dateCondition(value: string, term: string): Condition {
   const end = new Date(start);
   end.setHours(24, 0, 0, 0);
   const [from, to] = [start.toISOString(), end.toISOString()];
-  // A day is all of its moments.
+  // A date without a time stands for the interval of the whole day.
   switch (operator) {
     case '>':
       return { $gte: to };

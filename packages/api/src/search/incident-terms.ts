@@ -1,4 +1,4 @@
-/** What incidents can be searched for. */
+/** The search terms for incidents. */
 import { containing, dateCondition, keyCondition, textCondition } from './conditions.js';
 import type { Terms } from './terms.js';
 import { TENANT_TERM } from './tenant-term.js';

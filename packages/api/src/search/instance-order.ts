@@ -1,4 +1,4 @@
-/** How a list of instances can be sorted, as `--sort` and the address of the monitor say it: `started`, `ended:desc`. */
+/** The sort orders of a list of instances, as they are written in `--sort` and in the monitor's URL: `started`, `ended:desc`. */
 import { SearchError } from './search-error.js';
 
 export const INSTANCE_SORT_FIELDS = {

@@ -1,4 +1,4 @@
-/** What process instances can be searched for. */
+/** The search terms for process instances. */
 import { containing, dateCondition, integerCondition, keyCondition, textCondition } from './conditions.js';
 import { SearchError } from './search-error.js';
 import { type Filter, FIND, type Terms } from './terms.js';

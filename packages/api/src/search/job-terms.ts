@@ -1,4 +1,4 @@
-/** What jobs can be searched for. */
+/** The search terms for jobs. */
 import { containing, integerCondition, keyCondition, textCondition } from './conditions.js';
 import { SearchError } from './search-error.js';
 import type { Filter, Terms } from './terms.js';

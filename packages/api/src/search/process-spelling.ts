@@ -1,10 +1,10 @@
-/** Finds the process that somebody means who has typed its ID in other capitals. */
+/** Finds the intended process when a user has typed its ID in the wrong letter case. */
 import { MAX_COMPARED_PROCESS_IDS } from '../limits.js';
 import type { Filter } from './terms.js';
 
 /**
- * The request to `POST /v2/process-definitions/search` for the candidates, which has only the processes that the caller may see.
- * Undefined if the text cannot be an ID.
+ * Returns the body of `POST /v2/process-definitions/search` that finds the candidate IDs among the processes that the caller may
+ * see. Returns undefined if the text cannot be an ID.
  */
 export function spellingsRequestOf(
   typed: string,

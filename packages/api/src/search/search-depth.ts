@@ -1,4 +1,6 @@
-/** The steps in which the pages search the rows that no index finds, beginning with the newest (ADR 189). */
+/**
+ * The web pages search unindexed rows in growing steps, newest rows first. This file defines the sizes of those steps (ADR 189).
+ */
 
 /** The rows that the first step reads. Each number keeps that step below 3,000 requests to a cold disk. */
 export const FIRST_SEARCH_DEPTHS = {

@@ -37,7 +37,7 @@ export function filterOf(words: readonly string[], terms: Terms): Filter {
     }, {});
 }
 
-/** Nothing has two keys, so several keys can only mean any of them. */
+/** Joins several key terms into one list of alternatives, because no entity can match two different keys. */
 function withJoinedKeys(typed: readonly Term[], { ofNumber }: Terms): readonly Term[] {
   const isKey = ({ name, value }: Term) => name === ofNumber && value !== '';
   const keys = typed.filter(isKey).map(({ value }) => value);
@@ -46,7 +46,10 @@ function withJoinedKeys(typed: readonly Term[], { ofNumber }: Terms): readonly T
     : [{ name: ofNumber, value: keys.join(',') }, ...typed.filter((term) => !isKey(term))];
 }
 
-/** The terms of one name as a single term. Undefined if a comma does not mean "or" there, as in a date or a pattern. */
+/**
+ * Joins the terms with the given name into a single term. Returns undefined if a comma does not mean "or" in that term, as in a
+ * date or a pattern.
+ */
 function asList(typed: readonly Term[], name = '', terms: Terms): string | undefined {
   const values = typed.filter((term) => term.name === name).map(({ value }) => value);
   const term = { name, value: values.join(',') };
@@ -59,8 +62,8 @@ function asList(typed: readonly Term[], name = '', terms: Terms): string | undef
 }
 
 /**
- * The filter of a list, for a change. An empty word or value usually comes from an unset variable of a shell, and would widen
- * the selection.
+ * Returns the filter that selects the targets of a change. An empty word or value is rejected, because it usually comes from an
+ * unset shell variable and would widen the selection.
  * @throws SearchError
  */
 export function selectionOf(words: readonly string[], terms: Terms): Filter {
@@ -102,7 +105,10 @@ function termFilter({ name, operator, value }: Term, terms: Terms): Filter {
   return definition.filter(value, name);
 }
 
-/** Conditions of the same field hold together if they do not say different things. @throws SearchError */
+/**
+ * Returns a filter that requires both filters to match.
+ * @throws SearchError if their conditions on the same field cannot be combined
+ */
 export function both(left: Filter, right: Filter): Filter {
   const merged: Record<string, unknown> = { ...left };
   for (const [field, condition] of Object.entries(right)) {

@@ -32,7 +32,7 @@ const LETTER_OR_TRANSCRIPTION = /AA|[AOU]E|./gsu;
 /** Any other run than `AA` and `ÄÄ` could be divided into Å and AA in exponentially many ways, so each of its letters counts as one `a`. */
 const RUN_OF_A = /(?!(?:AA|Ä+)(?![AÄÅ]))[AÄÅ]{2,}/g;
 
-/** Characters that nobody sees, such as the direction marks in a name that was copied from a chat. */
+/** Matches invisible characters, such as the direction marks in a name that was copied from a chat. */
 const INVISIBLE = /\p{Cf}/gu;
 
 /** Punctuation, and the backtick that people type for an apostrophe. */
@@ -46,7 +46,7 @@ const BETWEEN_DIGITS = `(?:(?!,\\s)${PUNCTUATION_OR_SPACE})`;
 /** The results for single letters, which are the usual case in Latin scripts. */
 const plainLetters = new Map<string, string>();
 
-/** The text without differences of letter case and of the accents that have no transcription. */
+/** Normalizes a text for comparison by removing differences of letter case, and the accents that have no transcription. */
 function comparableText(text: string): string {
   const composed = /[\u0308\u030a]/.test(text) ? text.normalize('NFC') : text;
   // Normalizing the ASCII parts too would take several times as long.
@@ -75,7 +75,10 @@ function plainForm(text: string): string {
 export class SearchWord {
   /** Every ASCII text with the word has these characters in this order, in some letter case. */
   readonly characters: readonly string[];
-  /** Such a word is searched as it was typed, because nothing would be left of it otherwise. */
+  /**
+   * Whether the word consists only of punctuation. Such a word is searched as typed, because removing its punctuation would leave
+   * nothing.
+   */
   readonly isPunctuation: boolean;
   readonly #pattern: RegExp;
 
@@ -95,12 +98,15 @@ export class SearchWord {
     return this.#pattern.test(comparableText(text));
   }
 
-  /** Where a text first has the word. The comparable form may be longer or shorter than the text itself. */
+  /**
+   * Returns the span of the word's first occurrence in the original text, whose length may differ from that of its comparable
+   * form.
+   */
   spanIn(text: string): readonly [from: number, until: number] | undefined {
     const match = this.#pattern.exec(comparableText(text));
     if (match === null) return undefined;
     const lengthUpTo = (offset: number) => comparableText(text.slice(0, offset)).length;
-    /** The length of the longest beginning of the text whose comparable form has at most so many characters. */
+    /** Returns the length of the longest prefix of the text whose comparable form has at most `length` characters. */
     const offsetOf = (length: number) => {
       let [low, high] = [0, text.length];
       while (low < high) {

@@ -6,38 +6,50 @@ export type Filter = Readonly<Record<string, unknown>>;
 
 export type Operator = '=' | '!=' | '<' | '<=' | '>' | '>=';
 
-/** `state:active` as it was typed. A term about a variable has the name `var.NAME`, and its value keeps its quotes. */
+/**
+ * A term as it was typed, such as `state:active`. A term about a variable has the name `var.NAME`, and its value keeps its
+ * quotes.
+ */
 export interface Term {
   readonly name: string;
   readonly value: string;
-  /** Only for a variable; undefined if none was typed. */
+  /** The operator of a variable term, or undefined if none was typed. */
   readonly operator?: Operator;
 }
 
 export interface TermDefinition {
-  /** For the help: what may stand behind the colon, as in `ID`. */
+  /** The placeholder for the term's value in the help text, such as `ID`. */
   readonly value: string;
   readonly meaning: string;
-  /** Its value may contain spaces, so it reaches up to the next term. */
+  /** Whether the term's value may contain spaces, and so extends to the next term. */
   readonly isText?: true;
-  /** Messages contain this word, as in `failed at: line 3`. Within a text it begins a term only if no space follows. */
+  /**
+   * Whether the term's name is a common word in messages, as in `failed at: line 3`. Within a text, such a word begins a term
+   * only if no space follows the colon.
+   */
   readonly isCommonWord?: true;
   /** Variables often have this name, so `NAME=VALUE` compares the variable, and only `NAME:VALUE` is the term. */
   readonly isCommonVariable?: true;
-  /** The term may miss some of the matches, so it cannot select what is to be changed. */
+  /** Whether the term may miss some matches, and therefore cannot select the targets of a change. */
   readonly isOnlyForLists?: true;
-  /** @throws SearchError for a value that cannot be meant */
+  /**
+   * Converts the term's value into a filter.
+   * @throws SearchError if the value is invalid
+   */
   readonly filter: (value: string, term: string) => Filter;
 }
 
 /** The terms by which one kind of resource is searched. */
 export interface Terms {
   readonly named: Readonly<Record<string, TermDefinition>>;
-  /** `var.NAME=VALUE`, where the resource has variables. */
+  /** Builds the filter for `var.NAME=VALUE`. It is absent if the resource has no variables. */
   readonly variable?: (name: string, operator: Operator | undefined, value: string) => Filter;
-  /** The term that a number alone, or a list of keys, stands for. Where words alone are values, the number must look like a key. */
+  /**
+   * The name of the term that a bare number or a list of keys stands for. If bare words are searched as business values, the
+   * number must look like a key.
+   */
   readonly ofNumber: string;
-  /** The term that another word alone stands for. */
+  /** The name of the term that any other bare word stands for. */
   readonly ofWord: string;
 }
 
@@ -46,7 +58,7 @@ export const VARIABLE_PREFIX = 'var.';
 /** The term that a business value on its own stands for. */
 export const FIND = 'find';
 
-/** Terms whose values keep their quotes, as those of variables do: in quotes, `*` and `,` are no syntax. */
+/** The terms whose values keep their quotes, like the values of variables, because `*` and `,` are literal within quotes. */
 const VALUE_TERMS: readonly string[] = [FIND, 'anywhere', 'contains'];
 
 /** A quoted value with the name before it, or else anything up to the next space. */
@@ -54,7 +66,7 @@ const WORD = /(?:\w+:|[^\s"=<>]+(?:=|[<>]=?))?"(?:[^"\\]|\\.)*"(?!\S)|\S+/g;
 
 const COMPARISON = /^([^=<>]+?)\s*(!=|[<>]=?|=)\s*([^]*)$/;
 
-/** `total>100`, which can only mean a variable or a term. */
+/** Matches a comparison without a prefix, such as `total>100`, which can only refer to a variable or a term. */
 const SHORT_COMPARISON = /^[\p{L}_][\p{L}\p{N}_.[\]]*\s*(?:!=|[<>=])/u;
 
 /** The terms of a line, including those with unknown names or wrong values. */
@@ -85,11 +97,11 @@ function continues(previous: string, word: string, terms: Terms): boolean {
   const [, name = '', value] = /^(\w+):([^]*)$/.exec(word) ?? [];
   const definition = definitionOf(name, terms);
   if (definition !== undefined) return isInText && definition.isCommonWord === true && value === '';
-  // The `>` of `tenant:<default>` is no operator that waits for its value.
+  // The `>` at the end of `tenant:<default>` is not an operator, so no value has to follow it.
   const isOpen = (/[:,<>=]$/.test(previous) && before.value !== '<default>') || word.startsWith(',');
   if (isOpen || !isValue) return isOpen || isInText;
   if (before.name.startsWith(VARIABLE_PREFIX) && before.operator === undefined) return true;
-  // A value may have spaces, but what looks like another term must not vanish in it.
+  // A value may contain spaces, but must not absorb a word that looks like another term.
   const isClosed = /^"[^]*"$/.test(before.value);
   const isStructure = /^[[{]/.test(before.value);
   return (
@@ -101,7 +113,7 @@ function continues(previous: string, word: string, terms: Terms): boolean {
 function termOf(text: string, terms: Terms): Term {
   const { variable, ofNumber, ofWord } = terms;
   const [hasPrefix, compares] = [text.startsWith(VARIABLE_PREFIX), SHORT_COMPARISON.test(text)];
-  // Where there are no variables, `var.id=1` is an unknown term, and not an ID that matches nothing.
+  // For a resource without variables, `var.id=1` is treated as an unknown term, and not as an ID that matches nothing.
   if (variable === undefined ? hasPrefix && compares : hasPrefix || compares)
     return comparisonOf(text, terms);
   // One key makes the word a list of keys, so that a mistyped one beside it is rejected instead of searched as text.
@@ -127,7 +139,7 @@ function comparisonOf(text: string, terms: Terms): Term {
   };
 }
 
-/** The line that has these terms. */
+/** Formats the terms as a search line. */
 export function lineOf(terms: readonly Term[]): string {
   return terms
     .map(({ name, operator = '', value }) => {

@@ -8,7 +8,7 @@ import type { Filter, Operator } from './terms.js';
 
 /** A value as it was typed. */
 type Operand =
-  /** In quotes, or an object or a list: it means exactly this JSON text. */
+  /** A quoted string, an object or a list, which matches exactly this JSON text. */
   | { readonly kind: 'json'; readonly json: string }
   | { readonly kind: 'pattern'; readonly pattern: string }
   /** Shells remove quotes, so each text may be meant as a string or as the number or boolean that it spells. */
@@ -27,7 +27,10 @@ const UNSUPPORTED: readonly (readonly [RegExp, string])[] = [
   [/^[<>=](?!.*>$)/, 'A comparison needs a variable and one of = != < <= > >=, such as var.total>100'],
 ];
 
-/** A value that is misread equals nothing, so `!=` would match everything. Other comparisons search for these as text. */
+/**
+ * Syntax that is rejected only after `!=`, where a misread value would match everything. Other comparisons search for this syntax
+ * as text.
+ */
 const UNSUPPORTED_IN_NEGATION: readonly (readonly [RegExp, string])[] = [
   [/\s(?:and|or)$|^not\s|\|/i, 'All terms must match, and a comma separates the values that != excludes'],
   [/^[[{(]/, 'Brackets must be valid JSON, and a comma separates the values that != excludes'],
@@ -38,7 +41,10 @@ const UNSUPPORTED_IN_NEGATION: readonly (readonly [RegExp, string])[] = [
   [/^(?:\+\d*\.\d+|-?\.\d+|[\u2212\u2013]\d[\d.]*)$/, 'A number is written like 1200.50 or -0.5'],
 ];
 
-/** `find:` and `anywhere:`. @throws SearchError */
+/**
+ * Returns the filter for the terms `find:` and `anywhere:`.
+ * @throws SearchError
+ */
 export function anyValueFilter(value: string, isDeep: boolean): Filter {
   if (/^(?:AND|OR|NOT|&&|\|\|)$/.test(value)) rejectUnsupported(`${value} `, UNSUPPORTED);
   return { values: [{ ...(isDeep && { isDeep }), value: equality(operandOf(value), value) }] };
@@ -116,7 +122,7 @@ function rejectUnsupported(value: string, syntaxes: typeof UNSUPPORTED): void {
   throw new SearchError(`${reason}. To search for the text ${value.trim()}, put it in double quotes.`);
 }
 
-/** For the filter `values`, whose operands are plain text. */
+/** Returns an equality condition for the filter `values`, whose operands are plain text. */
 function equality(operand: Operand, typed: string): object {
   return operand.kind === 'pattern' ? { $like: operand.pattern } : { $in: textsOf(operand, typed) };
 }
@@ -142,7 +148,7 @@ function boundOf(operand: Operand, typed: string): string {
   return text;
 }
 
-/** For the filter `variables`, whose operands are JSON text. */
+/** Returns a condition for the filter `variables`, whose operands are JSON text. */
 function jsonCondition(operand: Operand, operator: '=' | '!='): string | object {
   if (operand.kind === 'pattern') {
     if (operand.pattern === '*') return { $exists: true };
