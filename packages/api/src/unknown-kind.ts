@@ -4,16 +4,19 @@
  */
 
 /**
- * The words for the `default` of a `switch`. The parameter has the type `never`, so the compiler still demands a case for every kind
- * of this release.
- * @param unknown a kind, or an object with one
+ * Formats an unknown kind in the `default` branch of a `switch`. The parameter has the type `never`, so the compiler still
+ * demands a case for every kind of this release.
+ * @param unknown a kind, or an object that has a kind
  */
 export function formatUnknownKind(unknown: never): string {
   const value = unknown as string | { readonly kind: string };
   return plainName(typeof value === 'string' ? value : value.kind);
 }
 
-/** The entry of a table that has every kind of this release, or else the fallback for the kind's name in plain words. */
+/**
+ * Returns the table's entry for a kind. For a kind that this release does not know, it returns the fallback for the kind's
+ * readable name.
+ */
 export function entryOf<Kind extends string, Entry>(
   table: Readonly<Record<Kind, Entry>>,
   kind: Kind,
@@ -22,7 +25,7 @@ export function entryOf<Kind extends string, Entry>(
   return Object.hasOwn(table, kind) ? table[kind] : fallback(plainName(kind));
 }
 
-/** The same for a table of plain texts. */
+/** Like `entryOf`, but for a table of labels. */
 export function labelOf<Kind extends string>(table: Readonly<Record<Kind, string>>, kind: Kind): string {
   return entryOf(table, kind, (name) => name);
 }

@@ -1,4 +1,4 @@
-/** Tells the operands that are JSON from those that are plain text. */
+/** Distinguishes the operands that are JSON from those that are plain text. */
 import { canonicalJson } from '@grevy/protocol/canonical-json';
 
 /** The canonical form of a text that is one JSON value and nothing else. */

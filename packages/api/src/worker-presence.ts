@@ -1,7 +1,7 @@
 /** Says whether jobs have a worker, in the same way for the server, the monitor and the command line. */
 import type { JobType, Worker } from './grevy/jobs.js';
 
-/** A worker that has asked within this time counts as there: between two requests it works. */
+/** A worker that has polled within this time counts as present, because it works on jobs between two polls. */
 export const WORKER_GONE_MS = 60_000;
 const MAX_NAMED_WORKERS = 3;
 
@@ -23,7 +23,7 @@ export function formatUnserved({
     : `The worker needs the permission ${missingPermission} on PROCESS_DEFINITION ${processDefinitionId}.`;
 }
 
-/** `billing, 2 streams`; empty if no worker is there. */
+/** Formats the workers of a job type, as in `billing, 2 streams`. The result is empty if no worker is present. */
 export function formatWorkers({ workers = [], streams = 0 }: Partial<JobType>, now: number): string {
   const names = new Set(
     workers.filter((worker) => isThere(worker, now)).map(({ name }) => name || 'unnamed'),

@@ -2,13 +2,16 @@
 import { isOnCalendar } from './calendar.js';
 import { MAX_KEPT_TIME_ZONES } from './limits.js';
 
-/** A month, a day or a moment. Times are nanoseconds since 1970 on a wall clock, which is read as if it showed UTC. */
+/**
+ * A month, a day or an instant. Its times are wall-clock times in nanoseconds since 1970, computed as if the wall clock showed
+ * UTC.
+ */
 export interface WrittenTime {
   readonly unit: 'month' | 'day' | 'moment';
   readonly start: bigint;
-  /** The first time that no longer belongs to it. */
+  /** The exclusive end of the period. */
   readonly end: bigint;
-  /** How far its wall clock is ahead of UTC; undefined if the text does not say. */
+  /** The offset from UTC in nanoseconds, or undefined if the text has neither an offset nor a time zone. */
   readonly offset: bigint | undefined;
 }
 
@@ -20,11 +23,11 @@ const MILLISECOND = 1_000_000n;
 const SECOND = 1_000n * MILLISECOND;
 const DAY = 86_400n * SECOND;
 
-/** Undefined for any other text, and for a date that does not exist. */
+/** Parses a month, a day, or a date with a time. Returns undefined for any other text, and for a date that does not exist. */
 export function writtenTimeOf(text: string): WrittenTime | undefined {
   const [, year = '', separator, month = '', day, time] = DATE.exec(text) ?? [];
   const date = `${year}-${month}-${day ?? '01'}`;
-  // `2026.12` is a number.
+  // A text such as `2026.12` is a decimal number and not a month.
   if (separator === undefined || (separator === '.' && day === undefined) || !isOnCalendar(date))
     return undefined;
   const midnight = new Date(date);
@@ -45,20 +48,20 @@ function momentOf(midnight: bigint, time: string): WrittenTime | undefined {
   return isTimeZone(zone) ? { ...moment, offset: start - instantOf(start, zone) } : undefined;
 }
 
-/** The length of a time of day or of an offset. `Z` has no digits, and is 0. */
+/** Converts a time of day or a UTC offset to nanoseconds. `Z` has no digits, and yields 0. */
 function lengthOf(text: string): bigint {
   const [hours = 0, minutes = 0, seconds = 0] = (text.match(/\d\d/g) ?? []).map(Number);
   return BigInt((hours * 60 + minutes) * 60 + seconds) * (text.includes('-') ? -SECOND : SECOND);
 }
 
-/** Whether the text is a day or a time. Invoice numbers such as `2026-11` look like months, so a month is not. */
+/** Whether the text is a day or a time. A month does not count, because invoice numbers such as `2026-11` look like months. */
 export function isDate(text: string): boolean {
   return (writtenTimeOf(text)?.unit ?? 'month') !== 'month';
 }
 
 /**
- * Gives a function that tells whether a time begins before the period (-1), within it (0) or after it (1).
- * @param timeZone of the times without an offset. Without it, such a time is compared with the wall clock of the other one.
+ * Returns a function that reports whether a time begins before the period (-1), within it (0) or after it (1).
+ * @param timeZone the zone of times without an offset. If it is undefined, such times are compared by their wall-clock values.
  */
 export function positionIn(period: WrittenTime, timeZone: string | undefined): (time: WrittenTime) => number {
   const { start, end, offset } = period;
@@ -74,7 +77,7 @@ export function positionIn(period: WrittenTime, timeZone: string | undefined): (
       : position(time.start - time.offset, from, until);
 }
 
-/** The days, in ISO form, between which every time within the period is written, whatever the offsets are. */
+/** Returns a range of ISO days that contains the written date of every time within the period, whatever its offset. */
 export function daysAround({ start, end }: WrittenTime): readonly [first: string, last: string] {
   const dayOf = (time: bigint) => new Date(Number(time / MILLISECOND)).toISOString().slice(0, 10);
   const last = dayOf(end + 2n * DAY);
@@ -85,7 +88,10 @@ export function isTimeZone(name: string): boolean {
   return formatOf(name) !== null;
 }
 
-/** As in `Date`, a time that a change of the clocks skips or repeats has the offset from before that change. */
+/**
+ * Converts a wall-clock time in a zone to an instant. As in `Date`, a time that a clock change skips or repeats uses the offset
+ * from before that change.
+ */
 function instantOf(wall: bigint, timeZone: string): bigint {
   const [before, after] = [offsetAt(wall - DAY, timeZone), offsetAt(wall + DAY, timeZone)];
   const isLater =
@@ -100,10 +106,10 @@ function offsetAt(instant: bigint, timeZone: string): bigint {
   return lengthOf(offset);
 }
 
-/** Creating a format takes many times longer than using it. */
+/** A cache of formats by time zone, because creating a format takes many times longer than using it. */
 const FORMATS = new Map<string, Intl.DateTimeFormat | null>();
 
-/** Null for an unknown time zone. */
+/** Returns the cached format of a time zone, or null if the zone is unknown. */
 function formatOf(timeZone: string): Intl.DateTimeFormat | null {
   let format = FORMATS.get(timeZone);
   if (format !== undefined) return format;

@@ -1,6 +1,6 @@
 /**
- * Describes what a caller may see and change. Every command and every query requires an `Access`, so that none can be made without
- * deciding whose it is: "all tenants" is a case of its own, never a missing list.
+ * Describes what a caller may see and change. Every command and query requires an `Access`, so none can be made without stating
+ * its caller. Access to all tenants is an explicit case, never a missing list.
  */
 import { ALL_PERMISSIONS, type Permissions } from './permissions.js';
 import type { Sender } from './record.js';
@@ -11,7 +11,9 @@ export type TenantAccess =
   /** An empty list gives access to nothing. */
   | { readonly kind: 'listed'; readonly tenantIds: readonly string[] };
 
-/** Plain data, so that it can be passed to other threads and brokers. */
+/**
+ * A caller's identity, tenants, permissions and masks. It is plain data, so that it can be passed to other threads and brokers.
+ */
 export interface Access {
   /** The caller's identity, for the records of their commands; undefined without authentication. */
   readonly sender: Sender | undefined;
@@ -39,7 +41,7 @@ export function hasAccessToTenant({ tenants }: Access, tenantId: string): boolea
   return tenants.kind === 'all' || tenants.tenantIds.includes(tenantId);
 }
 
-/** Whose turn and whose share of memory a request uses. All callers without authentication are one owner. */
+/** Returns the owner that a request is charged to for scheduling and memory. All unauthenticated callers count as one caller. */
 export function ownerOf({ tenants, sender }: Access): readonly [tenants: string, caller: string] {
   return [
     tenants.kind === 'all' ? '' : tenants.tenantIds.join(),
@@ -52,20 +54,24 @@ export function narrowedToTenant(access: Access, tenantId: string): Access {
   return { ...access, tenants: listedTenants(hasAccessToTenant(access, tenantId) ? [tenantId] : []) };
 }
 
-/** Settings are trimmed, so none of their entries begins like this. */
+/**
+ * The prefix that marks an entry as hiding by name only. Its leading space prevents collisions, because the entries of settings
+ * are trimmed.
+ */
 const BY_NAME_ONLY = ' by name only: ';
 
 /**
- * The list for `maskedVariables`. An entry that hides by name only is in it twice: as itself, and with a mark.
- * @param byNameOnly entries of `names`
+ * Builds the list for `maskedVariables`. An entry that hides by name only appears twice: unchanged, and with the prefix
+ * `BY_NAME_ONLY`.
+ * @param byNameOnly the entries of `names` that hide by name only
  */
 export function masksWith(names: readonly string[], byNameOnly: readonly string[]): readonly string[] {
   return [...names, ...byNameOnly.map((name) => BY_NAME_ONLY + name)];
 }
 
 /**
- * Matches the names of the variables that `maskedVariables` stands for. Its only group captures a name that no other entry matches
- * than those which hide by name only.
+ * Returns a pattern for the names of masked variables. Its only group captures a name if all entries that match the name hide by
+ * name only.
  */
 export function patternOfMaskedNames(masks: readonly string[]): RegExp {
   const isMarked = (entry: string) => entry.startsWith(BY_NAME_ONLY);
@@ -87,7 +93,10 @@ export function withoutMasks(access: Access): Access {
   return { ...access, maskedVariables: [] };
 }
 
-/** The same tenants and masks with every permission, for what belongs to something that the caller was found to be allowed. */
+/**
+ * Returns the access with all permissions, but the same tenants and masks. It is used for data that belongs to an entity whose
+ * permission check has already passed.
+ */
 export function withAllPermissions(access: Access): Access {
   return access.permissions.kind === 'all' ? access : { ...access, permissions: ALL_PERMISSIONS };
 }

@@ -54,7 +54,7 @@ export function parseAuditDescription(description: string): AuditDescription {
   };
 }
 
-/** Adds what else the request has named to a name or a reason. */
+/** Appends a note with further details of the request, in parentheses, to a name or a failure reason. */
 export function withNote(detail: string, note = ''): string {
   return note === '' ? detail : `${detail} (${note})`;
 }
@@ -69,7 +69,7 @@ interface Instructions {
   readonly runtimeInstructions: readonly { readonly afterElementId: string }[];
 }
 
-/** Says where a new process instance departs from its model. Empty for an ordinary start. */
+/** Describes the start and runtime instructions of a new process instance. The result is empty for an ordinary start. */
 export function formatInstructions({ startInstructions, runtimeInstructions }: Instructions): string {
   const listed = (label: string, ids: readonly string[]): readonly string[] => {
     const counts = new Map<string, number>();
@@ -83,7 +83,7 @@ export function formatInstructions({ startInstructions, runtimeInstructions }: I
   return [...listed('Start instructions:', starts), ...listed(RUNTIME_INSTRUCTIONS_LABEL, ends)].join('. ');
 }
 
-/** The description of the entry that stands for those which a rate limit has left out. */
+/** Returns the description of the audit entry that summarizes the entries which a rate limit has dropped. */
 export function omittedEntriesDescription(count: number, what: string): string {
   return `Further ${what} that are not recorded individually: ${count}`;
 }

@@ -1,10 +1,10 @@
 /**
- * Brings JSON text from outside into canonical form, and refuses what the reference refuses (spec 01 §9).
+ * Converts external JSON text to canonical form, and rejects what Zeebe rejects (spec 01 §9).
  *
- * More is accepted than the standard allows: a byte order mark, single-quoted strings, and anything after the first
- * complete value. The result is the input itself where it is canonical already; only differing parts are copied.
+ * Beyond the standard, it accepts a byte order mark, single-quoted strings, and anything after the first complete value.
+ * Canonical input is returned as it is, and only differing parts are copied.
  *
- * Invariants: nesting is followed in a list of our own, so deep input cannot overflow the stack. Time is linear.
+ * Invariants: nesting is tracked in an explicit list, so deep input cannot overflow the stack. The running time is linear.
  */
 import { javaDoubleText } from './java-double.js';
 import { jsonEscape } from './json-string.js';
@@ -12,15 +12,15 @@ import type { JsonText } from './json-text.js';
 import { MAX_NUMBER_LENGTH } from './limits.js';
 import { isLongDecimal } from './long-decimal.js';
 
-/** Types of JSON values, by the names of the reference's messages. */
+/** The types of JSON values, named as in Zeebe's error messages. */
 export type JsonType = 'OBJECT' | 'ARRAY' | 'STRING' | 'INTEGER' | 'FLOAT' | 'BOOLEAN' | 'NIL';
 
 export type CanonicalJsonResult =
-  /** `end`: offset behind the value; what follows is not looked at. */
+  /** A valid value. `end` is the offset after the value, and the remaining input is ignored. */
   | { readonly kind: 'value'; readonly text: JsonText; readonly type: JsonType; readonly end: number }
   /** Nothing but white space. */
   | { readonly kind: 'empty' }
-  /** `offset`: where the reference sees the error, in UTF-16 units. */
+  /** Malformed JSON. `offset` is the position at which Zeebe reports the error, in UTF-16 units. */
   | { readonly kind: 'malformed'; readonly offset: number }
   /** An integer of more than MAX_NUMBER_LENGTH characters. */
   | { readonly kind: 'integerOutOfRange' };
@@ -79,7 +79,10 @@ const LITERALS = [
 const KEPT_ESCAPES = '"\\bfnrt';
 const IDENTIFIER_PART = /[\p{L}\p{Nl}\p{Sc}\p{Pc}\p{Nd}\p{Mn}\p{Mc}]/u;
 const IDENTIFIER_START = /[\p{L}\p{Nl}\p{Sc}\p{Pc}]/u;
-/** Printable ASCII without quotes and backslash. Beyond `SHORT_TEXT_LENGTH` characters, it is faster than a loop. */
+/**
+ * Matches printable ASCII other than quotes and backslash. For more than `SHORT_TEXT_LENGTH` characters, this pattern is faster
+ * than a loop.
+ */
 const PLAIN_TEXT = /[ !#-&(-[\]-~]*/y;
 const SHORT_TEXT_LENGTH = 16;
 /**
@@ -88,14 +91,17 @@ const SHORT_TEXT_LENGTH = 16;
  */
 const PLAIN_STRING = String.raw`"[^"\\\x00-\x1f\ud800-\udfff]*"`;
 const PLAIN_SCALAR = String.raw`(?:${PLAIN_STRING}|-?[1-9](?:\d{0,6}\.\d{0,7}[1-9]|\d{0,16})|0|true|false|null)(?=[,\]}])`;
-/** Runs of them, each behind its comma. The limit bounds the backtracking stack. */
+/**
+ * Matches a run of object members with canonical scalars, each preceded by a comma. The limit of 100 bounds the backtracking
+ * stack.
+ */
 const PLAIN_MEMBERS = new RegExp(`(?:,${PLAIN_STRING}:${PLAIN_SCALAR}){0,100}`, 'y');
 const PLAIN_ITEMS = new RegExp(`(?:,${PLAIN_SCALAR}){0,100}`, 'y');
 
 class CanonicalJsonReader {
   readonly #input: string;
   #at = 0;
-  /** What differs from the input, up to `#copied`; the rest is the input itself. */
+  /** The canonical text of the input up to the offset `#copied`. The input after that offset has needed no change so far. */
   #output = '';
   #copied = 0;
   /** Closing character of every open object and array. */
@@ -129,7 +135,7 @@ class CanonicalJsonReader {
     }
   }
 
-  /** Reads what stands between two values. Returns whether a value must follow. */
+  /** Reads the separators between two values, and returns whether a value must follow. */
   #afterValueOrOpening(): boolean {
     const closing = this.#open[this.#open.length - 1];
     const justOpened = this.#justOpened;
@@ -151,7 +157,10 @@ class CanonicalJsonReader {
 
   #justOpened = false;
 
-  /** Most values are canonical already, and a regular expression passes over them several times faster. */
+  /**
+   * Skips a run of canonical values. Most values are canonical, and a regular expression skips them several times faster than the
+   * parser.
+   */
   #skipPlain(values: RegExp): void {
     if (this.#peek() !== COMMA || isWhitespace(this.#input.charCodeAt(this.#at + 1))) return;
     values.lastIndex = this.#at;
@@ -238,7 +247,7 @@ class CanonicalJsonReader {
     return type;
   }
 
-  /** One digit or more. */
+  /** Reads one or more digits. */
   #digits(): void {
     if (!isDigit(this.#peek())) throw this.#unexpected();
     do this.#at++;
@@ -295,7 +304,7 @@ class CanonicalJsonReader {
     this.#replaceFrom(start, jsonEscape(codeUnit) ?? String.fromCharCode(codeUnit));
   }
 
-  /** A number or literal at the root must not touch what follows it. */
+  /** Checks that a number or literal at the root is followed by white space or the end of the input. */
   #expectRootEnd(): void {
     if (this.#at < this.#input.length && !isWhitespace(this.#peek())) throw this.#unexpected();
   }
@@ -327,27 +336,27 @@ class CanonicalJsonReader {
     return new MalformedJson(this.#at);
   }
 
-  /** The reference reports an unknown word behind the character that ends it. */
+  /** Returns the error for an unknown word. Like Zeebe, it reports the offset after the character that ends the word. */
   #invalidToken(): MalformedJson {
     while (this.#matches(IDENTIFIER_PART)) this.#at++;
     return new MalformedJson(Math.min(this.#at + 1, this.#input.length));
   }
 
-  /** The reference knows these words, and reports them right behind. */
+  /** Returns the error for `NaN` or `Infinity`. Zeebe recognizes these words, and reports the offset directly after them. */
   #nonFinite(word: 'NaN' | 'Infinity'): MalformedJson {
     if (!this.#input.startsWith(word, this.#at)) return this.#invalidToken();
     this.#at += word.length;
     return this.#matches(IDENTIFIER_PART) ? this.#invalidToken() : new MalformedJson(this.#at);
   }
 
-  /** Puts other text in the place of the next code units. */
+  /** Replaces the next `length` code units with `text` in the output. */
   #replace(length: number, text: string): void {
     const start = this.#at;
     this.#at += length;
     this.#replaceFrom(start, text);
   }
 
-  /** Puts other text in the place of what was read since `start`. */
+  /** Replaces the input that was read since `start` with `text` in the output. */
   #replaceFrom(start: number, text: string): void {
     this.#output += this.#input.slice(this.#copied, start) + text;
     this.#copied = this.#at;
@@ -382,7 +391,7 @@ function hexDigit(codeUnit: number): number | undefined {
   return lower >= 0x61 && lower <= 0x66 ? lower - 0x61 + 10 : undefined;
 }
 
-/** Behind printable ASCII that a string keeps as it is; more of it may follow. */
+/** Returns the offset after a run of printable ASCII that needs no escaping. More such characters may follow that offset. */
 function plainEnd(input: string, start: number, quote: number): number {
   let at = start;
   for (; at < input.length; at++) {

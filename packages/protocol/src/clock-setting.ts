@@ -9,10 +9,10 @@ export const CLOCK_PARTITION = 1;
 export type ClockChangeIntent = Exclude<CommandIntentOf<'CLOCK'>, 'QUERY'>;
 
 export interface ClockSetting {
-  /** Of the change that has made it. A later change has a higher key. */
+  /** The key of the clock change that produced this setting. A later change has a higher key. */
   readonly key: Key;
   readonly isPinned: boolean;
-  /** The epoch milliseconds of a pinned clock; otherwise how far it is ahead of the system's. */
+  /** The time of a pinned clock in epoch milliseconds, or otherwise the offset from the system clock. */
   readonly valueMs: number;
 }
 
@@ -22,7 +22,7 @@ export function clockTimeMs({ isPinned, valueMs }: Omit<ClockSetting, 'key'>, sy
   return isPinned ? valueMs : systemTimeMs + valueMs;
 }
 
-/** What a command makes of a setting. */
+/** Returns the setting that results from applying a clock command to the current setting. */
 export function changedClock(
   current: ClockSetting,
   intent: ClockChangeIntent,

@@ -1,18 +1,21 @@
-/** What to try when a search for instances has no exact match, or may have missed what its author means. */
+/** Suggests wider searches when a search for instances has no exact match, or may have missed what the user meant. */
 import { jsonOf } from '../whole-json.js';
 import { CONTAINS, INSTANCE_TERMS } from './instance-terms.js';
 import { FIND, type Term, termsOf, VARIABLE_PREFIX } from './terms.js';
 
 /**
- * The terms of a line, with `contains:` in place of each value on its own and of `anywhere:`. A number that looks like a key
- * counts as a value too, because it may be part of an account number. Undefined if no term would change.
+ * Returns the terms of a line with each bare value and each `anywhere:` replaced by `contains:`, or undefined if no term would
+ * change. A number that looks like a key counts as a value too, because it may be part of an account number.
  */
 export function widerSearch(words: readonly string[]): readonly Term[] | undefined {
   const terms = words.flatMap((word) => termsOf(word, { ...INSTANCE_TERMS, ofNumber: FIND }));
   return withContains(terms, ({ name }) => name === FIND || name === 'anywhere');
 }
 
-/** The same for the terms that ask for the value of one variable, which may be in another variable or spelled differently. */
+/**
+ * Replaces each `var.NAME=VALUE` term by `contains:`, because the value may be in another variable or spelled differently.
+ * Returns undefined if no term would change.
+ */
 export function withoutVariableNames(terms: readonly Term[]): readonly Term[] | undefined {
   return withContains(terms, ({ name, operator }) => name.startsWith(VARIABLE_PREFIX) && operator === '=');
 }
@@ -28,14 +31,19 @@ function withContains(
   return wider.some((term, index) => term !== terms[index]) ? wider : undefined;
 }
 
-/** A part needs no wildcards around it. Empty for an object or a list, and for a value that consists of wildcards. */
+/**
+ * Returns the text for a `contains:` term, without surrounding wildcards. It is empty for an object, a list, or a value that
+ * consists of wildcards.
+ */
 function partOf(value: string): string {
   const json = jsonOf(value);
   if (json !== undefined) return /^(?:[[{]|"\s*"$)/.test(json) ? '' : value;
   return value.replace(/(?<!\S)\*+|(?<!\*)\*+(?!\S)/g, '').trim();
 }
 
-/** Names the retention if the terms ask for a key or a period, whose instances may have expired. */
+/**
+ * Returns a hint about the retention if the terms search for a key or a period, because the matching instances may have expired.
+ */
 export function expiryHint(terms: readonly Term[]): string | undefined {
   return terms.some(({ name }) => ['key', 'started', 'ended'].includes(name))
     ? 'An ended instance leaves the history after its retention (grevy.readModel.retention, 30 days by default).'

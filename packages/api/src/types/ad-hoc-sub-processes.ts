@@ -1,4 +1,4 @@
-/** What steers an ad-hoc sub-process, as the contract has it. */
+/** The schemas of the published API for controlling an ad-hoc sub-process. */
 import { listOf, object } from '../schema/composites.js';
 import { document, flag, text } from '../schema/scalars.js';
 import { named, optional } from '../schema/schema.js';

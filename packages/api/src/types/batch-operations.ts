@@ -1,4 +1,4 @@
-/** Operations on many entities, as the contract has them. */
+/** The schemas of the published API for batch operations. */
 import { object } from '../schema/composites.js';
 import { choice, text } from '../schema/scalars.js';
 import { named } from '../schema/schema.js';

@@ -1,4 +1,4 @@
-/** The cluster and the server itself, as the contract has them. */
+/** The schemas of the published API for the cluster and the server itself. */
 import { tenantResource } from '../resources/identities.js';
 import { listOf, mapOf, object } from '../schema/composites.js';
 import {

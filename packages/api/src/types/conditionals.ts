@@ -1,4 +1,4 @@
-/** The evaluation of conditional start events, as the contract has it. */
+/** The schemas of the published API for the evaluation of conditional start events. */
 import { listOf, object } from '../schema/composites.js';
 import { document, key, text } from '../schema/scalars.js';
 import { named, optional } from '../schema/schema.js';

@@ -1,4 +1,4 @@
-/** Decisions, their requirements graphs and evaluations, as the contract has them. */
+/** The schemas of the published API for decisions, their requirements graphs and their evaluations. */
 import {
   decisionInstanceResource,
   evaluatedDecisionInputItem,

@@ -1,4 +1,4 @@
-/** Incidents, as the contract has them. */
+/** The schemas of the published API for incidents. */
 import { object } from '../schema/composites.js';
 import { int64, integer, key, text } from '../schema/scalars.js';
 import { named } from '../schema/schema.js';

@@ -1,4 +1,4 @@
-/** Jobs and their statistics, as the contract has them. */
+/** The schemas of the published API for jobs and their statistics. */
 import { jobResource } from '../resources/jobs.js';
 import { textComparisons } from '../schema/comparisons.js';
 import { listOf, object } from '../schema/composites.js';
@@ -9,7 +9,7 @@ import { AD_HOC_RESULT } from './ad-hoc-sub-processes.js';
 import { JOB_KINDS, JOB_LISTENER_EVENT_TYPES, TENANT_FILTERS } from './enumerations.js';
 import { TASK_LISTENER_RESULT, userTaskProperties } from './user-tasks.js';
 
-/** A pre-release of 8.10 called it `leaseToken`. */
+/** The lease token of a job. `leaseToken` is the name that a pre-release of Camunda 8.10 used. */
 const LEASE_TOKEN = { jobLeaseToken: optional(text), leaseToken: optional(text) };
 
 /** `ignoreLease` is Grevy's own: with it, an operator reports on a leased job without the token. */

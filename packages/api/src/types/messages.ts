@@ -1,9 +1,9 @@
-/** Messages, their subscriptions, and signals, as the contract has them. */
+/** The schemas of the published API for messages, their subscriptions, and signals. */
 import { listOf, object } from '../schema/composites.js';
 import { document, int64, key, text } from '../schema/scalars.js';
 import { named, optional, type Read } from '../schema/schema.js';
 
-/** Ours: the inbound elements for which a connector has made the message (ADR 160). */
+/** A Grevy extension: the inbound elements for which a connector has created the message (ADR 160). */
 const inboundEvent = object({
   latestDefinitionKey: optional(key),
   fingerprints: listOf(text),

@@ -1,4 +1,4 @@
-/** Process definitions, their forms and counts, as the contract has them. */
+/** The schemas of the published API for process definitions, their forms and their statistics. */
 import { listOf, object } from '../schema/composites.js';
 import type { Result } from '../schema/result.js';
 import { flag, int64, integer, key, text } from '../schema/scalars.js';
@@ -26,7 +26,10 @@ export const processElementStatisticsResult = named(
   }),
 );
 
-/** `active` are those without an incident; `incidents` those with one, also in what they contain or have called. */
+/**
+ * The counts for one element. `active` counts its instances without an incident, and `incidents` counts those with an incident,
+ * including incidents in nested or called instances.
+ */
 export type ElementStatistics = Result<typeof processElementStatisticsResult>;
 
 export const processDefinitionElementStatisticsQueryResult = named(

@@ -1,4 +1,4 @@
-/** Process instances: creation, modification, migration and results, as the contract has them. */
+/** The schemas of the published API for process instances: creation, modification, migration and results. */
 import { processInstanceResource } from '../resources/process-instances.js';
 import { eitherOf, listOf, object } from '../schema/composites.js';
 import { targets } from '../schema/filter.js';
@@ -37,7 +37,7 @@ export const modifyProcessInstanceVariableInstruction = named(
   }),
 );
 
-/** What is to be done to all instances that the filter lets through. */
+/** The request for a batch operation on all instances that match the filter. */
 export const processInstanceBatchOperationRequest = named(
   'ProcessInstanceBatchOperationRequest',
   object({ filter: targets(processInstanceResource.filter), operationReference: optional(int64) }),
@@ -250,7 +250,7 @@ export const processInstanceBusinessIdAssignmentInstruction = named(
   object({ businessId: text }),
 );
 
-/** Ours: with `skipListeners`, an instance ends without its `canceling` and `cancel` listeners. */
+/** `skipListeners` is a Grevy extension that ends an instance without running its `canceling` and `cancel` listeners. */
 const CANCELLATION_FIELDS = { operationReference: optional(int64), skipListeners: optional(flag) };
 
 export const cancellationRequest = object(CANCELLATION_FIELDS);
@@ -260,7 +260,7 @@ export const cancellationBatchOperationRequest = object({
   ...CANCELLATION_FIELDS,
 });
 
-/** Ours: the instances that an instance has called, directly or not, are suspended or resumed with it. */
+/** `includeCalledInstances` is a Grevy extension that also suspends or resumes all directly or indirectly called instances. */
 const SUSPENSION_FIELDS = { operationReference: optional(int64), includeCalledInstances: optional(flag) };
 
 export const suspensionRequest = object(SUSPENSION_FIELDS);

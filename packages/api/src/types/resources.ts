@@ -1,4 +1,4 @@
-/** Deployments and their resources, as the contract has them. */
+/** The schemas of the published API for deployments and their resources. */
 import { listOf, object } from '../schema/composites.js';
 import type { Result } from '../schema/result.js';
 import { flag, int64, integer, key, text } from '../schema/scalars.js';
@@ -68,7 +68,7 @@ export const deploymentResourceResult = named(
   }),
 );
 
-/** Beyond the contract: something in a deployed file that is not executed. */
+/** A Grevy extension: a warning about a part of a deployed file that is not executed. */
 const modelWarning = named(
   'ModelWarning',
   object({ resourceName: text, elementId: optional(text), line: optional(integer), message: text }),

@@ -1,4 +1,4 @@
-/** Secrets, as the contract has them. `tenantId` is Grevy's own, because it keeps secrets apart by tenant. */
+/** The schemas of the published API for secrets. `tenantId` is a Grevy extension, because Grevy separates secrets by tenant. */
 import { listOf, object } from '../schema/composites.js';
 import { choice, text } from '../schema/scalars.js';
 import { named, optional } from '../schema/schema.js';

@@ -1,4 +1,4 @@
-/** User tasks, as the contract has them. */
+/** The schemas of the published API for user tasks. */
 import { choiceComparisons, dateComparisons, textComparisons } from '../schema/comparisons.js';
 import { listOf, object } from '../schema/composites.js';
 import { filter } from '../schema/filter.js';

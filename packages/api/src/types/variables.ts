@@ -1,4 +1,4 @@
-/** Variables, as the contract has them. */
+/** The schemas of the published API for variables. */
 import { object } from '../schema/composites.js';
 import { document, flag, int64 } from '../schema/scalars.js';
 import { named, optional } from '../schema/schema.js';

@@ -1,11 +1,12 @@
 /**
- * The side of a remote bus that sends commands: a gateway, or a broker in front of the thread of a partition.
+ * The side of a remote bus that sends commands: a gateway, or a broker that forwards to a partition's thread.
  *
  * Invariants:
- *  1. Every request that is not forgotten is answered once. When the channel closes, what has not left was NOT_SENT, and
- *     the outcome of the rest is unknown.
- *  2. Every job that is pushed to this side is answered once: taken or not.
- *  3. Commands wait for each other only while the other side is at work on more of them, and briefly (ADR 26).
+ * 1. Every request that is not forgotten gets one response. When the channel closes, unsent requests fail with NOT_SENT, and the
+ * others with OUTCOME_UNKNOWN.
+ * 2. Every job that is pushed to this side is acknowledged once, as taken or not taken.
+ * 3. Commands are delayed for batching only briefly, and only while the server is processing more commands than are queued here
+ * (ADR 26).
  */
 import type { BatchReader } from '../codec/batch-reader.js';
 import { GATHERING_MS_PER_COMMAND, MAX_GATHERING_MS, MIN_COMMANDS_TO_GATHER } from '../limits.js';
@@ -32,11 +33,11 @@ import { type AnyCommand, readCommand, responseOf, writeCommand } from './packed
 import { PassingValues } from './passing-values.js';
 import { readEntry, readJson, readPacket, writeEntry } from './packet.js';
 
-/** What a remote side tells without being asked. */
+/** The callbacks for the notifications that the remote side sends on its own initiative. */
 export interface BusNews {
   jobsAvailable(jobType: string, partitionId: number): void;
   topologyChanged(topology: ClusterTopology): void;
-  /** A partition there has a command for another one; nobody waits for an answer. */
+  /** Called when a remote partition sends a command to another partition. No response is expected. */
   onCommand(command: CommandRequest): void;
 }
 
@@ -48,13 +49,13 @@ interface Request {
 interface Waiting {
   readonly command: AnyCommand;
   readonly respond: Respond;
-  /** It left with the send of this number, or a later one. */
+  /** The command was sent in the packet with this number, or in a later packet. */
   leftWith: number;
-  /** It has left, and its answer comes as soon as the other side gets to it. */
+  /** Whether the command has been sent and its response is expected as soon as the server has processed it. */
   isAtWork: boolean;
 }
 
-/** Id of commands for whose outcome nobody waits. */
+/** The request id of commands that expect no response. */
 const NOBODY = 0;
 
 export class BusClient implements CommandTarget {
@@ -122,12 +123,12 @@ export class BusClient implements CommandTarget {
     if (this.#take(requestId) !== undefined) this.#forgotten.push(requestId);
   }
 
-  /** Sends a command for whose outcome nobody waits; it may get lost. */
+  /** Sends a command without waiting for a response. The command may get lost. */
   post(command: CommandRequest): void {
     this.#commands.push({ id: NOBODY, command });
   }
 
-  /** `push` resolves to false, or rejects, if nobody took the job. */
+  /** Opens a job stream. `push` resolves to false, or rejects, if no worker took the job. */
   openJobStream(spec: JobStreamSpec, push: (job: PushedJob) => Promise<boolean>): JobStreamHandle {
     const id = (this.#lastStreamId = nextId(this.#lastStreamId, this.#streams));
     this.#streams.set(id, push);
@@ -139,7 +140,10 @@ export class BusClient implements CommandTarget {
     };
   }
 
-  /** A partition has a newer leader: what an older one has not answered by now, it will not answer any more. */
+  /**
+   * Reports a partition's new leader. Open requests to older epochs fail with OUTCOME_UNKNOWN, because their leaders will no
+   * longer respond.
+   */
   leaderIs(partitionId: number, epoch: number): void {
     for (const [id, { command }] of this.#waiting.entries()) {
       if (command.partitionId !== partitionId || command.epoch === undefined || command.epoch >= epoch)
@@ -148,12 +152,15 @@ export class BusClient implements CommandTarget {
     }
   }
 
-  /** Sends at once what waits for the end of the turn. */
+  /** Sends the queued items immediately instead of at the end of the event loop's turn. */
   flush(): void {
     this.#outbox.flush();
   }
 
-  /** A side that has enough to do loses nothing by the wait, and is woken, writes and syncs once for many commands. */
+  /**
+   * Returns how long queued commands may wait for more. A busy server loses nothing by the delay, and then wakes, writes and
+   * syncs once for many commands.
+   */
   #lingerMs(): number {
     const atWork = this.#commandsAtWork;
     if (atWork < MIN_COMMANDS_TO_GATHER || this.#commands.length >= atWork) return 0;
@@ -164,7 +171,7 @@ export class BusClient implements CommandTarget {
     const waiting = this.#waiting.get(id);
     if (waiting === undefined) return;
     waiting.leftWith = this.#outbox.sends;
-    // The responses to these wait for a whole process instance or for task listeners, which keeps nobody busy.
+    // These commands do not count as load, because their responses wait for a whole process instance or for task listeners.
     const { valueType, intent } = waiting.command;
     if (waiting.isAtWork || intent === 'CREATE_WITH_AWAITING_RESULT' || valueType === 'USER_TASK') return;
     waiting.isAtWork = true;

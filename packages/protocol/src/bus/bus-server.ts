@@ -1,9 +1,9 @@
 /**
- * The side of a remote bus that has partitions: takes commands, answers them, and pushes jobs.
+ * The side of a remote bus that hosts partitions. It accepts commands, responds to them, and pushes jobs.
  *
  * Invariants:
- *  1. Every request is answered, unless the other side has forgotten it or is gone.
- *  2. Every push is answered once; when the channel closes, nobody took what is on its way.
+ * 1. Every request gets a response, unless the client has forgotten it or has disconnected.
+ * 2. Every push is acknowledged once. When the channel closes, the jobs in flight count as not taken.
  */
 import type { BatchReader } from '../codec/batch-reader.js';
 import type { BatchWriter } from '../codec/batch-writer.js';
@@ -26,14 +26,17 @@ import { readCommand, writeCommand, writeResponse } from './packed-records.js';
 import { PassingValues } from './passing-values.js';
 import { readEntry, readJson, readPacket, writeEntry } from './packet.js';
 
-/** Gives a job to the other side, which answers once, whether somebody took it. */
+/** Pushes a job to the client. `answer` is called once, with whether a worker took the job. */
 export type PushJob = (job: PushedJob, answer: (isTaken: boolean) => void) => void;
 
-/** What is offered to the other side. */
+/** The partitions that a bus server makes available to its client. */
 export interface ServedPartitions extends CommandTarget {
-  /** The epoch in which a partition is led here; undefined: no epochs, or no such partition. */
+  /**
+   * Returns the epoch in which this side leads the partition. Returns undefined if there are no epochs, or if there is no such
+   * partition.
+   */
   epochOf(partitionId: number): number | undefined;
-  /** Takes a command for whose outcome nobody waits. */
+  /** Accepts a command that expects no response. */
   post(command: CommandRequest): void;
   openJobStream(spec: JobStreamSpec, push: PushJob): JobStreamHandle;
 }
@@ -51,7 +54,7 @@ interface Push {
 
 export class BusServer {
   readonly #outbox: Outbox;
-  /** The partition's id of a request, by that of the other side. */
+  /** Maps the client's request ids to the partitions' request ids. */
   readonly #requests = new Map<number, number>();
   readonly #streams = new Map<number, JobStreamHandle>();
   readonly #pushes = new PassingValues<(isTaken: boolean) => void>();
@@ -60,7 +63,7 @@ export class BusServer {
   readonly #answers;
   readonly #pushedJobs;
   readonly #jobsAvailable;
-  /** Partitions and job types of which the other side will hear with the end of this turn. */
+  /** The pairs of partition and job type whose announcement is queued for the end of this turn. */
   readonly #announced = new Set<string>();
   #lastPushId = 0;
 
@@ -75,7 +78,7 @@ export class BusServer {
       writer.writeString(JSON.stringify(topology));
     });
     this.#answers = this.#outbox.queue<Answer>('answers', writeAnswer, ({ id }, error) => {
-      // It was carried out: only its answer cannot be told.
+      // The response could not be encoded. The command may have taken effect, so its outcome is reported as unknown.
       this.#answer(id, { kind: 'failed', code: 'OUTCOME_UNKNOWN', message: String(error) });
     });
     this.#pushedJobs = this.#outbox.queue<Push>(
@@ -103,7 +106,7 @@ export class BusServer {
     channel.onClosed(() => this.#closed());
   }
 
-  /** Each type once a turn, however many jobs there are. */
+  /** Announces available jobs, at most once per turn for each job type and partition. */
   jobsAvailable(jobType: string, partitionId: number): void {
     const announcement = `${partitionId} ${jobType}`;
     if (this.#announced.has(announcement)) return;
@@ -120,7 +123,7 @@ export class BusServer {
     this.#commands.push(command);
   }
 
-  /** Sends at once what waits for the end of the turn. */
+  /** Sends the queued items immediately instead of at the end of the event loop's turn. */
   flush(): void {
     this.#outbox.flush();
   }

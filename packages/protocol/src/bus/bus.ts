@@ -1,4 +1,4 @@
-/** The port between gateway and brokers. Types only: its implementations live where the transport lives. */
+/** The port between gateways and brokers. This file has only types, and each transport has its own implementation. */
 import type { Key } from '../key.js';
 import type { ResponseRecord, Sender } from '../record.js';
 import type { RejectionType } from '../rejections.js';
@@ -7,13 +7,13 @@ import type { Delivery } from './delivery.js';
 
 export interface PartitionTopology {
   readonly partitionId: number;
-  /** Role of that broker. */
+  /** Whether the broker leads this partition. */
   readonly leader: boolean;
-  /** Which of the partition's leaders, one after the other, it is; 0 or undefined where there is never another one. */
+  /** The epoch of the partition's leader. It is 0 or undefined where the leader never changes. */
   readonly epoch?: number;
   /** DEAD after an error that only a restart may cure. */
   readonly health: 'HEALTHY' | 'UNHEALTHY' | 'DEAD';
-  /** Only while a change of the cluster adds this replica or removes it. */
+  /** The pending change of this replica. It is set only while a cluster change adds or removes the replica. */
   readonly change?: 'JOINING' | 'LEAVING';
 }
 
@@ -30,26 +30,37 @@ export interface Routing {
   readonly version: number;
   /** Partitions 1 to this count take new process instances. It is raised once new partitions have all definitions. */
   readonly requestPartitionCount: number;
-  /** Correlation keys and business ids are hashed over partitions 1 to this count. It is the count of the first start, for ever. */
+  /**
+   * Correlation keys and business ids are hashed over partitions 1 to this count. It is fixed at the cluster's first start and
+   * never changes.
+   */
   readonly messagePartitionCount: number;
 }
 
 export interface ClusterTopology {
   readonly clusterSize: number;
-  /** Including the brokers that are down. Undefined until the cluster has changed: they count from 0 then. */
+  /**
+   * The IDs of all brokers, including those that are down. It is undefined until the cluster's first change, because the IDs
+   * count up from 0 until then.
+   */
   readonly brokerIds?: readonly number[] | undefined;
   /** All partitions that searches and job activation have to cover. */
   readonly partitionsCount: number;
   readonly replicationFactor: number;
-  /** Undefined while no partitions have been added: all of them take everything. */
+  /** The routing is undefined until partitions are added. Until then, every partition accepts every kind of command. */
   readonly routing?: Routing | undefined;
-  /** The highest feature level that all brokers are known to read, while that is not the latest one. */
+  /** The highest feature level that all brokers are known to read. It is undefined once that is the latest level. */
   readonly lowerFeatureLevel?: number | undefined;
-  /** A random ID of a broker outside a cluster, for as long as it runs. All such brokers report the same address by default. */
+  /**
+   * A random ID that a broker outside a cluster keeps while it runs. It is needed because all such brokers report the same
+   * address by default.
+   */
   readonly singleBrokerId?: string | undefined;
   /** Identifies the restore with which the installation began, if it did. */
   readonly restoreId?: string | undefined;
-  /** Whether a broker runs as a restored copy. After a release, that lasts until each has been restarted. */
+  /**
+   * Whether any broker runs as a restored copy. After the copy is released, this stays set until every broker has been restarted.
+   */
   readonly isCopy?: true | undefined;
   readonly brokers: readonly BrokerTopology[];
 }
@@ -57,26 +68,32 @@ export interface ClusterTopology {
 /** A command for the leader of a partition. */
 export interface CommandRequest<V extends ValueType = ValueType> {
   readonly partitionId: number;
-  /** The leader that it is for: no other one takes it. Undefined: whoever leads. */
+  /** The epoch of the only leader that may accept the command. If it is undefined, any leader may. */
   readonly epoch?: number | undefined;
   readonly valueType: V;
   readonly intent: CommandIntentOf<V>;
   readonly key: Key;
   readonly value: ValueOf<V>;
   readonly authorizedTenants: readonly string[];
-  /** What the client calls the operation; every record that results from the command has it too. */
+  /** The client's reference for the operation, which is copied to every record that results from the command. */
   readonly operationReference?: bigint | undefined;
-  /** Undefined where clients do not sign in. */
+  /** The authenticated sender, or undefined if authentication is disabled. */
   readonly sender?: Sender | undefined;
-  /** Whether the gateway has lately rejected such commands, after they had waited for capacity in vain. No log stores this. */
+  /**
+   * Whether the gateway has recently rejected such commands after they waited too long for capacity. This flag is not stored in
+   * the log.
+   */
   readonly isGatewayRejecting?: boolean | undefined;
-  /** Only between partitions, once the cluster has the feature level for it. */
+  /**
+   * The sequence number or acknowledgement of a command between partitions. It is set only once the cluster's feature level
+   * supports it.
+   */
   readonly delivery?: Delivery | undefined;
 }
 
 /**
- * Why no engine answered. A code says what is known about the command:
- * only after RESOURCE_EXHAUSTED, PARTITION_LEADER_MISMATCH and NOT_SENT it is certain that no log holds it.
+ * The reason why a command got no response from the engine. After RESOURCE_EXHAUSTED, PARTITION_LEADER_MISMATCH,
+ * UPGRADE_NOT_FINISHED and NOT_SENT, the command is certainly in no log.
  */
 export type CommandFailureCode =
   | 'RESOURCE_EXHAUSTED'
@@ -95,36 +112,42 @@ export type CommandOutcome =
   | {
       readonly kind: 'accepted';
       readonly record: ResponseRecord;
-      /** Whoever has read the partition's log up to here has seen all that the command did at once. */
+      /** A reader that has reached this position of the partition's log has seen all immediate effects of the command. */
       readonly position?: number;
     }
   | {
       readonly kind: 'rejected';
       readonly rejectionType: RejectionType;
       readonly reason: string;
-      /** Intent of the refused command. */
+      /** The intent of the rejected command. */
       readonly intent: string;
     }
   | {
       readonly kind: 'failed';
       readonly code: CommandFailureCode;
       readonly message: string;
-      /** The client is to hear of it at once: a limit that somebody has set is not to be waited out. */
+      /**
+       * Whether the failure goes to the client immediately. The gateway does not wait for capacity when a configured limit is
+       * reached.
+       */
       readonly isFinal?: true;
     };
 
-/** Hears how a command has ended, once. */
+/** A callback that is called once with the outcome of a command. */
 export type Respond = (outcome: CommandOutcome) => void;
 
-/** What takes commands: a partition, or a link to where it is. */
+/** A receiver of commands: a partition, or a connection to a remote partition. */
 export interface CommandTarget {
-  /** The id of the request; undefined when it was refused and has been answered. */
+  /**
+   * Submits a command and returns its request id. Returns undefined if the command was refused and `respond` has already been
+   * called.
+   */
   submit<V extends ValueType>(request: CommandRequest<V>, respond: Respond): number | undefined;
-  /** Nobody waits for the request any longer; its command is processed all the same. */
+  /** Stops waiting for the response to a request. Its command is still processed. */
   forget(requestId: number): void;
 }
 
-/** What a worker that streams jobs asks for. */
+/** The parameters of a worker's job stream. */
 export interface JobStreamSpec {
   readonly jobType: string;
   readonly worker: string;
@@ -138,8 +161,8 @@ export interface JobStreamSpec {
   /** Whether pushed jobs have their business ids. A broker adds them only on request. */
   readonly fetchesBusinessIds?: boolean | undefined;
   /**
-   * Marks the subscription of a gateway's long polls, which is no worker's stream. A push to it only offers a job,
-   * and has nothing but the job's key. Its result says whether a poll has sent an activation (ADR 28).
+   * Whether this is the subscription of a gateway's long polls rather than a worker's stream. A push to it only offers a job, and
+   * carries only the job's key. The push's result says whether a poll has sent an activation (ADR 28).
    */
   readonly isPollSubscription?: boolean | undefined;
 }
@@ -156,16 +179,19 @@ export interface JobStreamHandle {
 export interface Bus {
   /** Whether `openJobStream` takes subscriptions. Without them, polls learn of jobs only from announcements. */
   readonly offersJobs?: boolean | undefined;
-  /** Undefined until the cluster is known. */
+  /** Returns the cluster's topology, or undefined while it is not known yet. */
   topology(): ClusterTopology | undefined;
-  /** Returns a function that stops the calls. */
+  /** Registers a listener for topology changes, and returns a function that removes it. */
   onTopologyChange(listener: () => void): () => void;
-  /** Never rejects: every failure is an outcome. */
+  /** Sends a command. The promise never rejects, because every failure is returned as an outcome. */
   send<V extends ValueType>(request: CommandRequest<V>, timeoutMs: number): Promise<CommandOutcome>;
-  /** Returns a function that stops the calls. */
+  /** Registers a listener for job announcements, and returns a function that removes it. */
   onJobsAvailable(listener: (jobType: string, partitionId: number) => void): () => void;
-  /** Reports each new connection to a partition's leader, before which announcements may have been lost. Only a cluster has these. */
+  /**
+   * Registers a listener for each new connection to a partition's leader, before which announcements may have been lost. Only a
+   * cluster's bus has this method.
+   */
   onReconnect?(listener: (partitionId: number) => void): () => void;
-  /** `push` resolves to false, or rejects, if nobody took the job. */
+  /** Opens a job stream. `push` resolves to false, or rejects, if no worker took the job. */
   openJobStream(spec: JobStreamSpec, push: (job: PushedJob) => Promise<boolean>): JobStreamHandle;
 }

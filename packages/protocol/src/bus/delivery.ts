@@ -23,9 +23,12 @@ export interface CommandSequence {
   readonly kind: 'command';
   readonly fromPartitionId: number;
   readonly sequence: number;
-  /** The command that has to be taken before this one; 0 if the receiver has acknowledged all earlier ones. */
+  /**
+   * The sequence number of the command that must be accepted before this command. It is 0 if the receiver has acknowledged all
+   * earlier commands.
+   */
   readonly previousSequence: number;
-  /** Missing in a retransmission. */
+  /** The trace of the work that caused the command. A retransmission does not have it. */
   readonly chain?: ChainTrace | undefined;
 }
 
@@ -34,7 +37,10 @@ export interface DeliveryAcknowledgement {
   readonly kind: 'acknowledgement';
   readonly fromPartitionId: number;
   readonly sequence: number;
-  /** The receiver's last unacknowledged command in the other direction, or 0: its responses are no later than this. */
+  /**
+   * The sequence number of the receiver's last unacknowledged command in the other direction, or 0. None of the receiver's
+   * responses has a higher number.
+   */
   readonly responseSequence: number;
 }
 

@@ -1,4 +1,4 @@
-/** The flags of a packet's entries, by kind: what they say of the content that follows. */
+/** The flags of a packet's entries for each kind of packet. They describe the content that follows them. */
 
 /** These two are bits, so a command can have both. */
 export const COMMAND = { FOR_EPOCH: 1, GATEWAY_IS_REJECTING: 2 } as const;
@@ -6,5 +6,5 @@ export const ANSWER = { ACCEPTED: 0, REJECTED: 1, FAILED: 2, FAILED_FOR_GOOD: 3 
 export const JOB_STREAM = { CLOSED: 0, OPENED: 1 } as const;
 export const PUSH_ANSWER = { NOT_TAKEN: 0, TAKEN: 1 } as const;
 
-/** In place of the position of an accepted command, where the partition names none. */
+/** The value that is sent instead of an accepted command's position if the partition reports no position. */
 export const NO_POSITION = -1;

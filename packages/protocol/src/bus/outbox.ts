@@ -1,9 +1,9 @@
 /**
- * What one side of a remote bus has to say, until its turn of the loop ends; then it leaves, packed by kind. While the other
- * side is busy anyway, it may wait for more (ADR 26).
+ * Queues the outgoing items of one side of a remote bus, and sends them in packets by kind when the event loop's turn ends. While
+ * the other side is busy, the outbox may wait for more items (ADR 26).
  *
- * Invariant: kinds leave in the order in which their queues were made, so that a request never comes behind the news that
- * nobody waits for it.
+ * Invariant: kinds are sent in the order in which their queues were created, so a request never arrives after the notification
+ * that it was forgotten.
  */
 import type { BatchWriter } from '../codec/batch-writer.js';
 import type { Runtime, Timer } from '../runtime.js';
@@ -11,15 +11,15 @@ import type { Channel } from './channel.js';
 import { packetsOf, type PacketKind } from './packet.js';
 
 export interface OutgoingQueue<T> {
-  /** Items that have not left yet. */
+  /** The number of items that have not been sent yet. */
   readonly length: number;
   push(item: T): void;
-  /** What has not left yet, and will not any more. */
+  /** Removes and returns the unsent items, which will then never be sent. */
   takeUnsent(): readonly T[];
 }
 
 export interface Gathering {
-  /** How long what has been gathered so far may wait for more; 0: it leaves now. */
+  /** Returns how long the queued items may wait for more items. 0 means that they are sent now. */
   lingerMs(): number;
   readonly runtime: Pick<Runtime, 'after'>;
 }
@@ -27,7 +27,7 @@ export interface Gathering {
 export class Outbox {
   readonly #flushes: (() => void)[] = [];
   #isFlushScheduled = false;
-  /** Set while something waits for more. */
+  /** The timer that runs while queued items wait for more items. */
   #lingerTimer: Timer | undefined;
   #isClosed = false;
   #sends = 0;
@@ -38,7 +38,10 @@ export class Outbox {
     private readonly gathering?: Gathering,
   ) {}
 
-  /** @param refused is told of items that cannot be written */
+  /**
+   * Creates the queue for one kind of packet.
+   * @param refused is called for each item that cannot be encoded
+   */
   queue<T>(
     kind: PacketKind,
     write: (writer: BatchWriter, item: T, index: number) => void,
@@ -70,13 +73,16 @@ export class Outbox {
     };
   }
 
-  /** The other side is gone: nothing leaves any more, and nothing is taken. */
+  /** Closes the outbox after the other side has disconnected. It then neither sends nor accepts items. */
   close(): void {
     this.#isClosed = true;
     this.#lingerTimer?.cancel();
   }
 
-  /** How often something has left: what is being written leaves with this number or a later one, from 0. */
+  /**
+   * The number of packets sent so far. An item that is being written goes into the packet with this zero-based number, or into a
+   * later packet.
+   */
   get sends(): number {
     return this.#sends;
   }
@@ -85,7 +91,7 @@ export class Outbox {
     return this.#isClosed;
   }
 
-  /** Sends at once what waits for the end of the turn. */
+  /** Sends the queued items immediately instead of at the end of the event loop's turn. */
   flush(): void {
     if (this.#isClosed) return;
     this.#lingerTimer?.cancel();
@@ -93,7 +99,7 @@ export class Outbox {
     for (const flush of this.#flushes) flush();
   }
 
-  /** The other side has less to do: what waits for more may have to leave. */
+  /** Checks again whether the waiting items should be sent. It is called when the other side's load has dropped. */
   reconsider(): void {
     if (this.#lingerTimer !== undefined) this.#scheduleFlush();
   }

@@ -1,4 +1,4 @@
-/** Commands and answers as records, so that the codec of the log packs them, too. */
+/** Represents commands and responses as records, so that the log's codec can encode them too. */
 import type { BatchReader } from '../codec/batch-reader.js';
 import type { BatchWriter } from '../codec/batch-writer.js';
 import { DEFAULT_TENANT_ID } from '../enums.js';
@@ -7,16 +7,19 @@ import { decodeRecord, encodeRecord } from '../record-codec.js';
 import type { CommandRequest } from './bus.js';
 import { decodeDelivery, encodeDelivery } from './delivery.js';
 
-/** A command whose value type is not known here: one of each type is. */
+/** A command of any value type, whose intent and value are not narrowed to that type. */
 export type AnyCommand = Omit<CommandRequest, 'intent' | 'value'> & {
   readonly intent: string;
   readonly value: object;
 };
 
-/** What the codec spares. */
+/** The default list of tenants, which the codec does not need to write. */
 const DEFAULT_TENANTS: readonly string[] = [DEFAULT_TENANT_ID];
 
-/** @param index place in the packet: as with positions of the log, records that follow each other share an envelope */
+/**
+ * @param index the command's index in the packet. It serves as the record's position, so that consecutive records share an
+ * envelope as they do in the log.
+ */
 export function writeCommand(writer: BatchWriter, command: AnyCommand, index: number): void {
   const attachment = command.delivery && encodeDelivery(command.delivery);
   encodeRecord(writer, recordOf('COMMAND', command, index, command), attachment);
@@ -26,7 +29,7 @@ export function readCommand(reader: BatchReader): CommandRequest {
   const { partitionId, valueType, intent, key, value, authorizedTenants, operationReference, sender } =
     decodeRecord(reader);
   const { attachment } = reader.previous;
-  // The parts of the union were read together.
+  // The cast is safe because the value type, intent and value come from the same record.
   return {
     partitionId,
     valueType,

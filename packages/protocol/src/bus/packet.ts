@@ -1,9 +1,9 @@
 /**
- * Packets of a remote bus: what one side has to tell the other in one turn of its loop, one packet for each kind of news.
+ * The packets of a remote bus. In each turn of its event loop, a side sends its queued items with separate packets for each kind.
  *
- * `u8` format, `u8` kind, `u16` number of entries, `u32` id of the newest checkpoint that the sender knows (0: none); then
- * for each entry `u32` id, `u8` flags and its content. All entries share one dictionary, as the records of a batch do.
- * Numbers are little-endian.
+ * `u8` format, `u8` kind, `u16` number of entries, `u32` id of the newest checkpoint that the sender knows (0: none); then for
+ * each entry `u32` id, `u8` flags and its content. All entries share one dictionary, as the records of a batch do. Numbers are
+ * little-endian.
  *
  * Invariant: a packet has at most `MAX_PACKET_BYTES`, unless its only entry is larger.
  */
@@ -14,12 +14,12 @@ import { MAX_PACKET_BYTES, MAX_PACKET_ENTRIES } from '../limits.js';
 const FORMAT = 1;
 const COUNT_OFFSET = 2;
 const HEADER_BYTES = 8;
-/** Most packets have one command or answer. */
+/** The initial size of the buffer, which is small because most packets have one command or response. */
 const USUAL_BYTES = 512;
 /** A larger buffer is not kept for the next packets. */
 const KEPT_WRITER_BYTES = 64 * 1024;
 
-/** By their number on the wire: only append. */
+/** The kinds of packets. A kind's index is its number on the wire, so new kinds must be appended. */
 const PACKET_KINDS = [
   'commands',
   'answers',
@@ -37,15 +37,15 @@ export interface PacketEntry {
   readonly flags: number;
 }
 
-/** One for all packets, which are written one after the other. */
+/** All packets share this writer, because they are written one at a time. */
 let sharedWriter = new BatchWriter(USUAL_BYTES);
 
 /** Writes one item: `writeEntry`, then its content. `index` counts the items of its packet. */
 type WriteItem<T> = (writer: BatchWriter, item: T, index: number) => void;
 
 /**
- * Packs items, in order.
- * @param refused is told of items that cannot be written; the others are packed all the same
+ * Encodes the items into packets, in order.
+ * @param refused is called for each item that cannot be encoded; the other items are still packed
  */
 export function packetsOf<T>(
   kind: PacketKind,
@@ -59,7 +59,7 @@ export function packetsOf<T>(
   while (next < items.length) {
     begin(writer, kind);
     let count = 0;
-    // What comes behind these bytes does not fit, or could not be written.
+    // The end of the last complete entry. Later bytes belong to an item that did not fit or could not be encoded.
     let length = writer.length;
     for (; next < items.length && count < MAX_PACKET_ENTRIES; next += 1) {
       const item = items[next] as T;
@@ -96,7 +96,7 @@ export function writeEntry(writer: BatchWriter, id: number, flags = 0): void {
 
 export interface Packet {
   readonly kind: PacketKind;
-  /** For `readEntry`, as many times as there are entries; after each, its content is to be read. */
+  /** The number of entries. For each entry, call `readEntry` and then read the entry's content. */
   readonly count: number;
   readonly reader: BatchReader;
 }
@@ -112,7 +112,7 @@ export function readPacket(bytes: Uint8Array): Packet {
     throw reader.error(`Expected a known kind of packet, but was ${kindNumber}: a newer version wrote it`);
   }
   const count = reader.readByte() | (reader.readByte() << 8);
-  readUint32(reader); // the checkpoint: nobody takes any yet
+  readUint32(reader); // Skips the checkpoint id, which is not used yet.
   return { kind, count, reader };
 }
 
@@ -120,7 +120,10 @@ export function readEntry(reader: BatchReader): PacketEntry {
   return { id: readUint32(reader), flags: reader.readByte() };
 }
 
-/** What `JSON.stringify` wrote as one text. @throws DecodeError */
+/**
+ * Reads a string and parses it as JSON.
+ * @throws DecodeError
+ */
 export function readJson(reader: BatchReader): unknown {
   const text = reader.readString();
   try {

@@ -1,7 +1,10 @@
-/** The partitions without which a search is not complete. */
+/** Determines the partitions that a complete search must cover. */
 import type { ClusterTopology } from './bus.js';
 
-/** Ascending. One that is being added has no instances, so nothing waits for it while it has no leader (ADR 165). */
+/**
+ * Returns the IDs of the partitions in use, in ascending order. A partition that is being added has no instances, so it is left
+ * out while it has no leader (ADR 165).
+ */
 export function partitionsInUse({ partitionsCount, routing, brokers }: ClusterTopology): readonly number[] {
   const readyCount = routing?.requestPartitionCount ?? partitionsCount;
   const hasLeader = (id: number): boolean =>

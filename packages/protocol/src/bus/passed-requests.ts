@@ -1,15 +1,21 @@
-/** Requests that a bus passes on to partitions or other buses, whose own ids may be equal. */
+/**
+ * Tracks the requests that a bus forwards to partitions or other buses. It assigns its own ids, because the ids of different
+ * targets may collide.
+ */
 import type { ValueType } from '../value-types.js';
 import type { CommandRequest, CommandTarget, Respond } from './bus.js';
 import { nextId } from './ids.js';
 import { PassingValues } from './passing-values.js';
 
 export class PassedRequests {
-  /** How each open request is forgotten, by its id here. */
+  /** The function that forgets each open request at its target, by local request id. */
   readonly #forgetting = new PassingValues<() => void>();
   #lastId = 0;
 
-  /** The id of the request here; undefined when it was refused and has been answered. */
+  /**
+   * Forwards a request and returns its local id. Returns undefined if the request was refused and `respond` has already been
+   * called.
+   */
   pass<V extends ValueType>(
     target: CommandTarget,
     request: CommandRequest<V>,

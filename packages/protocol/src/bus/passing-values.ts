@@ -1,9 +1,9 @@
 /**
- * Values by number, for many that come and go, such as open requests.
+ * A map by numeric id for many short-lived values, such as open requests.
  *
- * When a `Map` of V8 makes a new table, the old one keeps what it held and a link to the new one. Once one of them has become
- * old, the garbage collector takes all that the map has held since then for alive, until its next full collection. Here the
- * tables hold numbers alone, and each value leaves its place when it goes.
+ * When a V8 `Map` rehashes, its old table keeps its values and a link to the new table. Once one table is in the old generation,
+ * all later values stay alive until the next full garbage collection. This class therefore keeps only numbers in its `Map`, and
+ * keeps the values in an array whose slots it clears.
  */
 export class PassingValues<Value> {
   readonly #places = new Map<number, number>();
@@ -23,7 +23,7 @@ export class PassingValues<Value> {
     return place === undefined ? undefined : this.#values[place];
   }
 
-  /** @param id one that has no value */
+  /** @param id an id that is not in use */
   add(id: number, value: Value): void {
     const place = this.#free.pop() ?? this.#values.length;
     this.#places.set(id, place);
@@ -41,7 +41,7 @@ export class PassingValues<Value> {
     return value;
   }
 
-  /** Those that are there now and still are when their turn comes, in the order in which they were added. */
+  /** Yields the current entries in insertion order, and skips those that are removed during the iteration. */
   *entries(): Generator<readonly [number, Value], void, undefined> {
     for (const id of this.ids()) {
       const value = this.get(id);
@@ -49,7 +49,7 @@ export class PassingValues<Value> {
     }
   }
 
-  /** The numbers, in the order in which they were added. */
+  /** Returns the ids in insertion order. */
   ids(): readonly number[] {
     return [...this.#places.keys()];
   }

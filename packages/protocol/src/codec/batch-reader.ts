@@ -1,6 +1,6 @@
 /**
- * Reads what `BatchWriter` wrote. Everything is checked against the bounds of the batch: damaged bytes end in a
- * `DecodeError`, never in a wrong value that looks right by its form.
+ * Reads the batches that `BatchWriter` writes. Every read is checked against the bounds of the batch, so malformed bytes cause a
+ * `DecodeError` instead of a plausible but wrong value.
  */
 import { isKey, type Key, NO_KEY } from '../key.js';
 import { MAX_DECODED_LENGTH_BYTES } from '../limits.js';
@@ -9,20 +9,20 @@ import { knownAscii } from './known-texts.js';
 import { decodeUtf8 } from './text-encoding.js';
 import { KEY_ABSENT, KEY_LITERAL, RECENT_KEYS, TEXT_REFERENCE } from './wire.js';
 
-/** Longer strings and identifiers are not looked for among those that were read before. */
+/** Only strings and identifiers up to these lengths are looked up in the cache of known texts. */
 const KNOWN_STRING_LENGTH = 24;
 const KNOWN_IDENTIFIER_LENGTH = 64;
 const NO_KEYS = Array.from<Key | undefined>({ length: RECENT_KEYS });
 
 export class BatchReader {
-  /** What the record before had; -1 before the first. Used by the record codec. */
+  /** The fields of the previous record, for the record codec. The numbers are -1 before the first record. */
   readonly previous = {
     position: -1,
     sourceRecordPosition: -1,
     timestamp: -1,
     partitionId: -1,
     brokerVersion: '',
-    /** Whether the value of the record that was read last is that of the one before it of the same value type. */
+    /** Whether the last record read has the same value as the previous record of its value type. */
     hasSameValue: false,
     /** The attachment of the record that was read last. */
     attachment: undefined as Uint8Array | undefined,
@@ -30,10 +30,10 @@ export class BatchReader {
   /** The last value of each value type id. Used by the record codec. */
   readonly previousValues: unknown[] = [];
 
-  /** Where the text begins and ends in the bytes that `skipString`, `skipJson` or `skipIdentifier` has passed over last. */
+  /** The byte range of the text that `skipString`, `skipJson` or `skipIdentifier` skipped last. */
   readonly text = { start: 0, end: 0 };
 
-  /** Set by skipping a value, or copying its JSON, in which a field that 8.3 lacks differs from its default. */
+  /** Whether a skipped or copied value had a non-default value in a field that Zeebe 8.3 lacks. */
   hasMetNewerFields = false;
 
   /** Whether JSON texts may refer to earlier bytes (ADR 244). Set by the record codec. */
@@ -41,11 +41,14 @@ export class BatchReader {
 
   readonly #buffer: Uint8Array;
   #offset = 0;
-  /** Undefined until somebody wants the text. */
+  /** The batch's identifiers by number. A skipped identifier is undefined until its text is needed. */
   readonly #identifiers: (string | undefined)[] = [''];
-  /** Where each of them was written. */
+  /** The byte offset of each identifier, by number. */
   readonly #identifierOffsets = [0];
-  /** An array of numbers alone would have V8 allocate a key anew each time that it is read. */
+  /**
+   * The recently read keys. The array starts with undefined elements, because with only numbers V8 would allocate a key on every
+   * read.
+   */
   readonly #recentKeys = NO_KEYS.slice();
 
   constructor(bytes: Uint8Array) {
@@ -123,7 +126,7 @@ export class BatchReader {
     return key;
   }
 
-  /** A copy, so that it outlives the batch. */
+  /** Reads a byte array and returns a copy, so that the result outlives the batch. */
   readBytes(): Uint8Array {
     const length = this.#readLength();
     const at = this.#take(length);
@@ -151,20 +154,20 @@ export class BatchReader {
     return this.#identifiers[number] ?? this.#readSkipped(number);
   }
 
-  /** Passes over a string without making one; `text` says where it is. */
+  /** Skips a string without decoding it, and stores its byte range in `text`. */
   skipString(): void {
     const length = this.#readLength();
     this.text.start = this.#take(length);
     this.text.end = this.#offset;
   }
 
-  /** The same for JSON text. */
+  /** Skips a JSON text without decoding it, and stores its byte range in `text`. */
   skipJson(): void {
     if (this.#isAtReference()) this.#skipReference();
     else this.skipString();
   }
 
-  /** The same for an identifier. */
+  /** Skips an identifier without decoding it, and stores its byte range in `text`. */
   skipIdentifier(): void {
     const number = this.readUnsigned();
     if (number === 0) {
@@ -196,7 +199,7 @@ export class BatchReader {
     this.text.end = start + length;
   }
 
-  /** An identifier that was passed over where it was written. */
+  /** Decodes an identifier that was skipped at its first occurrence. */
   #readSkipped(number: number): string {
     const behind = this.#offset;
     this.#offset = this.#offsetOfIdentifier(number);

@@ -12,12 +12,12 @@ import { encodeUtf8 } from './text-encoding.js';
 import { KEY_ABSENT, KEY_LITERAL, RECENT_KEYS, TEXT_REFERENCE } from './wire.js';
 
 const USUAL_CAPACITY = 4096;
-/** Up to here a loop over the characters is faster than the encoder. */
+/** For strings up to this length, a loop over the characters is faster than the UTF-8 encoder. */
 const SHORT_STRING_LENGTH = 40;
 const TWO_POW_32 = 2 ** 32;
 
 export class BatchWriter {
-  /** What the record before had; -1 before the first. Used by the record codec. */
+  /** The fields of the previous record, for the record codec. The numbers are -1 before the first record. */
   readonly previous = {
     position: -1,
     sourceRecordPosition: -1,
@@ -35,7 +35,7 @@ export class BatchWriter {
   readonly #identifiers = new Map<string, number>();
   readonly #recentKeys = new Float64Array(RECENT_KEYS).fill(NO_KEY);
 
-  /** @param capacity bytes that a batch usually has; it grows beyond */
+  /** @param capacity the initial size of the buffer in bytes; the buffer grows as needed */
   constructor(capacity = USUAL_CAPACITY) {
     this.#buffer = new Uint8Array(capacity);
   }
@@ -56,8 +56,8 @@ export class BatchWriter {
   }
 
   /**
-   * Begins a new batch. What `bytes` returned before must have been copied.
-   * @param sharesTexts only for a batch of records on a log of feature level ENGINE_OF_8_10 (ADR 244)
+   * Begins a new batch. Earlier results of `bytes` become invalid, so copy them first.
+   * @param sharesTexts may be true only for a batch of records on a log of feature level ENGINE_OF_8_10 (ADR 244)
    */
   reset(sharesTexts = false): void {
     this.#length = 0;
@@ -93,7 +93,7 @@ export class BatchWriter {
     this.#buffer[offset] = value;
   }
 
-  /** An integer from 0 to 2^53 - 1: 7 bits a byte, the low ones first. */
+  /** Writes an integer from 0 to 2^53 - 1 as a varint, with 7 bits per byte and the low bits first. */
   writeUnsigned(value: number): void {
     if (this.#length + 8 > this.#buffer.length) this.#grow(8);
     const buffer = this.#buffer;
@@ -112,8 +112,8 @@ export class BatchWriter {
   }
 
   /**
-   * A safe integer: the sign in the lowest bit of the first byte, then the magnitude as in `writeUnsigned`.
-   * @throws RangeError if it is not one: it would be read back as another number.
+   * Writes a safe integer, with the sign in the lowest bit of the first byte, followed by the magnitude as in `writeUnsigned`.
+   * @throws RangeError if the value is not a safe integer, because it would be read back as another number
    */
   writeSigned(value: number): void {
     if (!Number.isSafeInteger(value)) throw new RangeError(`Expected a safe integer, but was ${value}`);
@@ -127,7 +127,7 @@ export class BatchWriter {
     }
   }
 
-  /** A key: one byte if it was written recently, else eight. */
+  /** Writes a key, in one byte if it was written recently and otherwise in eight. */
   writeKey(key: Key): void {
     if (key === NO_KEY) {
       this.writeByte(KEY_ABSENT);
@@ -161,12 +161,14 @@ export class BatchWriter {
     this.#buffer.set(value, offset);
   }
 
-  /** A string: length in bytes, then UTF-8. */
+  /** Writes a string as its length in bytes, followed by its UTF-8 bytes. */
   writeString(value: string): void {
     if (value.length > SHORT_STRING_LENGTH || !this.#writeShortAscii(value)) this.#writeUtf8(value);
   }
 
-  /** JSON text: a string, or a reference to the bytes if the batch shares texts and has them already. */
+  /**
+   * Writes JSON text as a string, or as a reference to earlier bytes if the batch shares texts and already contains this text.
+   */
   writeJson(value: string, isDocument: boolean): void {
     const shared = this.#sharedTexts;
     if (shared === undefined || value.length < MIN_SHARED_JSON_LENGTH) {

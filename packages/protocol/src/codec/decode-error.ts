@@ -1,4 +1,4 @@
-/** Bytes that are not what they should be: damaged, cut off, or written by a newer version. */
+/** The error for bytes that cannot be decoded because they are damaged, truncated, or written by a newer version. */
 export class DecodeError extends Error {
   override readonly name = 'DecodeError';
 

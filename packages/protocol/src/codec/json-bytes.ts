@@ -1,14 +1,14 @@
-/** Writes JSON as UTF-8 bytes into one growing buffer, without texts in between. */
+/** Writes JSON as UTF-8 bytes into one growing buffer, without creating intermediate strings. */
 import { jsonEscape } from '../json-string.js';
 import { type Key, keyToHalves } from '../key.js';
 
 const INITIAL_CAPACITY = 4096;
-/** Up to here a loop over the bytes is faster than the platform's copy. */
+/** Up to this length, a loop over the bytes is faster than `Uint8Array.set`. */
 const SHORT_LENGTH = 10;
-/** Decimal digits of what is written in one go. */
+/** The number of decimal digits that are written as one chunk. */
 const CHUNK_DIGITS = 8;
 const CHUNK = 10 ** CHUNK_DIGITS;
-/** Longest escape: two surrogates. */
+/** The length of the longest escape sequence, which is an escaped surrogate pair. */
 const ESCAPE_BYTES = 12;
 
 const ZERO = 0x30;
@@ -16,16 +16,16 @@ const MINUS = 0x2d;
 const QUOTE = 0x22;
 const BACKSLASH = 0x5c;
 const FIRST_PRINTABLE = 0x20;
-/** First byte of the four that a supplementary character takes. */
+/** The lowest first byte of a four-byte UTF-8 sequence, which encodes a supplementary character. */
 const FIRST_OF_FOUR = 0xf0;
 const FIRST_SUPPLEMENTARY = 0x10000;
 
-/** 1 for each byte of a string that stands for itself: one lookup instead of four comparisons. */
+/** A table with 1 for each byte that needs no escaping in a string. One lookup replaces four comparisons. */
 const IS_PLAIN = Uint8Array.from({ length: 256 }, (_, byte) =>
   byte >= FIRST_PRINTABLE && byte < FIRST_OF_FOUR && byte !== QUOTE && byte !== BACKSLASH ? 1 : 0,
 );
 
-/** Both digits of the numbers below 100. */
+/** `TENS` and `ONES` are the ASCII codes of the two digits of each number below 100. */
 const TENS = Uint8Array.from({ length: 100 }, (_, pair) => ZERO + Math.floor(pair / 10));
 const ONES = Uint8Array.from({ length: 100 }, (_, pair) => ZERO + (pair % 10));
 
@@ -42,17 +42,17 @@ export class JsonBytes {
     return this.#length;
   }
 
-  /** Begins anew. What `bytes` returned before must have been copied. */
+  /** Empties the buffer. Earlier results of `bytes` become invalid, so copy them first. */
   reset(): void {
     this.#length = 0;
   }
 
-  /** What was written: a view that the next `reset` or write invalidates. */
+  /** Returns a view of the written bytes, which the next `reset` or write invalidates. */
   bytes(): Uint8Array<ArrayBuffer> {
     return this.#buffer.subarray(0, this.#length);
   }
 
-  /** Bytes that are JSON already. */
+  /** Appends bytes that are already JSON. */
   write(json: Uint8Array): void {
     const { length } = json;
     if (this.#length + length > this.#buffer.length) this.#grow(length);
@@ -66,14 +66,14 @@ export class JsonBytes {
     this.#length += length;
   }
 
-  /** The same for a part of the bytes. */
+  /** Appends a range of bytes that are already JSON. */
   copy(json: Uint8Array, start: number, end: number): void {
     if (this.#length + end - start > this.#buffer.length) this.#grow(end - start);
     this.#buffer.set(json.subarray(start, end), this.#length);
     this.#length += end - start;
   }
 
-  /** Takes back the last bytes, to go on differently. */
+  /** Removes the last `length` bytes. */
   takeBack(length: number): void {
     this.#length -= length;
   }
@@ -86,14 +86,14 @@ export class JsonBytes {
     this.#length += length;
   }
 
-  /** A safe integer. */
+  /** Writes a safe integer in decimal. */
   writeInteger(value: number): void {
     if (this.#length + 3 * CHUNK_DIGITS > this.#buffer.length) this.#grow(3 * CHUNK_DIGITS);
     if (value < 0) this.#buffer[this.#length++] = MINUS;
     this.#writeDigits(value < 0 ? -value : value);
   }
 
-  /** A key as the 64-bit integer that people know. */
+  /** Writes a key in its public form, as a decimal 64-bit integer. */
   writeKey(key: Key): void {
     if (key < 0) {
       this.writeInteger(-1);
@@ -109,7 +109,7 @@ export class JsonBytes {
     }
   }
 
-  /** The JSON string of UTF-8 text, escaped as `jsonString` does. */
+  /** Writes UTF-8 text as a JSON string, with the same escapes as `jsonString`. */
   writeString(source: Uint8Array, start: number, end: number): void {
     if (this.#length + end - start + 2 > this.#buffer.length) this.#grow(end - start + 2);
     let buffer = this.#buffer;
@@ -136,7 +136,10 @@ export class JsonBytes {
     this.#length = at;
   }
 
-  /** The character of the four bytes at `at`. A method of its own: a closure above makes the loop five times slower. */
+  /**
+   * Writes the four-byte character at `at` as escaped surrogates. This is a separate method because a closure in `writeString`
+   * makes its loop five times slower.
+   */
   #writeSupplementary(source: Uint8Array, at: number): void {
     const bits = (offset: number) => (source[at + offset] ?? 0) & 0x3f;
     const codePoint = (((source[at] ?? 0) & 0x07) << 18) | (bits(1) << 12) | (bits(2) << 6) | bits(3);
@@ -161,7 +164,7 @@ export class JsonBytes {
     this.#writeChunk(value - high * CHUNK, CHUNK_DIGITS);
   }
 
-  /** Exactly so many digits, `CHUNK_DIGITS` at the most; two at a time takes half the time. */
+  /** Writes exactly `digits` digits, at most `CHUNK_DIGITS`. It writes two digits per step, which halves the time. */
   #writeChunk(value: number, digits: number): void {
     const buffer = this.#buffer;
     const start = this.#length;

@@ -1,6 +1,6 @@
 /**
- * JSON that is the same again and again but for some integers in it. It is kept as it was written last: only the digits that
- * differ are written anew, and then all of it is copied in one go.
+ * A template for JSON in which only some integers change. It keeps the last written bytes and rewrites only the digits that
+ * differ, so that the whole text can be copied at once.
  */
 import { type Key, keyToHalves, keyToText } from '../key.js';
 import { utf8Bytes } from './text-encoding.js';
@@ -9,22 +9,22 @@ const ZERO = 0x30;
 
 /** An integer of the pattern. */
 interface Place {
-  /** As it is written now; of a key the form in memory. */
+  /** The integer that is currently written. For a key, this is its in-memory form. */
   value: number;
   isKey: boolean;
-  /** Offset behind its last digit. */
+  /** The offset after the integer's last digit. */
   end: number;
 }
 
 export class JsonPattern {
-  /** Bytes of all but the integers. */
+  /** The total length in bytes of the constant texts. */
   readonly constantLength: number;
-  /** What stands before, between and behind the integers. */
+  /** The constant texts before, between and after the integers. */
   readonly #texts: readonly Uint8Array[];
   readonly #places: readonly Place[];
   #bytes = new Uint8Array();
 
-  /** @param texts what stands before, between and behind the integers, which are 0 until they are set */
+  /** @param texts the constant texts before, between and after the integers, which are 0 until they are set */
   constructor(texts: readonly string[]) {
     this.#texts = texts.map(utf8Bytes);
     this.#places = texts.slice(1).map(() => ({ value: 0, isKey: false, end: 0 }));
@@ -32,7 +32,7 @@ export class JsonPattern {
     this.#writeAll();
   }
 
-  /** The JSON with the integers that were set last; it holds until the next one is set. */
+  /** The JSON with the current integers. The bytes are valid until the next integer is set. */
   get bytes(): Uint8Array {
     return this.#bytes;
   }
@@ -46,7 +46,7 @@ export class JsonPattern {
     if (old < 0 || value < 0 || !this.#changeDigits(place.end, old, value, false)) this.#writeAll();
   }
 
-  /** Sets a key, which JSON shows as the 64-bit integer that people know. */
+  /** Sets a key, which is written in its public form as a decimal 64-bit integer. */
   setKey(index: number, key: Key): void {
     const place = this.#places[index] as Place;
     const { value: old, isKey } = place;
@@ -65,8 +65,8 @@ export class JsonPattern {
   }
 
   /**
-   * Writes digits from the last one on, until those that are left are the same in both.
-   * @returns whether the old ones have been enough
+   * Overwrites digits from right to left, until the remaining digits of both numbers are equal.
+   * @returns whether the new number fits exactly into the digits of the old number
    */
   #changeDigits(end: number, from: number, to: number, hasLeadingZeros: boolean): boolean {
     const bytes = this.#bytes;

@@ -1,9 +1,9 @@
 /**
- * Short texts that were read before, by their bytes. The same few names are in nearly every batch, packet and entity: found
- * here they are not built again, take no memory of their own, and are compared without being read.
+ * A cache of short strings by their bytes. The same few names occur in nearly every batch, packet and entity. A cached string is
+ * not decoded again, takes no additional memory, and can be compared by identity.
  */
 
-/** A power of two. A text gives its place up to the next one that wants it. */
+/** The number of cache slots, which must be a power of two. A new text evicts the text in its slot. */
 const PLACES = 1024;
 
 const texts = new Array<string>(PLACES).fill('');
