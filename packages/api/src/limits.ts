@@ -1,6 +1,6 @@
 /** All limits of the API, both on the size of requests and on the content of responses. */
 
-/** Characters of a string in a request, such as a name or an ID, unless its field has another maximum. */
+/** The maximum length of a string in a request, such as a name or an ID, unless its field has another maximum. */
 export const MAX_TEXT_LENGTH = 65_536;
 
 /**
@@ -9,17 +9,20 @@ export const MAX_TEXT_LENGTH = 65_536;
  */
 export const MAX_CONTENT_LENGTH = 64 * 1024 * 1024;
 
-/** Characters of a `$like` pattern. The longest error message of a job fits, with escapes. */
+/** The maximum length of a `$like` pattern. The longest error message of a job fits, including its escapes. */
 export const MAX_PATTERN_LENGTH = 16_384;
 
-/** Characters of the words that a person types into a search box. */
+/** The maximum length of the text in a search box. */
 export const MAX_SEARCH_TEXT_LENGTH = 1_000;
 
 /** The maximum length of a path such as `customer.city`. Each dot may end the name of a variable, and so costs a lookup. */
 export const MAX_VARIABLE_PATH_LENGTH = 1_000;
 export const MAX_VARIABLE_PATH_DOTS = 32;
 
-/** Items of a list in a request, unless its field has another maximum. A deployment has at most as many elements. */
+/**
+ * The maximum number of items in a request's list, unless its field has another maximum. A deployment has at most this many
+ * elements.
+ */
 export const MAX_LIST_ITEMS = 20_000;
 
 /**
@@ -28,25 +31,27 @@ export const MAX_LIST_ITEMS = 20_000;
  */
 export const MAX_REQUEST_ITEMS = 100_000;
 
-/** Validation errors after which the remaining items of a request's lists are not read. */
+/** The number of validation errors after which the remaining items of a request's lists are not read. */
 export const MAX_VALIDATION_ERRORS = 100;
 
-/** Characters that a `$like` pattern compares between two reports of its work. */
+/** The number of characters that a `$like` pattern compares between two progress reports. */
 export const PATTERN_STEPS_PER_REPORT = 65_536;
 
 /** The maximum number of items on one page. */
 export const MAX_PAGE_ITEMS = 10_000;
 
-/** Alternatives in `$or`, and conditions on variables, of one filter. */
+/** The maximum number of `$or` alternatives, and of conditions on variables, in one filter. */
 export const MAX_FILTER_CONDITIONS = 2_000;
 
-/** Comparisons of one filter at all depths. The time that SQLite takes to prepare them grows faster than their number. */
+/**
+ * The maximum number of comparisons in one filter, at all depths. SQLite's time to prepare them grows faster than their number.
+ */
 export const MAX_FILTER_COMPARISONS = 10_000;
 
 /** The page size of a request that sets no limit. */
 export const DEFAULT_PAGE_ITEMS = 100;
 
-/** Unknown or unsupported properties that the response to one request lists. */
+/** The maximum number of unknown or unsupported properties that one response lists. */
 export const MAX_REPORTED_PROPERTIES = 10;
 
 /** The number of tasks that an inbox request returns if it sets no limit. */
@@ -55,7 +60,7 @@ export const DEFAULT_INBOX_ITEMS = 50;
 /** The page size of a search for a person's own requests if it sets no limit. */
 export const DEFAULT_REQUESTS = 50;
 
-/** Process instances that a search for requests may name. */
+/** The maximum number of process instance keys in a search for a person's requests. */
 export const MAX_REQUEST_KEYS = 1_000;
 
 /**
@@ -65,13 +70,13 @@ export const MAX_REQUEST_KEYS = 1_000;
 export const DEFAULT_LISTED_MESSAGES = 50;
 export const MAX_LISTED_MESSAGES = 500;
 
-/** Usernames, and IDs of groups, in one request for their names. */
+/** The maximum number of usernames, and of group IDs, in one request for their display names. */
 export const MAX_DIRECTORY_IDS = 200;
 
-/** Tasks for which one request finds the recipients. */
+/** The maximum number of tasks for which one request finds the recipients. */
 export const MAX_REASSIGNED_TASKS = 1_000;
 
-/** Characters of `taskContextDisplayName` that name a case. */
+/** The maximum number of characters of `taskContextDisplayName` that are used as the name of a case. */
 export const MAX_CASE_NAME_LENGTH = 300;
 
 /**
@@ -83,28 +88,31 @@ export const MAX_COMPARED_PROCESS_IDS = 1_000;
 /** The maximum length of a value such as `orderId` that is used as the name of a case. */
 export const MAX_IDENTIFIER_LENGTH = 60;
 
-/** Characters of an error message, without its stack frames, that tell causes apart. */
+/** The number of characters of an error message, without its stack frames, that determine its cause. */
 export const MAX_CAUSE_LENGTH = 1_000;
 
-/** Characters of an error message that lists and tables show. */
+/** The maximum number of characters of an error message that lists and tables show. */
 export const MAX_SUMMARY_LENGTH = 400;
 
 /**
- * Bytes of entries, as JSON, that a client should put into one request of an import, and so into one part of a hierarchy. A
- * larger entry travels alone.
+ * The number of JSON bytes that a client should put into one import request, and so into one part of a hierarchy. A larger entry
+ * is sent in a request of its own.
  */
 export const IMPORT_REQUEST_BYTES = 1024 * 1024;
 
-/** Resources, parts of hierarchies or messages in one request of an import, and root keys in one request for the state. */
+/**
+ * The maximum number of resources, hierarchy parts or messages in one import request, and of root keys in one request for the
+ * state.
+ */
 export const MAX_IMPORT_ITEMS = 1_000;
 
-/** Variables that a list of process instances may show as columns. */
+/** The maximum number of variables that a list of process instances shows as columns. */
 export const MAX_VARIABLE_COLUMNS = 20;
 
-/** Variables that one export of the history may name. */
+/** The maximum number of variables that one export of the history may name. */
 export const MAX_EXPORTED_VARIABLES = 1_000;
 
-/** The variables and fields by which one request groups instances. */
+/** The maximum number of variables and fields by which one request groups instances. */
 export const MAX_STATE_PATHS = 5_000;
 
 /** How long a wait for the next step of an instance lasts unless its request says otherwise, in ms. */
@@ -113,8 +121,8 @@ export const DEFAULT_STEP_WAIT_MS = 10_000;
 /** The maximum number of elements, and of variables, that a wait for the next step may name. */
 export const MAX_NAMES_OF_STEP_WAIT = 100;
 
-/** The names in `refresh` of a correction. */
+/** The maximum number of names in the field `refresh` of a correction. */
 export const MAX_REFRESHED_COPIES = 200;
 
-/** The time zones whose rules stay loaded for comparing dates. There are about 600 names. */
+/** The maximum number of time zones whose rules stay loaded for comparing dates. About 600 zone names exist. */
 export const MAX_KEPT_TIME_ZONES = 1_000;

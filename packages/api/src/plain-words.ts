@@ -141,7 +141,7 @@ const DEPLOYMENT: readonly Rule[] = [
   ...MODEL,
 ];
 
-/** Names that messages have for types of values. */
+/** The readable wording for the type names that occur in messages. */
 const TYPES: Readonly<Record<string, string>> = {
   ARRAY: 'a list',
   BOOLEAN: 'true or false',

@@ -18,7 +18,7 @@ import {
 import type { ValueType } from './value-types.js';
 
 interface Compared {
-  /** A caller who has all of these for every resource is not restricted. */
+  /** The permissions that the command needs. A caller who has all of them for every resource is not restricted. */
   readonly needed: readonly Permission[];
   /** Lesser permissions that allow some of the commands. */
   readonly lesser?: readonly Permission[];
@@ -38,7 +38,7 @@ const ON_USER_TASKS = {
   ],
 } as const satisfies Compared;
 
-/** The key may be that of a native user task, which has its own rule. */
+/** Completing a job also compares the permissions on user tasks, because the key may belong to a native user task. */
 const TO_COMPLETE_JOB: Compared = { needed: [UPDATE, ...ON_USER_TASKS.needed], lesser: ON_USER_TASKS.lesser };
 
 const COMPARED_PERMISSIONS: Readonly<Partial<Record<ValueType, Compared>>> = {
@@ -71,13 +71,16 @@ const COMPARED_PERMISSIONS: Readonly<Partial<Record<ValueType, Compared>>> = {
   VARIABLE_DOCUMENT: { needed: [UPDATE] },
 };
 
-/** A gateway resolves a caller's permissions once for each version of the identity data, so they can be the key of a cache. */
+/**
+ * Caches the last senders for each permissions object. That object is a stable key, because a gateway resolves a caller's
+ * permissions once for each version of the identity data.
+ */
 const lastSendersOf = memoize<
   GrantedPermissions,
   Map<Compared, { access: Access; sender: Sender | undefined }>
 >(() => new Map());
 
-/** The sender of a command. It has permissions only if the partition has something to compare. */
+/** Returns the sender to attach to a command. It includes permissions only if the partition has to check them. */
 export function senderOfCommand(caller: Access, valueType: ValueType, intent: string): Sender | undefined {
   const access = isRepair(valueType, intent) ? repairingAccess(caller) : caller;
   const { permissions } = access;

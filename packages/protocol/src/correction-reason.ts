@@ -9,7 +9,7 @@ export interface OutdatedCopy extends CorrectionScope {
   readonly name: string;
   /** Whether the sender can have the copy computed again. */
   readonly isRefreshable: boolean;
-  /** Only for a loop item whose row is no longer in its list. */
+  /** Whether the copy is a loop item whose row is no longer in its list. */
   readonly isMovedItem?: boolean;
 }
 
@@ -48,12 +48,12 @@ export interface NamedRows {
 /** Why a placeholder cannot stand for a stored value. */
 export type PlaceholderProblem = 'NO_STORED_VALUE' | 'MOVED_ROWS' | 'UNRECOGNIZED_ROW' | 'TOO_LARGE';
 
-/** These keep the correction from the step with the ID `stepId`. */
+/** The reasons why a correction would not reach the step with the ID `stepId`. */
 export type CorrectionObstacle = { readonly stepId: string } & (
   | { readonly kind: 'OUTDATED_COPIES'; readonly copies: readonly OutdatedCopy[] }
   | { readonly kind: 'DROPPED_FIELD'; readonly name: string; readonly variable: string }
   | { readonly kind: 'RECOMPUTED_COPY'; readonly name: string; readonly sources: readonly string[] }
-  // A leader of 1.6 names no rows.
+  // A loop would keep its old items. A leader of 1.6 does not report `rows`.
   | { readonly kind: 'KEPT_LOOP_ITEM'; readonly name: string; readonly rows?: readonly NamedRows[] }
   | { readonly kind: 'MASKED_ROW'; readonly rows: NamedRows }
   | {
@@ -80,7 +80,7 @@ export type CorrectionReason =
       readonly kind: 'AMBIGUOUS_NAME';
       readonly name: string;
       readonly scopes: readonly CorrectionScope[];
-      /** Whether the variables belong to different incidents, and not to the scopes around one. */
+      /** Whether the ambiguous variables belong to different incidents, rather than to the nested scopes of one incident. */
       readonly isAcrossIncidents: boolean;
     }
   | {
@@ -89,7 +89,7 @@ export type CorrectionReason =
       readonly name: string;
       /** The variable that has the field. */
       readonly variable: string;
-      /** The path of the field, unless the way there may be masked. */
+      /** The path of the field. It is absent if a part of the path may be masked. */
       readonly path?: string | undefined;
       /** The variables from which a mapping or a loop computes `variable`. */
       readonly sources: readonly string[];
@@ -109,12 +109,12 @@ export type CorrectionReason =
   | { readonly kind: 'MISSING_STEP' | 'TASK_LISTENERS'; readonly stepId: string }
   | { readonly kind: 'SEVERAL_HIERARCHIES' | 'BUDGET_SPENT' | 'TOO_LARGE' | 'TOO_MANY_SCOPES' };
 
-/** The response to a command with `reportsOutcome` has the reason as JSON in place of its text. */
+/** Encodes a rejection reason as JSON, which replaces the rejection text in the response to a command with `reportsOutcome`. */
 export function encodeCorrectionReason(reason: CorrectionReason): string {
   return JSON.stringify(reason);
 }
 
-/** Undefined for the text of a rejection that other commands share, such as a missing permission. */
+/** Decodes a rejection reason. Returns undefined for the plain text of a general rejection, such as a missing permission. */
 export function decodeCorrectionReason(text: string): CorrectionReason | undefined {
   return text.startsWith('{') ? (JSON.parse(text) as CorrectionReason) : undefined;
 }

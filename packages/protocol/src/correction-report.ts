@@ -8,7 +8,7 @@ import type { Key } from './key.js';
 import type { VariableChange } from './values/variable-document.js';
 import type { PathStep, VariablePath } from './variable-path.js';
 
-/** The instances of one element that the request reaches, and those among them in which a value differs afterwards. */
+/** The number of an element's instances that the request affects, and the number of those in which a value changes. */
 export interface Reach {
   readonly count: number;
   readonly changedCount: number;
@@ -16,7 +16,7 @@ export interface Reach {
 
 export interface ReportedChange extends Omit<VariableChange, 'kind'>, Reach {
   readonly kind: VariableChange['kind'] | 'REMOVED';
-  /** Only for an edit. */
+  /** The edited path. It is present only if the change came from an edit. */
   readonly path?: VariablePath | undefined;
 }
 
@@ -40,7 +40,7 @@ export interface ReportedVariable {
   readonly processInstanceKey: Key;
   /** Null if the variable does not exist. */
   readonly before: JsonText | null;
-  /** Absent if the value stays. */
+  /** The new value. It is absent if the value does not change. */
   readonly after?: JsonText | null;
   /** The paths inside the variable that the request reaches, even if their values stay. */
   readonly reached: readonly (readonly PathStep[])[];
@@ -54,7 +54,7 @@ export interface ReportedPart {
 }
 
 export interface ReportedEdit {
-  /** An index in the command's `edits`; absent for a whole variable. */
+  /** The index of the edit in the command's `edits`. It is absent if a whole variable is set. */
   readonly edit?: number | undefined;
   /** Absent if the variable is too large for the report. */
   readonly part?: ReportedPart | undefined;
@@ -63,7 +63,7 @@ export interface ReportedEdit {
 export interface ReportedField extends ReportedPart {
   /** The path of the step's input that reads the field. It is empty if the step reads the field itself. */
   readonly input: readonly PathStep[];
-  /** The number of steps of the path that the model names. Later ones come from the data, where they may be masked. */
+  /** The number of leading path steps that the model names. The later steps come from the data, and may be masked. */
   readonly namedSteps: number;
 }
 
@@ -71,7 +71,7 @@ export interface ReportedStep {
   readonly incidentKey: Key;
   readonly elementId: string;
   readonly elementInstanceKey: Key;
-  /** Empty if no job has failed. */
+  /** The type of the failed job, or an empty string if no job has failed. */
   readonly jobType: string;
   readonly inputs: readonly ReportedPart[];
   readonly fields: readonly ReportedField[];

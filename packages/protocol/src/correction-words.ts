@@ -1,4 +1,7 @@
-/** Puts the reason of a rejected correction into words. Each client adds the syntax of its own options, and the log has none. */
+/**
+ * Formats the reason why a correction was rejected. Each client supplies the syntax of its own options, and the text in the log
+ * names no options.
+ */
 import type {
   CorrectionObstacle,
   CorrectionReason,
@@ -12,7 +15,7 @@ import type {
 export interface OptionSyntax {
   refresh(names: readonly string[]): string;
   scope(elementId: string): string;
-  /** The option that overrides the rejections that guess an intention, such as `--force`. */
+  /** The option, such as `--force`, that overrides the rejection of a correction that looks like a mistake. */
   readonly force?: string;
 }
 
@@ -32,7 +35,7 @@ const OVERRIDABLE_KINDS: ReadonlySet<CorrectionReason['kind']> = new Set([
   'OUTDATED_COPIES',
 ]);
 
-/** These rejections say that the result looks like a mistake, so `force` overrides them. */
+/** Whether `force` can override the rejection, which applies to the rejections of results that look like a mistake. */
 export function isOverridable({ kind }: CorrectionReason): boolean {
   return OVERRIDABLE_KINDS.has(kind);
 }
@@ -59,7 +62,7 @@ function forceIt(syntax: OptionSyntax | undefined): string {
   return `force the correction${syntax?.force === undefined ? '' : ` with ${syntax.force}`}`;
 }
 
-/** Forcing a correction past outdated copies keeps them, which their own text says. */
+/** Whether the reason's own text already explains that forcing the correction keeps the outdated copies. */
 function offersToKeep(reason: CorrectionReason): boolean {
   return reason.kind === 'OUTDATED_COPIES' && !reason.copies.some(({ isMovedItem }) => isMovedItem);
 }
@@ -225,7 +228,10 @@ interface KeptValue {
   readonly isUncertain?: boolean | undefined;
 }
 
-/** One warning for each value, the gravest first. The results that only may have read a changed value share the last one. */
+/**
+ * Returns one warning for each kept value, most serious first. The results that may or may not have read a changed value are
+ * combined in the last warning.
+ */
 export function formatKeptValues(values: readonly KeptValue[], mayModify = true): readonly string[] {
   const isDoubtful = ({ kind, isUncertain }: KeptValue) => kind === 'RESULT' && isUncertain === true;
   const rankOf = ({ kind, rows }: KeptValue) =>
@@ -242,7 +248,7 @@ export function formatKeptValues(values: readonly KeptValue[], mayModify = true)
   ];
 }
 
-/** Says what keeps an old value. The client adds its own option for a copy that can be refreshed. */
+/** Describes which element keeps an old value. The client appends its own option for a copy that can be refreshed. */
 export function formatKeptValue(
   { kind, name, elementId, count, rows, isUncertain }: KeptValue,
   mayModify = true,
@@ -291,7 +297,10 @@ interface StepInput {
 
 export const MASKED_CHANGE = 'the masked value changes';
 
-/** A masked value looks the same before and after its change, so the inputs that have one become a single entry with all their paths. */
+/**
+ * Merges the inputs whose masked value changes into one entry with all their paths, because a masked value looks the same before
+ * and after.
+ */
 export function withMaskedChangeOnce(inputs: readonly StepInput[]): readonly StepInput[] {
   const masked = inputs.filter(({ before, after, isChanged }) => isChanged && before === after);
   const path = masked.map((input) => input.path).join(', ');

@@ -10,7 +10,7 @@ export type ParsedDocument =
   | { readonly ok: true; readonly document: JsonDocument }
   | {
       readonly ok: false;
-      /** The gRPC status that the reference answers with. */
+      /** The gRPC status that Zeebe responds with. */
       readonly status: 'INVALID_ARGUMENT' | 'INTERNAL';
       readonly message: string;
     };
@@ -20,7 +20,7 @@ export type DocumentEntry = readonly [name: string, value: JsonText];
 
 const BLANK = /^[\u0000-\u0020]*$/;
 
-/** The document of a client's text. Blank text and `null` are the empty document. */
+/** Parses the variable document that a client has sent. Blank text and `null` yield the empty document. */
 export function parseDocument(text: string): ParsedDocument {
   if (BLANK.test(text)) return { ok: true, document: EMPTY_DOCUMENT };
   const result = canonicalJson(text);
@@ -55,14 +55,14 @@ function echo(text: string): string {
   return text.length <= MAX_ECHOED_INPUT_LENGTH ? text : `${text.slice(0, MAX_ECHOED_INPUT_LENGTH)}...`;
 }
 
-/** Line from 1; column from 1, in bytes of UTF-8. */
+/** Formats the location of an offset for an error message. Lines and columns start at 1, and columns count UTF-8 bytes. */
 function source(text: string, offset: number): string {
   const lines = text.slice(0, offset).split(/\r\n|\r|\n/);
   const column = utf8Size(lines[lines.length - 1] ?? '') + 1;
   return `[Source: (ByteArrayInputStream); line: ${lines.length}, column: ${column}]`;
 }
 
-/** The variables of a document in its order; a name that occurs twice is there twice. */
+/** Returns the variables of a document in order. A name that occurs twice is returned twice. */
 export function documentEntries(document: JsonDocument): readonly DocumentEntry[] {
   const entries: DocumentEntry[] = [];
   let at = 1;

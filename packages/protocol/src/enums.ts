@@ -70,7 +70,7 @@ export const ERROR_TYPES = [
 ] as const;
 export type ErrorType = (typeof ERROR_TYPES)[number];
 
-/** What a job is for (spec 30 §11). The order is stored: append only. */
+/** The kinds of jobs (spec 30 §11). Their indexes are stored, so new kinds must be appended. */
 export const JOB_KINDS = [
   'BPMN_ELEMENT',
   'EXECUTION_LISTENER',
@@ -79,7 +79,10 @@ export const JOB_KINDS = [
 ] as const;
 export type JobKind = (typeof JOB_KINDS)[number];
 
-/** The event that the job of a listener is for; CREATING to CANCELING are those of user tasks. The order is stored: append only. */
+/**
+ * The events that listener jobs handle. CREATING to CANCELING are the events of user tasks. The indexes are stored, so new events
+ * must be appended.
+ */
 export const JOB_LISTENER_EVENT_TYPES = [
   'UNSPECIFIED',
   'START',
@@ -94,7 +97,7 @@ export const JOB_LISTENER_EVENT_TYPES = [
 ] as const;
 export type JobListenerEventType = (typeof JOB_LISTENER_EVENT_TYPES)[number];
 
-/** The incident of a job that has failed with no retries left. */
+/** The error type of the incident for a job without retries, by job kind. */
 export const NO_RETRIES_ERROR_TYPES: Readonly<Record<JobKind, ErrorType>> = {
   BPMN_ELEMENT: 'JOB_NO_RETRIES',
   EXECUTION_LISTENER: 'EXECUTION_LISTENER_NO_RETRIES',
@@ -122,5 +125,5 @@ export const DEFAULT_TENANT_ID = '<default>';
 /** Element id of an `ERROR_THROWN` job, and of its incident, when no catch event matches the code. */
 export const NO_CATCH_EVENT_FOUND = 'NO_CATCH_EVENT_FOUND';
 
-/** How JSON shows the tenant of values that 8.3 does not store one for. */
+/** The JSON of the default tenant, which is shown for the values in which Zeebe 8.3 stores no tenant. */
 export const DEFAULT_TENANT_JSON = `"${DEFAULT_TENANT_ID}"`;

@@ -9,7 +9,10 @@ export interface SchemaIssue {
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** A thrown object may be an HTTP request or response, and everybody who reads the incident would see its credentials. */
+/**
+ * Matches the names of properties whose values are hidden. A thrown object may be an HTTP request or response, whose credentials
+ * would otherwise appear in the incident.
+ */
 const SECRET_NAME = /auth|cookie|credential|header|passw|secret|token|(api|access|private).?key/i;
 const FIRST_FRAME = /\n\s+at /;
 const CAUSED_BY = '\nCaused by: ';
@@ -24,7 +27,7 @@ export function errorMessageOf(thrown: unknown): string {
   return chainOf(thrown, plainMessage)[0] ?? '';
 }
 
-/** The message, and those of the causes that it does not quote already. */
+/** Returns the error's message, followed by the messages of the causes that it does not already quote. */
 export function messageWithCauses(thrown: unknown): string {
   return chainOf(thrown, plainMessage).reduce((text, cause) =>
     text.includes(cause) ? text : text + CAUSED_BY + cause,
@@ -44,7 +47,7 @@ function chainOf(thrown: unknown, textOf: (error: unknown) => string): readonly 
   }
 }
 
-/** As in `items.0.price: Expected a number; name: Required`. */
+/** Formats validation issues, as in `items.0.price: Expected a number; name: Required`. */
 export function issuesText(issues: readonly SchemaIssue[]): string {
   return listed(issues, '; ', ({ path = [], message }) => {
     const place = Array.from(path, (step) => String(typeof step === 'object' ? step.key : step)).join('.');

@@ -3,9 +3,12 @@ import { NO_KEY, type Key } from './key.js';
 import type { AnyRecord, RecordOf, Sender } from './record.js';
 
 export interface RoutingOptions {
-  /** Gets every event, and returns what its hierarchy is to have of it. Such an event has no bytes. */
+  /**
+   * Is called for every event, and returns the form in which the event is delivered to its hierarchy, or undefined to drop it.
+   * The returned event has no bytes.
+   */
   keep(event: AnyRecord): AnyRecord | undefined;
-  /** Whether the hierarchy of a root that starts is wanted. */
+  /** Whether the hierarchy of a starting root instance is to be included. */
   includes(start: RecordOf<'PROCESS_INSTANCE'>): boolean;
 }
 
@@ -19,19 +22,25 @@ export function isInstanceStart(
   );
 }
 
-/** Finds the root of each event of one partition. */
+/** Routes each event of one partition to its root process instance. */
 export class EventRouter {
   readonly #options: RoutingOptions;
   readonly #write: (rootKey: Key, event: AnyRecord) => void;
-  /** By the keys of active element instances; `NO_KEY` if the hierarchy is not wanted. */
+  /** The root instance key of each active element instance, or `NO_KEY` if its hierarchy is excluded. */
   readonly #roots = new Map<Key, Key>();
-  /** The first variables of an instance come before its activation, which names its caller. */
+  /**
+   * The events that precede their instance's activation, such as its first variables. They wait here, because only the activation
+   * names the calling instance.
+   */
   readonly #earlyEvents = new Map<Key, AnyRecord[]>();
-  /** By tenant and name, then by the key of the subscription. */
+  /** The root instance keys of signal subscriptions, by tenant and signal name, and then by subscription key. */
   readonly #signalRoots = new Map<string, Map<Key, Key>>();
-  /** By the positions of commands that have not been processed. */
+  /** The senders of the commands that have not been processed yet, by command position. */
   readonly #senders = new Map<number, Sender>();
-  /** A batch may still refer to what it has ended. */
+  /**
+   * The cleanups that run after the current batch, because later events of a batch may refer to an element or subscription that
+   * it has ended.
+   */
   #afterBatch: (() => void)[] = [];
   #batch = -1;
 

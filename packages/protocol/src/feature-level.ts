@@ -6,7 +6,7 @@
  */
 
 export const FEATURE_LEVELS = {
-  /** The level of a broker that announces none. */
+  /** The level that is assumed for a broker that announces no level. */
   INITIAL: 1,
   /** Records have attachments, and commands between partitions have sequence numbers (ADR 106). */
   EXACTLY_ONCE_DELIVERY: 2,

@@ -23,25 +23,28 @@ import type { AnyField, AnyObjectSchema, FieldKind, Infer } from './schema/descr
 import { VALUE_TYPES, valueTypeDescription, type ValueType } from './value-types.js';
 
 export interface ForeignRecord {
-  /** Undefined if we do not have its value type or its intent. */
+  /** The record, or undefined if Grevy does not know its value type or its intent. */
   readonly record: AnyRecord | undefined;
-  /** Such as `USAGE_METRIC`, `JOB PAUSED` or `JOB jobKind AGENT`. The field of an unknown name has its default. */
+  /**
+   * The names that Grevy does not know, such as `USAGE_METRIC`, `JOB PAUSED` or `JOB jobKind AGENT`. A field with an unknown name
+   * as its value gets its default.
+   */
   readonly unknownNames: readonly string[];
 }
 
-/** Zeebe stores variables as MessagePack, which zdb prints in Base64. */
+/** The form in which a value was written. In the stored form, variables are MessagePack, which zdb prints in Base64. */
 export type ValueForm = 'exported' | 'stored';
 
-/** Names that some versions have for our fields. Besides, the stored form puts `is` before some booleans. */
+/** The alternative names that some Zeebe versions use for Grevy's fields. The stored form also puts `is` before some booleans. */
 const OTHER_NAMES: Readonly<Partial<Record<string, string>>> = {
   candidateGroupsList: 'candidateGroups',
   candidateUsersList: 'candidateUsers',
 };
 
 /**
- * @param members of the record's canonical JSON
- * @param partitionId for a record of zdb, which has none
- * @throws TypeError, SyntaxError or RangeError if a field has no value of its kind
+ * @param members the members of the record's canonical JSON
+ * @param partitionId the partition ID for a record from zdb, which prints no partition ID
+ * @throws TypeError, SyntaxError or RangeError if a field's value does not have the field's type
  */
 export function readForeignRecord(members: Members, partitionId = -1): ForeignRecord {
   const text = (name: string, absent = ''): string => unquoted(present(members, name) ?? absent);
@@ -88,8 +91,8 @@ export function readForeignRecord(members: Members, partitionId = -1): ForeignRe
 }
 
 /**
- * The same for a value alone, as a state dump has it.
- * @param json canonical
+ * Reads a record value without its envelope, as it occurs in a state dump.
+ * @param json the value as canonical JSON
  */
 export function readForeignValue<S extends AnyObjectSchema>(
   schema: S,
@@ -120,7 +123,7 @@ function givenJson(members: Members, name: string, { kind }: AnyField): string |
   return present(members, OTHER_NAMES[name] ?? name);
 }
 
-/** The JSON that we write for the same value. */
+/** Converts a field's foreign JSON to the JSON that Grevy writes for the same value. */
 function ownJson(kind: FieldKind, name: string, json: string, form: ValueForm): string {
   switch (kind.name) {
     case 'string':
@@ -133,7 +136,7 @@ function ownJson(kind: FieldKind, name: string, json: string, form: ValueForm): 
       return String(unquoted(json) === 'true');
     case 'int':
     case 'long':
-      // Java's largest long stands for "never", as the time to live of a message.
+      // Java's largest long stands for "never", for example in the time to live of a message.
       return String(Math.min(Number(integer(unquoted(json), name)), Number.MAX_SAFE_INTEGER));
     case 'keyOrCount':
       return integer(unquoted(json), name);
@@ -161,7 +164,7 @@ function listJson(element: FieldKind, name: string, json: string, form: ValueFor
   return `[${items.join(',')}]`;
 }
 
-/** The canonical text of the value that a string holds; empty if the string is. */
+/** Returns the canonical JSON of the value that is embedded in a string. An empty string yields an empty result. */
 function embeddedJson(json: string, name: string, form: ValueForm): string {
   const text = unquoted(json);
   if (text === '') return '';

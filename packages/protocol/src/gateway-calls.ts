@@ -1,29 +1,29 @@
 /**
- * The port between a gateway and clients in the same process: messages as objects, without sockets or protobuf.
+ * The port between a gateway and clients in the same process. It passes messages as objects, without sockets or protobuf.
  *
- * Messages have the form of `gateway-messages/server`. Neither side changes what it gave or got.
+ * Messages have the form of `gateway-messages/server`. Neither side modifies a message that it has sent or received.
  */
 
 /** The facts that a gateway may have about a call that it serves. */
 export interface LocalCall {
   /** Value of a header, by its name in lower case. */
   header(name: string): string | undefined;
-  /** Whether nobody waits for the answer any more. */
+  /** Whether the client has stopped waiting for the response. */
   readonly cancelled: boolean;
   /** Calls the listener once when the call becomes cancelled; at once if it is already. */
   onCancelled(listener: () => void): void;
 }
 
-/** A call with a stream of answers. After `end`, `fail` or cancellation everything is a no-op. */
+/** A call with a stream of responses. After `end`, `fail` or cancellation, every method is a no-op. */
 export interface LocalStream extends LocalCall {
-  /** Whether the client has so many unread answers that others should get the next ones. */
+  /** Whether the client has so many unread responses that the next responses should go to other clients. */
   readonly isFull: boolean;
   send(answer: object): void;
   end(): void;
   fail(failure: CallFailure): void;
 }
 
-/** With what a call fails: a status of gRPC, by its number. */
+/** The failure of a call, with a numeric gRPC status code. */
 export interface CallFailure {
   readonly code: number;
   readonly message: string;
@@ -91,8 +91,8 @@ export interface DocumentRequests {
 }
 
 /**
- * The request of each call that only the REST API has. For a new entry, the compiler asks for its route in the client and for
- * its handler in the gateway; the transports between them carry every entry.
+ * The request type of each call that only the REST API has. For a new entry, the compiler demands a route in the client and a
+ * handler in the gateway. The transports between them need no change.
  */
 export interface RestCalls
   extends
@@ -111,7 +111,10 @@ export interface RestCalls
 export type RestCallName = keyof RestCalls;
 
 export interface GatewayCalls {
-  /** @param name as in `CompleteJob`, or a `RestCallName`. Rejects with a `CallFailure`. */
+  /**
+   * Makes a unary call. The promise rejects with a `CallFailure`.
+   * @param name the name of an RPC, such as `CompleteJob`, or a `RestCallName`
+   */
   unary(name: string, request: object, call: LocalCall): Promise<object>;
   stream(name: string, request: object, stream: LocalStream): void;
 }

@@ -7,7 +7,7 @@
  */
 import { utf8Size } from '../message-pack-size.js';
 
-/** Bytes of the batch. */
+/** A range of bytes within the batch. */
 export interface ByteRange {
   readonly start: number;
   readonly length: number;
@@ -17,7 +17,10 @@ interface WrittenText extends ByteRange {
   readonly text: string;
   /** How many more searches for a part of the text may fail or start over. */
   searchesLeft: number;
-  /** Behind the part that was found last, in characters and in bytes. Variables are written in the order of their document. */
+  /**
+   * The offset after the part that was found last, in characters. `cursorBytes` is the same offset in bytes. The next search
+   * starts here, because variables are written in document order.
+   */
   cursor: number;
   cursorBytes: number;
 }
@@ -26,19 +29,22 @@ const RECENT_TEXTS = 8;
 const SEARCHES_PER_DOCUMENT = 8;
 /** A part is searched by its first characters, which bounds the cost of a search in repetitive text. */
 const SEARCHED_LENGTH = 32;
-/** Half of a pair has other bytes by itself than inside the pair. Canonical JSON escapes both halves. */
+/**
+ * Matches a surrogate. A lone surrogate is encoded differently than it is within a pair. Canonical JSON escapes both halves of a
+ * pair.
+ */
 const SURROGATE = /[\ud800-\udfff]/;
 
 export class SharedTexts {
-  /** The newest first. */
+  /** The recently written texts, newest first. */
   readonly #recent: WrittenText[] = [];
   /** The last text of each command of the batch, by its position. */
   readonly #ofCommands = new Map<number, WrittenText>();
   #sourcePosition = -1;
-  /** Undefined while another record than a command is written. */
+  /** The position of the command that is being written, or undefined while the record is not a command. */
   #commandPosition: number | undefined;
 
-  /** The following texts are those of this record. */
+  /** Begins a record, to which the following texts belong. */
   beginRecord(position: number, sourcePosition: number, isCommand: boolean): void {
     this.#commandPosition = isCommand ? position : undefined;
     if (sourcePosition === this.#sourcePosition) return;
@@ -47,7 +53,10 @@ export class SharedTexts {
     if (ofSource !== undefined) this.#remember(ofSource);
   }
 
-  /** Where the batch has the text. Only a value is also looked for inside of documents. */
+  /**
+   * Returns the range at which the batch already contains the text. A text that is not a document is also searched for inside
+   * earlier documents.
+   */
   find(text: string, isDocument: boolean): ByteRange | undefined {
     for (const written of this.#recent) {
       if (written.text !== text) continue;
@@ -62,7 +71,7 @@ export class SharedTexts {
     return undefined;
   }
 
-  /** Notes where the batch has a text. */
+  /** Records the range at which the batch contains a text. */
   add(text: string, isDocument: boolean, { start, length }: ByteRange): void {
     const hasParts = isDocument && (length === text.length || !SURROGATE.test(text));
     const searchesLeft = hasParts ? SEARCHES_PER_DOCUMENT : 0;
@@ -96,7 +105,10 @@ function findPart(document: WrittenText, part: string): ByteRange | undefined {
   return { start: document.start + offset, length };
 }
 
-/** Negative if the first place that begins like the part is not the part. */
+/**
+ * Returns the offset of `part` in `text`. Only the first occurrence of the part's prefix is checked, and the result is -1 if the
+ * whole part is not there.
+ */
 function offsetOf(part: string, text: string, from: number): number {
   const at = text.indexOf(part.slice(0, SEARCHED_LENGTH), from);
   return at >= 0 && text.slice(at, at + part.length) === part ? at : -1;

@@ -1,6 +1,8 @@
 /** Constants that the writer and the reader of a batch share. They are stored: never change one. */
 
-/** Size of the table of recent keys; the first byte of a key below it is a slot of that table. */
+/**
+ * The size of the table of recent keys. If the first byte of an encoded key is below this number, it is an index into that table.
+ */
 export const RECENT_KEYS = 64;
 /** First byte of `NO_KEY`. */
 export const KEY_ABSENT = 0xff;
@@ -11,7 +13,7 @@ export const KEY_LITERAL = 0xfe;
  * too, the offset of the bytes in the batch.
  */
 export const TEXT_REFERENCE = 0;
-/** The fields of an object that one mask covers. */
+/** The number of an object's fields that one field mask covers. */
 export const FIELDS_PER_MASK = 30;
 /** The bit of a mask which says that another mask follows its fields. From feature level GREVY_1_1 on. */
 export const MASK_CONTINUES = 1 << FIELDS_PER_MASK;
