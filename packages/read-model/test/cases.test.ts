@@ -71,7 +71,7 @@ it(
       cases(database, queryOf(text, { maskedVariables }), FULL_ACCESS);
     expect(keysIn(masked('secret', ['apiKey']))).toEqual([[4998, 0].map(keyOf), true]);
     expect(masked('c-4999', ['apiKey']).items).toEqual([{ key: keyOf(4999), caseName: 'C-4999' }]);
-    expect(masked('c-', ['claim*'])).toEqual({ items: [], isComplete: true });
+    expect(masked('c-4', ['claim*'])).toEqual({ items: [], isComplete: true });
   },
 );
 

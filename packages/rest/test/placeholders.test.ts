@@ -30,7 +30,7 @@ const EMPTY_LITERALS = {
   'inbox/cases.ts': { text: NO_RESPONSE },
   'inbox/inbox.ts': { hasMoreTotalItems: 'On the last page, the number of all tasks is known.' },
   'inbox/views.ts': { value: NO_RESPONSE },
-  'job-activity.ts': { workers: NO_RESPONSE },
+  'job-activity.ts': { 'rows workers': NO_RESPONSE },
   'jobs/activation.ts': { variables: NO_RESPONSE },
   'jobs/statistics.ts': { 'count lastUpdatedAt': EMPTY_CASE },
   'mcp/mcp-server.ts': { id: 'JSON-RPC gives this id to the error for a request that cannot be read.' },
