@@ -14,7 +14,7 @@ export const REPETITION_TRAILER = 'grevy-repeated-start';
 
 const PRINTABLE = /^[ -~]+$/;
 const QUOTED = /^"((?:[^"\\]|\\["\\])*)"$/;
-/** HTTP joins the values of a repeated header with commas. */
+/** Matches a key without quotes. Commas are excluded, because HTTP joins the values of a repeated header with commas. */
 const BARE = /^(?! )[^",]*(?<! )$/;
 
 export const IDEMPOTENCY_KEY_RULE = `1 to ${MAX_IDEMPOTENCY_KEY_LENGTH} printable ASCII characters`;
@@ -27,13 +27,16 @@ export function idempotencyHeaderOf(key: string): string {
   return BARE.test(key) ? key : `"${key.replace(/["\\]/g, '\\$&')}"`;
 }
 
-/** Undefined unless the header has exactly one valid key. */
+/** Returns the key in a header, or undefined unless the header has exactly one valid key. */
 export function idempotencyKeyIn(header: string): string | undefined {
   const key = BARE.test(header) ? header : QUOTED.exec(header)?.[1]?.replace(/\\(.)/g, '$1');
   return key !== undefined && isIdempotencyKey(key) ? key : undefined;
 }
 
-/** The mark is not enumerable, so that a topology still prints and compares as the protocol's message. */
+/**
+ * Marks a topology as coming from a gateway that accepts idempotency keys. The mark is not enumerable, so the topology still
+ * prints and compares like the protocol's message.
+ */
 export function markAcceptsIdempotencyKeys<Topology extends object>(topology: Topology): Topology {
   return Object.defineProperty(topology, 'acceptsIdempotencyKeys', { value: true });
 }
@@ -42,7 +45,7 @@ export function acceptsIdempotencyKeys(topology: object): boolean {
   return 'acceptsIdempotencyKeys' in topology;
 }
 
-/** Like the mark of a topology, this one is not enumerable, because a repetition gets the original response. */
+/** Marks the response to a repeated start. The mark is not enumerable, so the response still equals the original response. */
 export function markRepetition<Response extends object>(response: Response): Response {
   return Object.defineProperty(response, 'isRepetition', { value: true });
 }

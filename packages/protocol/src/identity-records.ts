@@ -1,4 +1,4 @@
-/** Between the entities of the identity data and the records that change them (spec 32 §6). */
+/** Converts between identity entities and the records that change them (spec 32 §6). */
 import type { IdentityEntity } from './values/identity-entries.js';
 import {
   type AuthorizationValue,
@@ -15,7 +15,9 @@ export type IdentityValue = UserValue | MappingRuleValue | AuthorizationValue | 
 
 export type IdentityChange = 'CREATE' | 'UPDATE' | 'DELETE';
 
-/** The record of a group, a role or a tenant that names a member is about that membership. */
+/**
+ * Returns the entity that a record value describes. A group, role or tenant record that names a member describes that membership.
+ */
 export function entityOfValue(value: IdentityValue): IdentityEntity {
   if ('username' in value) return { type: 'USER', value };
   if ('mappingRuleId' in value) return { type: 'MAPPING_RULE', value };
@@ -44,7 +46,7 @@ export function recordOfEntity({ type, value }: IdentityEntity): {
   };
 }
 
-/** How messages name something: `mapping rule 'admins'`. */
+/** Formats an entity for messages, as in `mapping rule 'admins'`. */
 export function formatIdentity(type: string, id: string): string {
   return `${type.toLowerCase().replace('_', ' ')} '${id}'`;
 }

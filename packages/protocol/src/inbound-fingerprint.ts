@@ -8,7 +8,10 @@ const RESULT_PROPERTIES: ReadonlySet<string> = new Set([
   'inbound.variableMapping',
 ]);
 
-/** These decide neither whether an element takes an event nor which variables it gets. */
+/**
+ * The properties that are left out of the fingerprint, because they affect neither whether an element accepts an event nor which
+ * variables it gets.
+ */
 const NEUTRAL_PROPERTIES: ReadonlySet<string> = new Set([
   'consumeUnmatchedEvents',
   'correlationRequired',
@@ -26,7 +29,10 @@ const NEUTRAL_PROPERTIES: ReadonlySet<string> = new Set([
 /** Part of the reason with which the engine rejects the message of a connector that has not seen the latest version yet. */
 export const OUTDATED_INBOUND_EVENT = 'a newer version of the process has been deployed';
 
-/** `ADMISSION.RESULT`; empty for an element that is not inbound. */
+/**
+ * Returns an element's fingerprint as two hashes, `ADMISSION.RESULT`: the first covers which events it accepts, and the second
+ * which variables it creates. It is empty for an element that is not inbound.
+ */
 export function inboundFingerprintOf(properties: Readonly<Record<string, string | undefined>>): string {
   const entries = Object.entries(properties)
     .map(([name, value = '']) => [name, value.trim()] as const)
@@ -43,7 +49,10 @@ export function admitTheSame(one: string, other: string): boolean {
   return one.split('.', 1)[0] === other.split('.', 1)[0];
 }
 
-/** FNV-1a with 64 bits. It need not withstand forgery, because whoever deploys a model can as well copy the properties. */
+/**
+ * Computes the 64-bit FNV-1a hash. It need not resist forgery, because anyone who can deploy a model can also copy the
+ * properties.
+ */
 function fnv1a(text: string): string {
   let hash = 0xcbf29ce484222325n;
   for (let index = 0; index < text.length; index++)

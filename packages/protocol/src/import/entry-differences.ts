@@ -4,7 +4,7 @@ import type { ImportEntry } from '../values/import-entries.js';
 import { entryToObject } from './entry-json.js';
 
 const PATHS = ['value.elementInstancePath', 'value.processDefinitionPath', 'value.callingElementPath'];
-/** Only for the read model. */
+/** The field with an entry's creation time, which only the read model uses. */
 const CREATED = 'createdMs';
 
 /** The fields that the engine does not keep, or computes itself. */
@@ -58,7 +58,7 @@ const UNCOMPARED_FIELDS: Readonly<Record<ImportEntry['type'], readonly string[]>
   START_LOCK: [],
 };
 
-/** Tells an entry from all others of an installation, such as `JOB 2251799813685255`. */
+/** Returns a name that identifies the entry within an installation, such as `JOB 2251799813685255`. */
 export function entryName(entry: ImportEntry): string {
   return `${entry.type} ${identityOf(entry)}`;
 }
@@ -106,7 +106,7 @@ export function entryDifferences(imported: readonly ImportEntry[], stored: reado
   return differences;
 }
 
-/** The items of a list have the path of the list. */
+/** Returns the paths at which two values differ. The items of a list are reported under the path of the list. */
 function differingPaths(one: unknown, other: unknown, path: string, uncompared: readonly string[]): string[] {
   if (one === other || uncompared.includes(path)) return [];
   if (!isComposite(one) || !isComposite(other)) return [path];

@@ -41,7 +41,7 @@ export function entryToObject({ type, value }: ImportEntry): JsonObject {
   return { type, ...writeObject(ALL_ENTRIES[type], value) };
 }
 
-/** The same form for the other lists of a bundle, which `entryFromObject` reads as well. */
+/** Converts an item of a bundle's other lists to the same JSON form as an entry, which `entryFromObject` can read. */
 export function variantToObject<V extends Variants>(variants: V, variant: VariantOf<V>): unknown {
   return writeField({ name: 'variant', variants }, variant);
 }
@@ -112,7 +112,7 @@ function writeField(kind: FieldKind, value: unknown): unknown {
   }
 }
 
-/** Its path grows on the way out, so that reading a valid entry builds none. */
+/** The error for an invalid field. Its path is built while the error propagates, so reading a valid entry builds no path. */
 class FieldError extends Error {
   path = '';
 }
@@ -205,14 +205,14 @@ function readField(kind: FieldKind, json: unknown): unknown {
   }
 }
 
-/** Undefined unless the string holds exactly one JSON value. */
+/** Returns the canonical text of the JSON in a string, or undefined unless the string contains exactly one JSON value. */
 function canonicalText(json: unknown): string | undefined {
   if (typeof json !== 'string') return undefined;
   const result = canonicalJson(json);
   if (result.kind !== 'value') return undefined;
   if (result.text === json) return json;
   try {
-    // `canonicalJson` ignores whatever follows the first value.
+    // This rejects trailing content, which `canonicalJson` ignores after the first value.
     JSON.parse(json);
     return result.text;
   } catch {

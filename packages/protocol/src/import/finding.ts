@@ -1,7 +1,7 @@
 /** Why something is not imported exactly as the source has it (spec 37 §6). */
 import { keyToText, partitionOfKey, type Key } from '../key.js';
 
-/** A derived value may be accepted. What is rejected can only be skipped. */
+/** The verdicts of findings. A `derived` value may be accepted, but a `rejected` item can only be skipped. */
 export const FINDING_VERDICTS = ['derived', 'rejected'] as const;
 
 export interface ImportFinding {
@@ -12,7 +12,10 @@ export interface ImportFinding {
   readonly remedy: string;
 }
 
-/** The findings that a gateway may have to make itself, because no partition takes the command. */
+/**
+ * Returns the finding for an entry that is too large. A gateway may have to create this finding itself, because no partition
+ * accepts the command.
+ */
 export function tooLargeFinding(maxBytes: number): ImportFinding {
   return {
     kind: 'too-large',

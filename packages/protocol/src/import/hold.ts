@@ -1,4 +1,4 @@
-/** What clients are told while an import or an export holds the partitions (spec 37 §4). */
+/** The rejection that clients get while the partitions are on hold for an import or an export (spec 37 §4). */
 import type { RejectionType } from '../rejections.js';
 
 const ON_HOLD = 'The server is on hold';
@@ -9,7 +9,10 @@ export function holdReason(isExport: boolean): string {
     : `${ON_HOLD} for an import of running instances. It takes commands again when an administrator releases the import.`;
 }
 
-/** No rejection type stands for a passing state, so gateways recognize this one by its reason, and respond with UNAVAILABLE. */
+/**
+ * Whether a rejection is caused by a hold. No rejection type means a temporary state, so gateways recognize a hold by its reason
+ * and respond with UNAVAILABLE.
+ */
 export function isHoldRejection(rejectionType: RejectionType, reason: string): boolean {
   return rejectionType === 'INVALID_STATE' && reason.startsWith(ON_HOLD);
 }

@@ -7,7 +7,7 @@ export function parentKeyOf({ value }: ImportedElementInstance): Key {
   return value.bpmnElementType === 'PROCESS' ? value.parentElementInstanceKey : value.flowScopeKey;
 }
 
-/** Each element instance comes after its parent. Those that do not descend from the root are left out. */
+/** Orders the element instances so that each follows its parent. Instances that do not descend from the root are left out. */
 export function elementsFromRoot(rootKey: Key, entries: readonly InstanceEntry[]): ImportedElementInstance[] {
   const ordered: ImportedElementInstance[] = [];
   const children = new Map<Key, ImportedElementInstance[]>();
