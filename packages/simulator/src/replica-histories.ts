@@ -7,10 +7,10 @@ import { keyToText, type AnyRecord } from '@grevy/protocol';
 import { openDatabase, Projection, type Database } from '@grevy/read-model';
 
 /**
- * Who has set a variable is unknown when a projection is interrupted between the command and its event. The marks are those of a
- * sweep that is under way.
+ * Who has set a variable is unknown when a projection is interrupted between the command and its event. The two tables of the
+ * sweep are working notes, which each replica writes on its own schedule.
  */
-const UNCOMPARED_TABLES = ['actors', 'partitions', 'sweepMarks'];
+const UNCOMPARED_TABLES = ['actors', 'partitions', 'sweepMarks', 'sweepReferences'];
 const UNCOMPARED_COLUMNS = ['releasedMs', 'actor', 'job'];
 
 /**
