@@ -1,6 +1,7 @@
 // The everyday operations of the company. Each is performed by somebody whose role allows it.
 import { randomClaim, stepsOf, untilJobsAreDone } from './cases.mjs';
 import { ADMIN_PAGE, MONITOR_PAGES, TASK_LIST_PAGES } from './pages.mjs';
+import { auditArguments } from './rare-things.mjs';
 
 const LISTS = [
   'status',
@@ -11,7 +12,6 @@ const LISTS = [
   'job-types',
   'messages',
   'tasks',
-  'audit',
   'schedules',
 ];
 
@@ -53,6 +53,7 @@ export const OPERATIONS = {
     'grevy ',
     LISTS.map((name) => [name, command('oli', () => [name])]),
   ),
+  'grevy audit': command('oli', auditArguments),
   'grevy documents': command('admin', () => ['documents']),
   // The command exits with 1 because there are incidents.
   'grevy problems': command('oli', () => ['problems'], [0, 1]),

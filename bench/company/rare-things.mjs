@@ -40,6 +40,13 @@ export async function addRareThings({ data, services }) {
 export const firstDepth = (kind, { depthShare = 1 } = {}) =>
   Math.ceil(FIRST_SEARCH_DEPTHS[kind] * depthShare);
 
+/** The depth of `grevy audit` follows its limit, which is 100 by default. */
+export const auditArguments = ({ depthShare = 1 }) => [
+  'audit',
+  '--limit',
+  String(Math.ceil(100 * depthShare)),
+];
+
 const decisionsPage = (username, filter) => ({
   env: WITH_TENANTS,
   perform: (installation, samples) =>
@@ -52,7 +59,7 @@ const decisionsPage = (username, filter) => ({
 });
 
 export const RARE_THINGS = {
-  'Task list: search in Done': {
+  'Task list: search in Completed': {
     perform: (installation, samples) =>
       installation.request('sen', `/grevy/inbox/search?searchDepth=${firstDepth('doneTasks', samples)}`, {
         username: 'sen',
@@ -64,7 +71,6 @@ export const RARE_THINGS = {
   'Monitor: the decisions of a small tenant': decisionsPage(USER, {}),
   'grevy audit of a small tenant': {
     env: WITH_TENANTS,
-    perform: (installation, { depthShare }) =>
-      installation.command(USER, ['audit', '--limit', String(Math.ceil(100 * depthShare))]),
+    perform: (installation, samples) => installation.command(USER, auditArguments(samples)),
   },
 };
