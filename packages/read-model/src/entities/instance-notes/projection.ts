@@ -32,6 +32,11 @@ class Signals {
    */
   readonly #commands = new Map<number, RecordOf<'SIGNAL'>>();
   #current: RecordOf<'SIGNAL'> | undefined;
+  /**
+   * The triggers with which the batch began, if its command is unknown. A projection that has restarted behind the command of a
+   * signal from another partition learns that signal only from the event after these triggers.
+   */
+  #firstTriggers: RecordOf<'PROCESS_EVENT'>[] | undefined;
   #source = 0;
 
   constructor(private readonly tables: Tables) {}
@@ -41,18 +46,21 @@ class Signals {
     if (sourceRecordPosition > 0 && sourceRecordPosition !== this.#source)
       this.#beginBatch(sourceRecordPosition);
     if (valueType === 'SIGNAL') return this.#applySignal(record);
-    if (this.#current === undefined || record.recordType !== 'EVENT') return;
-    if (valueType === 'PROCESS_EVENT' && record.intent === 'TRIGGERING')
-      this.#noteTrigger(record, this.#current);
+    if ((this.#current ?? this.#firstTriggers) === undefined || record.recordType !== 'EVENT') return;
+    if (valueType === 'PROCESS_EVENT' && record.intent === 'TRIGGERING') {
+      if (this.#current === undefined) this.#firstTriggers?.push(record);
+      else this.#noteTrigger(record, this.#current);
+    }
     const isOtherElement = valueType === 'PROCESS_INSTANCE' && record.value.bpmnEventType !== 'SIGNAL';
     const isThrowing = valueType === 'PROCESS_INSTANCE' && record.intent === 'ELEMENT_COMPLETING';
     if (isOtherElement || isThrowing || record.intent === 'CORRELATED' || isOtherTrigger(record))
-      this.#current = undefined;
+      this.#current = this.#firstTriggers = undefined;
   }
 
   #beginBatch(source: number): void {
     this.#source = source;
     this.#current = this.#commands.get(source);
+    this.#firstTriggers = this.#current === undefined ? [] : undefined;
     for (const position of this.#commands.keys()) {
       if (position > source) break;
       this.#commands.delete(position);
@@ -68,6 +76,8 @@ class Signals {
     }
     const sender = this.#senders.take(record);
     const isOrigin = recordType === 'EVENT' && partitionOfKey(key) === partitionId;
+    if (!isOrigin) for (const trigger of this.#firstTriggers ?? []) this.#noteTrigger(trigger, record);
+    this.#firstTriggers = undefined;
     this.#current = isOrigin ? record : undefined;
     if (isOrigin && sender !== null)
       this.tables.statements.add(
