@@ -32,13 +32,14 @@ const LOG = {
 describe('a replica that was away for too long', () => {
   let directory: string;
   let state: ReplicaState | undefined;
+  let disk;
 
   beforeEach(async () => {
     directory = await mkdtemp(join(tmpdir(), 'grevy-late-'));
   });
   afterEach(async () => {
-    await state?.disk.close();
-    state = undefined;
+    await disk?.close();
+    state = disk = undefined;
     await rm(directory, { recursive: true, force: true });
   });
 
@@ -72,8 +73,9 @@ describe('a replica that was away for too long', () => {
     snapshots: SnapshotStore,
     others: Partial<Pick<ReplicaStateOptions, 'log' | 'runtime'>> = {},
   ): ReplicaState {
+    disk = new CheckpointFiles(join(directory, 'state'));
     state = new ReplicaState({
-      disk: new CheckpointFiles(join(directory, 'state')),
+      disk,
       log: LOG,
       snapshots,
       runtime: SYSTEM_RUNTIME,
