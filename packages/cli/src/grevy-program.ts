@@ -54,7 +54,7 @@ export async function runGrevy(args: readonly string[]): Promise<number> {
   } catch (error) {
     if (error instanceof SilentFailure) return ExitCode.FAILURE;
     if (error instanceof CommanderError && error.exitCode === 0) return ExitCode.OK;
-    // Without --json, commander has printed it.
+    // Without --json, commander has already printed the error.
     if (error instanceof CommanderError && !isJson) return ExitCode.USAGE;
     const report = reportOf(asUsageFailure(error));
     printFailure({ json: isJson }, report);
@@ -107,7 +107,10 @@ function addOtherCommands(program: Command): void {
   addCompleteCommand(program);
 }
 
-/** A user who types the beginning of a name most likely means that name, even if another one differs less. */
+/**
+ * Throws for an unknown command, with suggestions. Names that begin with the typed text are preferred to names with a smaller
+ * edit distance.
+ */
 function refuseCommand(name: string, program: Command): never {
   const names = program.commands.map((command) => command.name()).filter((each) => !each.startsWith('__'));
   const begun = names.filter((each) => each.startsWith(name));
@@ -117,7 +120,9 @@ function refuseCommand(name: string, program: Command): never {
   throw new UsageFailure(`unknown command '${name}'\n${hint}`);
 }
 
-/** Where zbctl shows a group's help and succeeds, a script must not take that for a response. */
+/**
+ * Makes a group fail without a known subcommand. zbctl prints the help and succeeds, which a script could mistake for a result.
+ */
 function refuseUnknown(group: Command): void {
   group.action(([name]: readonly string[]) => {
     const known = group.commands.map((command) => `${group.name()} ${command.name()}`).join(', ');
@@ -372,7 +377,7 @@ function addGatewayCommands(program: Command): void {
   addGatewayFlags(businessId);
   for (const command of [status, deploy, create, cancel]) addServerFlags(command);
   for (const command of [status, deploy, create, cancel]) {
-    // `create` and `create instance` both have a flag `--version`: what stands behind the second is its own.
+    // `create` and `create instance` both have a flag `--version`, so options after the subcommand must belong to the subcommand.
     command.enablePositionalOptions();
   }
 }

@@ -1,6 +1,6 @@
-/** Every bound of the command line, in one place. */
+/** All limits of the command line, in one place. */
 
-/** `grevy layout` counts the changed elements of a file instead of naming more than these. */
+/** The maximum number of changed elements that `grevy layout` lists for a file. Beyond that, it only prints their count. */
 export const MAX_LISTED_LAYOUT_IDS = 10;
 
 /** Largest argument that is read from a file or from standard input, in bytes: more than any gateway takes. */
@@ -12,7 +12,7 @@ export const STATUS_TRANSFERS_TIMEOUT_MS = 4_000;
 /** How long a command that got no response waits for the topology, which may explain why. */
 export const OUTAGE_DIAGNOSIS_TIMEOUT_MS = 3_000;
 
-/** Objects and arrays within each other in a JSON text whose mistake is looked for. */
+/** The maximum nesting depth of objects and arrays when a JSON text is scanned for its syntax error. */
 export const MAX_JSON_DEPTH = 1_000;
 
 /** Longest line of a `--jsonl` input, in bytes. */
@@ -30,16 +30,16 @@ export const MAX_STOP_MS = 60_000;
 /** Under npm or npx, a second signal within this time counts as a copy of the first, in ms. */
 export const FORWARDED_SIGNAL_MS = 500;
 
-/** A table column that is cut to fit the terminal keeps at least so many characters. */
+/** The minimum width, in characters, of a table column that is truncated to fit the terminal. */
 export const MIN_CUT_COLUMN_WIDTH = 12;
 
 /** Rows that a listing shows unless `--limit` says otherwise. */
 export const DEFAULT_LISTED_ROWS = 100;
 
-/** Most rows of a listing: more than the server gives in one answer would be no page for people. */
+/** The maximum number of rows in a listing, which is at most one response of the server. */
 export const MAX_LISTED_ROWS = 10_000;
 
-/** `grevy audit` counts up to this many entries, or as many as it lists. Each may cost a request to the disk. */
+/** `grevy audit` counts at most this many entries, or as many as it lists if that is more. Each entry may cost a disk read. */
 export const MAX_COUNTED_ENTRIES = 1_000;
 
 /** `grevy audit` searches this many of the newest entries for each row of `--limit`, because no index finds those of a tenant. */
@@ -48,25 +48,25 @@ export const AUDIT_ENTRIES_PER_ROW = 1_000;
 /** The largest response of a management endpoint that is read, in bytes. */
 export const MAX_MANAGEMENT_RESPONSE_BYTES = 256 * 1024 * 1024;
 
-/** Variables that `grevy instance` shows. */
+/** The maximum number of variables that `grevy instance` shows. */
 export const MAX_SHOWN_VARIABLES = 1_000;
 
 /** Characters of a value in the events of `grevy instance`. `--json` has more. */
 export const MAX_EVENT_VALUE_WIDTH = 120;
 
-/** Pause between two looks at an instance that is watched, in ms. */
+/** The interval between two polls of a watched instance, in ms. */
 export const WATCH_PAUSE_MS = 1_000;
 
 /** Most rows that one command changes; their keys are held in memory. */
 export const MAX_SELECTED_ROWS = 1_000_000;
 
-/** Changes of one command that are on their way: other clients shall not notice it. */
+/** The maximum number of concurrent change requests of one command. It is low, so that other clients are not slowed down. */
 export const CHANGES_IN_FLIGHT = 16;
 
-/** Pause before a busy server is asked again, in ms. */
+/** The backoff before a request to a busy server is retried, in ms. */
 export const BUSY_PAUSE_MS = 200;
 
-/** Answers "busy" to one change before it counts as failed. */
+/** The number of "busy" responses to one change after which that change counts as failed. */
 export const MAX_BUSY_RESPONSES = 50;
 
 /** Largest sample inputs that the page of `grevy preview` may send, in bytes. */
@@ -78,10 +78,10 @@ export const MODEL_POLL_MS = 250;
 /** How often `grevy dev` polls at most, in ms. A saved file is applied once two polls agree. */
 export const DEV_POLL_MS = { models: 100, code: 250, problems: 1_000 } as const;
 
-/** The share of a processor that each of its polls may take while no file event arrives. */
+/** The share of a CPU that each poller of `grevy dev` may use while no file event arrives. */
 export const DEV_IDLE_POLL_SHARE = 0.002;
 
-/** Source files and folders that `grevy dev` polls. */
+/** The maximum number of source files and folders that `grevy dev` polls. */
 export const MAX_WATCHED_FILES = 50_000;
 
 /** How long after starting the application `grevy dev` keeps quiet about jobs without a worker, in ms. */
@@ -102,7 +102,7 @@ export const DEPLOY_RETRY_MS = 2_000;
 /** Timeout of a request to the management port, in ms. Deleting a large backup takes longest. */
 export const MANAGEMENT_TIMEOUT_MS = 120_000;
 
-/** The width of a progress bar, how often a terminal gets it, and how often any other output gets a line instead. */
+/** The width of a progress bar, its redraw interval on a terminal, and the interval of the plain lines for other outputs. */
 export const PROGRESS_BAR = { columns: 12, redrawMs: 250, plainLineMs: 10_000 } as const;
 
 /** How often `grevy backup create` polls the state of its backup, in ms. */
@@ -114,11 +114,14 @@ export const CLUSTER_POLL_MS = 250;
 /** How long a command keeps polling a server that does not respond, in ms. */
 export const CLUSTER_UNREACHABLE_MS = 60_000;
 
-/** How long a worker waits until the server shows the incident of a job, in ms, and the pause between two looks. */
+/** How long a worker waits for the server to show the incident of a job, and the interval at which it polls, in ms. */
 export const INCIDENT_WAIT_MS = 2_000;
 export const INCIDENT_POLL_MS = 100;
 
-/** `grevy resolve` checks so many resolved incidents with one search, and repeats the search so often while the read model is behind. */
+/**
+ * The number of resolved incidents that `grevy resolve` checks in one search, and how often it repeats the search while the read
+ * model is behind.
+ */
 export const VERIFIED_INCIDENTS_PER_SEARCH = 500;
 export const RESOLUTION_POLLS = 30;
 
@@ -134,10 +137,12 @@ export const MAX_STRICT_RECHECKS = 5;
 /** Instances in one request of `grevy migrate --dry-run`, so that each is answered well within the request timeout. */
 export const DRY_RUN_INSTANCES_PER_REQUEST = 500;
 
-/** Least timeout of a request of an import or an export, in ms. A request that timed out is sent again, which adds to the load. */
+/**
+ * The minimum timeout of an import or export request, in ms. It is long, because retrying a timed-out request adds to the load.
+ */
 export const IMPORT_REQUEST_TIMEOUT_MS = 60_000;
 
-/** How often the progress of an import is shown anew, in ms. */
+/** The interval at which the progress of an import is redrawn, in ms. */
 export const IMPORT_PROGRESS_MS = 100;
 
 /** Keys, users or differences that one item of an import's report lists; `--json` has more. */
@@ -158,10 +163,10 @@ export const CASES_PER_ERASURE = 100;
 /** After this time, a deployment starts no further request for its warnings about running instances. */
 export const RELEASE_WARNINGS_TIMEOUT_MS = 10_000;
 
-/** A dry run lists the inputs of so many failed steps. It checks all of them. */
+/** The maximum number of failed steps whose inputs a dry run lists. The dry run still checks all steps. */
 export const MAX_PREVIEWED_STEPS = 20;
 
-/** A command that can do without the REST API waits so long for its first response. */
+/** How long a command for which the REST API is optional waits for the first response, in ms. */
 export const REST_PROBE_TIMEOUT_MS = 2_000;
 
 /** One search for a variable covers this many instances. */

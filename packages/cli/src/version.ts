@@ -13,5 +13,5 @@ export function buildVersion(): string {
   return existsSync(file) ? readFileSync(file, 'utf8').trim() : GREVY_VERSION;
 }
 
-/** The release of the command line tool that `zbctl` stands in for. */
+/** The version of the original zbctl that this program imitates. */
 export const ZBCTL_VERSION = '8.3.13';

@@ -15,17 +15,19 @@ import { feelRuntime } from '../feel/feel-runtime.js';
 import { reportOf } from '../terminal/failure.js';
 
 export interface CheckedFiles {
-  /** Those that could be read. */
+  /** The files that could be read. */
   readonly files: readonly LocalFile[];
   readonly report: CheckReport;
 }
 
-/** A file that is named twice, as in `grevy check . order.bpmn`, is no duplicate of itself. */
+/**
+ * Removes repeated paths, so that a file that is named twice, as in `grevy check . order.bpmn`, is not reported as a duplicate.
+ */
 export function distinctPaths(paths: readonly string[]): readonly string[] {
   return [...new Map(paths.map((path) => [resolve(path), path])).values()];
 }
 
-/** `grevy check models/*` names the contract too. */
+/** Removes the contract file from the paths, because a pattern such as `grevy check models/*` matches that file too. */
 function withoutContract(paths: readonly string[], contract: ReadContract): readonly string[] {
   const file = contractFileOf(contract);
   return distinctPaths(paths).filter((path) => file === undefined || resolve(path) !== resolve(file));

@@ -1,4 +1,4 @@
-/** Where a command looks for models if it is given no path. */
+/** Finds the folder in which a command looks for models if it is given no path. */
 import { stat } from 'node:fs/promises';
 
 const DEFAULT_FOLDER = 'models';
@@ -8,7 +8,7 @@ export async function orDefaultFolder(given: readonly string[]): Promise<readonl
   return [(await isFolder(DEFAULT_FOLDER)) ? DEFAULT_FOLDER : '.'];
 }
 
-/** Undefined if nothing has this path. */
+/** Returns whether the path is a folder, or undefined if the path does not exist. */
 export async function isFolder(path: string): Promise<boolean | undefined> {
   return (await stat(path).catch(() => undefined))?.isDirectory();
 }

@@ -11,7 +11,8 @@ import { formatFinding } from './report.js';
 import { joinLines } from '../terminal/format-text.js';
 
 /**
- * @param consequence begins the message of the failure
+ * Reads the models at the given paths together with their contract.
+ * @param consequence the beginning of the error message, which continues with ", because the models have errors"
  * @throws CommandFailure if a model would be rejected, or the contract cannot be read
  */
 export async function readProject(given: readonly string[], consequence: string): Promise<ModelData> {

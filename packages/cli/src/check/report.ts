@@ -1,4 +1,4 @@
-/** The result of a check, for people. */
+/** Formats the result of `grevy check` as human-readable text. */
 import { HOW_TO_START_CONNECTORS } from '@grevy/api/connector-types';
 import type { CheckReport, ReportedFinding } from '@grevy/gateway/model-check/report';
 import { MAX_FINDING_LENGTH } from '../limits.js';
@@ -39,7 +39,7 @@ export function formatReport({ findings, summary }: CheckReport): string {
     .join('\n\n');
 }
 
-/** `file:line: severity:` is what editors and the logs of CI turn into links. */
+/** Formats a finding as `file:line: severity: …`, because editors and CI logs turn that form into a link. */
 export function formatFinding({
   file,
   line,
@@ -54,17 +54,17 @@ export function formatFinding({
       ? elementId
       : `"${formatName(label)}"${elementId === undefined ? '' : ` (${elementId})`}`;
   const place = line === undefined ? file : `${file}:${line}`;
-  // A suggested condition has to be pasted as a whole.
+  // This kind of message suggests a condition that the user copies, so it is never shortened.
   const text = kind === 'overlapping-conditions' ? message : abridged(message);
   return [place, severity, ...(element === undefined ? [] : [element]), text].join(': ');
 }
 
-/** The contract accepts a finding by its kind. */
+/** Formats a finding and appends its kind, which the user needs in order to accept the finding in the contract. */
 export function formatWithKind(finding: ReportedFinding): string {
   return `${formatFinding(finding)} [${finding.kind}]`;
 }
 
-/** A message that quotes a long expression has its reason at the end. */
+/** Shortens a long message in the middle, because a message that quotes a long expression has its reason at the end. */
 function abridged(message: string): string {
   const line = message.replace(/[\r\n][\r\n\t ]*/g, ' ').trim();
   const half = MAX_FINDING_LENGTH / 2;

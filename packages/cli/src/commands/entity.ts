@@ -1,8 +1,8 @@
-/** What has a key, whatever it is. */
+/** Looks up an entity of any kind by its key. */
 import type { FoundEntity } from '@grevy/api';
 import { RestFailure, type RestClient } from '../rest/rest-client.js';
 
-/** Undefined if nothing has the key. */
+/** Returns the entity that has this key, or undefined if there is none. */
 export async function entityOf(key: string, rest: RestClient): Promise<FoundEntity | undefined> {
   try {
     return await rest.send<FoundEntity>('GET', `/grevy/entities/${key}`);

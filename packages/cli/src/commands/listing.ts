@@ -16,7 +16,9 @@ export interface ListingOptions extends OutputOptions {
 export interface Listing<Row> {
   /** The path of the search, below `/v2`. */
   readonly path: string;
-  /** Query parameters that only save the server work. An older server that rejects them is asked without. */
+  /**
+   * Query parameters that only reduce the server's work. If an older server rejects them, the request is repeated without them.
+   */
   readonly bounds?: string;
   readonly filter: Filter;
   readonly sort: readonly { readonly field: string; readonly order: 'ASC' | 'DESC' }[];
@@ -25,7 +27,7 @@ export interface Listing<Row> {
   readonly columns: readonly Column<Row>[];
   /** Prints the rows in place of the table. */
   readonly format?: (rows: readonly Row[]) => string;
-  /** Reads more about the rows that are printed for people. */
+  /** Loads further data for the rows before they are printed as text. */
   readonly prepare?: (rows: readonly Row[]) => Promise<void>;
 }
 
@@ -57,7 +59,7 @@ export function printRows<Row>(
     printResult(options, format(items), found);
   }
   if (options.json === true) return;
-  // Programs that read the table do not get this.
+  // These notes go to stderr, so programs that read the table do not see them.
   if (found.searchedSince !== undefined && found.page.totalItems <= items.length) {
     const since = formatDate(found.searchedSince);
     process.stderr.write(
@@ -84,12 +86,15 @@ function isCut({ items, page }: SearchPage<unknown>): boolean {
   return page.hasMoreTotalItems || page.totalItems > items.length;
 }
 
-/** The server counts searches with free filters up to a bound. */
+/** Formats the total of a search. It begins with "more than" if the server has stopped counting at its limit. */
 export function formatTotal({ page }: Pick<SearchPage<unknown>, 'page'>): string {
   return `${page.hasMoreTotalItems ? 'more than ' : ''}${page.totalItems.toLocaleString('en')}`;
 }
 
-/** @throws UsageFailure */
+/**
+ * Parses the value of `--limit`.
+ * @throws UsageFailure if it is not a number in the allowed range
+ */
 export function limitOf(text: string | undefined): number {
   if (text === undefined) return DEFAULT_LISTED_ROWS;
   const limit = /^\d{1,9}$/.test(text) ? Number(text) : 0;

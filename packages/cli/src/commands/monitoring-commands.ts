@@ -1,4 +1,4 @@
-/** The commands that show what happens, from the API `/v2`. */
+/** Defines the commands that monitor and operate processes through the REST API `/v2`. */
 import { INCIDENT_TERMS, INSTANCE_TERMS, JOB_TERMS, searchHelp, type Terms } from '@grevy/api/search';
 import { Option, type Command } from 'commander';
 import type { RestClient } from '../rest/rest-client.js';
@@ -235,7 +235,7 @@ export function addMonitoringCommands(program: Command): void {
     waitCommand(program),
   ]) {
     addServerFlags(command);
-    // `resolve` has a command of zbctl below it: what stands behind that is its own.
+    // `resolve` has a zbctl subcommand, and the options that follow a subcommand must belong to that subcommand.
     command.enablePositionalOptions();
   }
 }

@@ -1,10 +1,10 @@
-/** Tells whoever has found nothing that the ID of the process is written in other capitals. */
+/** Prints a hint if a search has found nothing because a process ID was typed in the wrong case. */
 import type { ProcessDefinition, SearchPage } from '@grevy/api';
 import { type Filter, otherSpellingsOf, spellingsRequestOf } from '@grevy/api/search';
 import type { RestClient } from '../rest/rest-client.js';
 import { formatLines } from '../terminal/format-text.js';
 
-/** @param words values on their own, which may be meant as the ID of a process too */
+/** @param words the bare words of the search, each of which may also be meant as a process ID */
 export async function noteProcessSpelling(
   rest: RestClient,
   { processDefinitionId }: Filter,

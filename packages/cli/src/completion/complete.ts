@@ -19,8 +19,8 @@ const FLAG_VALUES: ReadonlyMap<string, readonly string[]> = new Map<string, read
 ]);
 
 /**
- * @param words the words behind the name of the program; the last one is being typed and may be empty
- * @returns nothing where files are to be completed
+ * Returns the completions of the last word, or none if the shell should complete file names.
+ * @param words the words after the name of the program; the last one is being typed and may be empty
  */
 export function candidatesFor(program: Command, words: readonly string[]): readonly Candidate[] {
   const current = words.at(-1) ?? '';
@@ -70,7 +70,7 @@ function optionOf(command: Command, word: string): Option | undefined {
   );
 }
 
-/** Those of the command and of all above it. */
+/** Returns the options of the command and of all its ancestors. */
 function optionsOf(command: Command): readonly Option[] {
   return command.parent === null ? command.options : [...command.options, ...optionsOf(command.parent)];
 }

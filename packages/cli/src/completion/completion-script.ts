@@ -11,8 +11,8 @@ export function isShell(text: string): text is Shell {
 }
 
 /**
- * The script for a program of this name.
- * @param hasDescriptions whether the candidates are shown with what they mean; bash never shows it
+ * Returns the completion script for the given shell and program name.
+ * @param hasDescriptions whether candidates are shown with their descriptions; bash never shows them
  */
 export function completionScript(shell: Shell, program: string, hasDescriptions = true): string {
   switch (shell) {

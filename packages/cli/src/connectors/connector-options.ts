@@ -27,7 +27,7 @@ const listed = (value: string, earlier: readonly string[] | undefined): readonly
   ...value.split(',').map((each) => each.trim()),
 ];
 
-/** In `acme=a,b`, both hosts are for that tenant. */
+/** Parses a list of hosts. A tenant prefix also applies to the following hosts, so in `acme=a,b` both are for `acme`. */
 function hosts(value: string, earlier: readonly string[] = []): readonly string[] {
   let tenant = '';
   const entries = listed(value, []).map((entry) => {
@@ -57,7 +57,7 @@ function port(value: string): number {
   throw new InvalidArgumentError('Expected a port from 0 to 65535.');
 }
 
-/** Each call makes new ones, because an option belongs to one command. */
+/** Creates new option objects on each call, because an option can belong to only one command. */
 export function connectorOptions(): readonly Option[] {
   return [
     new Option(
@@ -106,7 +106,7 @@ export interface ManagementFlags {
   readonly managementPort?: number;
 }
 
-/** Only `grevy connectors` has these, because a server has a management port of its own. */
+/** Adds the management options, which only `grevy connectors` needs, because a server has a management port of its own. */
 export function addManagementOptions(command: Command): Command {
   return command
     .option('--management-host <address>', 'address on which probes and metrics listen (default 127.0.0.1)')

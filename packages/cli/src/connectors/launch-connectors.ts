@@ -1,4 +1,4 @@
-/** From the flags to running connectors. Only the commands that run connectors load this file. */
+/** Starts the connectors that the flags describe. Only the commands that run connectors load this file. */
 import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -13,7 +13,10 @@ import {
 import { reportOf, UsageFailure } from '../terminal/failure.js';
 import type { ConnectorFlags } from './connector-options.js';
 
-/** @throws UsageFailure */
+/**
+ * Converts the flags to the options of the connectors.
+ * @throws UsageFailure if a flag is invalid, or a module cannot be loaded
+ */
 export async function optionsOfFlags(flags: ConnectorFlags): Promise<ConnectorsOptions> {
   if (
     flags.secrets !== undefined &&

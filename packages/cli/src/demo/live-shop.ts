@@ -1,4 +1,4 @@
-/** The present of the demo: its workers, and customers who place orders and pay for them. */
+/** The live part of the demo: its workers, and simulated customers who place orders and pay for them. */
 import { setTimeout as delay } from 'node:timers/promises';
 import type { GrevyClient } from '@grevy/client';
 import { MAX_DEMO_ORDERS } from '../limits.js';
@@ -6,7 +6,7 @@ import { orderOf, payOrder, placeOrder, postcodeProblem } from './orders.js';
 import { PAST_ORDERS } from './past-orders.js';
 
 export const ORDER_INTERVAL_MS = 10_000;
-/** Long enough to see a token wait for the message. */
+/** The delay of a payment, which is long enough for a visitor to see a token wait for the message. */
 const PAYMENT_DELAY_MS = 15_000;
 
 export class LiveShop {
@@ -21,7 +21,7 @@ export class LiveShop {
     this.#onError = onError;
   }
 
-  /** The workers run until the client is closed. */
+  /** Opens the workers, which run until the client is closed. */
   openWorkers(): void {
     this.#client.openWorker({
       type: 'send-invoice',
@@ -58,7 +58,7 @@ export class LiveShop {
 
   /** Ends early when the demo is stopped. */
   async #pause(durationMs: number): Promise<void> {
-    // A signal of its own, because Node.js warns about more than ten listeners on one.
+    // Each pause derives its own signal, because Node.js warns about more than ten listeners on one signal.
     const signal = AbortSignal.any([this.#stopped]);
     await delay(durationMs, undefined, { signal }).catch(() => undefined);
   }

@@ -12,7 +12,7 @@ export const PRODUCTS = [
   { name: 'Standing desk', price: 849 },
 ] as const;
 
-/** Every so many orders, one has a postcode that is too short. */
+/** Every nth order has a postcode that is too short, and this is n. */
 const WRONG_POSTCODE_EVERY = 15;
 
 export interface Order {
@@ -52,7 +52,7 @@ export async function payOrder(client: GrevyClient, orderId: string): Promise<vo
   await client.publishMessage({ name: 'payment-received', correlationKey: orderId });
 }
 
-/** @returns why the carrier does not take a parcel for this postcode; undefined if it does */
+/** Returns the reason why the carrier rejects a parcel with this postcode, or undefined if the postcode is valid. */
 export function postcodeProblem(postcode: unknown): string | undefined {
   // A visitor may enter the corrected postcode as a number.
   const isScalar = typeof postcode === 'string' || typeof postcode === 'number';

@@ -11,7 +11,7 @@ import { chance, orderOf, payOrder, placeOrder, postcodeProblem, type Order } fr
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
 const HISTORY_MS = 160 * HOUR_MS;
-/** As the timer in the process says. */
+/** The payment term, which equals the duration of the timer in the process. */
 const PAYMENT_TERM_MS = 48 * HOUR_MS;
 const SEARCH_PAUSE_MS = 5;
 

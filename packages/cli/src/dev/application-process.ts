@@ -8,7 +8,7 @@ import { APPLICATION_STOP_MS, KILLED_PROCESS_MS } from '../limits.js';
 const IS_WINDOWS = process.platform === 'win32';
 
 export class ApplicationProcess {
-  /** Resolves to the rest of a sentence that says how the application has ended. */
+  /** Resolves when the application has ended, with a phrase that describes how it ended. */
   readonly ended: Promise<string>;
   readonly #child: ChildProcess;
 
@@ -43,7 +43,7 @@ export class ApplicationProcess {
     clearTimeout(deadline);
   }
 
-  /** Returns whether a process was left. */
+  /** Sends the signal to the whole process tree, and returns whether any process was still there. */
   #signalTree(signal: 'SIGTERM' | 'SIGKILL'): boolean {
     const { pid, exitCode, signalCode } = this.#child;
     if (pid === undefined) return false;

@@ -11,7 +11,11 @@ interface ServerAddresses {
   readonly restUrl: string;
 }
 
-/** @param environment its other spellings of the same names are replaced too, because Spring and Windows accept them */
+/**
+ * Returns the variables that point the clients to the server.
+ * @param environment is searched for other spellings of the same names, which are overridden too, because Spring and Windows
+ * accept them
+ */
 export function clientVariables(server: ServerAddresses, environment: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
   const variables = addressVariables(server);
   const relaxed = (name: string) => name.toUpperCase().replace(/[_.-]/g, '');
@@ -24,7 +28,7 @@ function addressVariables({ gatewayAddress, hasGatewayTls, restUrl }: ServerAddr
   const address = formatEndpoint(gatewayAddress);
   const grpcUrl = `${hasGatewayTls ? 'https' : 'http'}://${address}`;
   return {
-    // Several clients share these. @camunda8/sdk accepts only the schemes grpc and grpcs.
+    // Several clients share these variables. @camunda8/sdk accepts only the schemes grpc and grpcs.
     ZEEBE_ADDRESS: address,
     ZEEBE_HOST: gatewayAddress.host,
     ZEEBE_PORT: String(gatewayAddress.port),
@@ -33,16 +37,16 @@ function addressVariables({ gatewayAddress, hasGatewayTls, restUrl }: ServerAddr
     ZEEBE_INSECURE_CONNECTION: String(!hasGatewayTls),
     CAMUNDA_GRPC_ADDRESS: grpcUrl,
     CAMUNDA_REST_ADDRESS: restUrl,
-    // zeebe-node
+    // The variables of zeebe-node.
     ZEEBE_GATEWAY_ADDRESS: address,
     ZEEBE_SECURE_CONNECTION: String(hasGatewayTls),
-    // @camunda8/sdk
+    // The variables of @camunda8/sdk.
     CAMUNDA_SECURE_CONNECTION: String(hasGatewayTls),
     CAMUNDA_OPERATE_BASE_URL: restUrl,
     CAMUNDA_TASKLIST_BASE_URL: restUrl,
-    // c8ctl
+    // The variables of c8ctl.
     CAMUNDA_BASE_URL: `${restUrl}/v2`,
-    // The three generations of the Spring starter
+    // The variables of the three generations of the Spring starter.
     CAMUNDA_CLIENT_GRPCADDRESS: grpcUrl,
     CAMUNDA_CLIENT_RESTADDRESS: restUrl,
     CAMUNDA_CLIENT_ZEEBE_GRPCADDRESS: grpcUrl,
@@ -53,7 +57,8 @@ function addressVariables({ gatewayAddress, hasGatewayTls, restUrl }: ServerAddr
     // With a cluster ID in their settings, the starters of 8.5 ignore the addresses unless they get this mode.
     ZEEBE_CLIENT_CONNECTIONMODE: 'ADDRESS',
     ZEEBE_CLIENT_SECURITY_PLAINTEXT: String(!hasGatewayTls),
-    // Later starters of 8.8 would take that mode for their own, and fail to start. No value but the empty one suits all starters.
+    // Later 8.8 starters would read the connection mode above as their client mode, and fail to start. Only an empty mode suits
+    // all starters.
     CAMUNDA_CLIENT_MODE: '',
   };
 }

@@ -11,7 +11,7 @@ import { startDevServer, type StartedServer } from './start-dev-server.js';
 
 export class DevProject {
   readonly #models: ProjectModels;
-  /** The last server that has started, also after its stop. */
+  /** The most recently started server. It stays set after that server has stopped. */
   #last: { readonly settings: DevSettings; readonly server: Server } | undefined;
   #started: StartedServer | undefined;
   #application: ApplicationProcess | undefined;
@@ -31,7 +31,7 @@ export class DevProject {
     return this.#enqueue(() => this.#start(loadDevSettings(this.options)));
   }
 
-  /** Also starts an application that has ended, because a model may have been the cause. */
+  /** Applies the saved models. It also restarts an application that has exited, because a model may have caused the exit. */
   applyModels(): Promise<void> {
     return this.#enqueue(() => this.#applyModels());
   }

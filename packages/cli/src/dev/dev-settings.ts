@@ -40,7 +40,7 @@ export function loadDevSettings(options: DevOptions): DevSettings {
   writeFileSync(`${FOLDER}/.gitignore`, '*\n');
   const envFiles = new EnvFiles();
   const environment = envFiles.addedTo(shellEnvironment());
-  // The users in the data keep a password that was generated for them, so that comes before `.env`.
+  // Generated passwords take precedence over `.env`, because the stored users keep the password that was generated for them.
   const load = (candidates?: NodeJS.ProcessEnv): LoadedConfiguration =>
     configured(
       { ...options, host: DEV_HOST, data: `${FOLDER}/data` },
@@ -55,7 +55,7 @@ export function loadDevSettings(options: DevOptions): DevSettings {
   const candidates = newPasswords(configurationFile(options.config, environment));
   const { users = [], memberships = [] } =
     load(candidates).server.gateway?.settings?.identityData?.initialData ?? {};
-  // A made-up password is of no use for a database or a mail server, so only those of users are kept.
+  // Only the generated passwords of users are saved, because a made-up password is useless for a database or a mail server.
   for (const [name, candidate] of Object.entries(candidates))
     if (users.some(({ password }) => password === candidate))
       appendFileSync(PASSWORDS_FILE, `\n${name}=${candidate}`, { mode: 0o600 });
@@ -102,7 +102,10 @@ export function settingsFiles({ config }: DevOptions): readonly string[] {
   return ENV_FILES.concat(configurationFile(config, new EnvFiles().addedTo(shellEnvironment())) ?? []);
 }
 
-/** A default in the environment would override the project's file. */
+/**
+ * Enables Play unless the settings say otherwise. An environment variable cannot supply this default, because it would override
+ * the project's file.
+ */
 function withPlayByDefault({ server, effective }: LoadedConfiguration): LoadedConfiguration['server'] {
   const isGiven = effective.some(({ path, origin }) => path === 'grevy.monitor.play' && origin !== 'default');
   return isGiven ? server : { ...server, rest: server.rest && { ...server.rest, hasPlay: true } };

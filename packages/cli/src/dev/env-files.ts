@@ -4,7 +4,7 @@ import { parse } from 'dotenv';
 import { expand } from 'dotenv-expand';
 import { statSync } from 'node:fs';
 
-/** A later file wins. */
+/** The files that are read, in order. A later file overrides an earlier one. */
 export const ENV_FILES = ['.env', '.env.development', '.env.local', '.env.development.local'];
 
 /**
@@ -23,7 +23,7 @@ const REQUIRED = /(?<!\\)\$\{([\w.]+):?\?[^{}]*\}/g;
 const UNKNOWN_REFERENCE = /(?<!\\)\$(?=\{(?![\w.]+(?:\}|:?[-+][^]*\})))/g;
 
 export class EnvFiles {
-  /** Name the values that may not be what their author meant. They never repeat a value. */
+  /** Warnings about variables whose values may not be what their author meant. A warning never quotes the value. */
   readonly notices = new Set<string>();
   readonly #templates = new Map<string, string>();
 

@@ -1,10 +1,16 @@
-/** The system's events about the files below some folders. They only hasten a poll, so a folder that cannot be watched is no error. */
+/**
+ * Watches folders for file system events. The events only trigger an earlier poll, so a folder that cannot be watched is not an
+ * error.
+ */
 import { type FSWatcher, watch } from 'node:fs';
 import { lstat, readdir } from 'node:fs/promises';
 import { join, resolve, sep } from 'node:path';
 import { MAX_WATCHED_FILES } from '../limits.js';
 
-/** Elsewhere, a recursive watch of Node.js opens a watcher for every file, also in `node_modules`. */
+/**
+ * Whether to watch recursively. On other platforms, Node.js would open a watcher for every file, including those in
+ * `node_modules`.
+ */
 const IS_RECURSIVE = process.platform === 'darwin' || process.platform === 'win32';
 const SKIPPED_FOLDER = /^(?:\..*|node_modules|site-packages|__pycache__)$/;
 
@@ -35,7 +41,7 @@ export class FileEvents {
 
   #open(folder: string): boolean {
     if (this.#isClosed || this.#watchers.size >= MAX_WATCHED_FILES) return false;
-    // The earlier watcher may be that of a deleted folder with this name.
+    // An existing watcher may belong to a deleted folder of the same name, so it is replaced.
     this.#watchers.get(folder)?.close();
     try {
       const watcher = watch(folder, { recursive: IS_RECURSIVE }, (type, name) => {

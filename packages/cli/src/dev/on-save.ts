@@ -1,4 +1,6 @@
-/** Polls files after an event about one of them, and otherwise so rarely that a large project costs no more than a small one (ADR 305). */
+/**
+ * Polls files after a file system event, and otherwise so rarely that a large project costs no more than a small one (ADR 305).
+ */
 import { dirname, relative, resolve } from 'node:path';
 import { DEV_IDLE_POLL_SHARE } from '../limits.js';
 import { FilePoller } from '../terminal/file-poller.js';
@@ -6,7 +8,7 @@ import type { FileEvents } from './file-events.js';
 
 export interface WatchedFiles {
   readonly find: () => Promise<readonly string[]>;
-  /** Whether a new file at this path in the project may be among them. */
+  /** Returns whether a new file at this path in the project could be one of the watched files. */
   readonly mayInclude?: (path: string) => boolean;
 }
 
@@ -32,7 +34,8 @@ export async function onSave(
     const [startedMs, usage] = [performance.now(), process.cpuUsage()];
     const polled = await poller.poll();
     const { user, system } = process.cpuUsage(usage);
-    // The duration includes waiting for a network drive, and the processor time includes the server's work.
+    // Both measures overstate the cost, so take the smaller: elapsed time includes network drives, and CPU time includes the
+    // server's work.
     const costMs = Math.min(performance.now() - startedMs, (user + system) / 1_000);
     nextPollMs = polled === undefined ? 0 : performance.now() + costMs / DEV_IDLE_POLL_SHARE;
     return polled?.fingerprint;
@@ -48,7 +51,7 @@ export async function onSave(
   };
 }
 
-/** The files of a folder that is moved away get no events of their own. */
+/** Returns the files with all their ancestor folders, because moving a folder raises no events for the files in it. */
 function withFolders(files: readonly string[]): ReadonlySet<string> {
   const paths = new Set(files.map((file) => resolve(file)));
   for (const path of paths) paths.add(dirname(path));

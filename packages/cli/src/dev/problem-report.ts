@@ -27,7 +27,7 @@ export class ProblemReport {
 
   async print(): Promise<void> {
     const list = await this.server.problems();
-    // A job without retries has an incident, which the list has.
+    // Jobs without retries are left out, because their incidents are already in the list of problems.
     const failed = (await this.server.failedJobs()).filter(
       ({ retries, endTime }) => retries > 0 && (endTime === null || Date.parse(endTime) >= this.#startedMs),
     );

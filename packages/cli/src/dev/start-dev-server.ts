@@ -72,7 +72,10 @@ export async function startDevServer(
   };
 }
 
-/** The settings only create a user, so a password that is changed there would lock a program out without an explanation. */
+/**
+ * Returns a notice for each user whose stored password differs from the settings. The settings only create users, so a changed
+ * password would otherwise lock a program out without explanation.
+ */
 async function passwordNotices(
   { programUsers }: DevSettings,
   server: DevelopmentServer,
@@ -80,7 +83,7 @@ async function passwordNotices(
 ): Promise<readonly string[]> {
   const notices: string[] = [];
   for (const { username, password } of programUsers) {
-    // A program that signs in reports unreadable identity data itself.
+    // A failure to read the identity data is ignored here, because the program reports it when it signs in.
     if (await server.hasOtherPassword(username, password).catch(() => false))
       notices.push(
         `The user '${username}' keeps an earlier password, so the one in the settings is rejected. ` +
@@ -94,7 +97,7 @@ async function prepareDevConnectors({ options, server, environment, connectorCre
   if (options.connectors !== true) return undefined;
   const { prepareConnectors } = await import('../connectors/beside-server.js');
   const log: Log = { debug: () => undefined, info: printLine, warn: printLine, error: printLine };
-  // An OAuth client in the environment is the application's.
+  // The connectors get only the user's credentials, because an OAuth client in the environment belongs to the application.
   const ofUser = connectorCredentials && {
     ...connectorCredentials,
     ZEEBE_CA_CERTIFICATE_PATH: environment['ZEEBE_CA_CERTIFICATE_PATH'],

@@ -6,10 +6,10 @@ import { GENERATED_MARK } from '../types/declarations.js';
 import { isSourceFolder } from './watched-files.js';
 
 const DEFAULT_FILE = 'grevy-types.d.ts';
-/** In the JSON text of a script, where a double quote is escaped. */
+/** Matches the `--out` argument of `grevy types` in the raw text of `package.json`, where double quotes are escaped. */
 const OUT_OF_SCRIPT = /grevy types\b[^&|;"]*?--out[ =]+(?:\\"(.+?)\\"|'(.+?)'|([^\s"&|;]+))/;
 
-/** Undefined for a project without TypeScript. */
+/** Returns the path of the project's types file, or undefined if the project does not use TypeScript. */
 export async function findTypesFile(): Promise<string | undefined> {
   const [, quoted, singleQuoted, bare] = OUT_OF_SCRIPT.exec(await textOf('package.json')) ?? [];
   const usual = [DEFAULT_FILE, 'tsconfig.json'].some(existsSync) ? DEFAULT_FILE : undefined;
@@ -19,7 +19,7 @@ export async function findTypesFile(): Promise<string | undefined> {
 async function findGenerated(): Promise<string | undefined> {
   const folders = ['.'];
   for (const folder of folders) {
-    // The types of a nested project are those of other models.
+    // Skip nested projects, because their generated types describe other models.
     if (folder !== '.' && existsSync(join(folder, 'package.json'))) continue;
     for (const entry of await readdir(folder, { withFileTypes: true }).catch(() => [])) {
       const path = join(folder, entry.name);

@@ -7,11 +7,17 @@ import { MAX_WATCHED_FILES } from '../limits.js';
 import { UsageFailure } from '../terminal/failure.js';
 import type { WatchedFiles } from './on-save.js';
 
-/** Other files may be written by the application itself, which would restart it endlessly. */
+/**
+ * Matches the source files whose change restarts the application. Other files are ignored, because the application may write them
+ * and would restart endlessly.
+ */
 const SOURCE_FILE =
   /\.(?:[cm]?[jt]sx?|py|java|kts?|scala|groovy|go|rs|cs|fs|rb|php|exs?|sh|ps1)$|^src[\\/].*\.(?:json|ya?ml|properties|sql)$/;
 const NOT_RUN = /\.(?:d|test|spec)\.[cm]?[jt]sx?$/;
-/** These names are skipped only outside `src`, where they could be those of packages. */
+/**
+ * Matches the folders of build output, dependencies and tests. Inside `src` these names are not skipped, because they could name
+ * packages.
+ */
 const OTHER_FOLDER =
   /^(?!src[\\/])(?:.*[\\/])?(?:dist|build|out|target|obj|vendor|site-packages|coverage|tests?|grevy-data)$/;
 /** Hidden files, the temporary files of editors, and installed packages. */

@@ -9,7 +9,10 @@ export function formatDecisions({ decisions }: DmnModel): string {
   );
 }
 
-/** What was evaluated, in order of completion: inputs, matched rules with their outputs, results. */
+/**
+ * Formats the evaluated decisions in order of completion, each with its inputs, its matched rules with their outputs, and its
+ * result.
+ */
 export function formatAudit(evaluated: readonly EvaluatedDecision[]): string {
   return evaluated.map(formatEvaluated).join('\n');
 }

@@ -54,7 +54,7 @@ const PROCESS = `<?xml version="1.0" encoding="UTF-8"?>
 
 const required = { required: true };
 
-/** By the name of each file. */
+/** The contents of the example's files, by file name. */
 export const LEAVE_REQUEST_FILES: Readonly<Record<string, string>> = {
   'leave-request.bpmn': PROCESS,
   'leave-start.form': formFile('leave-start', [

@@ -18,7 +18,7 @@ import {
   type Warning,
 } from '@grevy/feel';
 
-/** A response; `failure` excludes the results. */
+/** The response to one request line. It has either a `failure` or the results, but never both. */
 export interface FeelResponse {
   readonly id: Json;
   readonly result?: Json;
@@ -37,8 +37,9 @@ interface FeelRequest {
 }
 
 /**
- * Answers a line `{"id", "kind": "expr" | "unary", "expression", "context"?, "input"? | "inputExpression"?}`.
- * @throws SyntaxError if it is no such line
+ * Evaluates a request line of the form `{"id", "kind": "expr" | "unary", "expression", "context"?, "input"? |
+ * "inputExpression"?}`.
+ * @throws SyntaxError if the line has another form
  */
 export function answerFeelLine(line: string, runtime: FeelRuntime): FeelResponse {
   const request = readRequest(line);

@@ -18,9 +18,9 @@ const KEYWORDS = ['if', 'then', 'else', 'for', 'in', 'return', 'some', 'every', 
 const ASSIGNMENT = /^\s*(\p{L}[\p{L}\p{N}_]*)\s*:=(.*)$/su;
 
 /**
- * Reads and evaluates until the end of the input.
- * @param lookup variables that are there from the start
- * @param names of these variables
+ * Reads and evaluates lines until the end of the input.
+ * @param lookup provides the initial variables
+ * @param names the names of the initial variables
  */
 export async function feelPrompt(
   lookup: Lookup,
@@ -65,7 +65,7 @@ export async function feelPrompt(
   await writeHistory(historyFile, history);
 }
 
-/** The value, printed; undefined when it failed. */
+/** Evaluates a line and prints its result. Returns the value, or undefined if the evaluation failed. */
 function evaluateLine(text: string, lookup: Lookup, runtime: FeelRuntime): FeelValue | undefined {
   const compiled = compile(text.trim().replace(/^=/, ''));
   if (!compiled.ok) {
@@ -81,8 +81,8 @@ function evaluateLine(text: string, lookup: Lookup, runtime: FeelRuntime): FeelV
 }
 
 /**
- * What the end of a line may become. Names of built-ins may hold blanks, so the longest ending that begins one counts.
- * @returns as `readline` wants it: the candidates, and the part of the line that they replace
+ * Completes the end of a line. Names of built-ins may contain spaces, so it uses the longest suffix with which a name begins.
+ * @returns the candidates and the part of the line that they replace, as `readline` expects
  */
 export function completionsOf(
   line: string,
@@ -100,7 +100,7 @@ export function completionsOf(
   return [[], ''];
 }
 
-/** Newest first, as `readline` wants it. A history that cannot be read is empty. */
+/** Reads the prompt's history, newest first as `readline` expects. An unreadable file gives an empty history. */
 async function readHistory(file: string): Promise<string[]> {
   const text = await readFile(file, 'utf8').catch(() => '');
   return text
@@ -109,7 +109,7 @@ async function readHistory(file: string): Promise<string[]> {
     .slice(0, MAX_HISTORY_LINES);
 }
 
-/** A history that cannot be written is no reason to fail. */
+/** Saves the prompt's history, and ignores a failure to write it. */
 async function writeHistory(file: string, lines: readonly string[]): Promise<void> {
   if (lines.length === 0) return;
   await mkdir(dirname(file), { recursive: true, mode: 0o700 }).catch(() => undefined);

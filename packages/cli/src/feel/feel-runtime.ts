@@ -1,11 +1,11 @@
-/** What expressions on the command line see of the world: the clock and zone of this machine, or a given moment. */
+/** Provides the clock and the time zone for FEEL expressions on the command line: those of this machine, or a fixed time. */
 import { FeelDateTime, parseDateTime, type FeelRuntime } from '@grevy/feel';
 import { systemZone } from '@grevy/runtime';
 import { UsageFailure } from '../terminal/failure.js';
 
 /**
- * @param now a date and time with an offset and perhaps a zone, as in
- *   `2024-02-29T14:14:15.678+01:00[Europe/Berlin]`, at which the clock then stands still; undefined: the present
+ * @param now fixes the clock at a date and time with an offset and an optional zone, such as
+ * `2024-02-29T14:14:15.678+01:00[Europe/Berlin]`; if it is undefined, the current time is used
  */
 export function feelRuntime(now: string | undefined): FeelRuntime {
   if (now === undefined) {

@@ -2,12 +2,12 @@
 import { LimitExceeded, textOf, type FeelValue, type Warning } from '@grevy/feel';
 import { inPlainWords } from '@grevy/api/plain-words';
 
-/** The value in FEEL notation; a string at the top without quotes. */
+/** Formats a value in FEEL notation, except that a top-level string has no quotes. */
 export function formatValue(value: FeelValue): string {
   return typeof value === 'string' ? value : feelNotation(value);
 }
 
-/** The value in FEEL notation; for one beyond the limits, which limit that is. */
+/** Formats a value in FEEL notation. If the value exceeds a limit, it returns a message that names the limit. */
 export function feelNotation(value: FeelValue): string {
   try {
     return textOf(value);

@@ -1,4 +1,4 @@
-/** FEEL values as JSON text, which keeps all digits; never through JavaScript's numbers. */
+/** Converts FEEL values to JSON text without going through JavaScript numbers, so all digits are kept. */
 import { toJson, variableTextWithSeconds, type FeelValue } from '@grevy/feel';
 import { CommandFailure } from '../terminal/failure.js';
 

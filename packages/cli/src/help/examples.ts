@@ -1,8 +1,8 @@
-/** The examples that each command's help begins with. A command that only groups others shows theirs. */
+/** The examples with which each command's help begins. A group shows the examples of its subcommands. */
 
 const KEY = '2251799813685301';
 
-/** Groups, roles and tenants are managed alike. */
+/** Returns the examples for a group, a role or a tenant, which all have the same subcommands. */
 const withMembers = (entity: string, id: string): Readonly<Record<string, readonly string[]>> => ({
   [`${entity} list`]: [''],
   [`${entity} show`]: [id],

@@ -7,7 +7,7 @@ import { EXAMPLES } from './examples.js';
 
 const ADDRESSES = ['--address', '--rest-address', '--management-address'];
 
-/** Gives a command and all below it both kinds of help. */
+/** Adds `--help` and `--help-all` to a command and to all its subcommands. */
 export function addHelp(command: Command): void {
   const configure = (isFull: boolean) =>
     command.configureHelp({
@@ -17,7 +17,8 @@ export function addHelp(command: Command): void {
       // These flags take a value only after an equals sign.
       optionTerm: ({ flags }) => flags.replace(' [bool]', '').replace(' [strings]', '[=strings]'),
       formatHelp: (each, helper) => {
-        // The options are narrowed only here, because the suggestions for a mistyped flag come from the same list.
+        // The options are filtered only while the help is formatted, because the suggestions for a mistyped flag need the full
+        // list.
         const options = helper.visibleOptions(each).filter((option) => isFull || isEveryday(each, option));
         helper.visibleOptions = () => options;
         return (each.parent === null ? programHelp : commandHelp)(each, helper, isFull);
@@ -71,7 +72,10 @@ function sectionsOf(command: Command, helper: Help): readonly string[] {
   return Help.prototype.formatHelp.call(helper, command, helper).trimEnd().split('\n\n');
 }
 
-/** An option under a heading of its own belongs to a side issue of its command, except in `grevy connectors`. */
+/**
+ * Returns whether the short help shows an option. Options under a separate heading are hidden, unless the heading is the
+ * command's own name, as in `grevy connectors`.
+ */
 function isEveryday(command: Command, { long = '', helpGroupHeading }: Option): boolean {
   const name = nameOf(command);
   const isMain = helpGroupHeading === undefined || helpGroupHeading.toLowerCase() === `${name}:`;

@@ -103,7 +103,7 @@ function formatGrant({ owner, resourceType, resource, permissions }: Grant): str
   return `${formatIdentity(owner)} on ${formatResource(resourceType, resource)}: ${formatPermissions(resourceType, permissions)}`;
 }
 
-/** Types and permissions may be written in lower case and with dashes. */
+/** Validates and normalizes a grant. Types and permissions may be written in lower case and with dashes. */
 function checked(given: GrantArguments): Grant {
   const constantOf = (word: string) => word.toUpperCase().replaceAll('-', '_');
   const resourceType = constantOf(given.resourceType);

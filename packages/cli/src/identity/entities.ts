@@ -23,7 +23,7 @@ import { hasProvider, listPeople, type PeopleOptions } from './people.js';
 export interface SaveOptions extends OutputOptions {
   readonly firstAdmin?: boolean;
   readonly samePerson?: boolean;
-  /** Whether to read a new one. */
+  /** Whether to read a new password. */
   readonly password?: boolean;
 }
 
@@ -85,7 +85,7 @@ export async function update(
   if (isUser && Object.values(values).some((value) => value.trim() === ''))
     throw new UsageFailure('The name and the email of a user can be replaced, but not removed');
   const path = pathOf(identity);
-  // Only the update of a user keeps the fields that it leaves out.
+  // The server keeps omitted fields only when it updates a user, so other entities are read first and sent in full.
   const current = isUser ? {} : await rest.send<IdentityItem>('GET', path);
   const updated = await rest.send<IdentityItem>('PUT', path, {
     ...fieldsOf(identity, { ...current, ...values }),

@@ -9,7 +9,10 @@ export interface RemovalOptions extends OutputOptions {
   readonly yes?: boolean;
 }
 
-/** @throws CommandFailure unless the caller stays an administrator or agrees not to */
+/**
+ * Asks for confirmation if the removal would end the caller's own admin role.
+ * @throws CommandFailure if the caller does not confirm
+ */
 export async function confirmRemoval(
   removal: Removal,
   rest: RestClient,

@@ -9,7 +9,11 @@ import { type OutputOptions, printResult } from '../terminal/output.js';
 
 type Ask = (question: string) => Promise<string>;
 
-/** @throws UsageFailure if it is blank or has several lines, CommandFailure if the prompt is left or the entries differ */
+/**
+ * Reads a password from the prompt or from standard input.
+ * @throws UsageFailure if the password is blank or has several lines, CommandFailure if the prompt is aborted or the two entries
+ * differ
+ */
 export async function readPassword(): Promise<string> {
   const password = process.stdin.isTTY ? await withPrompt(askTwice) : await readInput();
   if (password.trim() === '')
@@ -18,7 +22,7 @@ export async function readPassword(): Promise<string> {
   return password;
 }
 
-/** `grevy password`. */
+/** Runs `grevy password`, which changes the caller's own password. */
 export async function changeOwnPassword(rest: RestClient, options: OutputOptions): Promise<void> {
   const [currentPassword, newPassword, ...more] = process.stdin.isTTY
     ? await withPrompt(async (ask) => [await ask('Current password: '), await askTwice(ask)])

@@ -1,4 +1,4 @@
-/** `grevy grant` and `grevy revoke`, and the ready roles in what `show` prints. */
+/** `grevy grant` and `grevy revoke`, and the section on ready roles in the output of `show`. */
 import type { HeldReadyRole, ReadyRoleChange, SearchPage } from '@grevy/api';
 import {
   bodyOfReadyRole,
@@ -62,7 +62,8 @@ export async function revoke(given: RoleArguments, rest: RestClient, options: Ou
       ? `The ${formatIdentity(owner)} has not been granted the ready role ${role}${where}.`
       : `Revoked the ready role ${role} for ${formatScopes(changedScopes)} from the ${formatIdentity(owner)}.`,
   );
-  // A misspelt process, or a role that comes from a group, would otherwise leave the owner with it unnoticed.
+  // Report the roles that each owner still has. A misspelt process ID, or a role inherited from a group, would otherwise go
+  // unnoticed.
   for (const owner of given.owners) {
     const access = await accessOf(owner, rest).catch(unlessRefused);
     for (const held of access?.readyRoles.filter((each) => each.role === role) ?? []) {
@@ -90,7 +91,7 @@ export function formatReadyRoles(identity: Identity, roles: readonly HeldReadyRo
   return [tableText(columns, roles, lineWidth()), ...notes].join('\n');
 }
 
-/** Each owner is a command of its own, so those that are done are printed even if a later one fails. */
+/** Sends one command for each owner, and prints the completed changes even if a later command fails. */
 async function changeForEach(
   path: string,
   role: ReadyRoleId,
@@ -133,7 +134,7 @@ const SEARCHES = [
   ['decision', '/decision-definitions/search', 'decisionDefinitionId'],
 ] as const;
 
-/** A role may be granted before its process is deployed, so an unknown ID is no error. */
+/** Returns warnings for unknown IDs. They are not errors, because a role may be granted before its process is deployed. */
 async function warningsOfUnknown(scopes: readonly RoleScope[], rest: RestClient): Promise<readonly string[]> {
   const warnings: string[] = [];
   for (const [kind, path, idName] of SEARCHES) {
@@ -156,7 +157,10 @@ async function warningsOfUnknown(scopes: readonly RoleScope[], rest: RestClient)
   return warnings;
 }
 
-/** Decisions and messages belong to no process, so a role for chosen processes has only those that are named. */
+/**
+ * Returns a note on what the role omits. Decisions and messages belong to no process, so a role for chosen processes covers only
+ * the ones that are named.
+ */
 function noteOnLeftOut(role: ReadyRoleId, scopes: readonly RoleScope[]): string {
   const isLeftOut = (kind: RoleScope['kind']) =>
     takesScope(role, kind) && !scopes.some((each) => each.kind === kind);
@@ -170,7 +174,10 @@ function warn(text: string): void {
   if (text !== '') process.stderr.write(`${formatText(text)}\n`);
 }
 
-/** The change is made. A caller who may not look, or a server without a read model, only gets no advice. */
+/**
+ * Ignores a rejected lookup, because the change has already been made. A caller without read permission, or on a server without a
+ * read model, merely gets no advice.
+ */
 function unlessRefused(error: unknown): undefined {
   if (error instanceof RestFailure) return undefined;
   throw error;

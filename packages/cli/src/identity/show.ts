@@ -56,7 +56,7 @@ function formatFields(identity: Identity, item: IdentityItem): string {
   );
 }
 
-/** An older server knows no ready roles. */
+/** The access of an owner as a server reports it. An older server omits `readyRoles`. */
 type ReportedAccess = Omit<OwnerAccess, 'readyRoles'> & Partial<Pick<OwnerAccess, 'readyRoles'>>;
 
 function formatAccess(identity: Identity, access: ReportedAccess | undefined): readonly string[] {

@@ -1,4 +1,4 @@
-/** `grevy import apply`: takes a bundle into a server, which stays on hold (spec 37 §4). */
+/** `grevy import apply`: loads a bundle into a server, which stays on hold (spec 37 §4). */
 import { applyBundle, type ApplyResult, openBundle } from '@grevy/import';
 import { counted } from '../terminal/counted.js';
 import type { FlagValues } from '../terminal/flag-options.js';

@@ -7,7 +7,7 @@ import { formatBundle } from './format-bundle.js';
 
 const HIERARCHIES_PER_UPDATE = 100;
 
-/** @param documents without it, the documents to which variables refer are only listed */
+/** @param documents provides the referenced documents; if it is omitted, they are only listed in the bundle */
 export async function writeBundleWithProgress(
   directory: string,
   reading: SourceReading,
@@ -26,7 +26,7 @@ export async function writeBundleWithProgress(
   }
 }
 
-/** @param advice further lines for people */
+/** @param advice further lines for the human-readable output */
 export function printWrittenBundle(
   directory: string,
   bundle: BundleDescription,

@@ -20,7 +20,10 @@ export interface CheckBundleOptions extends SelectionOptions {
   readonly listRejected?: string;
 }
 
-/** Variables do not count: during a move they often still name Camunda. */
+/**
+ * The flags that make the check contact a server. Environment variables are ignored, because during a migration they often still
+ * point to Camunda.
+ */
 const ADDRESS_FLAGS = ['restAddress', 'address', 'host', 'port'];
 
 export async function check(folder: string, flags: FlagValues, options: CheckBundleOptions): Promise<void> {
@@ -39,7 +42,10 @@ export async function check(folder: string, flags: FlagValues, options: CheckBun
   if (!report.canBeApplied) throw new SilentFailure();
 }
 
-/** It repeats the keys that are skipped already, so that it can replace their file. */
+/**
+ * Returns the content of a skip file with the rejected keys. It includes the keys that are already skipped, so it can replace the
+ * previous file.
+ */
 function skipFileOf(report: CheckReport, skipped: readonly string[]): string {
   const rejected = allFindingsOf(report).filter(({ verdict }) => verdict === 'rejected');
   const lines = [...skipped, ...rejected.flatMap(({ kind, keys }) => keys.map((key) => `${key} # ${kind}`))];

@@ -1,4 +1,4 @@
-/** `grevy import release` and `grevy import abort`: the two ends of an import (spec 37 §4). */
+/** `grevy import release` and `grevy import abort`: the two ways to end an import (spec 37 §4). */
 import { abortImport, formatStored, releaseImport } from '@grevy/import';
 import { confirmOnTerminal } from '../terminal/confirm.js';
 import type { FlagValues } from '../terminal/flag-options.js';

@@ -57,7 +57,7 @@ async function write(server: ServerConnection, folder: string, options: ExportOp
     options,
     documentSourceOf(server),
   ).catch(async (error: unknown) => {
-    // Without a bundle nothing can run elsewhere, so the server need not wait.
+    // The export has failed, so the instances cannot run elsewhere, and the server can leave its hold.
     if (wasRunning)
       await liftHold(server).catch(() =>
         process.stderr.write(`The server may still be on hold: see "grevy import status".\n`),

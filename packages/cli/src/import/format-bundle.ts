@@ -1,4 +1,4 @@
-/** Says where a bundle comes from and what it holds. */
+/** Formats the origin and the contents of a bundle. */
 import type { BundleDescription, SourceSummary } from '@grevy/import';
 import { counted } from '../terminal/counted.js';
 

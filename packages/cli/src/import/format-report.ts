@@ -31,7 +31,7 @@ export function paragraphs(...texts: readonly string[]): string {
   return texts.filter((text) => text !== '').join('\n\n');
 }
 
-/** What the user can do about the findings that stop the import. */
+/** Formats advice on how to resolve the findings that stop the import. */
 export function formatWaysOn(findings: readonly FindingGroup[]): string {
   const open = findings.filter(({ isAccepted }) => !isAccepted);
   const derived = new Set(open.filter(({ verdict }) => verdict === 'derived').map(({ kind }) => kind));
@@ -60,7 +60,7 @@ export function formatVerdict(report: CheckReport): string {
 export function formatFindings(title: string, groups: readonly FindingGroup[]): string {
   const lines = groups.flatMap(({ kind, verdict, reasons, remedy, keys, isAccepted }) => [
     `  ${kind} (${isAccepted ? 'accepted' : verdict}${keys.length > 0 ? `: ${keys.length.toLocaleString('en')}` : ''})`,
-    // The user has to find every missing file.
+    // Missing resources are listed in full, because the user has to supply every one of them.
     ...(kind === 'missing-resource' ? reasons : firstOf(reasons)).map(
       (reason) => `    ${shortened(reason).replaceAll('\n', '\n      ')}`,
     ),

@@ -13,11 +13,11 @@ export interface RecordSourceFlags {
   readonly sourceCa?: string;
 }
 
-/** For the argument that names the source. */
+/** The help text of the argument that names the source. */
 export const RECORD_SOURCES_HELP =
   'the URL of Elasticsearch or OpenSearch, or files and folders with records as lines of JSON or from "zdb log print"';
 
-/** Secrets have no flags, because other users of the machine can see a command line. */
+/** Adds the options of a record source. Secrets have no flags, because other users of the machine can see a command line. */
 export function withRecordSourceOptions(command: Command): Command {
   return command
     .option('--index-prefix <prefix>', "prefix of the exporter's indices (default: zeebe-record)")
@@ -28,7 +28,7 @@ export function withRecordSourceOptions(command: Command): Command {
     .option('--source-ca <file>', 'certificate authority of the source, in PEM');
 }
 
-/** The caller closes the source. */
+/** Opens the record source at the given locations. The caller must close it. */
 export async function openSourceOfRecords(
   locations: readonly string[],
   { indexPrefix, sourceUser, sourceCa }: RecordSourceFlags,

@@ -1,4 +1,4 @@
-/** The options with which `check`, `apply` and `verify` are told what to accept and what to leave out. */
+/** The options that tell `check`, `apply` and `verify` which findings to accept and which keys to skip. */
 import { readFile } from 'node:fs/promises';
 import type { CheckOptions } from '@grevy/import';
 import { type Key, keyFromText } from '@grevy/protocol';
@@ -13,7 +13,10 @@ export interface SelectionOptions extends OutputOptions {
   readonly runningInstances?: string;
 }
 
-/** @throws UsageFailure */
+/**
+ * Converts the flags to the options of the check.
+ * @throws UsageFailure if a flag is invalid
+ */
 export async function checkOptionsOf({
   accept,
   skip,
@@ -27,14 +30,17 @@ export async function checkOptionsOf({
   };
 }
 
-/** @throws UsageFailure */
+/**
+ * Parses the value of `--running-instances`.
+ * @throws UsageFailure if it is not a number
+ */
 export function runningInstancesOf(text: string | undefined): number | undefined {
   if (text !== undefined && !/^\d{1,15}$/.test(text))
     throw new UsageFailure(`--running-instances needs a number such as 1200, but got "${text}"`);
   return text === undefined ? undefined : Number(text);
 }
 
-/** One key in each line. A `#` begins a comment. */
+/** Reads a file with one key on each line. A `#` begins a comment. */
 async function readKeys(file: string): Promise<ReadonlySet<Key>> {
   const text = await readFile(file)
     .then((bytes) => decodeText(bytes))

@@ -27,7 +27,7 @@ export interface ShadowRunFlags extends RecordSourceFlags, OutputOptions {
   readonly report?: string;
 }
 
-/** @throws SilentFailure unless every complete instance is alike, and there is one */
+/** @throws SilentFailure if the source has no complete instance, or if any instance runs differently */
 export async function replayAll(locations: readonly string[], flags: ShadowRunFlags): Promise<void> {
   const { timeZone, report: pagePath = 'shadow-run.html' } = flags;
   if (timeZone !== undefined && !isTimeZone(timeZone)) {
@@ -35,7 +35,7 @@ export async function replayAll(locations: readonly string[], flags: ShadowRunFl
   }
   const period = { sinceMs: timeOption('--since', flags.since), untilMs: timeOption('--until', flags.until) };
   const models = flags.models === undefined ? [] : await readResources(await findModelFiles(...flags.models));
-  // A run may take hours, so a path that cannot be written has to fail now.
+  // A run may take hours, so check at the start that the report can be written.
   await rm(await writeDraft(pagePath, ''));
   const progress = new ProgressLine(flags.json !== true);
   let report: ShadowReport;
@@ -58,7 +58,7 @@ export async function replayAll(locations: readonly string[], flags: ShadowRunFl
   if (alike === 0 || different + notRepeated > 0) throw new SilentFailure();
 }
 
-/** The page has the values of variables, so it is a new file that only its owner can read. */
+/** Writes the report page to a new file that only its owner can read, because the page contains variable values. */
 async function writeDraft(pagePath: string, content: string): Promise<string> {
   const path = `${pagePath}.${process.pid}.tmp`;
   try {

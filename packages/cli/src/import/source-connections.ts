@@ -11,7 +11,10 @@ import type { ReadOptions } from './read-options.js';
 import type { SourceApiFlags } from './source-api-options.js';
 import { importTransport } from './with-server.js';
 
-/** The location that is the URL of a REST API, if there is one. @throws UsageFailure if it is not the only location */
+/**
+ * Returns the location that is the URL of a REST API, if there is one.
+ * @throws UsageFailure if other locations are given with it
+ */
 export function restAddressAmong(locations: readonly string[]): string | undefined {
   const address = locations.find((location) => /^https?:\/\/.*\/v2\/*$/i.test(location));
   if (address === undefined || locations.length === 1) return address;
@@ -21,7 +24,7 @@ export function restAddressAmong(locations: readonly string[]): string | undefin
 export class SourceConnections {
   readonly #closers: (() => unknown)[] = [];
 
-  /** @param hasApiUser false if `--source-user` is that of a search server */
+  /** @param hasApiUser false if `--source-user` names a user of the search server, and not of the REST API */
   constructor(
     private readonly options: SourceApiFlags & Pick<ReadOptions, 'tasklistAudience'>,
     private readonly hasApiUser: boolean,
@@ -32,7 +35,7 @@ export class SourceConnections {
     return this.#connect(address, this.options.sourceAudience, '');
   }
 
-  /** The transport sends below `/v2`, and Tasklist has its API beside that. */
+  /** Connects to Tasklist. The transport prefixes paths with `/v2`, so `/../v1` is added to reach Tasklist's API. */
   tasklist(address: string): Promise<ServerConnection> {
     const { tasklistAudience, sourceAudience } = this.options;
     return this.#connect(address.replace(/\/v1\/*$/, ''), tasklistAudience ?? sourceAudience, '/../v1');
@@ -95,7 +98,7 @@ export class SourceConnections {
     const clientSecret = secretOf('--source-client-id', 'GREVY_SOURCE_CLIENT_SECRET');
     if (authorizationUrl === undefined)
       throw new UsageFailure('--source-client-id needs --source-token-url.');
-    // The usual cache has one token for each audience, which may be that of the target.
+    // The source gets its own token cache, because the usual cache is keyed by audience and could return the target's token.
     const cache = await createTemporaryDirectory({ prefix: 'grevy-source-token-' });
     this.#closers.push(cache.remove);
     return {

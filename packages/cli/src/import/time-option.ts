@@ -6,7 +6,10 @@ export const TIME_HELP = 'such as 2026-12-01, 2026-12-01T18:00, or 30d for thirt
 
 const DAY_MS = 24 * 60 * 60_000;
 
-/** Epoch milliseconds. A day stands for its beginning, in the local time zone. @throws UsageFailure */
+/**
+ * Parses a time option into epoch milliseconds. A date without a time means the start of that day in the local time zone.
+ * @throws UsageFailure if the text is invalid
+ */
 export function timeOption(flag: string, text: string | undefined): number | undefined {
   if (text === undefined) return undefined;
   if (/^\d{1,5}d$/.test(text)) return Date.now() - Number.parseInt(text, 10) * DAY_MS;

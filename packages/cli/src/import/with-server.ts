@@ -46,7 +46,7 @@ export async function withProgress<T>(
   }
 }
 
-/** @param line shows why a request is repeated */
+/** @param line the progress line that shows the reason when a request is retried */
 export function withServer<T>(
   flags: FlagValues,
   line: ProgressLine | undefined,

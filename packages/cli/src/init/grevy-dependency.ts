@@ -1,5 +1,5 @@
 /**
- * How a new project gets the Grevy that wrote it. Grevy is not on the npm registry, so a version alone would install whatever
+ * Makes a new project depend on the running Grevy. Grevy is not on the npm registry, so a plain version would install whatever
  * somebody else publishes under that name.
  */
 import { exec } from 'node:child_process';
@@ -21,10 +21,10 @@ const REMOTE =
 const ARCHIVE = /^(?:file:)?([^:]+\.tgz)$/;
 
 /**
- * What the project's manifest says already, if that has installed the running Grevy and a clone of the project would find it.
- * Otherwise the running Grevy is packed into the project, which then does not depend on anything outside its folder.
- * @param grevyFolder the package `grevy` that is running
- * @throws CommandFailure when npm cannot pack it
+ * Returns the dependency specifier for `grevy`. An existing specifier is kept if it has installed the running Grevy and also
+ * works in a clone of the project. Otherwise the running Grevy is packed into the project's folder.
+ * @param grevyFolder the folder of the running `grevy` package
+ * @throws CommandFailure if npm cannot pack the package
  */
 export async function grevyDependency(
   folder: string,
@@ -54,7 +54,9 @@ export function isFoundFromClone(dependency: string): boolean {
   return !isAbsolute(archive) && !/^(\.\.|~)/.test(normalize(archive));
 }
 
-/** The copy has no scripts: they need a clone, and some versions of npm run them even when told not to. */
+/**
+ * Copies the package without its npm scripts, because they need a clone, and some versions of npm run them even when told not to.
+ */
 export async function copyPackage(grevyFolder: string, target: string): Promise<void> {
   // Installed from a git URL, the package has the layout of the repository, with the manifest at its top.
   const source = existsSync(join(grevyFolder, 'package.json')) ? grevyFolder : join(grevyFolder, '../..');

@@ -1,4 +1,4 @@
-/** The `package.json` of a new project: that of the template, beneath what the folder has already. */
+/** Builds the `package.json` of a new project by merging the template's manifest with the folder's existing one. */
 
 type Entries = Readonly<Record<string, string>>;
 
@@ -13,7 +13,7 @@ export interface Manifest {
 /** The test script that `npm init` writes. */
 const PLACEHOLDER = /no test specified/;
 
-/** @param grevy where npm gets the package `grevy` from */
+/** @param grevy the dependency specifier from which npm installs the package `grevy` */
 export function projectManifest(
   folderName: string,
   template: Manifest,
@@ -22,7 +22,7 @@ export function projectManifest(
 ): Manifest {
   const scripts = without(existing.scripts, (_, script) => PLACEHOLDER.test(script));
   const tools = without(template.devDependencies, (name) => name in (existing.dependencies ?? {}));
-  // `npm ci --omit=dev` has to install these, so they leave the project's development dependencies.
+  // `npm ci --omit=dev` has to install these packages, so they are moved out of the project's development dependencies.
   const needed = { ...template.dependencies, grevy };
   const moved = without(existing.devDependencies, (name) => !(name in needed));
   return {
@@ -40,7 +40,9 @@ function without(entries: Entries | undefined, isLeftOut: (name: string, value: 
   return Object.fromEntries(Object.entries(entries ?? {}).filter(([name, value]) => !isLeftOut(name, value)));
 }
 
-/** npm allows only some characters in a name, and no package that depends on its own name. */
+/**
+ * Derives a package name from the folder name. npm restricts the characters, and rejects a package that depends on its own name.
+ */
 function packageNameOf(folderName: string): string {
   const name = folderName
     .toLowerCase()

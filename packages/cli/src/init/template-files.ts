@@ -11,7 +11,7 @@ import type { TemplateName } from './templates.js';
 
 const CONTRACT = 'models/contract.yaml';
 
-/** The texts by their paths in the project. */
+/** Returns the contents of the template's files, by their paths in the project. */
 export async function templateFiles(grevyFolder: string, name: TemplateName): Promise<Map<string, string>> {
   // `grevy example` prints the same process.
   const files = new Map(name === 'order' ? [['models/order.bpmn', ORDER_PROCESS]] : []);
@@ -25,7 +25,7 @@ export async function templateFiles(grevyFolder: string, name: TemplateName): Pr
   return files.set('grevy-types.d.ts', await typesOf(files));
 }
 
-/** The output of `grevy types`, so that an editor knows the names from the start. */
+/** Generates the same file as `grevy types`, so that an editor knows the names from the start. */
 async function typesOf(files: ReadonlyMap<string, string>): Promise<string> {
   const paths = [...files.keys()].filter((path) => /\.(bpmn|dmn|form)$/.test(path)).sort();
   const models = paths.map((path) => ({ path, name: path, content: Buffer.from(files.get(path) ?? '') }));

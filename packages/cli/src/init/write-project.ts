@@ -1,4 +1,4 @@
-/** Writes the files of a new project. It replaces none, and only adds to a `package.json` that is there. */
+/** Writes the files of a new project. It overwrites no file, and only adds entries to an existing `package.json`. */
 import { existsSync } from 'node:fs';
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
@@ -11,7 +11,10 @@ import { templateFiles } from './template-files.js';
 import type { TemplateName } from './templates.js';
 
 const MANIFEST = 'package.json';
-/** A new repository often has these. The project works with any content of theirs. */
+/**
+ * The files that are skipped if they already exist, as they often do in a new repository. The project works with any content in
+ * them.
+ */
 const OPTIONAL = ['README.md', 'AGENTS.md', 'grevy-types.d.ts', '.gitignore', '.gitattributes'];
 
 /**

@@ -6,7 +6,7 @@ import { MANAGEMENT_TIMEOUT_MS, MAX_MANAGEMENT_RESPONSE_BYTES } from '../limits.
 import { CommandFailure, proxyFailure, UsageFailure } from '../terminal/failure.js';
 
 export interface ManagementOptions {
-  /** `host`, `host:port` or a URL. */
+  /** The address of the management port, as `host`, `host:port` or a URL. */
   readonly managementAddress: string;
 }
 
@@ -15,9 +15,10 @@ const ADDRESS_ADVICE =
   'Start a server with "grevy start"; its log shows the management port. Pass it with --management-address.';
 
 /**
- * @param path as in `/actuator/backups`
- * @returns the JSON of the response; undefined when it has no content
- * @throws CommandFailure with the server's reason, or when it does not answer
+ * Sends a request to the management port.
+ * @param path a path such as `/actuator/backups`
+ * @returns the JSON of the response, or undefined if it has no body
+ * @throws CommandFailure if the server rejects the request or does not respond
  */
 export async function managementRequest<Result>(
   { managementAddress }: ManagementOptions,

@@ -7,7 +7,7 @@ import { feelRuntime } from '../feel/feel-runtime.js';
 import { jsonText } from '../feel/json-text.js';
 
 /**
- * @param model undefined for a file that is no valid DMN, of which nothing can be evaluated
+ * @param model is undefined if the file is not valid DMN, and then nothing is evaluated
  * @param variables the text of a JSON object
  */
 export function evaluateDecisions(

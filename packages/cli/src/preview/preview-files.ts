@@ -13,7 +13,7 @@ export class PreviewFiles {
   #found: FoundFiles = { models: [], samples: [], problems: [] };
   #fingerprint: string | undefined;
   #stamps: ReadonlyMap<string, FileStamp> = new Map();
-  /** Both keep the entries of removed files, because some editors remove a file before they write it. */
+  /** `#shown` and `#samples` keep the entries of removed files, because some editors remove a file before they write it. */
   readonly #shown = new Map<string, ShownModel>();
   readonly #samples = new Map<string, string>();
   readonly #poller = new FilePoller(async () => {
@@ -23,7 +23,7 @@ export class PreviewFiles {
 
   constructor(private readonly paths: readonly string[]) {}
 
-  /** Undefined until the files have been read. */
+  /** The current state of the preview, or undefined until the files have been read. */
   get state(): PreviewState | undefined {
     return this.#state;
   }
@@ -38,7 +38,10 @@ export class PreviewFiles {
     return 'changed';
   }
 
-  /** Undefined for a path that is none of the files. No request ever leads to the file system. */
+  /**
+   * Returns the content of a file from memory, so a request never reaches the file system. Returns undefined for an unknown path,
+   * and null if the file cannot be shown.
+   */
   contentOf(path: string): PreviewContent | null | undefined {
     if (!this.#has(path)) return undefined;
     const shown = this.#shown.get(path);
@@ -88,7 +91,7 @@ export class PreviewFiles {
     this.#stamps = stamps;
   }
 
-  /** Of several files that have changed together, the latest counts. */
+  /** Returns the most recently saved file. If several files have changed since the last poll, the latest change wins. */
   #savedOf(files: readonly PreviewFile[], stamps: ReadonlyMap<string, FileStamp>): PreviewState['saved'] {
     let latest = { saved: this.#state?.saved, changedMs: -Infinity };
     for (const { path, kind, stamp } of files) {

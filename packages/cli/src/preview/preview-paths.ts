@@ -9,7 +9,7 @@ import { distinctPaths } from '../check/check-files.js';
 const KINDS: readonly PreviewKind[] = ['form', 'bpmn', 'dmn'];
 
 export interface FoundFiles {
-  /** With RPA scripts, which are checked but not shown. */
+  /** The paths of the models. They include RPA scripts, which are checked but not shown. */
   readonly models: readonly string[];
   readonly samples: readonly string[];
   readonly problems: readonly string[];
@@ -23,7 +23,10 @@ export function samplePathOf(model: string): string {
   return `${model.slice(0, -extname(model).length)}.sample.json`;
 }
 
-/** A folder may be empty or gone for a while, so that is reported and no failure. */
+/**
+ * Finds the files below the paths. A folder may be empty or missing for a while, so that is returned as a problem instead of
+ * thrown.
+ */
 export async function findPreviewFiles(paths: readonly string[]): Promise<FoundFiles> {
   const problems: string[] = [];
   const found: string[] = [];
@@ -56,7 +59,7 @@ export async function findPreviewFiles(paths: readonly string[]): Promise<FoundF
   return { models, samples, problems };
 }
 
-/** Undefined if there is no such file. */
+/** Returns the real path of a file with links resolved, or undefined if the file does not exist. */
 function targetOf(path: string): Promise<string | undefined> {
   return realpath(path).catch(() => undefined);
 }

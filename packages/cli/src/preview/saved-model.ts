@@ -27,7 +27,7 @@ const REFERENCES = new Map([
   ['sequenceFlow', ['sourceRef', 'targetRef']],
   ['boundaryEvent', ['attachedToRef']],
 ]);
-/** How `grevy check` ends a finding that keeps form-js from importing the form. */
+/** The text with which a finding of `grevy check` ends if form-js cannot import the form. */
 const NOT_SHOWN = 'the form cannot be shown.';
 
 /** @param bytes undefined if the file cannot be read */
@@ -68,7 +68,7 @@ export function readSavedModel(
   };
 }
 
-/** The text of a sample file, or why it is no JSON object. */
+/** Returns the text of a sample file, or a finding if that text is not a JSON object. */
 export async function readSample(file: string): Promise<string | PreviewFinding> {
   try {
     const text = decodeText(await readFile(file));
@@ -82,7 +82,7 @@ function unreadable(file: string, error: unknown): PreviewFinding {
   return { severity: 'error', file, message: `The file cannot be read: ${messageOf(error)}.` };
 }
 
-/** Undefined if the text is a JSON object. */
+/** Returns a finding that says why the text is not a JSON object, or undefined if it is one. */
 export function mistakeInObject(file: string, text: string): PreviewFinding | undefined {
   try {
     JSON.parse(text);
@@ -114,7 +114,10 @@ function readForm(path: string, bytes: Uint8Array, findings: readonly PreviewFin
   };
 }
 
-/** A diagram leaves out a flow that leads nowhere, but without a diagram such a flow would rearrange the automatic layout. */
+/**
+ * Returns whether a BPMN file can be drawn. A file without shapes must have no dangling references, because they would rearrange
+ * the automatic layout.
+ */
 function isDrawable(root: XmlElement): boolean {
   if (root.namespace !== BPMN) return false;
   const elements = [...descendantsOf(root)];
@@ -133,7 +136,7 @@ function withExcerpts(findings: readonly PreviewFinding[], text: string): readon
   }));
 }
 
-/** Undefined unless exactly one cell of a rule is written on the line. */
+/** Returns the decision table cell on the given line of the XML, or undefined unless the line has exactly one cell. */
 function cellAt(root: XmlElement, line = 0): PreviewFinding['cell'] {
   const isEntry = ({ localName }: XmlElement) => localName === 'inputEntry' || localName === 'outputEntry';
   const [entry, other] = [...descendantsOf(root)].filter(

@@ -11,7 +11,10 @@ import { formatText } from '../terminal/format-text.js';
 import { runningServerAt } from './rest-server.js';
 import { mayHaveTimers } from './timer-files.js';
 
-/** Beside a gateway on another port than the usual one, the usual port of the REST API may belong to another server. */
+/**
+ * Returns whether the REST address is known. If the gateway is not on its default port, the default REST port may belong to
+ * another server.
+ */
 export function knowsRestAddress(flags: FlagValues, { address }: ClientSettings): boolean {
   const { ZEEBE_REST_ADDRESS, CAMUNDA_REST_ADDRESS } = process.env;
   return (
@@ -20,7 +23,10 @@ export function knowsRestAddress(flags: FlagValues, { address }: ClientSettings)
   );
 }
 
-/** Never fails, because a deployment needs neither the REST API nor a permission to read. */
+/**
+ * Returns warnings about running instances. It never fails, because a deployment needs neither the REST API nor a read
+ * permission.
+ */
 export async function releaseWarnings(
   files: readonly LocalFile[],
   flags: FlagValues,
@@ -60,7 +66,7 @@ async function instanceWarnings(
     const versions = await server.versions();
     hasApi = true;
     if (versions.length === 0) return [];
-    // The analysis takes longer to load than a deployment takes.
+    // The analysis is imported only when needed, because loading it takes longer than a deployment.
     const { formatReleaseFindings, instanceFindings } = await import('./release-report.js');
     return formatReleaseFindings(await instanceFindings(files, versions, server), 'warning');
   } catch (error) {

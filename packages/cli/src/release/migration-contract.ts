@@ -18,9 +18,9 @@ import { CommandFailure } from '../terminal/failure.js';
 type Plan = TargetPlan & { readonly targetProcessDefinitionKey: string };
 
 /**
- * The server's result, with what the contract adds to it.
- * @param file by default, the contract of the project in the current folder
- * @throws CommandFailure if the named file is no contract
+ * Returns the server's result together with the findings that the contract adds.
+ * @param file the contract file; defaults to the contract of the project in the current folder
+ * @throws CommandFailure if the named file is not a contract
  */
 export async function withContractVariables(
   found: MigrationVariables,
@@ -64,7 +64,7 @@ async function checkVariables(
   const openFiles: OpenFiles = new Map();
   const target = new MigrationTarget(bound, plan, openFiles, contract);
   const results: Partial<MigrationVariables>[] = [];
-  // A group of instances does not tell which of them have a caller.
+  // The groups below do not say which instances have a parent, so the instances count as called only if all of them are.
   const isCalled = rows.every((row) => row.parentProcessInstanceKey !== null);
   for (const source of new Set(rows.map((row) => row.processDefinitionKey))) {
     const keys = rows.flatMap((row) => (row.processDefinitionKey === source ? row.processInstanceKey : []));

@@ -1,4 +1,4 @@
-/** What a release breaks for running instances and does to start timers, for `grevy deploy` and `grevy dev`. */
+/** Reports what a deployment breaks for running instances and how it affects start timers, for `grevy deploy` and `grevy dev`. */
 import type { RunningVersion } from '@grevy/api';
 import { commandToSet } from '@grevy/api/migration-words';
 import { shellWord } from '@grevy/api/shell-word';
@@ -50,7 +50,10 @@ export async function instanceFindings(
   return checkRelease(readModels(files, feelRuntime(undefined)), contract, versions, server);
 }
 
-/** Every change of a process with an interval shifts its timer, so that is only a warning. */
+/**
+ * Returns whether a finding fails the dry run. A shifted timer is only a warning, because every change of a process with an
+ * interval shifts it.
+ */
 export function failsDryRun({ kind, accepted }: Finding): boolean {
   return accepted === undefined && kind !== 'start-timer';
 }

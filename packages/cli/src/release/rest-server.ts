@@ -5,7 +5,7 @@ import type { RunningServer } from '@grevy/gateway/model-check/release/running-s
 import { DEFAULT_TENANT_ID } from '@grevy/protocol/enums';
 import { RestFailure, type Method, type RestClient } from '../rest/rest-client.js';
 
-/** @param timeout after it, no further request is sent */
+/** @param timeout once this signal is aborted, no further request is sent */
 export function runningServerAt(
   rest: RestClient,
   tenantId: string = DEFAULT_TENANT_ID,

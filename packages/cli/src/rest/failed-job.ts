@@ -1,4 +1,4 @@
-/** What a worker says about a job that its handler could not do. */
+/** Builds the note that a worker prints after its handler has failed a job. */
 import type { Incident, SearchPage } from '@grevy/api';
 import type { ActivatedJob } from '@grevy/client';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -6,7 +6,7 @@ import { INCIDENT_POLL_MS, INCIDENT_WAIT_MS } from '../limits.js';
 import { CommandFailure } from '../terminal/failure.js';
 import type { RestClient } from './rest-client.js';
 
-/** @param job as it was activated; its failure has been reported */
+/** @param job the job as it was activated, whose failure has already been reported to the server */
 export async function failedJobNote(job: ActivatedJob, rest: RestClient): Promise<string> {
   const triesLeft = job.retries - 1;
   if (triesLeft > 0) return `Job ${job.key} has ${triesLeft} ${triesLeft === 1 ? 'retry' : 'retries'} left`;
@@ -18,7 +18,7 @@ export async function failedJobNote(job: ActivatedJob, rest: RestClient): Promis
   );
 }
 
-/** Undefined if the server does not show it in time, or cannot be asked. */
+/** Polls for the key of the job's incident. Returns undefined if the incident does not appear in time, or if the search fails. */
 async function incidentOf(jobKey: string, rest: RestClient): Promise<string | undefined> {
   const request = { filter: { jobKey, state: 'ACTIVE' } };
   for (let waitedMs = 0; waitedMs < INCIDENT_WAIT_MS; waitedMs += INCIDENT_POLL_MS) {

@@ -4,7 +4,7 @@ import { formatUnchecked } from '@grevy/api/problem-words';
 import type { OutputOptions } from '../terminal/output.js';
 import { type RestClient, RestFailure } from './rest-client.js';
 
-/** A listing goes on without the marks, but says so, unless the server is too old to have the list. */
+/** Returns the server's problems. If they cannot be read, it returns none, and prints a warning for a server error. */
 export async function listedProblems(
   rest: RestClient,
   { json }: OutputOptions,

@@ -1,4 +1,4 @@
-/** Where the API `/v2` is: as the user says, or on the machine of the gateway at the usual port. */
+/** Finds the address of the REST API `/v2`. Unless the user gives one, it is the default REST port on the gateway's host. */
 import { type ClientSettings, RestTransport } from '@grevy/client';
 import { UsageFailure } from '../terminal/failure.js';
 import type { FlagValues } from '../terminal/flag-options.js';
@@ -9,10 +9,10 @@ export interface RestFlags {
 }
 
 /**
- * The flag takes precedence over the address of the client.
- * @param settings of the client of the gateway: both ports take the same credentials
- * @param keepAlive reuses connections, until the transport is closed
- * @throws UsageFailure for what is no address
+ * Creates the REST transport. The flag `--rest-address` takes precedence over the address in the client's settings.
+ * @param settings the settings of the gRPC client, because both ports take the same credentials
+ * @param keepAlive whether to reuse connections until the transport is closed
+ * @throws UsageFailure if the address is invalid
  */
 export function restTransport(flags: FlagValues, settings: ClientSettings, keepAlive = false): RestTransport {
   const restAddress = flags.optionalText('restAddress');
@@ -29,7 +29,7 @@ export function restTransportOf(
   keepAlive = false,
 ): RestTransport {
   const restAddress = flags.restAddress || (settings.restAddress ?? '');
-  // The gateway may have no TLS, and then the settings of its client name no file.
+  // The CA file is read from the flag or variable, because the gRPC client's settings omit it if the gateway has no TLS.
   const caCertificateFile = flags.caCertificateFile || process.env['ZEEBE_CA_CERTIFICATE_PATH'] || undefined;
   const tls = {
     clientCertificateFile: undefined,

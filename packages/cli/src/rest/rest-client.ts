@@ -1,4 +1,4 @@
-/** The API `/v2` of a server, which knows what has happened (docs/reference/rest.md). */
+/** The command line's client for the REST API `/v2` (docs/reference/rest.md). */
 import { inPlainWords } from '@grevy/api/plain-words';
 import {
   GatewayError,
@@ -20,7 +20,10 @@ import { diagnoseOutage, outageBehind, signInOutageAdvice } from '../terminal/ou
 
 export type Method = RestRequest['method'];
 
-/** A server's timers do not keep the process alive, so a command would exit with status 0 while it pauses before a retry. */
+/**
+ * A runtime whose timers keep the process alive. With a server's timers, a command would exit with status 0 while it waits to
+ * retry.
+ */
 const FOREGROUND_RUNTIME: typeof SYSTEM_RUNTIME = {
   ...SYSTEM_RUNTIME,
   after(delayMs, callback) {
@@ -29,7 +32,7 @@ const FOREGROUND_RUNTIME: typeof SYSTEM_RUNTIME = {
   },
 };
 
-/** The server refused a request; `code` is the one that it gives, as in `NOT_FOUND`. */
+/** The server has rejected a request. `code` is the server's error code, such as `NOT_FOUND`. */
 export class RestFailure extends CommandFailure {
   override readonly name = 'RestFailure';
 
@@ -37,7 +40,7 @@ export class RestFailure extends CommandFailure {
     message: string,
     readonly status: number,
     override readonly code: string,
-    /** Only the rejection of a correction has one. */
+    /** The machine-readable reason, which is set only if a correction was rejected. */
     readonly reason?: CorrectionReason,
   ) {
     super(message);
@@ -55,14 +58,14 @@ export class RestClient {
   constructor(private readonly transport: RestTransport) {}
 
   /**
-   * The response to a request; its form is that of the contract, which the caller names. Undefined for an empty one.
-   * @throws RestFailure when the server refuses, CommandFailure when it does not answer
+   * Sends a request and returns the parsed response, or undefined if it is empty. The caller names the response type.
+   * @throws RestFailure if the server rejects the request, CommandFailure if it does not respond
    */
   send<Answer>(method: Method, path: string, body?: unknown): Promise<Answer> {
     return this.sendText(method, path, body === undefined ? undefined : JSON.stringify(body));
   }
 
-  /** The same with JSON that is there as text: parsed numbers would lose digits. */
+  /** Works like `send`, but takes the body as JSON text, so that numbers lose no digits. */
   async sendText<Answer>(method: Method, path: string, body: string | undefined): Promise<Answer> {
     const response = await this.#responseTo({ method, path, body });
     const serverMs = Date.parse(response.date ?? '');
@@ -90,7 +93,7 @@ export class RestClient {
         method: 'POST',
         path,
         timeoutMs: responseTimeoutMs,
-        // The transport reads the body again when it has renewed a token.
+        // The body is a getter, because the transport reads it again after it has renewed a token.
         get body() {
           return JSON.stringify({ ...body, requestTimeout: holdMs() });
         },
@@ -112,8 +115,8 @@ export class RestClient {
   }
 
   /**
-   * A file that the server sends piece by piece. Reading it throws if the response breaks off.
-   * @param contentType tells the file from a page with which a proxy responds
+   * Downloads a file as a stream. Reading the stream throws if the response breaks off.
+   * @param contentType the expected type, which distinguishes the file from a proxy's HTML page
    */
   async download(path: string, body: unknown, contentType: string): Promise<AsyncIterable<Uint8Array>> {
     const request = { method: 'POST', path, body: JSON.stringify(body), isStreamed: true } as const;
@@ -145,7 +148,8 @@ export class RestClient {
 }
 
 /**
- * @param root as in `http://localhost:8080/v2`
+ * Builds the failure for a request that got no response.
+ * @param root the base URL of the API, such as `http://localhost:8080/v2`
  * @param mayHaveChanged whether a request that is not safe to repeat may have reached the server
  */
 export function failureWithoutResponse(
@@ -183,7 +187,7 @@ export function failureOfResponse(root: string, status: number, answer: unknown)
 const ADDRESS_ADVICE =
   'Start a server with "grevy start"; its log shows the address of the REST API. Pass it with --rest-address (or ZEEBE_REST_ADDRESS).';
 
-/** RFC 9457. */
+/** Reads the problem details (RFC 9457) from a response body. */
 function problemOf(answer: unknown): {
   readonly title?: string;
   readonly detail?: string;

@@ -1,16 +1,16 @@
-/** What is said when nobody has seen the result of an instance in time: which one goes on, and what it waits for. */
+/** Explains a timeout of the wait for a result: which instance is still running, and what it waits for. */
 import type { Items, ProcessInstance, SearchPage, WaitState } from '@grevy/api';
 import type { RestClient } from './rest-client.js';
 import { formatReason, waitContextOf } from './wait-state.js';
 import { joinLines } from '../terminal/format-text.js';
 
-/** Dates of the server's answers are whole seconds. */
+/** The `Date` header of the server's responses has a precision of whole seconds. */
 const CLOCK_PRECISION_MS = 1_000;
 
 /**
- * The response to a call that waits for a result has the key; without a response the instance is found by its process and its
- * start.
- * @param process id of the process, or key of one of its versions
+ * Describes the instance whose result has timed out. Its key would have come with the response, so the instance is found by its
+ * process and start time.
+ * @param process the ID of the process, or the key of one of its versions
  * @param startedMs when the call began, by the clock of this machine
  */
 export async function unfinishedInstance(

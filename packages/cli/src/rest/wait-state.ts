@@ -1,4 +1,4 @@
-/** Why a place of an instance waits, in one line for people. */
+/** Formats the reason why an element of an instance waits, as one human-readable line. */
 import type { Items, JobType, ListedProblem, WaitingReason, WaitState } from '@grevy/api';
 import { connectorAdvice } from '@grevy/api/connector-types';
 import { summaryOf } from '@grevy/api/error-messages';
@@ -78,7 +78,7 @@ export function formatReason(
         return `the called process instance ${reason.calledProcessInstanceKey}, which is blocked by an incident; reading it needs the permission ${missingPermission}`;
       if (reason.waitsFor !== undefined) {
         const { place: inner } = reason.waitsFor;
-        // The problems that are known here are those of the caller's process.
+        // The known problems belong to the parent's process, so they are not passed on for the called instance.
         const awaited = formatReason(inner, { jobTypes, problems: [] }, process);
         return `the called process instance ${reason.calledProcessInstanceKey}, which waits at ${inner.elementId} for ${awaited}`;
       }
@@ -139,7 +139,7 @@ function people({
   return candidates.length === 0 ? 'somebody' : candidates.join(' or ');
 }
 
-/** An event that belongs to another element than the one that waits, such as a boundary event. */
+/** Returns ` of TARGET` if the event belongs to another element than the waiting one, as a boundary event does. */
 function of(target: string, waiting: string): string {
   return target === waiting || target === '' ? '' : ` of ${target}`;
 }

@@ -5,7 +5,7 @@ import { GREVY_CLIENT, gatewayOptions, withClient } from '../terminal/gateway-op
 import { restTransport } from './rest-address.js';
 import { RestClient } from './rest-client.js';
 
-/** The client of the gateway is there for what `/v2` lacks; it connects at its first call. */
+/** Calls `use` with a REST client. It also provides a gRPC client for the calls that `/v2` lacks, which connects on first use. */
 export function withRest<T>(
   flags: FlagValues,
   use: (rest: RestClient, client: GrevyClient) => Promise<T>,

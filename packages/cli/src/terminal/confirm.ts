@@ -9,8 +9,9 @@ interface ConfirmOptions {
 }
 
 /**
- * @param advice what to do where nobody can answer
- * @throws UsageFailure where nobody can answer, CommandFailure for a no
+ * Asks a yes-or-no question on the terminal.
+ * @param advice is shown instead if the command is not interactive
+ * @throws UsageFailure if the command is not interactive, CommandFailure if the user declines
  */
 export async function confirm(question: string, isForPeople: boolean, advice: string): Promise<void> {
   if (!isForPeople || !process.stdin.isTTY || !process.stderr.isTTY) {
@@ -25,7 +26,10 @@ export async function confirm(question: string, isForPeople: boolean, advice: st
   }
 }
 
-/** Asks only where a person can answer, because a script that names the command means it. @throws CommandFailure for a no */
+/**
+ * Asks for confirmation only on an interactive terminal, so scripts run without a prompt.
+ * @throws CommandFailure if the user declines
+ */
 export async function confirmOnTerminal(question: string, options: ConfirmOptions): Promise<void> {
   if (asksOnTerminal(options)) await confirm(question, true, '');
 }

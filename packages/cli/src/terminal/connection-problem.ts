@@ -1,11 +1,11 @@
-/** What kept a connection from being made, as far as the transport's description of it tells. */
+/** Identifies the cause of a failed connection from the transport's error description. */
 
-/** Whether the client encrypted, and the gateway does not. */
+/** Returns whether the connection failed because the client uses TLS and the gateway does not. */
 export function lacksEncryption(description: string): boolean {
   return /wrong version number|packet length too long|before secure TLS connection/.test(description);
 }
 
-/** What is wrong with the certificate of the gateway; undefined if nothing is said of it. */
+/** Returns the problem with the gateway's certificate, or undefined if the description mentions none. */
 export function certificateProblem(description: string): string | undefined {
   return /\b(?:unable to verify|self[- ]signed certificate|unable to get|Hostname\/IP does not match|certificate has expired)[^:.]*/.exec(
     description,

@@ -1,4 +1,4 @@
-/** What to do when a server has rejected the credentials, by what its message asks for. */
+/** Returns advice for rejected credentials. The server's message shows whether it wants a password or an OAuth client. */
 export function credentialsAdvice(message: string): string {
   return message.includes('password')
     ? 'Set CAMUNDA_BASIC_AUTH_USERNAME and CAMUNDA_BASIC_AUTH_PASSWORD.'

@@ -2,7 +2,7 @@
 import { parseDuration } from './duration.js';
 import { UsageFailure } from './failure.js';
 
-/** @returns milliseconds */
+/** Parses a duration argument into milliseconds. */
 export function durationArgument(text: string): number {
   try {
     return parseDuration(text);

@@ -1,4 +1,4 @@
-/** Durations as in `300ms`, `50s`, `1m`, `1h30m`: numbers with units, largest first by habit. */
+/** Parses and formats durations such as `300ms`, `50s`, `1m` and `1h30m`. By convention the largest unit comes first. */
 
 const UNIT_MS: Readonly<Record<string, number>> = {
   ns: 1e-6,
@@ -11,12 +11,12 @@ const UNIT_MS: Readonly<Record<string, number>> = {
   h: 3_600_000,
 };
 const PART = /(\d+\.?\d*|\.\d+)([^\d.]*)/y;
-/** Durations count nanoseconds in 64 bits. */
+/** The longest duration, which is the largest signed 64-bit count of nanoseconds. */
 const MAX_MS = Number(2n ** 63n) / 1e6;
 
 /**
- * Milliseconds of a duration, rounded down.
- * @throws SyntaxError that says what is wrong
+ * Parses a duration into milliseconds, rounded down.
+ * @throws SyntaxError with a message that names the mistake
  */
 export function parseDuration(text: string): number {
   const unsigned = text.replace(/^[+-]/, '');

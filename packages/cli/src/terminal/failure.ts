@@ -1,4 +1,4 @@
-/** How a command fails: an error of its own for what it finds wrong, and the text and exit code of any error. */
+/** Defines the errors that commands throw, and maps any error to its message and exit code. */
 import { credentialsAdvice } from './credentials-advice.js';
 import { SearchError } from '@grevy/api/search';
 import type { GatewayError } from '@grevy/client';
@@ -11,11 +11,11 @@ import { outageBehind, signInOutageAdvice } from './outage.js';
 export const ExitCode = { OK: 0, FAILURE: 1, USAGE: 2 } as const;
 export type ExitCode = (typeof ExitCode)[keyof typeof ExitCode];
 
-/** Something did not work; the message says what, and what to do. */
+/** A command has failed. The message says what went wrong and what the user can do. */
 export class CommandFailure extends Error {
   override readonly name: string = 'CommandFailure';
   readonly exitCode: ExitCode = ExitCode.FAILURE;
-  /** The code with which the server refused, as in `NOT_FOUND`. */
+  /** The error code with which the server rejected the request, such as `NOT_FOUND`. */
   readonly code?: string;
 }
 
@@ -45,7 +45,7 @@ export function reportOf(error: unknown): FailureReport {
   return { message: messageOf(error), exitCode: ExitCode.FAILURE };
 }
 
-/** By name, since commands that need no gateway do not load the client. */
+/** Recognizes a `GatewayError` by its name, so that commands without a gateway need not load the client's class. */
 export function isGatewayError(error: unknown): error is GatewayError {
   return error instanceof Error && error.name === 'GatewayError';
 }
@@ -53,7 +53,7 @@ export function isGatewayError(error: unknown): error is GatewayError {
 export const LOST_RESPONSE_ADVICE =
   'If the command changes something, that may have happened all the same. Check before you repeat it.';
 
-/** For a response that `isProxyFailure` recognizes. */
+/** Builds the failure for a response that `isProxyFailure` has recognized. */
 export function proxyFailure(address: string, status: number): CommandFailure {
   return new CommandFailure(
     `The proxy at ${address} got no response from Grevy (status ${status}).\n${LOST_RESPONSE_ADVICE}`,
@@ -68,7 +68,10 @@ const LOST_START_ADVICE =
 const UNREPEATABLE_CALL =
   /^(CreateProcessInstance|ModifyProcessInstance|PublishMessage|BroadcastSignal|EvaluateConditional)/;
 
-/** A gateway that responds with UNAVAILABLE has written nothing, but a connection that breaks has the same code. */
+/**
+ * Returns whether the command may have been applied. A gateway that responds with UNAVAILABLE has written nothing, but a broken
+ * connection has the same code.
+ */
 function isOutcomeUnknown({ code, description, isUnsent }: GatewayError): boolean {
   if (code === 'UNAVAILABLE') return !isUnsent && !/^(Expected to|The (gateway|server) is)/.test(description);
   return !isUnsent && (code === 'DEADLINE_EXCEEDED' || code === 'ABORTED');
@@ -96,13 +99,14 @@ function gatewayText(error: GatewayError): string {
     case 'UNAUTHENTICATED':
       return `Authentication failed: ${description}\n${credentialsAdvice(description)}`;
     default:
-      // Only the rejection of a deployment has several lines. In any other, a line break comes from a user's text.
+      // Only the rejection of a deployment has several lines. In other errors a line break comes from user data, so it is
+      // escaped.
       return `${/^Deploy/.test(error.call) ? inPlainWords(description) : formatText(inPlainWords(description))} (${code})`;
   }
 }
 
 function unavailableText(description: string): string {
-  // Then the gateway has answered, and a key of another cluster, or a mistyped one, may be the cause.
+  // This message comes from a reachable gateway, so the cause may be a mistyped key or a key of another cluster.
   if (description.startsWith('Expected to execute command on partition')) {
     return `${description} (UNAVAILABLE)\nCheck the key; "grevy status" shows the partitions.`;
   }

@@ -4,15 +4,15 @@ import { setTimeout } from 'node:timers/promises';
 import { stopSignal } from './stop-signals.js';
 
 export interface FileStamp {
-  /** Changes when the file is saved. */
+  /** A text that changes whenever the file is saved. */
   readonly text: string;
   readonly changedMs: number;
 }
 
 export interface PolledFiles {
-  /** Changes when a file is saved, added or removed. */
+  /** A text that changes whenever a file is saved, added or removed. */
   readonly fingerprint: string;
-  /** Of the files that exist. */
+  /** The stamps of the files that exist, by path. */
   readonly stamps: ReadonlyMap<string, FileStamp>;
 }
 
@@ -21,10 +21,12 @@ export class FilePoller {
 
   constructor(private readonly findFiles: () => Promise<readonly string[]>) {}
 
-  /** Undefined if the files differ from the previous poll, because one of them may still be half written. */
+  /**
+   * Returns the state of the files, or undefined if it differs from the previous poll, because a file may still be half written.
+   */
   async poll(): Promise<PolledFiles | undefined> {
     const stamps = new Map<string, FileStamp>();
-    // Whoever reads the files will fail for the same reason, and report it.
+    // An error only becomes part of the fingerprint. The code that reads the files will meet the same error and report it.
     const found = await this.findFiles().catch(String);
     for (const path of typeof found === 'string' ? [] : found) {
       const state = await stat(path).catch(() => undefined);

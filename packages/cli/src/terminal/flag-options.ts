@@ -1,4 +1,4 @@
-/** Flags on commander's commands, and their values. */
+/** Registers flags as commander options, and reads their values. */
 import { Option, type Command } from 'commander';
 import { durationText } from './duration.js';
 import { BareOption, spellingIn } from './flag-spelling.js';
@@ -9,7 +9,7 @@ export class FlagFailure extends Error {
   override readonly name = 'FlagFailure';
 }
 
-/** @param group heading of the help text below which they stand */
+/** @param group the heading under which the help lists these flags */
 export function addFlags(command: Command, flags: readonly Flag[], group?: string): void {
   for (const flag of flags) {
     const option = optionOf({ ...flag, name: spellingIn(command, flag.name) });
@@ -23,11 +23,11 @@ function optionOf(flag: Flag): Option {
     flag.bare === undefined
       ? new Option(`${short}--${flag.name} <${flag.type}>`, flag.description)
       : new BareOption(`${short}--${flag.name} [${flag.type}]`, flag.description, flag.bare);
-  // Commander takes the first part of names such as `no-descriptions` for the opposite of another flag.
+  // Commander would treat a name such as `no-descriptions` as the negation of another flag.
   option.negate = false;
   option.argParser((text: string, previous: unknown): FlagValue => {
     const value = flagValueOf(flag, text);
-    // A list may be given in parts.
+    // A list flag may be repeated, and its values are then concatenated.
     return Array.isArray(value) && Array.isArray(previous)
       ? [...previous.map(String), ...value.map(String)]
       : value;
@@ -59,7 +59,10 @@ export function flagValueOf(flag: Flag, text: string): FlagValue {
 export class FlagValues {
   private constructor(private readonly values: ReadonlyMap<string, unknown>) {}
 
-  /** Those of the command and of all above it; what was given wins over defaults, then the command over the others. */
+  /**
+   * Collects the flag values of the command and its ancestors. Given values override defaults, and otherwise the innermost
+   * command wins.
+   */
   static of(command: Command): FlagValues {
     const defaults = new Map<string, unknown>();
     const given = new Map<string, unknown>();
@@ -76,7 +79,7 @@ export class FlagValues {
     return this.values.has(name);
   }
 
-  /** '' if it was not given and has no default. */
+  /** Returns the flag's text, or '' if the flag was not given and has no default. */
   text(name: string): string {
     return this.optionalText(name) ?? '';
   }
@@ -86,7 +89,7 @@ export class FlagValues {
     return typeof value === 'string' ? value : undefined;
   }
 
-  /** 0 if it was not given and has no default. Durations are in ms. */
+  /** Returns the flag's number, or 0 if the flag was not given and has no default. Durations are in ms. */
   number(name: string): number {
     const value = this.values.get(name);
     return typeof value === 'number' ? value : 0;
@@ -96,7 +99,7 @@ export class FlagValues {
     return this.values.get(name) === true;
   }
 
-  /** Undefined if it was not given and has no default. */
+  /** Returns the flag's value, or undefined if the flag was not given and has no default. */
   optionalBoolean(name: string): boolean | undefined {
     const value = this.values.get(name);
     return typeof value === 'boolean' ? value : undefined;

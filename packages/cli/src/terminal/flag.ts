@@ -1,4 +1,4 @@
-/** Flags of commands: what they are called, and how the text behind one becomes its value. */
+/** Defines the flags of commands, and parses the text of a flag into its value. */
 import { parseDuration } from './duration.js';
 
 /** Names of types as help texts show them; `strings` are separated by commas. */
@@ -12,9 +12,9 @@ export interface Flag {
   readonly short?: string;
   readonly type: FlagType;
   readonly description: string;
-  /** Milliseconds for a duration. */
+  /** The default value. A duration is given in milliseconds. */
   readonly default?: FlagValue;
-  /** What the flag means without a value. Such a flag takes a value only as `--flag=value`. */
+  /** The value that the flag has if it is given without one. Such a flag accepts a value only as `--flag=value`. */
   readonly bare?: string;
   readonly hidden?: boolean;
 }
@@ -43,14 +43,14 @@ export function parseFlagValue(type: FlagType, text: string): FlagValue {
   }
 }
 
-/** Separated by commas; one that has commas itself stands in quotes. */
+/** Splits a comma-separated list. An item that contains a comma must be in double quotes. */
 function items(text: string): readonly string[] {
   return [...text.matchAll(/\s*(?:"((?:[^"]|"")*)"|([^,]+))/g)]
     .map(([, quoted, plain = '']) => quoted?.replaceAll('""', '"') ?? plain.trim())
     .filter((item) => item !== '');
 }
 
-/** Decimal, or with a prefix: `0x`, `0o`, `0b`, `0` for octal; `_` may stand between digits. */
+/** Matches a decimal integer, or one with the prefix `0x`, `0o`, `0b` or `0` (octal). Digits may be separated by `_`. */
 const INTEGER = /^[+-]?(?:0[xX](?:_?[\da-fA-F])+|0[bB](?:_?[01])+|0[oO]?(?:_?[0-7])+|0|[1-9](?:_?\d)*)$/;
 
 function parseInteger(text: string, [least, most]: readonly [bigint, bigint]): number {
@@ -77,7 +77,7 @@ function parseBoolean(text: string): boolean {
   throw unparsable('ParseBool', text, 'invalid syntax');
 }
 
-/** The texts are those of the tool that `zbctl` stands in for. */
+/** Builds a parse error with the same wording as the original zbctl. */
 export function unparsable(parser: string, text: string, reason: string): SyntaxError {
   return new SyntaxError(`strconv.${parser}: parsing ${JSON.stringify(text)}: ${reason}`);
 }

@@ -1,7 +1,7 @@
 /** Dates as people read them, in the time zone of this machine. */
 import { knownDate } from '@grevy/api/unknown-date';
 
-/** As in `2026-12-24 18:00:05`; '' for none. */
+/** Formats a date like `2026-12-24 18:00:05`, and returns '' for null. */
 export function formatDate(date: string | null): string {
   if (date === null) return '';
   if (knownDate(date) === null) return 'unknown';

@@ -1,17 +1,17 @@
 /**
- * Text of users on a terminal: what would move the cursor, change colours or turn the direction of writing is shown as
- * an escape, as JSON has them. Joiners stay, since emoji and some scripts need them.
+ * Makes user data safe for a terminal. Characters that move the cursor, change colours or reverse the writing direction are shown
+ * as JSON escapes. Joiners are kept, because emoji and some scripts need them.
  */
 
 const CONTROLS =
   /[\u0000-\u001f\u007f-\u009f\u00ad\u061c\u200b\u200e\u200f\u2028-\u202e\u2060-\u206f\ufeff\ufff9-\ufffb]/g;
 
-/** Text within a line: line breaks are escaped, too. */
+/** Escapes text that must stay on one line, including its line breaks. */
 export function formatText(text: string): string {
   return text.replace(CONTROLS, escaped);
 }
 
-/** Joins lines that contain text of users, which must not begin a line of its own. */
+/** Escapes and joins lines that contain user data, so that the data cannot begin a line of its own. */
 export function joinLines(lines: readonly string[]): string {
   return lines.map(formatText).join('\n');
 }
@@ -21,7 +21,7 @@ export function formatName(name: string): string {
   return formatText(name.replace(/\s+/g, (space) => (/[\n\r\u2028\u2029]/.test(space) ? ' ' : space)));
 }
 
-/** Text of several lines, which stay lines; also JSON, which means the same with the escapes. */
+/** Escapes multi-line text and keeps its line breaks. It also suits JSON, whose meaning the escapes do not change. */
 export function formatLines(text: string): string {
   return text
     .replaceAll('\r\n', '\n')

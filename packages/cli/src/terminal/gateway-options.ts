@@ -86,7 +86,7 @@ export const GATEWAY_FLAGS: readonly Flag[] = [
   },
 ];
 
-/** How to reach the gateway, as far as the user says. */
+/** The connection options for the gateway that the user has given. */
 export interface GatewayOptions {
   readonly address: string | undefined;
   readonly host: string | undefined;
@@ -99,7 +99,7 @@ export interface GatewayOptions {
   readonly requestTimeoutMs: number;
 }
 
-/** What the flags say. */
+/** Reads the connection options from the flags. */
 export function gatewayOptions(flags: FlagValues): GatewayOptions {
   return {
     address: flags.optionalText('address'),
@@ -121,14 +121,14 @@ export function gatewayOptions(flags: FlagValues): GatewayOptions {
   };
 }
 
-/** How a command line tool connects where its user says nothing. */
+/** The behaviour of a command-line program where the user has given no option. */
 export interface ClientDefaults {
   readonly userAgent: string;
-  /** Whether gateways on this machine are spoken to without encryption; all others never are. */
+  /** Whether connections to a gateway on this machine are unencrypted by default. Other connections always default to TLS. */
   readonly trustsLoopback: boolean;
-  /** Whether people at a terminal see the progress of what takes long. */
+  /** Whether long operations show their progress on a terminal. */
   readonly showsProgress: boolean;
-  /** Whether workers say what a failed job means, which the API `/v2` knows. */
+  /** Whether workers explain the consequences of a failed job, which they look up in the REST API. */
   readonly explainsFailedJobs: boolean;
   /** Whether a command refuses to use another server than its flags name. */
   readonly checksAddresses: boolean;
@@ -146,8 +146,8 @@ export const GREVY_CLIENT: ClientDefaults = {
 };
 
 /**
- * Calls `use` with a client, and closes the client whatever happens.
- * @param protocol over which the command does its work
+ * Calls `use` with a client, and always closes the client afterwards.
+ * @param protocol the protocol that the command uses
  * @throws UsageFailure if that protocol may lead to another server than the flags name
  */
 export async function withClient<T>(
@@ -156,11 +156,11 @@ export async function withClient<T>(
   use: (client: GrevyClient) => Promise<T>,
   protocol: Protocol = 'gRPC',
 ): Promise<T> {
-  // Loaded here, since commands that need no gateway start much faster without it.
+  // The client is imported here, because commands that need no gateway start much faster without it.
   const { GrevyClient } = await import('@grevy/client');
   const client = new GrevyClient({
     ...clientOptionsOf(options, defaults),
-    // A person at a terminal sees the failure at once, and decides.
+    // Calls are not retried, so that the user sees a failure at once and decides what to do.
     retry: false,
   });
   try {
@@ -192,7 +192,7 @@ export function clientOptionsOf(
   };
 }
 
-/** Undefined leaves the choice to the client. */
+/** Returns whether to use TLS, or undefined to leave that choice to the client. */
 function tlsOf(
   isInsecure: boolean | undefined,
   caCertificateFile: string | undefined,
@@ -200,7 +200,7 @@ function tlsOf(
 ): boolean | undefined {
   if (isInsecure !== undefined) return !isInsecure;
   const isInsecureByVariable = process.env['ZEEBE_INSECURE_CONNECTION'] === 'true';
-  // Who names certificates wants encryption, on this machine too.
+  // A user who names a CA certificate wants TLS, even for a gateway on this machine.
   if (trustsLoopback) return caCertificateFile === undefined || isInsecureByVariable ? undefined : true;
   return !isInsecureByVariable;
 }

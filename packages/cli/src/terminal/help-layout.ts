@@ -6,12 +6,12 @@ import { GATEWAY_FLAGS, REST_ADDRESS_FLAG } from './gateway-options.js';
 /** The heading of these flags in the help. */
 export const CONNECTION = 'Connection:';
 
-/** For commands that only talk to the gateway. */
+/** Adds the connection flags of a command that uses only the gRPC gateway. */
 export function addGatewayFlags(command: Command): void {
   addFlags(command, GATEWAY_FLAGS, CONNECTION);
 }
 
-/** For commands that also need the API `/v2`. */
+/** Adds the connection flags of a command that also uses the REST API. */
 export function addServerFlags(command: Command): void {
   addFlags(command, [REST_ADDRESS_FLAG, ...GATEWAY_FLAGS], CONNECTION);
 }

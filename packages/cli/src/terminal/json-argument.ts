@@ -11,13 +11,13 @@ import { jsonMistake } from './json-mistake.js';
 import { type Server, wouldStorePlaceholder } from './placeholder.js';
 
 /**
- * The object of an argument as canonical JSON text, so integers keep all their digits.
- * @param option for the error, as in `--variables`
- * @throws UsageFailure if it cannot be read or is no JSON object
+ * Returns the argument's object as canonical JSON text, so integers keep all their digits.
+ * @param option the option's name for error messages, such as `--variables`
+ * @throws UsageFailure if the argument cannot be read or is not a JSON object
  */
 export async function jsonObjectArgument(argument: string, option: string): Promise<JsonDocument> {
   const text = await textOfArgument(argument, option);
-  // The protocol takes no text for no variables; here it is a program that printed nothing into a pipe, or an empty file.
+  // The protocol treats empty text as no variables, but here it means an empty pipe or file, which is a mistake.
   if (text.trim() === '') throw new UsageFailure(`${option} needs a JSON object, but got nothing`);
   const parsed = parseDocument(text);
   if (parsed.ok) {
@@ -30,7 +30,7 @@ export async function jsonObjectArgument(argument: string, option: string): Prom
   );
 }
 
-/** `--variables` of a command that stores them as they are. */
+/** Reads `--variables` for a command that stores the variables unchanged. */
 export async function variablesArgument(argument = '{}', server?: Server): Promise<JsonDocument> {
   const variables = await jsonObjectArgument(argument, '--variables');
   await rejectPlaceholder(variables, server);
@@ -52,7 +52,10 @@ function adviceFor(argument: string, option: string): string {
   return '';
 }
 
-/** The protocol passes over what follows the first value, as the reference does; in a file that would be lost data. */
+/**
+ * Rejects text after the first JSON value. The protocol ignores such text, as Zeebe does, which would silently lose data from a
+ * file.
+ */
 function refuseSecondValue(text: string, option: string): void {
   const first = canonicalJson(text);
   const end = first.kind === 'value' ? first.end : text.length;
@@ -64,7 +67,10 @@ function refuseSecondValue(text: string, option: string): void {
   );
 }
 
-/** @param message of the protocol, in the words of the reference */
+/**
+ * Describes the mistake in a JSON text.
+ * @param message the protocol's error message, which has Zeebe's wording
+ */
 function problemIn(text: string, message: string): string {
   const read = canonicalJson(text);
   if (read.kind !== 'malformed') return `${shown(text)}: ${message}`;

@@ -7,7 +7,10 @@ import { UsageFailure } from './failure.js';
 /** A line with its number from 1. */
 interface JsonLine {
   readonly number: number;
-  /** @throws UndecodableText */
+  /**
+   * Decodes the line.
+   * @throws UndecodableText if its bytes are not valid in the encoding
+   */
   readonly text: () => string;
 }
 
@@ -17,10 +20,10 @@ const LINE_FEEDS: Readonly<Record<TextEncoding, Buffer>> = {
   'utf-16be': Buffer.from([0, 0x0a]),
 };
 
-/** The lines of a stream, each as soon as it is there. */
+/** Yields each line of a stream as soon as it is complete. */
 export async function* linesOf(stream: AsyncIterable<Uint8Array | string>): AsyncGenerator<JsonLine> {
   let encoding: TextEncoding | undefined;
-  /** The line that has not ended. */
+  /** The bytes of the current, incomplete line. */
   const pending = new ByteAccumulator();
   let number = 0;
   for await (const chunk of stream) {
@@ -51,7 +54,10 @@ function lineOf(number: number, bytes: Uint8Array, encoding: TextEncoding): Json
   return { number, text: () => decodeText(bytes, encoding) };
 }
 
-/** Offset behind the first line feed; 0 if there is none. In UTF-16 its two bytes may also be halves of two characters. */
+/**
+ * Returns the offset after the first line feed, or 0 if there is none. In UTF-16, the same two bytes may also be halves of two
+ * adjacent characters.
+ */
 function endOfLine(bytes: Buffer, encoding: TextEncoding): number {
   const lineFeed = LINE_FEEDS[encoding];
   let at = bytes.indexOf(lineFeed);
@@ -60,9 +66,9 @@ function endOfLine(bytes: Buffer, encoding: TextEncoding): number {
 }
 
 /**
- * Answers every line of standard input with a line on standard output, in the same order. A line that is no request
- * gets `{"failure": …}`.
- * @returns whether every line was a request
+ * Writes one response line to standard output for each line of standard input, in order. An invalid request gets `{"failure":
+ * …}`.
+ * @returns whether every line was a valid request
  */
 export async function answerLines(answer: (line: string) => unknown): Promise<boolean> {
   let allUnderstood = true;

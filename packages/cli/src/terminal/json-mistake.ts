@@ -1,7 +1,10 @@
-/** What people get wrong in JSON that they type or paste: the place as they see it, and the cause where it is a usual one. */
+/** Locates the mistake in JSON that a user has typed or pasted, and names its cause if it is a common one. */
 import { invisibleCharacter } from '@grevy/configuration/invisible-character';
 
-/** What stands before the place, blanks left out; what stands there; and what is wrong then. */
+/**
+ * The common mistakes. Each entry has a pattern for the trimmed text before the error, a pattern for the text at the error, and a
+ * message.
+ */
 const CAUSES: readonly (readonly [before: RegExp, there: RegExp, cause: string])[] = [
   [/,$/, /^[}\]]/, 'a value is missing after the comma'],
   [/\d,$/, /^\d/, 'the comma separates entries; decimals have a point'],
@@ -19,12 +22,12 @@ const CAUSES: readonly (readonly [before: RegExp, there: RegExp, cause: string])
 export interface JsonMistake {
   readonly line: number;
   readonly column: number;
-  /** All of the line, as it is written. */
+  /** The whole line that contains the mistake. */
   readonly text: string;
   readonly cause: string | undefined;
 }
 
-/** @param offset where a reader saw the mistake */
+/** @param offset the position at which the parser detected the mistake */
 export function jsonMistake(text: string, offset: number): JsonMistake {
   const place = beginningOf(text, offset);
   const lines = text.slice(0, place).split(/\r\n|\r|\n/);
@@ -45,7 +48,10 @@ function causeOf(before: string, there: string): string | undefined {
   return CAUSES.find(([isBefore, isThere]) => isBefore.test(before) && isThere.test(there))?.[2];
 }
 
-/** Readers see a wrong word at its end, or one character later; people look at its beginning. */
+/**
+ * Moves the offset to the start of the wrong word. Parsers report such a word at or after its end, but people look at its
+ * beginning.
+ */
 function beginningOf(text: string, offset: number): number {
   const before = text.slice(0, offset);
   const [word = ''] = /(?<=[\s:,[{])[-+]?\p{L}[\p{L}\p{N}_]*[^\p{L}\p{N}_"']?$/u.exec(before) ?? [];

@@ -1,4 +1,4 @@
-/** Keys as arguments. They stay text, so none loses digits. */
+/** Parses keys in arguments. Keys are kept as strings, so that they lose no digits. */
 import { isInt64, keyInText } from '@grevy/api/search';
 import { UsageFailure } from './failure.js';
 
@@ -8,7 +8,7 @@ export function isInteger(text: string): boolean {
   return /^[+-]?\d+$/.test(text);
 }
 
-/** The keys of arguments that have nothing but keys, separated by commas or spaces. Empty for any other arguments. */
+/** Returns the keys if the arguments consist only of keys, separated by commas or spaces. Otherwise it returns an empty list. */
 export function keysIn(words: readonly string[]): readonly string[] {
   const parts = words.flatMap((word) => word.match(/[^\s,]+/g) ?? ['']);
   const isReadOut = words.some((word) => /\d\s+\d/.test(word) && keyInText(word) !== undefined);

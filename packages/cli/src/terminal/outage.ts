@@ -4,10 +4,15 @@ import { formatOutage, NO_BROKER_CAUSES, outageOf } from '@grevy/protocol/outage
 
 const LOG_ADVICE = "The gateway's log says more.";
 
-/** The errors stay what they are, because commands decide by their codes whether to retry. */
+/**
+ * The diagnosed outage of each error. It is kept outside the errors, because commands decide by an error's code whether to retry.
+ */
 const outagesOfErrors = new WeakMap<GatewayError, string>();
 
-/** Returns no sentence for a healthy cluster. The topology may come from gRPC or from REST, which writes its states in lower case. */
+/**
+ * Describes an outage in sentences, and returns none for a healthy cluster. The topology may come from gRPC, or from REST with
+ * lower-case states.
+ */
 export function outageSentences(topology: TopologyResponse): readonly string[] {
   const { brokers, clusterSize, downBrokerIds = [] } = topology;
   if (brokers.length === 0)
@@ -31,7 +36,7 @@ export async function diagnoseOutage(
     if (topology.brokers.length === 0 || unavailablePartitionsOf(topology).length > 0)
       outagesOfErrors.set(error, outageSentences(topology).join(' '));
   } catch {
-    // The user needs the error of the command, and not that of the diagnosis.
+    // A failed diagnosis is ignored, because the user needs the command's own error.
   }
 }
 
@@ -40,7 +45,10 @@ export function outageBehind(error: GatewayError): string | undefined {
   return outagesOfErrors.get(error);
 }
 
-/** A gateway that cannot sign anybody in does not show its topology either, so only its rejection tells of the outage. */
+/**
+ * Returns advice if a rejected sign-in indicates an outage. Such a gateway does not return its topology either, so the rejection
+ * is the only evidence.
+ */
 export function signInOutageAdvice(rejection: string): string | undefined {
   if (!/permissions from partition 1 |because partition 1 does not respond/.test(rejection)) return undefined;
   return `Partition 1 has no healthy leader, or the gateway reaches no broker because ${NO_BROKER_CAUSES}. ${LOG_ADVICE}`;

@@ -7,7 +7,7 @@ export interface OutputOptions {
   readonly json?: boolean;
 }
 
-/** Prints a result in the form that was asked for. Text of users in it cannot do anything to the terminal. */
+/** Prints a result as text or as JSON. User data in it is escaped, so it cannot control the terminal. */
 export function printResult(options: OutputOptions, text: string, json: unknown): void {
   process.stdout.write(formatLines(options.json === true ? prettyJson(json) : `${text}\n`));
 }
@@ -15,7 +15,7 @@ export function printResult(options: OutputOptions, text: string, json: unknown)
 /** Prints a failure to the error output, in the form that was asked for. */
 export function printFailure(options: OutputOptions, report: FailureReport): void {
   const { code } = report;
-  // What a server has rejected is in plain words already.
+  // A rejection by the server has already been reworded, so only other messages are.
   const message = code === undefined ? inPlainWords(report.message) : report.message;
   const json = { error: { message, ...(code === undefined ? {} : { code }) } };
   process.stderr.write(
@@ -25,7 +25,7 @@ export function printFailure(options: OutputOptions, report: FailureReport): voi
 
 const USUAL_WIDTH = 80;
 
-/** Characters that fit in a line; any number where the output is no terminal. */
+/** Returns the number of characters that fit on a line. There is no limit if the output is not a terminal. */
 export function lineWidth(): number {
   const { isTTY, columns } = process.stdout;
   if (!isTTY) return Infinity;

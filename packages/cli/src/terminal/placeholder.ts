@@ -7,7 +7,10 @@ import type { RestClient } from '../rest/rest-client.js';
 /** The connection over which a command does its work. */
 export type Server = Pick<GrevyClient, 'topology'> | Pick<RestClient, 'send'>;
 
-/** The server is asked only if the variables have the word. Where it cannot say whether it has masks, only a whole value counts. */
+/**
+ * Returns whether the variables contain the placeholder of a masked value. The server is queried only if the text may contain
+ * one. If the server cannot say whether it has masks, only a whole value counts.
+ */
 export async function wouldStorePlaceholder(variables: string, server: Server | undefined): Promise<boolean> {
   if (!mayHaveHiddenPart(variables)) return false;
   return (server && (await hasMasks(server))) ?? hasPlaceholder(variables);
@@ -16,6 +19,6 @@ export async function wouldStorePlaceholder(variables: string, server: Server | 
 async function hasMasks(server: Server): Promise<boolean | undefined> {
   const answer: Promise<{ readonly hasMasks?: boolean | undefined }> =
     'topology' in server ? server.topology() : server.send<ServerHealth>('GET', '/grevy/health');
-  // The command itself reports a server that cannot be reached.
+  // An error is ignored here, because the command itself reports an unreachable server.
   return (await answer.catch(() => undefined))?.hasMasks;
 }

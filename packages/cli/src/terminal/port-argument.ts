@@ -2,8 +2,9 @@
 import { UsageFailure } from './failure.js';
 
 /**
+ * Parses the value of a port flag.
  * @returns undefined if the flag is not given
- * @throws UsageFailure
+ * @throws UsageFailure if the value is not a port number
  */
 export function portArgument(flag: string, text: string | undefined): number | undefined {
   if (text === undefined) return undefined;

@@ -1,7 +1,7 @@
 /**
- * One line of progress for a person: at the bottom of a terminal, on standard error by default, gone when the work is done.
+ * Shows one line of progress at the bottom of a terminal, on standard error by default, and removes it when the work is done.
  *
- * Invariant: nothing is written where there is no terminal, so that no program ever reads it.
+ * Invariant: nothing is written unless the stream is a terminal, so no program ever reads the line.
  */
 import type { WriteStream } from 'node:tty';
 import { formatText } from './format-text.js';
@@ -13,7 +13,7 @@ export class ProgressLine {
   #text: string | undefined;
   readonly #terminal: WriteStream | undefined;
 
-  /** @param isWanted false for output that programs read */
+  /** @param isWanted whether to show progress; it is false if a program reads the output */
   constructor(isWanted: boolean, stream: WriteStream = process.stderr) {
     this.#terminal = isWanted && stream.isTTY ? stream : undefined;
   }
@@ -21,7 +21,7 @@ export class ProgressLine {
   show(text: string): void {
     if (this.#terminal === undefined || text === this.#text) return;
     this.#text = text;
-    // A longer one would wrap, and only its last line could be cleared. Some terminals do not know their width.
+    // The text is truncated, because a wrapped line could not be cleared completely. Some terminals report no width.
     const width = this.#terminal.columns > 0 ? this.#terminal.columns : USUAL_WIDTH;
     this.#terminal.write(`${CLEAR_LINE}${formatText(text).slice(0, width - 1)}`);
   }
@@ -32,7 +32,7 @@ export class ProgressLine {
     this.#terminal.write(CLEAR_LINE);
   }
 
-  /** Lets something else write lines; the progress is below them afterwards. */
+  /** Lets the caller write lines, and then redraws the progress below them. */
   interrupted(write: () => void): void {
     const text = this.#text;
     this.clear();
@@ -40,7 +40,7 @@ export class ProgressLine {
     if (text !== undefined) this.show(text);
   }
 
-  /** Shows how many seconds the work takes, until it ends in whatever way. */
+  /** Shows the elapsed seconds until the work resolves or rejects. */
   async during<T>(text: string, work: Promise<T>): Promise<T> {
     if (this.#terminal === undefined) return work;
     const startedMs = performance.now();

@@ -5,7 +5,7 @@ const DATA = '<script type="application/json" id="report">';
 
 export async function reportPage(name: 'coverage' | 'shadow-run', report: unknown): Promise<string> {
   const page = await readFile(new URL(`./${name}.html`, import.meta.url), 'utf8');
-  // The page shows texts of models as text; here they must not end the script that holds them.
+  // Escape `<`, so that text from a model cannot close the script element that contains the data.
   const data = JSON.stringify(report).replaceAll('<', '\\u003c');
   return page.replace(DATA, () => DATA + data);
 }

@@ -19,8 +19,8 @@ type Identity = Pick<TopologyResponse, 'brokers' | 'clusterId' | 'installationId
 const UNCHANGED = 'Nothing was changed.';
 
 /**
- * Asks both addresses for their topology if the flags name only the protocol that the command does not use.
- * @throws UsageFailure unless the command would evidently reach the named server
+ * Compares the topologies of the gRPC and REST addresses if the flags name only the protocol that the command does not use.
+ * @throws UsageFailure unless both evidently lead to the same server
  */
 export async function checkSameServer(
   flags: AddressFlags,
@@ -74,7 +74,10 @@ async function checkNotOverridden({ address, host, port }: AddressFlags, resolve
   );
 }
 
-/** Without a variable, the REST address is derived from the named host. */
+/**
+ * Returns whether the gateway is on its default port and no variable sets the REST address, which is then derived from the
+ * gateway's host.
+ */
 function hasDefaultPorts(address: string): boolean {
   const { ZEEBE_REST_ADDRESS, CAMUNDA_REST_ADDRESS } = process.env;
   return !ZEEBE_REST_ADDRESS && !CAMUNDA_REST_ADDRESS && address.endsWith(':26500');
@@ -103,7 +106,10 @@ async function restIdentity(
   return { ...topology, brokers: topology.brokers, installationId };
 }
 
-/** A server of 1.4 or older reports no installation ID. A gateway lists only the brokers that it can reach. */
+/**
+ * Returns whether two topologies describe the same server. It tolerates missing data: servers up to 1.4 report no installation
+ * ID, and a gateway lists only reachable brokers.
+ */
 function isSame(one: Identity, other: Identity): boolean {
   const matches = one.brokers.flatMap(({ nodeId, host, port }) =>
     other.brokers.flatMap((each) => (each.nodeId === nodeId ? each.host === host && each.port === port : [])),

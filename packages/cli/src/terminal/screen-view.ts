@@ -1,4 +1,4 @@
-/** What changes in place on a terminal; elsewhere each change is printed below the last one. */
+/** Shows a view that is redrawn in place on a terminal. On other outputs, each change is printed below the previous one. */
 import { lineWidth } from './output.js';
 import { cutToWidth } from './table.js';
 
@@ -12,7 +12,7 @@ export class ScreenView {
       process.stdout.write(`${text}\n`);
       return;
     }
-    // More lines than the terminal has would scroll away, and leave copies behind.
+    // The view is cut to the terminal's height, because further lines would scroll away and leave stale copies.
     const lines = text.split('\n').slice(0, Math.max(1, process.stdout.rows - 1));
     process.stdout.write(
       `${HOME_AND_CLEAR}${lines.map((line) => cutToWidth(line, lineWidth())).join('\n')}\n`,

@@ -8,8 +8,8 @@ const STOP_SIGNALS: readonly NodeJS.Signals[] =
   process.platform === 'win32' ? ['SIGINT', 'SIGBREAK', 'SIGHUP'] : ['SIGINT', 'SIGTERM'];
 
 /**
- * Resolves at the first signal; from then on a second one exits.
- * @param hurry is called before the process exits at the second one
+ * Resolves at the first stop signal. A second signal exits the process.
+ * @param hurry is called just before that exit
  */
 export function stopSignal(hurry: () => void): Promise<NodeJS.Signals> {
   return new Promise((resolve) => {
@@ -27,8 +27,8 @@ export function stopSignal(hurry: () => void): Promise<NodeJS.Signals> {
 }
 
 /**
- * For work that may be killed at any point, but has a child process to stop first. A signal aborts `stopped`, and the process exits
- * as soon as the work has settled, with the exit code that a shell reports for that signal.
+ * Runs work that may be killed at any point, but has a child process to stop first. A signal aborts `stopped`, and the process
+ * exits as soon as the work has settled, with the exit code that a shell reports for that signal.
  */
 export async function deferStopSignals(work: (stopped: AbortSignal) => Promise<void>): Promise<void> {
   const stop = new AbortController();

@@ -10,15 +10,15 @@ import { formatText } from './format-text.js';
 export interface Column<Row> {
   readonly title: string;
   readonly cell: (row: Row) => string;
-  /** Whether long cells may be cut to fit the terminal. Keys must not: people copy them. */
+  /** Whether long cells may be truncated to fit the terminal. Keys must not be truncated, because people copy them. */
   readonly canBeCut?: boolean;
 }
 
 const GAP = '  ';
 
 /**
- * Lines with a header; columns without any text are left out.
- * @param width of the terminal in characters; Infinity for output that goes elsewhere, where nothing is cut
+ * Formats a table with a header, and omits empty columns.
+ * @param width the terminal's width in characters, or Infinity if the output is not a terminal and nothing is truncated
  */
 export function tableText<Row>(columns: readonly Column<Row>[], rows: readonly Row[], width: number): string {
   const filled = columns
@@ -44,7 +44,7 @@ export function tableText<Row>(columns: readonly Column<Row>[], rows: readonly R
     .join('\n');
 }
 
-/** Takes from the widest column that can be cut, until all fit or none can give more. */
+/** Narrows the widest column that may be truncated, until the table fits or no column can shrink further. */
 function fittingWidths(
   columns: readonly { readonly width: number; readonly canBeCut: boolean }[],
   available: number,
@@ -68,7 +68,7 @@ function padded(cell: string, width: number): string {
   return cut + ' '.repeat(Math.max(0, width - stringWidth(cut)));
 }
 
-/** Made when a text is first cut: its tables take megabytes, also in a server. */
+/** The segmenter is created on first use, because its tables take megabytes, which a server would pay for too. */
 let characters: Intl.Segmenter | undefined;
 
 /** The text, or its beginning with an ellipsis. Characters of several code points stay whole. */

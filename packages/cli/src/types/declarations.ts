@@ -81,7 +81,7 @@ export function formatDeclarations(types: ModelTypes): string {
     .replaceAll(' \n', '\n');
 }
 
-/** @param open the entry of every other name, which is added if a name is an expression */
+/** @param open the members of an index signature for all other names, which is added if a name in the models is an expression */
 function formatInterface<Entry>(
   title: string,
   entries: ByName<Entry>,
@@ -134,7 +134,7 @@ function formatKey(name: string): string {
   return /^[a-z_$][\w$]*$/i.test(name) ? name : quote(name);
 }
 
-/** All text of the models goes through here. Line separators and invisible characters are escaped, which JSON leaves as they are. */
+/** Quotes a text from the models. Unlike plain JSON, it also escapes line separators and invisible characters. */
 function quote(text: string): string {
   return JSON.stringify(text).replace(
     /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu,

@@ -3,14 +3,14 @@ import { isInt64, isInteger } from '../terminal/key-argument.js';
 import { unparsable } from '../terminal/flag.js';
 import { ArgumentFailure } from './zbctl-command.js';
 
-/** The one argument. */
+/** Returns the only argument, and throws unless there is exactly one. */
 export function single(args: readonly string[]): string {
   const [argument, excess] = args;
   if (argument !== undefined && excess === undefined) return argument;
   throw new ArgumentFailure(`accepts 1 arg(s), received ${args.length}`);
 }
 
-/** The one argument, a key; it stays text. */
+/** Returns the only argument, which must be a key. The key stays a string. */
 export function singleKey(args: readonly string[]): string {
   const [key, excess] = args;
   if (key === undefined || excess !== undefined) {
@@ -25,7 +25,7 @@ export function singleKey(args: readonly string[]): string {
   throw new ArgumentFailure(`invalid argument ${JSON.stringify(key)} for "key": ${reason}`);
 }
 
-/** All arguments, of which there must be one. */
+/** Returns the arguments, and throws if there are none. */
 export function atLeastOne(args: readonly string[]): readonly string[] {
   if (args.length > 0) return args;
   throw new ArgumentFailure(`requires at least 1 arg(s), only received ${args.length}`);
@@ -37,7 +37,7 @@ export function none(args: readonly string[], command: string): void {
   throw new ArgumentFailure(`unknown command ${JSON.stringify(excess)} for ${JSON.stringify(command)}`);
 }
 
-/** An id or a key: what is an integer is a key. */
+/** Reads an integer as a key, and any other text as an ID. */
 export function idOrKey(text: string): { readonly key: string } | { readonly id: string } {
   return isInt64(text) ? { key: text } : { id: text };
 }

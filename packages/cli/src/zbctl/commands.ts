@@ -43,7 +43,7 @@ export const GROUPED_COMMANDS: readonly ZbctlCommand[] = [
   updateTimeout,
 ];
 
-/** What help texts say about a group. */
+/** The summary of each command group for the help. */
 export const GROUP_SUMMARIES: ReadonlyMap<string, string> = new Map([
   ['activate', 'Activate jobs'],
   ['broadcast', 'Broadcast a signal'],

@@ -112,8 +112,8 @@ export const createWorker: ZbctlCommand = {
 };
 
 /**
- * How a job ended: as the handler said, or with a report that did not get through.
- * @param namesEnding whether a handler that fails without a word gets a message; with zbctl it has none
+ * Runs the handler for a job, and reports the outcome to the gateway. Returns how the job ended, or that the report failed.
+ * @param namesEnding whether a handler that fails silently gets a generated error message, which zbctl does not add
  */
 async function handleJob(
   context: JobContext,
@@ -152,13 +152,13 @@ async function handleJob(
   return report(() => context.complete(result), 'completed', `Unable to complete job ${key}`);
 }
 
-/** Less is no JSON object, but for example the line feed of a program that has nothing to say. */
+/** Shorter output cannot be a JSON object. It may be the line feed of a handler that sets no variables. */
 const MIN_OUTPUT_LENGTH = 2;
 
 function problemOf(key: string, output: string): string | undefined {
   if (output.length < MIN_OUTPUT_LENGTH) return undefined;
   const problem = variablesProblem(output);
-  // As the original puts it together, blanks missing.
+  // The spaces are missing on purpose, because the original zbctl prints the message in this way.
   return problem === undefined
     ? undefined
     : `Unable to set variables${output}to complete job${key} ${problem}`;

@@ -4,7 +4,7 @@ import { printDeployment } from './deploy-resource.js';
 import { RESOURCE_NAMES_FLAG, resourcesOf } from './resource-files.js';
 import type { ZbctlCommand } from './zbctl-command.js';
 
-/** This command does not heed `--request-timeout`. */
+/** The fixed timeout of this command, which ignores `--request-timeout`. */
 const TIMEOUT_MS = 10_000;
 
 export const deployProcess: ZbctlCommand = {

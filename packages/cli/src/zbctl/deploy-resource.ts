@@ -20,7 +20,7 @@ export const deployResource: ZbctlCommand = {
   },
 };
 
-/** The JSON stays what zbctl prints; the warnings go beside it. */
+/** Prints the same JSON as the original zbctl. The warnings are printed separately, on standard error. */
 export function printDeployment(answer: DeploymentWarnings): void {
   const { warnings: _warnings, omittedWarnings: _omitted, ...response } = answer;
   printModelNotes(answer);

@@ -1,6 +1,6 @@
 /**
- * A program that handles jobs: gets the variables on standard input and answers with variables on standard output
- * (spec 02 §1.6). No shell interprets its arguments: a batch file on Windows gets them escaped.
+ * Runs a job handler program, which reads variables from standard input and writes variables to standard output (spec 02 §1.6).
+ * No shell interprets its arguments, and a batch file on Windows gets them escaped.
  */
 import { decodeText, UndecodableText } from '@grevy/runtime/text-file';
 import { ByteAccumulator } from '@grevy/runtime/memory';
@@ -9,7 +9,7 @@ import { MAX_HANDLER_OUTPUT_BYTES } from '../limits.js';
 
 export type HandlerOutcome =
   | { readonly ok: true; readonly output: string }
-  /** `ending`: how the program ended if it began, as in `exit code 3`. */
+  /** The handler has failed. If it was started, `ending` says how it ended, such as `exit code 3`. */
   | { readonly ok: false; readonly errorMessage: string; readonly ending?: string };
 
 /** @param command program and arguments, separated by single blanks */
@@ -54,7 +54,7 @@ export function runHandler(command: string, variables: string): Promise<HandlerO
   });
 }
 
-/** Why a program does not start, in the words of the tool that zbctl stands in for. */
+/** Describes why a program could not be started, in the wording of the original zbctl. */
 function startProblem(program: string, error: NodeJS.ErrnoException): string {
   const isPath = program.includes('/');
   switch (error.code) {

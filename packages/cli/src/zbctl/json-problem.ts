@@ -1,4 +1,4 @@
-/** What is wrong with a text that is no JSON, in the words of the tool that zbctl stands in for. */
+/** Describes the syntax error of a JSON text in the wording of the original zbctl. */
 
 import { MAX_JSON_DEPTH } from '../limits.js';
 
@@ -8,7 +8,7 @@ const BLANK = /[ \t\r\n]/;
 /** Thrown at the first character that is wrong. */
 class Problem extends Error {}
 
-/** The problem of a text; undefined if it is JSON. */
+/** Returns the syntax error of a text, or undefined if the text is valid JSON. */
 export function jsonProblem(text: string): string | undefined {
   try {
     new JsonScanner(text).scan();
@@ -19,7 +19,7 @@ export function jsonProblem(text: string): string | undefined {
   }
 }
 
-/** Reads bytes, each as one character. At the end of the text one blank is read before the end is noticed. */
+/** Scans JSON byte by byte, and treats each byte as one character. It reads one extra space at the end of the text. */
 class JsonScanner {
   readonly #characters: string;
   #position = 0;
@@ -153,12 +153,12 @@ class JsonScanner {
   }
 }
 
-/** As in `'x'`. */
+/** Quotes a character for an error message, such as `'x'`. */
 function quoted(character: string): string {
   if (character === "'") return String.raw`'\''`;
   if (character === '"') return `'"'`;
   const code = character.charCodeAt(0);
-  // Control characters beyond JSON's own short forms.
+  // These two control characters have short escapes that JSON lacks.
   if (code === 7) return String.raw`'\a'`;
   if (code === 11) return String.raw`'\v'`;
   if (code < 32 || code === 127)

@@ -35,7 +35,7 @@ export function printJson(response: object): void {
   );
 }
 
-/** Another form than the two prints an empty line. */
+/** Prints the response in the format of `--output`. A format other than `human` or `json` prints an empty line. */
 export function printResponse(flags: FlagValues, sentence: string, response: object): void {
   switch (flags.text('output')) {
     case 'human':

@@ -1,6 +1,4 @@
-/**
- * The files of a deployment and their names: the path as given, unless `--resource-names` has another one at its place.
- */
+/** Reads the files of a deployment. Each is named by its path, unless `--resource-names` has a name at the same position. */
 import type { Resource } from '@grevy/client';
 import { readFile } from 'node:fs/promises';
 import type { FlagValues } from '../terminal/flag-options.js';
@@ -15,7 +13,7 @@ export const RESOURCE_NAMES_FLAG: Flag = {
 };
 
 /**
- * @param what the arguments are called in an error
+ * @param what the noun for the paths in an error message
  * @throws ZbctlFailure if a file cannot be read or there are more names than paths
  */
 export async function resourcesOf(
@@ -30,7 +28,7 @@ export async function resourcesOf(
     );
   }
   const resources: Required<Resource>[] = [];
-  // One after the other: the first that cannot be read ends it.
+  // The files are read in order, so the error names the first unreadable one.
   for (const [index, path] of paths.entries()) resources.push(await resourceOf(path, names[index]));
   return resources;
 }
@@ -46,7 +44,7 @@ async function resourceOf(path: string, name: string | undefined): Promise<Requi
   return { name: name ?? path, content };
 }
 
-/** A folder can be opened, but not read. */
+/** The error text for a folder, which can be opened but not read. */
 const DIRECTORY = 'is a directory';
 
 function reasonOf(error: unknown): string {

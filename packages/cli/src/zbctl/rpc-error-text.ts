@@ -8,16 +8,16 @@ export function rpcErrorText(error: unknown): string {
   return `rpc error: code = ${camelCase(error.code)} desc = ${describe(error)}`;
 }
 
-/** There, a call whose token could not be had is a failed call like others. */
+/** Formats an error that is not a gRPC status. The original zbctl reports a failure to obtain a token as a failed RPC. */
 function otherErrorText(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
   if (error.name !== 'TokenError') return error.message;
   return `rpc error: code = Canceled desc = failed to apply token: failed to obtain access token: ${error.message}`;
 }
 
-/** As in `NotFound`. */
+/** Converts a status code such as `NOT_FOUND` to `NotFound`. */
 function camelCase(code: string): string {
-  // The one name that the convention spells otherwise.
+  // This is the only code that the original zbctl spells differently.
   if (code === 'CANCELLED') return 'Canceled';
   return code
     .split('_')
@@ -25,7 +25,7 @@ function camelCase(code: string): string {
     .join('');
 }
 
-/** Failures of the connection itself are known by other words there. */
+/** Returns the description of an error. Connection failures are reworded as the original zbctl prints them. */
 function describe({ code, description }: GatewayError): string {
   if (code === 'DEADLINE_EXCEEDED' && /^Deadline exceeded/i.test(description))
     return 'context deadline exceeded';
@@ -46,7 +46,7 @@ function describe({ code, description }: GatewayError): string {
   return description;
 }
 
-/** What kept the connection from being made. */
+/** Returns the reason why a connection could not be made, in the wording of the original zbctl. */
 function dialingProblem(description: string): string | undefined {
   const refused = /ECONNREFUSED (\S+?)(\.?)(?= |$)/.exec(description)?.[1];
   if (refused !== undefined) return ` ${withPort(refused)}: connect: connection refused`;
@@ -59,7 +59,7 @@ function dialingProblem(description: string): string | undefined {
   return number === undefined ? undefined : `: address ${number}: invalid port`;
 }
 
-/** Node leaves port 0 out. */
+/** Node.js omits the port from an address if it is 0, so this adds it back. */
 function withPort(address: string): string {
   return /:\d+$/.test(address) ? address : `${address}:0`;
 }

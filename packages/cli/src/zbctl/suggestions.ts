@@ -1,4 +1,4 @@
-/** What a mistyped command may have been meant to be. */
+/** Suggests the intended command for a mistyped name. */
 
 const MAX_DISTANCE = 2;
 
@@ -13,7 +13,7 @@ export function suggestionsFor(text: string, names: readonly string[]): readonly
     .sort();
 }
 
-/** Letters to be added, taken away or replaced to get from one text to the other (Levenshtein). */
+/** Returns the Levenshtein distance between two texts. */
 function distance(from: string, to: string): number {
   let row = Array.from({ length: to.length + 1 }, (_, index) => index);
   for (let i = 1; i <= from.length; i++) {

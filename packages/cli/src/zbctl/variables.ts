@@ -22,19 +22,19 @@ export const VARIABLES_OR_FILE_FLAG: Flag = {
 };
 
 /**
- * The text as given, which is a JSON object.
- * @throws ZbctlFailure
+ * Returns the text of `--variables` unchanged.
+ * @throws ZbctlFailure if it is not a JSON object, or would store the placeholder of a masked value
  */
 export async function variablesOf(flags: FlagValues, client: GrevyClient): Promise<string> {
   return withoutPlaceholder(editedVariablesOf(flags), client);
 }
 
-/** As `variablesOf`, for the command with which the server keeps masked values. */
+/** Works like `variablesOf`, but allows placeholders. It serves the command for which the server keeps the masked values. */
 export function editedVariablesOf(flags: FlagValues): string {
   return checked(flags.text('variables'));
 }
 
-/** As `variablesOf`; a text that is no JSON object is the path of a file. */
+/** Works like `variablesOf`, but reads a text that is not a JSON object as the path of a file. */
 export async function variablesOrFileOf(flags: FlagValues, client: GrevyClient): Promise<string> {
   const text = flags.text('variables');
   if (problemOf(text) === undefined) return withoutPlaceholder(text, client);

@@ -1,4 +1,4 @@
-/** What a worker has done so far, on the line of progress. */
+/** Shows a worker's job counts on the progress line. */
 import type { ProgressLine } from '../terminal/progress-line.js';
 
 export type HandledJob = 'completed' | 'failed' | 'unreported';
@@ -11,7 +11,7 @@ export class WorkerStatistics {
     this.#show();
   }
 
-  /** @param count of the jobs that wait or run now */
+  /** @param count the number of jobs that are currently waiting or running */
   active(count: number): void {
     this.#active = count;
     this.#show();

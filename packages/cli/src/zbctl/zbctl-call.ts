@@ -1,6 +1,6 @@
 /**
- * Reads a command line as the tool does that zbctl stands in for, with its errors: which command is meant, which flags
- * have which values, what is left as arguments. Commander then gets it in a form that has one reading only.
+ * Parses a command line like the original zbctl, with the same errors, into a command, flag values and arguments. Commander then
+ * receives the call in an unambiguous form.
  */
 import type { Command } from 'commander';
 import { FlagFailure, flagValueOf } from '../terminal/flag-options.js';
@@ -12,11 +12,11 @@ import { suggestionsFor } from './suggestions.js';
 export interface ZbctlCall {
   readonly command: Command;
   readonly asksForHelp: boolean;
-  /** The same call for commander. */
+  /** The same call as an unambiguous list of arguments for commander. */
   readonly canonical: readonly string[];
 }
 
-/** What is wrong with the flags of a call; the usage of the command is shown with it. */
+/** The flags of a call are invalid. The command's usage is printed with this error. */
 export class CallFailure extends Error {
   override readonly name = 'CallFailure';
 
@@ -31,8 +31,9 @@ export class CallFailure extends Error {
 export type FlagsOf = (command: Command) => readonly Flag[];
 
 /**
- * @param flagsOf the flags that a command has itself
- * @throws CallFailure, ZbctlFailure for an unknown command
+ * Parses a command line.
+ * @param flagsOf returns a command's own flags, without inherited ones
+ * @throws CallFailure for invalid flags, ZbctlFailure for an unknown command
  */
 export function readCall(program: Command, words: readonly string[], flagsOf: FlagsOf): ZbctlCall {
   const { command, rest } = commandIn(program, words, flagsOf);
@@ -48,7 +49,7 @@ export function readCall(program: Command, words: readonly string[], flagsOf: Fl
   };
 }
 
-/** The command that the words name, as far as they name one. */
+/** Returns the deepest command that the words name, together with the remaining words. */
 export function commandIn(
   program: Command,
   words: readonly string[],
@@ -65,7 +66,7 @@ export function commandIn(
   }
 }
 
-/** A command that only has others below it shows its help. */
+/** Returns false for a group, which only has subcommands and shows its help when it is called. */
 export function isRunnable(command: Command): boolean {
   return command.usage() !== '[command]';
 }
@@ -76,13 +77,16 @@ export function pathOf(command: Command): readonly string[] {
 
 const HELP: Flag = { name: 'help', short: 'h', type: 'bool', bare: 'true', description: '' };
 
-/** Those of the command and of all above it. While the command is looked for, `--help` is not yet known. */
+/**
+ * Returns the flags of the command and of all its ancestors. They exclude `--help`, which is unknown while the command is being
+ * looked up.
+ */
 function allFlags(command: Command, flagsOf: FlagsOf): readonly Flag[] {
   const own = flagsOf(command);
   return command.parent === null ? own : [...own, ...allFlags(command.parent, flagsOf)];
 }
 
-/** Positions of the words that are no flags, nor values of flags; before `--`. */
+/** Returns the positions of the words before `--` that are neither flags nor values of flags. */
 function argumentPositions(words: readonly string[], flags: readonly Flag[]): readonly number[] {
   const positions: number[] = [];
   for (let index = 0; index < words.length; index++) {
@@ -95,7 +99,7 @@ function argumentPositions(words: readonly string[], flags: readonly Flag[]): re
   return positions;
 }
 
-/** An unknown flag is believed to take a value. */
+/** Returns whether a flag consumes the next word. An unknown flag is assumed to take a value. */
 function takesNext(word: string, flags: readonly Flag[]): boolean {
   if (word.includes('=') || (!word.startsWith('--') && word.length > 2)) return false;
   const flag = flags.find(

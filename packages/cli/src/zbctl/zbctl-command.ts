@@ -1,11 +1,11 @@
-/** What a command of zbctl is; each has a file of its own beside this one. */
+/** Defines the interface of a zbctl command. Each command has its own file in this folder. */
 import type { ActivatedJob, GrevyClient } from '@grevy/client';
 import type { FlagValues } from '../terminal/flag-options.js';
 import type { Flag } from '../terminal/flag.js';
 import type { ProgressLine } from '../terminal/progress-line.js';
 
 export interface ZbctlCommand {
-  /** As in `cancel instance`; a command may stand at the top, too. */
+  /** The words of the command, such as `cancel instance`. A top-level command has only one word. */
   readonly path: readonly [name: string] | readonly [group: string, name: string];
   /** The arguments as the usage line shows them; '' for none. */
   readonly usage: string;
@@ -27,39 +27,39 @@ export type Run = (invocation: Invocation) => Promise<void>;
 export interface Invocation {
   readonly flags: FlagValues;
   readonly client: GrevyClient;
-  /** Of every request, in ms. */
+  /** The timeout of each request, in ms. */
   readonly requestTimeoutMs: number;
   readonly progress: ProgressLine;
-  /** What the failure of a job means, for grevy; zbctl says nothing about it. */
+  /** Returns a note on the consequences of a failed job. Only `grevy` sets it, and `zbctl` prints no such note. */
   readonly failedJobNote?: (job: ActivatedJob) => Promise<string>;
 }
 
-/** The arguments of a command are not what it takes; the usage is shown with it. */
+/** A command was given the wrong arguments. Its usage is printed with this error. */
 export class ArgumentFailure extends Error {
   override readonly name = 'ArgumentFailure';
 }
 
-/** A command that did not work, in the words of zbctl. */
+/** A command has failed. The message has the wording of the original zbctl. */
 export class ZbctlFailure extends Error {
   override readonly name = 'ZbctlFailure';
 }
 
-/** How long a gateway may hold a call that must be answered within `deadlineMs`; ms. */
+/** Returns how many milliseconds the gateway may keep a call waiting if it must respond within `deadlineMs`. */
 export function waitingTimeMs(deadlineMs: number): number {
   const LONGEST_MARGIN_MS = 10_000;
   return Math.trunc(deadlineMs - Math.min(deadlineMs / 10, LONGEST_MARGIN_MS));
 }
 
 /**
- * The deadline of a call that the gateway may hold for `waitingTimeMs(deadlineMs)`; ms. Later than the gateway's own, as a
- * slow machine may take longer than the margin to connect: the gateway's answer then still comes.
+ * Returns the client's deadline, in ms, for a call that the gateway may keep waiting for `waitingTimeMs(deadlineMs)`. It is
+ * extended, so that the response still arrives if a slow machine takes longer than the margin to connect.
  */
 export function waitingDeadlineMs(deadlineMs: number): number {
   const CONNECTING_MS = 2_000;
   return deadlineMs + CONNECTING_MS;
 }
 
-/** A command that did not work and has said why. */
+/** A command has failed and has already printed the reason. */
 export class SilentFailure extends ZbctlFailure {
   constructor() {
     super('');

@@ -1,10 +1,10 @@
-/** Help texts of zbctl in the layout of the tool that it stands in for. */
+/** Formats help texts in the layout of the original zbctl. */
 import type { Command } from 'commander';
 import { durationText } from '../terminal/duration.js';
 import type { Flag } from '../terminal/flag.js';
 import { isRunnable, pathOf, type FlagsOf } from './zbctl-call.js';
 
-/** Commands are padded to at least so many characters. */
+/** The minimum width to which command names are padded in the help. */
 const MIN_NAME_WIDTH = 11;
 
 /** Help: what the command does, and its usage. */

@@ -1,7 +1,4 @@
-/**
- * The program `zbctl`: the commands with their global flags, in the words and with the exit codes of the tool that it
- * stands in for (spec 02 §1).
- */
+/** The program `zbctl`: its commands and global flags, with the wording and the exit codes of the original zbctl (spec 02 §1). */
 import { Command } from 'commander';
 import { FlagValues, addFlags } from '../terminal/flag-options.js';
 import type { Flag } from '../terminal/flag.js';
@@ -97,7 +94,7 @@ function addCompletionCommands(program: Command, flags: Map<Command, readonly Fl
     .usage('[flags]')
     .action((args: readonly string[], { shell }: { readonly shell: string }) => {
       none(args, 'zbctl generate completion');
-      // The text is that of the original, which forgot the blanks.
+      // The spaces are missing on purpose, because the original zbctl prints the message in this way.
       if (!isShell(shell)) throw new ZbctlFailure(`Generating completion for shell${shell}not supported`);
       process.stdout.write(completionScript(shell, 'zbctl'));
     });
@@ -107,7 +104,7 @@ function addCompletionCommands(program: Command, flags: Map<Command, readonly Fl
   completion.usage('[command]');
   for (const shell of SHELLS) {
     const command = describe(completion.command(shell), `Print a completion script for ${shell}`)
-      // As in the original, whose bash command does not show that it has flags.
+      // The original zbctl omits `[flags]` from the usage of its bash command, so this does too.
       .usage(shell === 'bash' ? ' ' : '[flags]')
       .action((args: readonly string[]) => {
         none(args, `zbctl completion ${shell}`);

@@ -3,7 +3,10 @@ import type { Command } from 'commander';
 import type { BackupOptions, CreateBackupOptions } from './backup.js';
 import type { VerifyBackupOptions } from './verify-backup.js';
 
-/** @returns the command `verify`, which needs the server's settings */
+/**
+ * Adds the group `grevy backup` to the program.
+ * @returns the subcommand `verify`, which still needs the options for the server's settings
+ */
 export function addBackupCommands(program: Command): Command {
   const backup = program
     .command('backup')

@@ -19,7 +19,7 @@ export interface CreateBackupOptions extends BackupOptions {
   readonly wait: boolean;
 }
 
-/** What this command reads of a backup (spec 15 §13.3). */
+/** The fields of a backup's status that these commands read (spec 15 §13.3). */
 interface Backup {
   readonly backupId: number;
   readonly state: string;
@@ -42,8 +42,9 @@ const COLUMNS: readonly Column<Backup>[] = [
 ];
 
 /**
- * @param id by default the current time, which is higher than the id of every earlier backup, also of a deleted one
- * @throws CommandFailure when the server rejects the backup, or it fails
+ * Takes a backup, and waits for its completion unless `--no-wait` is given.
+ * @param id defaults to the current time, which is higher than the ID of every earlier backup, including deleted ones
+ * @throws CommandFailure if the server rejects the backup, or the backup fails
  */
 export async function createBackup(id: string | undefined, options: CreateBackupOptions): Promise<void> {
   const backupId = id === undefined ? Date.now() : backupIdOf(id);

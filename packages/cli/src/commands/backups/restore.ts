@@ -1,4 +1,4 @@
-/** `grevy restore`: a backup becomes a data directory. */
+/** `grevy restore`: restores a backup into a data directory. */
 import { restoreBackup, type RestoreOptions } from '@grevy/server';
 import { confirmOnTerminal } from '../../terminal/confirm.js';
 import { UsageFailure } from '../../terminal/failure.js';
@@ -16,7 +16,7 @@ const REPLACEMENT_QUESTION =
   'The restored server will act as production: it runs connectors, notifies people, exports, and deletes backups and shared documents.\n' +
   'For a drill or a test, use --copy. Is the original stopped for good';
 
-/** @throws CommandFailure when the backup is not whole, or the data directory is not empty */
+/** @throws CommandFailure if the backup is incomplete, or the data directory is not empty */
 export async function restore({
   backupId,
   copy: isCopy = false,
@@ -50,7 +50,10 @@ export async function restore({
   );
 }
 
-/** @throws UsageFailure when it is no number */
+/**
+ * Parses a backup ID.
+ * @throws UsageFailure if the option is not a number
+ */
 export function backupIdOf(option: string): number {
   if (/^[1-9]\d{0,15}$/.test(option)) return Number(option);
   throw new UsageFailure(`--backup-id is a number, not '${option}'`);

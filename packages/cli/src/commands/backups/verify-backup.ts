@@ -1,4 +1,4 @@
-/** `grevy backup verify`: proves that a backup restores. It reads the store itself, and needs no server. */
+/** `grevy backup verify`: checks that a backup can be restored. It reads the backup store directly, and needs no server. */
 import { verifyBackup as verify } from '@grevy/server';
 import { type OutputOptions, printResult } from '../../terminal/output.js';
 import { ProgressBar } from '../../terminal/progress-bar.js';

@@ -1,4 +1,4 @@
-/** `grevy log accept-loss`: a partition of a cluster goes on with what is left of its log. */
+/** `grevy log accept-loss`: lets a partition of a cluster continue with the remaining part of its log. */
 import { acceptLoss as accept } from '@grevy/server';
 import { sharesLogs } from '@grevy/server/configuration';
 import { UsageFailure } from '../../terminal/failure.js';

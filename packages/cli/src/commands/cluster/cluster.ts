@@ -1,4 +1,7 @@
-/** `grevy cluster status|scale|remove|cancel`: changes of a running cluster, through its management port. */
+/**
+ * `grevy cluster status|scale|remove|cancel`: shows and changes the configuration of a running cluster through its management
+ * port.
+ */
 import { setTimeout } from 'node:timers/promises';
 import type { ChangeResponse, ClusterResponse } from '@grevy/scaling';
 import { CLUSTER_POLL_MS, CLUSTER_UNREACHABLE_MS } from '../../limits.js';
@@ -106,7 +109,7 @@ async function completed(changeId: number, options: ClusterOptions): Promise<Clu
   }
 }
 
-/** A change outlasts a restart of the server that was asked. */
+/** Reads the state of the cluster, and retries while the server is unreachable, because a change continues after a restart. */
 async function clusterAfterRestart(changeId: number, options: ClusterOptions): Promise<ClusterResponse> {
   const deadlineMs = performance.now() + CLUSTER_UNREACHABLE_MS;
   for (;;) {
@@ -127,7 +130,7 @@ function clusterOf(options: ClusterOptions): Promise<ClusterResponse> {
   return managementRequest<ClusterResponse>(options, 'GET', CLUSTER);
 }
 
-/** People separate them by blanks or by commas. */
+/** Parses broker IDs, which may be separated by spaces or by commas. */
 function idsOf(texts: readonly string[]): readonly number[] {
   return texts
     .flatMap((text) => text.replace(/,$/, '').split(','))

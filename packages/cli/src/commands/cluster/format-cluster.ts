@@ -1,4 +1,4 @@
-/** The configuration of a cluster, a plan and the progress of a change, for people. */
+/** Formats the configuration of a cluster, a plan and the progress of a change as human-readable text. */
 import { formatOutage } from '@grevy/protocol/outage';
 import type { BrokerJson, ChangeResponse, ClusterResponse, PendingChangeJson } from '@grevy/scaling';
 import { formatCurrentStep, formatStep } from '@grevy/scaling/changes';

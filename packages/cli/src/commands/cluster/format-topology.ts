@@ -12,10 +12,13 @@ const ROLES: Readonly<Record<string, string>> = {
 };
 const HEALTH: Readonly<Record<string, string>> = { HEALTHY: 'Healthy', UNHEALTHY: 'Unhealthy' };
 
-/** For `grevy status`. Scripts read the lines of zbctl, so these keep their form and their order. */
+/**
+ * Formats the output of `grevy status`. It begins with zbctl's lines in their original form and order, because scripts parse
+ * them.
+ */
 export function formatStatus(topology: TopologyResponse, gatewayAddress: string): string {
   const { clusterSize, grevyVersion, gatewayVersion } = topology;
-  // Unless it is told otherwise, a single server advertises a wildcard address, on which it does not listen.
+  // By default, a single server advertises a wildcard address on which it does not listen, so show the gateway's address instead.
   const lines = formatTopology(topology).replace(/(?<= - )(0\.0\.0\.0|\[::\]):\d+$/m, (wildcard) =>
     clusterSize === 1 ? gatewayAddress : wildcard,
   );

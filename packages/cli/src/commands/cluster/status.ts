@@ -24,7 +24,10 @@ export async function status(flags: FlagValues, options: OutputOptions): Promise
   });
 }
 
-/** The topology needs neither the REST API nor a permission, so the command also succeeds without them. */
+/**
+ * Reads the running transfers over the REST API. `grevy status` also succeeds without that API or the permission for it, because
+ * the topology needs neither.
+ */
 async function readTransfers(
   flags: FlagValues,
   settings: ClientSettings,
@@ -34,7 +37,7 @@ async function readTransfers(
     process.env['ZEEBE_REST_ADDRESS'] ||
     process.env['CAMUNDA_REST_ADDRESS'],
   );
-  // If the gateway has another port than the default, the default REST port may belong to another server.
+  // If the gateway is not on its default port, the default REST port may belong to another server.
   if (!isAddressGiven && !settings.address.endsWith(':26500')) return [];
   const rest = new RestClient(
     restTransport(flags, { ...settings, requestTimeoutMs: STATUS_TRANSFERS_TIMEOUT_MS }),

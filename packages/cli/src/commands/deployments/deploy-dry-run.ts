@@ -1,4 +1,4 @@
-/** `grevy deploy --dry-run FILE|FOLDER…`: says what a release would break for the instances that are running. */
+/** `grevy deploy --dry-run FILE|FOLDER…`: reports what a deployment would break for the running instances. */
 import { findModelFiles } from '@grevy/client';
 import { ACCEPTABLE_KINDS } from '@grevy/gateway/model-check/finding';
 import { messageOf } from '@grevy/protocol/message-of';

@@ -1,4 +1,4 @@
-/** `grevy deploy FILE|FOLDER…`: deploys processes, decisions, forms and the files that tasks link, all or none. */
+/** `grevy deploy FILE|FOLDER…`: atomically deploys processes, decisions, forms and the files that tasks link to. */
 import {
   findModelFiles,
   readModelFiles,
@@ -25,7 +25,10 @@ export interface DeployOptions extends OutputOptions {
   readonly watch?: boolean;
 }
 
-/** A resource is named after its path as given: the same path again is a new version of the same resource. */
+/**
+ * Deploys the files. Each resource is named after its path as given, so deploying the same path again creates a new version of
+ * that resource.
+ */
 export async function deploy(
   paths: readonly string[],
   flags: FlagValues,
@@ -49,7 +52,7 @@ export async function deploy(
     gatewayOptions(flags),
     GREVY_CLIENT,
     async (client) => {
-      // Afterwards, the bindings would select the new files already.
+      // The warnings are computed before the deployment, because afterwards the bindings would already select the new files.
       warnings = await releaseWarnings(read, flags, { ...client.settings, ...tenant });
       return progress.during(
         `Deploying ${files.length} files`,
@@ -58,7 +61,7 @@ export async function deploy(
     },
   ).catch(async (error: unknown) => {
     if (!isGatewayError(error) || error.code !== 'INVALID_ARGUMENT') throw error;
-    // That a model was made for another engine is often why it is rejected.
+    // Show the warnings too, because a model is often rejected for having been made for another engine.
     if (options.json !== true) printModelNotes({ warnings: await warningsOf(resources) });
     throw await withAllPlaces(error, resources);
   });
@@ -72,13 +75,18 @@ export async function deploy(
   printResult(options, joinLines([...response.deployments.map(formatDeployment), ...linked]), response);
 }
 
-/** An unset variable in a script must not select the default tenant. */
+/**
+ * Returns the tenant of `--tenant`. An empty value is rejected, so that an unset shell variable does not select the default
+ * tenant.
+ */
 export function tenantOf({ tenant }: DeployOptions): { readonly tenantId?: string } {
   if (tenant === '') throw new UsageFailure('--tenant needs the ID of a tenant');
   return tenant === undefined ? {} : { tenantId: tenant };
 }
 
-/** The places come last, so a long rejection may have lost them on its way. */
+/**
+ * Recomputes the source locations in a rejection message. They come last, so a long message may have been truncated before them.
+ */
 async function withAllPlaces(
   error: GatewayError,
   resources: readonly ModelFile[],
@@ -94,7 +102,7 @@ class RefusedDeployment extends CommandFailure {
   override readonly code = 'INVALID_ARGUMENT';
 }
 
-/** For when the response does not have them all: the gateway finds them with the same code. */
+/** Computes the warnings locally with the gateway's own code, for cases in which the response does not contain all of them. */
 async function warningsOf(resources: readonly ModelFile[]): Promise<readonly ModelWarning[]> {
   const { modelWarnings } = await import('@grevy/gateway/model-warnings');
   return modelWarnings(resources);

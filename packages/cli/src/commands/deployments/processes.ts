@@ -1,4 +1,4 @@
-/** `grevy processes`: what is deployed, and how much of it runs. */
+/** `grevy processes`: lists the deployed processes with their numbers of running instances. */
 import type { ProcessStatistics, VersionStatistics, ProcessDefinition, SearchPage } from '@grevy/api';
 import type { RestClient } from '../../rest/rest-client.js';
 import { MAX_LISTED_ROWS } from '../../limits.js';
@@ -7,7 +7,7 @@ import { limitOf, printRows, type ListingOptions } from '../listing.js';
 import { TENANT_COLUMN } from '../tenant-column.js';
 import { formatName } from '../../terminal/format-text.js';
 
-/** Of all versions of a process together, or of one. */
+/** The instance counts of all versions of a process together, or of a single version. */
 type InstanceCounts = ProcessStatistics | VersionStatistics;
 
 type Row = ProcessDefinition & { readonly running: number; readonly withIncident: number };
@@ -26,7 +26,7 @@ const COLUMNS: readonly Column<Row>[] = [
   TENANT_COLUMN,
 ];
 
-/** @param processId shows all versions of this one; without it the latest version of each */
+/** Lists the latest version of each process, or all versions of one process if `processId` is given. */
 export async function processes(
   processId: string | undefined,
   rest: RestClient,
@@ -44,7 +44,7 @@ export async function processes(
   printRows({ ...found, items }, 'processes', COLUMNS, options);
 }
 
-/** Of all versions of each process, or of each version of one. */
+/** Returns the instance counts for each process, or for each version of one process if `processId` is given. */
 async function runningInstances(
   processId: string | undefined,
   rest: RestClient,

@@ -39,7 +39,10 @@ export async function listDocuments(
   printItems({ items: await allPages(SEARCH, filterOf(ids, options), rest) }, 'documents', COLUMNS, options);
 }
 
-/** The server applies the filter again, so a document that has got a reference since the confirmation stays. */
+/**
+ * Deletes the selected documents. The server applies the filter again, so it keeps a document that has become referenced since
+ * the confirmation.
+ */
 export async function deleteDocuments(
   ids: readonly string[],
   rest: RestClient,
@@ -73,7 +76,10 @@ export async function deleteDocuments(
     );
 }
 
-/** Null if the first page does not tell, or if the caller cannot list documents. */
+/**
+ * Returns whether any document is unreferenced. Returns null if the first page is inconclusive, or if the caller cannot list
+ * documents.
+ */
 export async function hasUnreferencedDocuments(rest: RestClient): Promise<boolean | null> {
   try {
     const request = { filter: { isReferenced: false }, page: { limit: 1 } };

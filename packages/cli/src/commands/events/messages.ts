@@ -1,4 +1,4 @@
-/** `grevy messages`: what was sent, what waits, and why the two have missed each other. */
+/** `grevy messages`: lists the published messages and the waiting subscriptions, and explains why they were not correlated. */
 import type { ListedMessage, MessageOverview } from '@grevy/api';
 import { describeNearMiss, type NearMiss, quoted } from '@grevy/api/near-misses';
 import { formatUnknownKind } from '@grevy/api/unknown-kind';
@@ -53,7 +53,7 @@ export function searchMessages(rest: RestClient, request: object): Promise<Messa
   return rest.send<MessageOverview>('POST', '/grevy/messages/search', request);
 }
 
-/** Each near miss once, though both its message and its subscription may list it. Empty if there is none. */
+/** Formats each near miss once, although both its message and its subscription may list it. Returns '' if there are none. */
 export function formatNearMisses(misses: readonly NearMiss[]): string {
   const entries = misses.map((miss) => {
     const { message, subscription } = miss;

@@ -65,7 +65,10 @@ export async function rescheduleTimer(
   printResult(options, `The timer ${moved.elementId} is due ${formatDate(moved.dueDate)}`, moved);
 }
 
-/** @param timer the id of an element, or the key of a timer */
+/**
+ * Returns the path and body of a request that addresses one timer.
+ * @param timer the ID of an element, or the key of a timer
+ */
 async function addressOf(
   key: string,
   timer: string | undefined,

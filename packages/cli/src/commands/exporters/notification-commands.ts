@@ -2,7 +2,10 @@
 import type { Command } from 'commander';
 import type { TestNotificationOptions } from './test-notification.js';
 
-/** @returns the command that reads the settings */
+/**
+ * Adds the group `grevy notifications` to the program.
+ * @returns the subcommand that reads the server's settings
+ */
 export function addNotificationCommands(program: Command): Command {
   return program
     .command('notifications')

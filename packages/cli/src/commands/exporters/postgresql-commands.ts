@@ -2,7 +2,10 @@
 import type { Command } from 'commander';
 import type { PostgresqlSchemaOptions } from './postgresql-schema.js';
 
-/** @returns the command that reads the settings */
+/**
+ * Adds the group `grevy postgresql` to the program.
+ * @returns the subcommand that reads the server's settings
+ */
 export function addPostgresqlCommands(program: Command): Command {
   return program
     .command('postgresql')

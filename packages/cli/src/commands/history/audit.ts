@@ -1,4 +1,4 @@
-/** `grevy audit`: who has changed what, or has tried to. */
+/** `grevy audit`: lists the audit log, which shows who has made or attempted each change. */
 import type { AuditLog } from '@grevy/api';
 import { auditWordsOf } from '@grevy/api/audit-words';
 import { AUDIT_ENTRIES_PER_ROW, MAX_COUNTED_ENTRIES } from '../../limits.js';
@@ -33,13 +33,13 @@ export function audit(rest: RestClient, options: AuditOptions): Promise<void> {
     ...(instance !== undefined && { processInstanceKey: keyArgument(instance) }),
   };
   const limit = limitOf(options.limit);
-  // Whoever gives a filter looks for particular entries, however old they are.
+  // A user who gives a filter is looking for particular entries of any age, so only an unfiltered search gets a depth limit.
   const depth = Object.keys(filter).length > 0 ? '' : `&searchDepth=${limit * AUDIT_ENTRIES_PER_ROW}`;
   return printListing(
     rest,
     {
       path: '/audit-logs/search',
-      // A complete search may read the whole audit log. Programs that read the JSON rely on it.
+      // An unlimited search may read the whole audit log. Only `--json` gets one, because programs rely on complete results.
       ...(options.json !== true && { bounds: `maxTotal=${Math.max(MAX_COUNTED_ENTRIES, limit)}${depth}` }),
       filter,
       sort: [{ field: 'timestamp', order: 'DESC' }],

@@ -71,7 +71,10 @@ function maxCasesOf({ maxCases }: EraseOptions): number | undefined {
   throw new UsageFailure(`--max-cases needs a number, but got "${maxCases}"`);
 }
 
-/** Messages stay for the skipped cases only in a request that names them all, so such an erasure is not divided. */
+/**
+ * Splits an erasure into requests. If skipped cases have waiting messages, the erasure stays one request, because the server
+ * keeps those messages only if the request names all skipped cases.
+ */
 function partsOf(preview: ErasurePreview): readonly object[] {
   const { processInstanceKeys: keys, skipped, kept } = preview;
   if (skipped.length > 0 && kept.waitingMessages > 0) return [previewedCases(preview)];

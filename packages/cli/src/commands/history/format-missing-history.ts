@@ -1,4 +1,4 @@
-/** A period that the history lacks, as the management port names it and as commands print it. */
+/** The type and the format of a period that is missing from the history, as the management port reports it. */
 import { formatDate } from '../../terminal/format-date.js';
 
 export interface MissingPeriod {
@@ -7,14 +7,14 @@ export interface MissingPeriod {
   readonly until: string;
 }
 
-/** Such as `partition 1 before 2026-03-01 12:00:00`. */
+/** Formats a missing period, for example as `partition 1 before 2026-03-01 12:00:00`. */
 export function formatMissingPeriod({ partitionId, from, until }: MissingPeriod): string {
   const period =
     from === null ? `before ${formatDate(until)}` : `between ${formatDate(from)} and ${formatDate(until)}`;
   return `partition ${partitionId} ${period}`;
 }
 
-/** One indented line for each. The replicas of a partition often lack the same period. */
+/** Formats one indented line for each distinct period. Duplicates are common, because replicas often lack the same period. */
 export function formatMissingPeriods(periods: readonly MissingPeriod[]): string {
   return [...new Set(periods.map((period) => `  ${formatMissingPeriod(period)}`))].join('\n');
 }

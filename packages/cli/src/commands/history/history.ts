@@ -1,4 +1,4 @@
-/** `grevy history status|accept-loss`: the missing history of a running server, through its management port. */
+/** `grevy history status|accept-loss`: shows or accepts the gaps in a running server's history, through its management port. */
 import { managementRequest, type ManagementOptions } from '../../management/management-client.js';
 import { printResult, type OutputOptions } from '../../terminal/output.js';
 import { formatMissingPeriods, type MissingPeriod } from './format-missing-history.js';

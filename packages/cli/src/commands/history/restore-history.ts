@@ -1,4 +1,4 @@
-/** `grevy history restore`: a backup fills the gaps in the history of a stopped broker. */
+/** `grevy history restore`: fills the gaps in the history of a stopped broker from a backup. */
 import { restoreHistory as restore, type RestoredHistory } from '@grevy/server';
 import { sharesLogs } from '@grevy/server/configuration';
 import { UsageFailure } from '../../terminal/failure.js';

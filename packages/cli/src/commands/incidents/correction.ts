@@ -14,7 +14,7 @@ import { type EditResult, reportOf } from '../variables/edit-report.js';
 import { storedTypesAt } from '../variables/stored-types.js';
 
 export interface CorrectionOptions extends EditOptions {
-  /** JSON, `@FILE` or `-`. */
+  /** The variables as JSON text, as `@FILE`, or as `-` for standard input. */
   readonly variables?: string;
   /** The ID or the key of a process or an element. */
   readonly variableScope?: string;
@@ -47,7 +47,7 @@ export class Correction {
   #edits: readonly Edit[] = [];
   readonly #results: EditResult[] = [];
   #isUnchecked = false;
-  /** By the key of each incident. */
+  /** Maps the key of each incident to its group. */
   #groups: ReadonlyMap<string, Group> | undefined;
 
   /** @param variables JSON text, so that numbers keep every digit */
@@ -58,7 +58,10 @@ export class Correction {
     private readonly variables: string | undefined,
   ) {}
 
-  /** If the options ask for no correction, this one only finds the outdated copies that the steps will get. */
+  /**
+   * Creates the correction that the options describe. Without such options, it changes nothing and only finds the outdated copies
+   * of variables that the steps will receive.
+   */
   static async of(options: CorrectionOptions, rest: RestClient): Promise<Correction> {
     const { variableScope: scope, variables } = options;
     const edits = new EditArguments(options);
@@ -75,7 +78,7 @@ export class Correction {
     return new Correction(rest, options, edits, json);
   }
 
-  /** Gives the values of the edits their types, before any incident is corrected. */
+  /** Determines the type of each edit's value from the stored variables. It runs before any incident is corrected. */
   async readTypesIn(incidents: readonly Incident[]): Promise<void> {
     const isSentTwice = [...groupBy(incidents, rootOf).values()].some(
       ({ length }) => length > MAX_CORRECTED_INCIDENTS,
@@ -99,7 +102,7 @@ export class Correction {
     await group.sent;
   }
 
-  /** Empty if no correction was accepted, or if the server does not report changes. */
+  /** Returns the report of the changes. It is empty if no correction was accepted, or if the server does not report changes. */
   report(): Report {
     if (this.#isUnchecked) return { lines: [UNCHECKED_NOTE], fields: { note: UNCHECKED_NOTE } };
     const report = reportOf(this.#results, this.#edits, this.options.dryRun === true);
@@ -124,7 +127,7 @@ export class Correction {
       this.#results.push(await send(isDryRun ? members : [...members, '"reportResult":true']));
     } catch (error) {
       if (!(error instanceof RestFailure)) throw error;
-      // A retry without a correction does not depend on its warnings.
+      // Without a correction, this request only collects warnings, so its failure must not stop the retry.
       if (!corrects) return;
       if (!isFromOlderServer(error, path)) throw withFlags(error);
       if (newFlagsIn(this.options).length > 0) throw upgradeAdvice(this.options, error);
@@ -152,7 +155,8 @@ export class Correction {
           : `"localVariables":[{"scopeKey":"${scopeKey}","variables":${variables}}]`,
       );
     if (scope !== undefined && scopeKey === undefined) members.push(`"scopeId":${JSON.stringify(scope)}`);
-    // A gateway of 1.3 would store the placeholder, but it rejects a request with `refresh`.
+    // A gateway of version 1.3 would store the placeholder of a masked value. Sending `refresh` makes it reject the request
+    // instead.
     if (refresh.length > 0 || mayHaveHiddenPart(variables ?? ''))
       members.push(`"refresh":${JSON.stringify(refresh)}`);
     if (refreshCopies === true) members.push('"refreshCopies":true');

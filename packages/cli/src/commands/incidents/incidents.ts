@@ -1,4 +1,4 @@
-/** `grevy incidents`: what stands still, and why; the newest first. */
+/** `grevy incidents`: lists the incidents and their causes, the newest first. */
 import type { Incident } from '@grevy/api';
 import { filterOf, INCIDENT_TERMS } from '@grevy/api/search';
 import { linesOf } from '@grevy/api/error-messages';

@@ -1,9 +1,9 @@
-/** Finds the number of the loop item in which each incident has happened, which is the position that an edit of its row needs. */
+/** Finds the number of the multi-instance item in which each incident occurred. The user needs that number to edit the item. */
 import type { Incident, SearchPage, Variable } from '@grevy/api';
 import { type RestClient, RestFailure } from '../../rest/rest-client.js';
 import { sendAll } from '../instances/batch-operation.js';
 
-/** By the key of the incident. The numbers are left out if the user may not read variables. */
+/** Returns the item numbers by incident key. The map is empty if the user may not read variables. */
 export async function itemNumbersOf(
   incidents: readonly Incident[],
   rest: RestClient,

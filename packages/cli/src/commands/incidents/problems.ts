@@ -19,7 +19,10 @@ const COLUMNS: readonly Column<ListedProblem>[] = [
   { title: 'PROBLEM', cell: (row) => problemWordsOf(row.kind).describe(row), canBeCut: true },
 ];
 
-/** @throws CommandFailure if a kind could not be checked, so that a script cannot take an incomplete list for good news */
+/**
+ * @throws CommandFailure if a kind of problem could not be checked, so that a script does not mistake an incomplete list for a
+ * healthy system
+ */
 export async function listProblems(rest: RestClient, options: OutputOptions): Promise<void> {
   const list = await rest.send<ProblemList>('GET', '/grevy/problems');
   const { items, totals, unchecked } = list;

@@ -38,7 +38,7 @@ export async function retry(
   if (!/^[1-9]\d{0,8}$/.test(retries)) {
     throw new UsageFailure(`--retries needs a number of at least 1, but got "${retries}"`);
   }
-  // Variables are only set for incidents, and a job that backs off would use up a retry without them.
+  // A correction applies only to incidents, so it leaves backoffs running. Such a job would waste a retry on the old variables.
   const corrects = asksForCorrection(options);
   return again(words, rest, options, ofFailedJobs, Number(retries), corrects ? [] : keysIn(words));
 }
@@ -57,7 +57,7 @@ async function again(
   const endBackoffs = async () => {
     for (const key of backingOff) endedBackoffs += await endBackoffsOf(key, rest, options);
   };
-  // A dry run only mentions the backoffs. Otherwise they end after the confirmation.
+  // A dry run only reports the backoffs. A real run ends them later, after the confirmation.
   if (options.dryRun === true) await endBackoffs();
   await runBatchOperation<Incident>(
     rest,
@@ -114,7 +114,10 @@ function isOneKey([first = '', second]: readonly string[]): boolean {
   return isInt64(first) && second === undefined;
 }
 
-/** Each key on its own may be that of an instance, with those that it called, or of an incident or a failed job. */
+/**
+ * Builds the search for the selected incidents. A bare key may name an incident, a failed job, or a process instance together
+ * with the instances that it called.
+ */
 async function selectionOfIncidents(
   words: readonly string[],
   rest: RestClient,

@@ -12,7 +12,10 @@ import type { RestClient } from '../../rest/rest-client.js';
 import { CommandFailure } from '../../terminal/failure.js';
 import type { Failed } from '../instances/batch-operation.js';
 
-/** A job that was out of retries waits for its worker, so only the other incidents can return at once. */
+/**
+ * Returns the resolved incidents that have recurred at once. Job incidents are not checked, because a job first waits for a
+ * worker.
+ */
 export async function returnedIncidents(
   resolved: readonly Incident[],
   rest: RestClient,
@@ -41,7 +44,10 @@ export async function returnedIncidents(
   return returned;
 }
 
-/** By the key of the element instance. While a resolved incident is still listed, the read model is behind. */
+/**
+ * Returns the new incidents by element instance key. It polls while a resolved incident is still listed, which means that the
+ * read model is behind.
+ */
 async function successorsOf(
   resolved: readonly Incident[],
   rest: RestClient,

@@ -1,4 +1,4 @@
-/** The conflicts of a migration that `--accept` names. They are still reported, but stop nothing. */
+/** Tracks the migration conflicts that `--accept` names. They are still reported, but they do not stop the migration. */
 import type { MigrationConflict } from '@grevy/api';
 import { conflictsOf } from '@grevy/api/migration-conflicts';
 import type { Findings } from './migration-report.js';
@@ -14,7 +14,7 @@ export class AcceptedConflicts {
     return conflictsOf(findings).filter(({ id }) => !this.#ids.has(id));
   }
 
-  /** All conflicts, for JSON. */
+  /** Returns all conflicts for the JSON output, each with a flag that says whether it is accepted. */
   marked(findings: Findings): readonly (MigrationConflict & { readonly accepted: boolean })[] {
     return conflictsOf(findings).map((conflict) => ({ ...conflict, accepted: this.#ids.has(conflict.id) }));
   }
@@ -24,7 +24,10 @@ export class AcceptedConflicts {
     return ids.length === 0 ? [] : [`Accepted: ${ids.join(', ')}`];
   }
 
-  /** An ID that matches nothing is no error, because a repeated command finds fewer conflicts than the first one. */
+  /**
+   * Returns the accepted IDs that match no conflict. They are not an error, because a repeated command finds fewer conflicts than
+   * the first run.
+   */
   unmatchedIn(findings: Findings): readonly string[] {
     const found = idsIn(findings);
     return [...this.#ids].filter((id) => !found.has(id));

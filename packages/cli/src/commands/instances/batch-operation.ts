@@ -1,7 +1,8 @@
 /**
- * Changes to everything that a search finds: chosen first, counted, asked about, then done one by one.
+ * Applies a change to all rows that a search finds. It selects and counts the rows, asks for confirmation, and then changes them
+ * one by one.
  *
- * Invariant: only what was counted is changed. What comes up in the meantime is not.
+ * Invariant: only the counted rows are changed. Rows that begin to match in the meantime are left alone.
  */
 import { setTimeout as delay } from 'node:timers/promises';
 import type { SearchPage } from '@grevy/api';
@@ -43,37 +44,37 @@ export interface Change<Row> {
   readonly concerned?: (found: readonly Row[]) => Promise<readonly Row[]>;
   /** Leaves out the rows of the search to which the change does not apply. The command names those rows, and fails. */
   readonly narrow?: ((found: readonly Row[]) => Narrowed<Row>) | undefined;
-  /** By which the rows are ordered and named. */
+  /** The field by which the rows are sorted and identified in messages. */
   readonly keyField: keyof Row & string;
   readonly columns: readonly Column<Row>[];
-  /** As in `Cancel`, and `Cancelled` when it is done. */
+  /** The verb for the prompt, such as `Cancel`. The field `done` has its past tense, such as `Cancelled`. */
   readonly verb: string;
   readonly done: string;
-  /** As in `process instance`. */
+  /** The noun for one row in messages, such as `process instance`. */
   readonly noun: string;
-  /** As in `to version 2 of order`. */
+  /** The target of the change in messages, such as `to version 2 of order`. */
   readonly destination?: string;
   /** Whether the user has named a key, which needs no confirmation. */
   readonly isCertain: boolean;
   readonly apply: Send<Row>;
-  /** Takes the place of `apply` in a dry run, which then has the report and fails for a rejection. */
+  /** Replaces `apply` in a dry run. If it is set, the dry run prints the report too, and fails if a row is rejected. */
   readonly dryRun?: Send<Row>;
   /** Finds the rows whose change was accepted but has not helped. They count as failed. */
   readonly verify?: (changed: readonly Row[]) => Promise<readonly Failed[]>;
-  /** Prints the result of a dry run, where that is more than the list of rows. The notes name the rows that are left out. */
+  /** Prints the result of a dry run if the plain list of rows is not enough. `notes` names the rows that are left out. */
   readonly preview?: (rows: readonly Row[], notes: readonly string[]) => Promise<void>;
   /** Lines that a person should read before confirming. */
   readonly warnings?: (rows: readonly Row[]) => Promise<readonly string[]>;
   /** Runs after the confirmation, before the first row is changed. */
   readonly prepare?: (rows: readonly Row[]) => Promise<void>;
-  /** Adds to the counts of the result: lines for people, and fields for JSON. */
+  /** Returns further output that follows the counts in the result: lines of text, and fields for JSON. */
   readonly report?: () => Report;
   /** The rows of one group are changed one after the other, in their order. */
   readonly groupOf?: ((row: Row) => string) | undefined;
 }
 
 export interface Report {
-  /** These lines come before everything else. */
+  /** The warnings, which are printed before all other output. */
   readonly warnings?: readonly string[];
   readonly lines: readonly string[];
   readonly fields: object;
@@ -199,7 +200,7 @@ export async function sendAll<Row extends object>(
   let ended = 0;
   let unchanged = 0;
   const work = async (): Promise<void> => {
-    // All workers take from the same groups.
+    // All concurrent loops share one iterator, so each group is processed exactly once.
     for (const group of waiting)
       for (const row of group) {
         const outcome = await outcomeOf(() => send(row, rows));

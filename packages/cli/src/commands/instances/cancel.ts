@@ -15,14 +15,14 @@ export interface CancelOptions extends BatchOptions {
 
 const NO_WAY_BACK = 'A restart cannot undo everything. "grevy suspend" stops instances without ending them.';
 
-/** Needs the gateway alone. */
+/** Cancels one process instance. It uses only the gRPC gateway, and not the REST API. */
 export async function cancel(key: string, gateway: GatewayOptions, options: OutputOptions): Promise<void> {
   const processInstanceKey = keyArgument(key);
   await withClient(gateway, GREVY_CLIENT, (client) => client.cancelProcessInstance({ processInstanceKey }));
   printResult(options, `Cancelled process instance ${key}`, { processInstanceKey });
 }
 
-/** Only the REST API has this option. */
+/** Cancels one process instance and skips its listeners. Only the REST API offers this. */
 export async function cancelWithoutListeners(
   key: string,
   rest: RestClient,
@@ -60,7 +60,7 @@ export async function cancelFound(
   );
 }
 
-/** A called instance ends only with its caller. */
+/** Keeps only the root instances, because a called instance can only be cancelled through its root. */
 function rootInstances(found: readonly ProcessInstance[]): Narrowed<ProcessInstance> {
   const keys = new Set<string | null>(found.map((row) => row.processInstanceKey));
   return {

@@ -13,12 +13,12 @@ import { ProgressLine } from '../../terminal/progress-line.js';
 import { printResult, type OutputOptions } from '../../terminal/output.js';
 
 export interface CreateOptions extends OutputOptions {
-  /** JSON, `@FILE` or `-`. */
+  /** The variables as JSON text, as `@FILE`, or as `-` for standard input. */
   readonly variables?: string;
   readonly version?: string;
   readonly businessId?: string;
   readonly idempotencyKey?: string;
-  /** Separated by commas. */
+  /** The tags of the instance, separated by commas. */
   readonly tags?: string;
   readonly withResult?: boolean;
   /** Names of the variables of the result, separated by commas. */
@@ -95,13 +95,16 @@ async function createWithResult(
   printResult(options, result.variables, result);
 }
 
-/** Nobody has heard of the result in time, but the instance is there. */
+/** Signals that the result did not arrive in time, although the instance was created. */
 class NoResult extends CommandFailure {
   override readonly name = 'NoResult';
   override readonly code = 'DEADLINE_EXCEEDED';
 }
 
-/** @throws NoResult, or the error itself if it is another one or the server cannot say more */
+/**
+ * Adds an explanation to a timeout of the wait for a result.
+ * @throws NoResult for a timeout; the original error if it is not a timeout, or if the server cannot explain it
+ */
 async function explained(
   error: unknown,
   request: CreateRequest,

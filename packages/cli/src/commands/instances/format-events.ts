@@ -9,7 +9,7 @@ import { cutToWidth } from '../../terminal/table.js';
 const DATE_WIDTH = '2026-12-24 18:00:05  '.length;
 const INDENT = ' '.repeat(DATE_WIDTH + 2);
 
-/** @param width of the terminal, to which the lines of variables are cut */
+/** @param width the width of the terminal, to which the lines of variables are truncated */
 export function formatEvents(key: string, events: InstanceEvents, width: number): string {
   const { items, earlierCursor, omissions } = events;
   return [

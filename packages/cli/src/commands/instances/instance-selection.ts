@@ -1,4 +1,6 @@
-/** The process instances that a command changes: those that `grevy instances` lists for the same words. */
+/**
+ * Selects the process instances that a command changes. They are the ones that `grevy instances` lists for the same search terms.
+ */
 import { isDeepStrictEqual } from 'node:util';
 import type { ProcessInstance, SearchPage } from '@grevy/api';
 import { type Filter, filterOf, INSTANCE_TERMS, lineOf, selectionOf, termsOf } from '@grevy/api/search';
@@ -9,8 +11,9 @@ import { formatTotal } from '../listing.js';
 import { selectedRows } from './batch-operation.js';
 
 /**
- * A word on its own must name a process, so that a mistyped ID changes no instance that has the word as a value.
- * @throws SearchError, or CommandFailure if that leaves out the instances of the list
+ * Builds the filter for the search terms. A bare word must be a process ID, so that a mistyped ID cannot select instances that
+ * have the word as a value.
+ * @throws SearchError, or CommandFailure if the word matches instances only as a value
  */
 export async function selectInstances(words: readonly string[], rest: RestClient): Promise<Filter> {
   const listed = selectionOf(words, INSTANCE_TERMS);
@@ -28,7 +31,7 @@ export async function selectInstances(words: readonly string[], rest: RestClient
   );
 }
 
-/** @throws CommandFailure for a key that names no instance, because a mistyped one must not pass for success */
+/** @throws CommandFailure if a key names no instance, so that a mistyped key is not reported as a success */
 async function listedInstances(keys: readonly string[], rest: RestClient): Promise<Filter> {
   const filter = { processInstanceKey: { $in: keys } };
   const found = await selectedRows<ProcessInstance>(rest, {

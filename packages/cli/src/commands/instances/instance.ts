@@ -46,19 +46,19 @@ interface InstanceView extends Partial<RestartLinks> {
   readonly instance: ProcessInstance;
   readonly waitsFor: readonly WaitState[];
   readonly hold?: HoldPurpose | undefined;
-  /** Programs also get those of finished elements. */
+  /** The variables of the instance. The JSON output also includes the variables of finished elements. */
   readonly variables: readonly Variable[];
-  /** Also those of called instances. */
+  /** The incidents of the instance and of the instances that it has called. */
   readonly incidents: readonly Incident[];
   readonly events: InstanceEvents | UnavailableEvents;
 }
 
-/** A server or a broker of an older release cannot list events, and the rest is of use without them. */
+/** Replaces the events if an older server or broker cannot list them. The rest of the view is still shown. */
 interface UnavailableEvents {
   readonly error: string;
 }
 
-/** @param key of the instance, or of anything in it: an element instance, a job, an incident */
+/** @param key the key of the instance, or of one of its element instances, jobs or incidents */
 export async function instance(key: string, rest: RestClient, options: InstanceOptions): Promise<void> {
   const wanted = { limit: limitOf(options.limit), allSteps: options.allSteps === true };
   const processInstanceKey = (await entityOf(keyArgument(key), rest))?.processInstanceKey ?? key;
@@ -70,7 +70,7 @@ export async function instance(key: string, rest: RestClient, options: InstanceO
   const screen = new ScreenView();
   for (;;) {
     const view = await viewOf(processInstanceKey, rest, wanted);
-    // One line for each change, so that programs can follow.
+    // With `--json`, each change is printed as one line, so that programs can follow the output.
     screen.show(options.json === true ? JSON.stringify(view) : formatLines(await formatView(view, rest)));
     if (view.instance.endDate !== null) return;
     await delay(WATCH_PAUSE_MS);
@@ -90,7 +90,7 @@ async function viewOf(key: string, rest: RestClient, wanted: WantedEvents): Prom
       throw error;
     }),
   ]);
-  // The events are read last, so that those of an ended instance have its end.
+  // The events are read last, so that the events of an ended instance include its end.
   const events = await latestEvents(key, wanted, rest).catch((error: unknown) => {
     if (error instanceof RestFailure) return { error: error.message };
     throw error;
@@ -129,7 +129,7 @@ async function formatVariables(key: string, rest: RestClient, width: number): Pr
   ]);
   const rows = pages.flatMap(({ items }) => items);
   const isCut = [active, ...pages].some(({ items, page }) => page.totalItems > items.length);
-  // The value comes last, because a long one would make a column of every row as wide as itself.
+  // The value is appended after the table's columns, because one long value would widen the column in every row.
   const table = tableText(
     [
       { title: 'VARIABLE', cell: (row) => row.name },
@@ -147,7 +147,7 @@ async function formatView(view: InstanceView, rest: RestClient): Promise<string>
   const { processInstanceKey: key, parentProcessInstanceKey: parent, endDate } = instance;
   const { processDefinitionVersionTag: versionTag, businessId, tags } = instance;
   const context = await waitContextOf(waitsFor, rest);
-  // An older server does not know near misses, and the rest is of use without them.
+  // An older server cannot report near misses, so the rest of the view is shown without them.
   const messages = waitsFor.some(({ reason }) => reason.kind === 'MESSAGE')
     ? await searchMessages(rest, { processInstanceKey: key }).catch(() => undefined)
     : undefined;

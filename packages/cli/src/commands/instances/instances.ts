@@ -48,7 +48,7 @@ export interface InstancesOptions extends ListingOptions {
   readonly columns?: string;
 }
 
-/** An older server leaves out the last two. */
+/** A page of the search for cases. An older server omits `valueSearch` and `variables`. */
 type CasePage = SearchPage<ListedInstance> & {
   readonly caseSearch: CaseSearch | null;
   readonly valueSearch?: ValueSearch | null;
@@ -90,7 +90,7 @@ export async function instances(
   }
   if (found.items.length > 0 || options.json === true) return;
 
-  // Suggestions go to stderr, so that a script never takes a similar case for the value that it has asked for.
+  // Suggestions go to stderr, so that a script never mistakes a similar case for a match.
   const terms = words.flatMap((word) => termsOf(word, INSTANCE_TERMS));
   const values = terms.filter(({ name }) => name === FIND).map(({ value }) => value);
   await noteProcessSpelling(rest, search.filter, values);
@@ -115,7 +115,10 @@ export async function instances(
   noteReach(cases);
 }
 
-/** Only the search for cases has the outcomes. An older server may lack it, and the list is of use without them. */
+/**
+ * Reads the outcomes of the completed instances, which only the search for cases returns. Returns none if an older server lacks
+ * that search.
+ */
 async function outcomesOf(
   rows: readonly ProcessInstance[],
   rest: RestClient,
@@ -180,7 +183,7 @@ function note(text: string): void {
   process.stderr.write(`${formatLines(text)}\n`);
 }
 
-/** In the words of the search term `state:`, unless the outcome is unknown. */
+/** Formats the state with the same words that the search term `state:` accepts, or as `unknown` if the outcome is unknown. */
 export function formatState({ state, hasIncident, isOutcomeUnknown }: ProcessInstance): string {
   if (isOutcomeUnknown) return 'unknown';
   if (state === 'TERMINATED') return 'canceled';

@@ -35,29 +35,30 @@ import { dryRunWithRemedies, migrateInstance, type Plan } from './migration-requ
 import { migrateAsChecked, refusalOf } from './strict-migration.js';
 
 export interface MigrateOptions extends BatchOptions {
-  /** `VERSION`, `PROCESS`, `PROCESS:VERSION`, or the key of a process definition. */
+  /** The target of the migration: `VERSION`, `PROCESS`, `PROCESS:VERSION`, or the key of a process definition. */
   readonly to?: string;
-  /** Each is `SOURCE=TARGET`, or several of these with commas between them. */
+  /** The element mappings. Each entry is `SOURCE=TARGET`, or a comma-separated list of such pairs. */
   readonly map?: readonly string[];
-  /** Ids of catch events in the target, also with commas between them. */
+  /** The IDs of catch events in the target. An entry may be a comma-separated list. */
   readonly resubscribe?: readonly string[];
-  /** Ids of elements in the target, also with commas between them. */
+  /** The IDs of elements in the target. An entry may be a comma-separated list. */
   readonly recreateJob?: readonly string[];
-  /** Ids of user tasks in the target, also with commas between them. */
+  /** The IDs of user tasks in the target. An entry may be a comma-separated list. */
   readonly replaceForm?: readonly string[];
   readonly updateTask?: readonly string[];
   readonly contract?: string;
   /** Migrates nothing unless the dry run is free of rejections and conflicts. */
   readonly strict?: boolean;
-  /** Ids of conflicts that do not count, also with commas between them. */
+  /** The IDs of the conflicts to accept. An entry may be a comma-separated list. */
   readonly accept?: readonly string[];
 }
 
 const SEARCH = '/process-instances/search';
 
 /**
- * Instances that run the target version already are left alone, so the command can be repeated. With the option of a remedy
- * they are included, because an earlier migration may have kept their subscriptions, jobs, tasks and forms.
+ * Migrates the selected instances. It skips instances that already run the target version, so the command can be repeated. A
+ * remedy option such as `--resubscribe` includes them, because an earlier migration may have kept their subscriptions, jobs,
+ * tasks and forms.
  */
 export async function migrate(
   words: readonly string[],
@@ -124,12 +125,12 @@ export async function migrate(
       },
       warnings: async (rows) => formatFindings(await check(rows), before),
       prepare: async (rows) => {
-        // A failed check must not stop a script that has not asked for one. Its instances are reported as unchecked.
+        // A failed check must not stop a script that did not ask for a check. The affected instances are reported as unchecked.
         const found = await check(rows).catch((error: unknown) => {
           if (options.strict === true || !(error instanceof CommandFailure)) throw error;
         });
         if (found === undefined || accepted.openIn(found).length === 0) return;
-        // A worker can take a new job at once, so the report at the end would come too late.
+        // A worker can activate a recreated job at once, so a warning in the final report would come too late.
         const readsInputs = options.recreateJob !== undefined || options.updateTask !== undefined;
         if (readsInputs && options.json !== true && !asksOnTerminal(options))
           for (const line of formatMissingVariables(found.missingVariables, before))
@@ -145,7 +146,7 @@ export async function migrate(
             : await migrateInstance(key, plan, rest),
         ),
       report: () => {
-        // A strict migration checks an instance by itself if the first dry run has missed it.
+        // With `--strict`, an instance that the first dry run has missed is checked separately, so none stays unchecked.
         const unchecked =
           options.strict === true ? 0 : Math.max(0, results.length - (checked?.migratable ?? 0));
         findings = findingsOf(results, checked, unchecked);
@@ -162,7 +163,7 @@ export async function migrate(
     },
     options,
   );
-  // Only a server that gives no fingerprints lets this happen.
+  // Open conflicts can remain after a strict migration only if the server returns no fingerprints.
   if (options.strict === true && findings !== undefined && accepted.openIn(findings).length > 0)
     throw new CommandFailure(
       'Some instances have moved on since the check, and were migrated with the conflicts above.',
@@ -173,7 +174,7 @@ function idsOf(flags: readonly string[]): readonly string[] {
   return flags.flatMap((each) => each.split(',')).map((id) => id.trim());
 }
 
-/** Only those that are asked for, because an older server does not know all fields. */
+/** Returns only the remedy fields that the user has requested, because an older server does not know all of them. */
 function remediesOf({ resubscribe, recreateJob, replaceForm, updateTask }: MigrateOptions): Partial<Plan> {
   return {
     ...(resubscribe && { resubscribeElementIds: idsOf(resubscribe) }),
@@ -184,9 +185,10 @@ function remediesOf({ resubscribe, recreateJob, replaceForm, updateTask }: Migra
 }
 
 /**
- * The engine reports what it has really kept. The variables and models are those of the dry run.
- * @param results one for each migrated instance
- * @param unchecked how many of them the dry run has missed
+ * Combines the findings of a migration. The engine's results say what it has kept, and the dry run supplies the variables and
+ * models.
+ * @param results one result for each migrated instance
+ * @param unchecked the number of migrated instances that the dry run has missed
  */
 function findingsOf(
   results: readonly (MigrationResult | undefined)[],
@@ -215,8 +217,8 @@ function instructionOf(mapping: string): MappingInstruction {
 }
 
 /**
- * One of the instances, which stands for the process and the tenant of all.
- * @throws CommandFailure if there is none, UsageFailure if they belong to several processes
+ * Returns one of the selected instances, after checking that all of them have the same process and tenant.
+ * @throws CommandFailure if no instance is selected, UsageFailure if the instances belong to several processes or tenants
  */
 async function sourceOf(running: Filter, rest: RestClient): Promise<ProcessInstance> {
   const first = async (field: string, order: 'ASC' | 'DESC') => {
@@ -252,7 +254,10 @@ async function targetOf(
   );
 }
 
-/** A process id begins with no digit and has no colon, and a key has at least 16 digits. */
+/**
+ * Turns `--to` into a filter. Its forms are unambiguous: a process ID has no leading digit and no colon, and a key has at least
+ * 16 digits.
+ */
 function definitionFilter(source: ProcessInstance, to: string): Filter {
   if (/^\d{16,}$/.test(to)) return { processDefinitionKey: to };
   const [, processDefinitionId = source.processDefinitionId, version] = /^(?:(.+):)?(\d+)$/.exec(to) ?? [];

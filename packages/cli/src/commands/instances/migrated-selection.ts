@@ -13,7 +13,10 @@ export interface MappingInstruction {
 const SOURCE_TERMS: readonly string[] = ['process', 'tenant', 'version', 'versionTag'];
 const ELEMENT_TERMS: readonly string[] = ['element', 'at', 'blocked'];
 
-/** The target takes the place of the source. All other terms stay, so that a remedy does not reach further instances. */
+/**
+ * Rewrites the search terms so that they name the target instead of the source. All other terms stay, so that a suggested remedy
+ * selects no further instances.
+ */
 export function migratedWords(
   words: readonly string[],
   { processDefinitionId, version, tenantId }: ProcessDefinition,
@@ -37,7 +40,7 @@ function withMappedIds(term: Term, mappings: readonly MappingInstruction[]): Ter
   const ids = term.value.split(',').flatMap((id) => {
     const mapped = mappings.find(({ sourceElementId }) => sourceElementId === id.trim())?.targetElementId;
     if (!mapped) return id;
-    // An element that has ended keeps its old ID.
+    // An element that has ended keeps its old ID, so the term needs both IDs.
     return term.name === 'element' ? [id, mapped] : mapped;
   });
   return { ...term, value: ids.join(',') };

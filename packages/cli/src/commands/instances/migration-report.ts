@@ -51,20 +51,20 @@ export interface MissingAfterRemedy {
 
 export interface Findings extends MigrationResult, MigrationVariables {
   readonly missingAfterRemedies?: readonly MissingAfterRemedy[];
-  /** Only after the migration: one for each instance whose tokens a modification can repair. */
+  /** One repair command for each instance whose tokens a modification can repair. It is set only after the migration. */
   readonly repairCommands?: readonly string[];
 }
 
 export interface DryRun extends Findings, Pick<MigrationDryRun, 'checked' | 'migratable' | 'rejections'> {
-  /** By the key of the instance. */
+  /** The fingerprint of each checked instance, by instance key. */
   readonly fingerprints: ReadonlyMap<string, string>;
 }
 
-/** How advice names the instances, which the words of the command may no longer select after the migration. */
+/** Describes the instances for suggested commands. The original search terms may no longer select them after the migration. */
 export interface Selection {
-  /** Quoted for a shell. */
+  /** The search terms, quoted for a shell. */
   readonly words: string;
-  /** The command that takes the option of a remedy, as in `run the command with …`. */
+  /** The command to which the user should add a remedy option. It appears in advice such as `run the command with …`. */
   readonly command: string;
 }
 
@@ -118,7 +118,7 @@ export function formatFindings(findings: Findings, selection: Selection): readon
         .filter((each) => each.remedy === remedy)
         .map((each) => formatMissingAfterRemedy(each, selection)),
     ]),
-    // A newer server may know further remedies.
+    // A newer server may report remedies that this version does not know, so those properties are listed too.
     ...properties
       .filter(({ remedy }) => !MIGRATION_REMEDIES.includes(remedy))
       .map((each) => groupLine(each, formatKeptProperty(each), idOfProperty(each))),
@@ -231,7 +231,10 @@ export function formatMissingVariables(
   ];
 }
 
-/** @param id of a conflict, for `--accept` */
+/**
+ * Formats one line for a group of instances.
+ * @param id the ID of the conflict, which the user can pass to `--accept`
+ */
 function groupLine(
   { count, processInstanceKeys }: Omit<MigrationRejection, 'reason'>,
   text: string,

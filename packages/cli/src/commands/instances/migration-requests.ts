@@ -92,7 +92,7 @@ async function dryRun(
       checked += part.checked;
       migratable += part.migratable;
       rejections.push(...part.rejections);
-      // A server of 1.4 compares only events and job types, and one of 1.5 checks no tokens.
+      // These defaults apply to older servers: version 1.4 compares only events and job types, and version 1.5 checks no tokens.
       results.push({
         partlyComparedInstances: part.migratable,
         instancesWithUncheckedTokens: part.migratable,

@@ -1,4 +1,7 @@
-/** `grevy restart`: starts ended process instances again. The server repeats no restart, so an interrupted run can be repeated. */
+/**
+ * `grevy restart`: starts ended process instances again. The server restarts each instance only once, so an interrupted run can
+ * safely be repeated.
+ */
 import type {
   ProcessInstance,
   RestartLinks,
@@ -51,7 +54,10 @@ export async function restart(
   let completed: readonly string[] = [];
   const skipped = () => [...formatEarlier(earlier()), ...formatSuccessors(successors)];
 
-  /** A repeated search also finds the instances that it has started, and must not repeat their work. */
+  /**
+   * Runs the dry run for one instance. A repeated search also finds the instances that an earlier run has started, and these are
+   * skipped if their work would be repeated.
+   */
   const previewOne = async (row: ProcessInstance) => {
     const key = row.processInstanceKey;
     const preview = await send<RestartPreview>(row, 'restart-dry-run');
@@ -71,7 +77,7 @@ export async function restart(
   ];
 
   const selection = await selectInstances(words, rest);
-  // A key that names no instance must not pass for an empty selection.
+  // Look the key up first, so that an unknown key fails instead of giving an empty selection.
   if (keys.length === 1) await rest.send('GET', `/process-instances/${keys[0]}`);
   // A completed instance would do all its work again, so a search selects one only with --from-beginning.
   const states = isFromBeginning ? ['TERMINATED', 'COMPLETED'] : ['TERMINATED'];
@@ -80,7 +86,7 @@ export async function restart(
     rest,
     {
       path: '/process-instances/search',
-      // The user's own terms for these fields win. The server then says why it cannot restart an instance.
+      // The user's search terms override these defaults. The server then explains why it cannot restart an instance.
       filter: isSearch ? { ...endedRoots, ...selection } : selection,
       keyField: 'processInstanceKey',
       columns: INSTANCE_COLUMNS,
@@ -151,7 +157,10 @@ function formatCompleted(rows: readonly ProcessInstance[]): readonly string[] {
   return [`${length} of ${counted(rows.length, NOUN)} had completed. All their work runs a second time.`];
 }
 
-/** Equal lines of many instances are counted. Somebody has to send a missed event again, so its line names the instances. */
+/**
+ * Formats the restart plans, and merges equal lines into one with a count. The line of a missed event lists its instances,
+ * because the user has to send that event again.
+ */
 function formatPlans(
   plans: readonly Pick<RestartPreview, 'sourceProcessInstanceKey' | 'elementIds' | 'differences'>[],
 ): readonly string[] {

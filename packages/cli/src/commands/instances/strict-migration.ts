@@ -19,7 +19,7 @@ interface StrictMigration {
   readonly accepted: AcceptedConflicts;
 }
 
-/** Why nothing is migrated. Undefined if the migration may begin. */
+/** Returns the reason why the strict migration must not begin, or undefined if it may begin. */
 export function refusalOf(dryRun: DryRun, accepted: AcceptedConflicts): string | undefined {
   const ids = [...new Set(accepted.openIn(dryRun).map(({ id }) => id))];
   const refusal = 'Nothing was migrated, because --strict accepts no rejection and no conflict.';
@@ -29,7 +29,8 @@ export function refusalOf(dryRun: DryRun, accepted: AcceptedConflicts): string |
 }
 
 /**
- * @param first the dry run of all instances, which has passed
+ * Migrates one instance with the fingerprint of its dry run, and checks it again if it has changed since.
+ * @param first the successful dry run of all instances
  * @throws RestFailure if the instance stays on its version
  */
 export async function migrateAsChecked(
@@ -55,7 +56,10 @@ export async function migrateAsChecked(
   }
 }
 
-/** @throws RestFailure unless the instance passes */
+/**
+ * Repeats the dry run for one instance.
+ * @throws RestFailure if the instance fails the check
+ */
 async function checkAgain(key: string, { plan, rest, contract, accepted }: StrictMigration): Promise<DryRun> {
   const row = await rest.send<ProcessInstance>('GET', `/process-instances/${key}`);
   const dryRun = await dryRunWithRemedies([row], plan, rest, { contract, showsProgress: false });

@@ -1,4 +1,4 @@
-/** `grevy suspend` and `grevy resume`: stop one process instance or all that a search finds, and let them go on. */
+/** `grevy suspend` and `grevy resume`: suspend or resume one process instance, or all instances that a search finds. */
 import type { ProcessInstance } from '@grevy/api';
 import type { NearMiss } from '@grevy/api/near-misses';
 import { both } from '@grevy/api/search';
@@ -56,7 +56,7 @@ export async function changeSuspension(
       isCertain: false,
       apply: ({ processInstanceKey }) =>
         send(processInstanceKey).catch(async (error: unknown) => {
-          // The search may have found the caller too, which has taken this instance with it.
+          // The search may also have found the parent instance, whose change has already been applied to this called instance.
           if (!includeCalledInstances || (await stateOf(processInstanceKey, rest)) !== CHANGES[name].to)
             throw error;
         }),
@@ -65,7 +65,10 @@ export async function changeSuspension(
   ).finally(reportExpired);
 }
 
-/** The messages that have expired during the instance's suspension. A server without a history cannot tell, but still resumes. */
+/**
+ * Returns the messages that expired while the instance was suspended. A server without a read model cannot report them, but still
+ * resumes the instance.
+ */
 async function expiredMessagesOf(processInstanceKey: string, rest: RestClient): Promise<readonly NearMiss[]> {
   const overview = await searchMessages(rest, { processInstanceKey }).catch(() => undefined);
   return (overview?.subscriptions ?? [])

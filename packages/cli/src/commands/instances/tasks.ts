@@ -12,7 +12,7 @@ import { formatName, formatText } from '../../terminal/format-text.js';
 
 export interface TasksOptions extends ListingOptions {
   readonly assignee?: string;
-  /** The tasks that wait for this user by name. */
+  /** Selects the tasks that wait for the user with this name. */
   readonly user?: string;
   readonly unassigned?: boolean;
   readonly group?: string;
@@ -89,7 +89,7 @@ export async function completeTask(
 ): Promise<void> {
   const userTaskKey = keyArgument(key);
   const variables = await variablesArgument(options.variables, rest);
-  // As text, so that numbers keep their digits.
+  // The body is built as text, so that numbers keep all their digits.
   const body = `{"variables":${variables},"action":${JSON.stringify(options.action ?? 'complete')}}`;
   await rest.sendText('POST', `/user-tasks/${userTaskKey}/completion`, body);
   printResult(options, `Completed user task ${userTaskKey}`, { userTaskKey });

@@ -91,7 +91,7 @@ function suggestProcess({ processDefinitionId }: PolicyScope): (error: unknown) 
   };
 }
 
-/** The change has succeeded, so a failure of this search is no failure of the command. */
+/** Warns if no job matches the policy. The change has already succeeded, so a failure of this search is ignored. */
 async function warnOfTypo({ jobType: type, ...place }: PolicyScope, rest: RestClient): Promise<void> {
   const search = { filter: { type, ...place }, page: { limit: 1 } };
   const found = await rest.send<SearchPage<unknown>>('POST', '/jobs/search', search).catch(() => undefined);
@@ -145,7 +145,7 @@ function numberOf(text: string): number {
   throw new UsageFailure(`Expected a number or "none", but got "${text}"`);
 }
 
-/** `100/1m`, or shorter `100/m`. */
+/** Parses a rate such as `100/1m`, which may be shortened to `100/m`. */
 function rateOf(text: string): NonNullable<JobPolicy['rate']> {
   const [, activations, period] = /^(\d+)\/(.+)$/.exec(text) ?? [];
   if (activations === undefined || period === undefined)

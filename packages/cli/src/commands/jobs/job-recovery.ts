@@ -39,7 +39,10 @@ export async function release(worker: string, rest: RestClient, options: Recover
   printResult(options, `Released ${counted(result.count, 'job')}.`, result);
 }
 
-/** Returns the number of backoffs. A rejection, as by an older server, must not keep `grevy retry` from resolving incidents. */
+/**
+ * Ends the backoffs of the key's jobs and returns their number. A rejection, for example by an older server, must not keep `grevy
+ * retry` from resolving incidents.
+ */
 export async function endBackoffsOf(
   key: string,
   rest: RestClient,
@@ -64,7 +67,7 @@ export function formatEndedBackoffs(count: number): string {
   return `Ended the backoff of ${counted(count, 'job')}.`;
 }
 
-/** Undefined unless the word is the key of a job or of a process instance. */
+/** Returns a job filter if the word is the key of a job or of a process instance, and undefined otherwise. */
 async function jobsOfKey(word: string, rest: RestClient): Promise<object | undefined> {
   const kind = isInt64(word) ? (await entityOf(word, rest))?.kind : undefined;
   if (kind === 'jobs') return { jobKey: word };

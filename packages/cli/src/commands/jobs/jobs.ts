@@ -1,4 +1,4 @@
-/** `grevy jobs`, `grevy prioritize` and `grevy end-job`: the jobs that wait for a worker, or are with one. */
+/** `grevy jobs`, `grevy prioritize` and `grevy end-job`: list and change the jobs that are waiting or activated. */
 import type { Job } from '@grevy/api';
 import { both, type Filter, filterOf, JOB_TERMS, OPEN_JOB_STATES, selectionOf } from '@grevy/api/search';
 import { summaryOf } from '@grevy/api/error-messages';
@@ -58,7 +58,7 @@ export interface PrioritizeOptions extends BatchOptions {
   readonly to: string;
 }
 
-/** Each number on its own is the key of a job, or of the instance whose jobs are meant. */
+/** Sets the priority of the selected jobs. A bare number is the key of a job, or of an instance whose jobs are selected. */
 export async function prioritize(
   words: readonly string[],
   rest: RestClient,
@@ -104,7 +104,7 @@ export interface EndJobOptions extends OutputOptions {
   readonly error?: string;
 }
 
-/** Does what a worker would, also while a worker has a lease on the job. */
+/** Ends a job as a worker would, even while a worker has a lease on the job. */
 export async function endJob(key: string, rest: RestClient, options: EndJobOptions): Promise<void> {
   const jobKey = keyArgument(key);
   const variables = await variablesArgument(options.variables, rest);

@@ -1,4 +1,4 @@
-/** `grevy check PATH…`: says without a server what would be rejected or ignored, and what the models need to run. */
+/** `grevy check PATH…`: reports, without a server, what a deployment would reject or ignore, and what the models need to run. */
 import { findModelFiles } from '@grevy/client';
 import { checkFiles } from '../../check/check-files.js';
 import { formatReport } from '../../check/report.js';

@@ -64,7 +64,7 @@ async function readModel(file: string): Promise<DmnModel> {
   });
   const read = readDmn(bytes);
   if (read.ok) return read.model;
-  // The failure alone, which is the one of a deployment, does not say where the file is wrong.
+  // `failure` is the message that a deployment would give. It does not locate the mistake, so the detail is appended.
   const detail = read.detail === undefined ? '' : ` (${inPlainWords(read.detail)})`;
   throw new CommandFailure(`${file} is not valid DMN: ${inPlainWords(read.failure)}${detail}`);
 }
@@ -103,7 +103,7 @@ async function evaluate(
   if (!evaluation.ok) throw new CommandFailure(evaluation.message);
 }
 
-/** Joined from texts, since values hold numbers that JavaScript's would round. */
+/** Builds the JSON by joining strings, because the values may contain numbers that JavaScript would round. */
 function auditJson({ id, name, logic, inputs, matchedRules, output }: EvaluatedDecision): string {
   const inputTexts = inputs.map(
     (input) =>

@@ -20,7 +20,7 @@ import { formatValue, formatWarning } from '../../feel/format-value.js';
 
 export interface FeelOptions {
   readonly context?: string;
-  /** Evaluates unary tests against this input, JSON. */
+  /** The input, as JSON, against which the expression is evaluated as unary tests. */
   readonly unary?: string;
   readonly now?: string;
   readonly jsonl?: boolean;

@@ -47,7 +47,7 @@ async function layOutFile(file: string, { check = false }: LayoutOptions): Promi
   }
 }
 
-/** A crash or a full disk leaves the old content, and a watcher never reads half a file. */
+/** Replaces the file atomically, so a crash or a full disk leaves the old content, and a watcher never reads half a file. */
 async function replaceFile(path: string, original: Buffer, content: Uint8Array): Promise<void> {
   await access(path, constants.W_OK);
   const { mode, uid, gid } = await stat(path);
@@ -57,7 +57,8 @@ async function replaceFile(path: string, original: Buffer, content: Uint8Array):
     try {
       await handle.writeFile(content);
       await handle.chmod(mode);
-      // Only root may give a file away, as in a container that has the project mounted.
+      // Keep the file's owner, which matters in a container that mounts the project. Only root may do so, so a failure is
+      // ignored.
       await handle.chown(uid, gid).catch(() => undefined);
       await handle.sync();
     } finally {

@@ -15,7 +15,7 @@ export interface PreviewOptions extends OutputOptions {
   readonly formOrigins?: string;
 }
 
-/** With a fixed port, an open page reconnects after a restart. */
+/** The default port is fixed, so that an open page can reconnect after a restart. */
 const DEFAULT_PORT = 8070;
 
 export async function preview(given: readonly string[], options: PreviewOptions): Promise<void> {

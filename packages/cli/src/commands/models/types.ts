@@ -33,7 +33,10 @@ export async function types(given: readonly string[], options: TypesOptions): Pr
   printResult(options, outcome + remark, { file: out, changed, hasAllVariables });
 }
 
-/** Empty if there is no such file. Git on Windows may have changed the line endings. */
+/**
+ * Reads the generated file, or returns '' if it does not exist. Line endings are normalized, because Git on Windows may change
+ * them.
+ */
 async function readGenerated(path: string): Promise<string> {
   const text = await readFile(path, 'utf8').catch((error: unknown) => {
     if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return '';
@@ -46,7 +49,7 @@ async function readGenerated(path: string): Promise<string> {
   return text.replaceAll('\r\n', '\n');
 }
 
-/** A compiler that watches the file never sees half of it. */
+/** Replaces the file atomically, so that a compiler in watch mode never reads half of it. */
 async function replaceFile(path: string, text: string): Promise<void> {
   const temporary = `${path}.${process.pid}.tmp`;
   try {

@@ -23,7 +23,7 @@ export async function dev(given: readonly string[], options: DevOptions): Promis
   const missing = [...models, ...(options.watch ?? [])].find((path) => !existsSync(path));
   if (missing !== undefined) throw new UsageFailure(`${missing} does not exist`);
   const sources = sourceFiles(command.length === 0 ? [] : options.watch);
-  // The poller would keep quiet about a project with too many files.
+  // List the files once here, so that a project with too many files fails. The poller would swallow that error.
   await sources.find();
 
   const stopped = stopAtSignal();

@@ -7,10 +7,10 @@ import { ORDER_PROCESS } from '../../example/order-process.js';
 import { CommandFailure } from '../../terminal/failure.js';
 import { formatLines } from '../../terminal/format-text.js';
 
-/** @param folder for the example with forms, which has several files; undefined prints the one without */
+/** @param folder receives the files of the example with forms; if it is undefined, the example without forms is printed */
 export async function example(folder: string | undefined): Promise<void> {
   if (folder === undefined) {
-    // The shell chooses the encoding of the file: the `>` of Windows PowerShell writes UTF-16.
+    // The encoding declaration is removed, because the shell chooses the encoding: `>` in Windows PowerShell writes UTF-16.
     process.stdout.write(ORDER_PROCESS.replace(' encoding="UTF-8"', ''));
     return;
   }

@@ -13,7 +13,10 @@ export interface ConfigOptions {
   readonly json?: boolean;
 }
 
-/** Prints to standard output; what does nothing is said on standard error. @throws UsageFailure for what cannot work */
+/**
+ * Prints the configuration to standard output, and warnings about ineffective settings to standard error.
+ * @throws UsageFailure if the settings are invalid
+ */
 export function config(options: ConfigOptions): void {
   if (options.schema === true) {
     print(JSON.stringify(configurationSchema(), undefined, 2));
@@ -23,7 +26,10 @@ export function config(options: ConfigOptions): void {
   print(options.json === true ? JSON.stringify(effective, undefined, 2) : effective.map(line).join('\n'));
 }
 
-/** Names the settings that do nothing on standard error. @throws UsageFailure */
+/**
+ * Loads the configuration, and warns of ineffective settings on standard error.
+ * @throws UsageFailure if the settings are invalid
+ */
 export function loadSettings(options: Pick<ConfigOptions, 'config'>): LoadedConfiguration {
   try {
     const loaded = loadConfiguration(configurationSources(options.config, process.env));

@@ -32,7 +32,8 @@ export async function connectors(options: ConnectorsCommandOptions, flags: FlagV
 function lineLog(isJson: boolean): Log {
   const writer = (level: string) => (message: string) => {
     const time = new Date().toISOString();
-    // Messages quote what targets have sent, which must not forge a line or steer the terminal.
+    // Control characters are removed, because messages quote remote responses, which must not forge a log line or control the
+    // terminal.
     const line = isJson
       ? JSON.stringify({ time, level, message })
       : `${time} ${level} ${message.replace(/\p{Cc}+/gu, ' ')}`;

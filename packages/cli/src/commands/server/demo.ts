@@ -1,4 +1,4 @@
-/** `grevy demo`: a temporary server with a living example, until Ctrl-C (ADR 250). */
+/** `grevy demo`: runs a temporary server with an example that keeps creating instances, until Ctrl-C (ADR 250). */
 import { once } from 'node:events';
 import { GrevyClient, inProcess } from '@grevy/client';
 import { DEMO_RESOURCES } from '../../demo/demo-resources.js';

@@ -1,4 +1,4 @@
-/** The flags of `grevy start`, as the configuration names them. */
+/** Converts the flags of `grevy start` to the names that the configuration uses. */
 import type { Flags } from '@grevy/configuration';
 import { type ConnectorFlags, connectorOptions } from '../../connectors/connector-options.js';
 import { UsageFailure } from '../../terminal/failure.js';
@@ -22,7 +22,7 @@ export interface StartOptions extends ConnectorFlags {
   readonly records?: string;
   readonly postgresql?: string;
   readonly json?: boolean;
-  /** Only a gateway, without a broker. */
+  /** Whether to start a standalone gateway, without a broker. */
   readonly isGatewayAlone?: boolean;
   readonly contactPoints?: string;
   readonly natsUrl?: string;

@@ -25,7 +25,7 @@ export async function start(options: StartOptions): Promise<void> {
   for (const notice of configuration.notices) log.warn(notice);
   const { version, origin } = configuration.compatibility;
   log.info(`Compatibility: ${version} (${origin}). Clients and exporters see this version of Camunda.`);
-  // On a terminal a hundred settings would hide everything else.
+  // In text logs the settings are only logged at debug level, because a hundred of them would hide everything else.
   const settingsLevel = configuration.log.format === 'text' ? 'debug' : 'info';
   log[settingsLevel]({ settings: configuration.effective }, 'The effective configuration');
   const startConnectors =
@@ -48,7 +48,7 @@ export async function start(options: StartOptions): Promise<void> {
   };
   const starting =
     standaloneGateway === undefined ? startServer(all) : startStandaloneGateway(all, standaloneGateway);
-  // A broker may have to wait for others before it serves.
+  // A broker may wait for other brokers before it serves, so a stop signal must be able to interrupt the start.
   const server = await Promise.race([starting, signal.then(() => undefined)]).catch((error: unknown) => {
     throw startFailure(error, settings);
   });
@@ -65,9 +65,9 @@ export async function start(options: StartOptions): Promise<void> {
     `${await signal}: stopping. Calls in progress are completed; press Ctrl-C again to stop immediately.`,
   );
   limitStop(log);
-  // Their jobs need the server to finish.
+  // The connectors stop first, because they need the server to finish their jobs.
   await connectors?.stop();
-  // A start that was cut off has freed everything when it fails.
+  // An interrupted start releases its resources before it rejects, so only a successful start needs a stop.
   await starting.then(
     (started) => started.stop(),
     () => undefined,
@@ -126,7 +126,10 @@ export function configured(options: StartOptions, environment = process.env): Lo
   }
 }
 
-/** A stop that hangs, or that leaves a thread or a connection open, would otherwise keep the process alive for ever. */
+/**
+ * Exits the process after `MAX_STOP_MS`. A stop that hangs, or leaves a thread or a connection open, would otherwise never end
+ * it.
+ */
 export function limitStop(log: { error(text: string): void }): void {
   setTimeout(() => {
     log.error(
@@ -136,7 +139,9 @@ export function limitStop(log: { error(text: string): void }): void {
   }, MAX_STOP_MS).unref();
 }
 
-/** Browsers open no address that stands for all. */
+/**
+ * Returns the address for links, with `localhost` in place of a wildcard or loopback address. Browsers cannot open a wildcard.
+ */
 export function openedAddress({ host, port }: Server['gatewayAddress']): Server['gatewayAddress'] {
   return { host: ['0.0.0.0', '::', '127.0.0.1'].includes(host) ? 'localhost' : host, port };
 }

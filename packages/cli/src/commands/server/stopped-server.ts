@@ -1,4 +1,4 @@
-/** What the commands have in common that work on the data of a server which does not run. */
+/** Shared code of the commands that work on the data of a stopped server. */
 import { ConfigurationError } from '@grevy/configuration';
 import { messageOf } from '@grevy/protocol/message-of';
 import { configurationSources, loadConfiguration } from '@grevy/server/configuration';
@@ -11,8 +11,8 @@ export interface StoppedServerOptions {
 }
 
 /**
- * The command writes the server's files from here on, so it also takes the server's umask.
- * @throws UsageFailure when the settings are wrong
+ * Loads the server's settings. It also sets the server's umask, because the command goes on to write the server's files.
+ * @throws UsageFailure if the settings are invalid
  */
 export function settingsOfServer({ data, config }: StoppedServerOptions) {
   restrictUmask();

@@ -1,4 +1,4 @@
-/** `grevy coverage npx vitest run`: runs tests that use @grevy/testing, and shows what they pass in the models. */
+/** `grevy coverage npx vitest run`: runs tests that use @grevy/testing, and shows their coverage of the models. */
 import { once } from 'node:events';
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -27,7 +27,7 @@ export interface CoverageOptions {
   readonly output: string;
 }
 
-/** @throws CommandFailure when the tests fail, use no engine, or pass less than asked for */
+/** @throws CommandFailure if the tests fail, use no engine, or cover less than the required share */
 export async function coverage(command: readonly string[], options: CoverageOptions): Promise<void> {
   const min = percentFrom(options.min);
   const directory = await mkdtemp(join(tmpdir(), 'grevy-coverage-'));

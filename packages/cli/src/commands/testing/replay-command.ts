@@ -1,4 +1,7 @@
-/** The command `grevy replay`: one instance as a test, or with `--all` the shadow run. Both are loaded when they run. */
+/**
+ * Defines `grevy replay`, which turns one instance into a test, or with `--all` starts a shadow run. Each variant is loaded when
+ * it runs.
+ */
 import { Option, type Command } from 'commander';
 import { RECORD_SOURCES_HELP, withRecordSourceOptions } from '../../import/record-source-options.js';
 import type { ShadowRunFlags } from '../../import/shadow-run.js';

@@ -1,4 +1,4 @@
-/** `grevy replay FILE --as-test`: makes a test of what a process instance went through on a server. */
+/** `grevy replay FILE --as-test`: generates a test from the records of a process instance. */
 import { open } from 'node:fs/promises';
 import { basename, extname } from 'node:path';
 import { findModelFiles } from '@grevy/client';
@@ -21,8 +21,8 @@ export interface ReplayOptions {
 }
 
 /**
- * @param models files to use instead of those in the records
- * @throws CommandFailure when the records are none, or a test cannot repeat them
+ * @param models files to use instead of the models in the records
+ * @throws CommandFailure if the file has no valid records, or a test cannot repeat them
  */
 export async function replay(
   file: string,
@@ -73,7 +73,10 @@ function run(make: () => ReplayedInstance): ReplayedInstance {
   }
 }
 
-/** `models/order.bpmn` becomes `order-2251799813685252.bpmn`: the project may have a newer one of the first name. */
+/**
+ * Appends the key to a file name, so that `models/order.bpmn` becomes `order-2251799813685252.bpmn`. The project may have a newer
+ * model under the original name.
+ */
 function ownName(name: string, key: string): string {
   const ending = extname(name);
   return `${basename(name.replaceAll('\\', '/'), ending)}-${key}${ending}`;

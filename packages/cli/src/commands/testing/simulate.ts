@@ -1,4 +1,4 @@
-/** `grevy simulate FILE…`: tries many ways through processes, and tells what can go wrong on them. */
+/** `grevy simulate FILE…`: tries many paths through processes, and reports what can go wrong on them. */
 import { findModelFiles } from '@grevy/client';
 import { basename } from 'node:path';
 import {
@@ -31,7 +31,7 @@ export interface SimulateOptions extends OutputOptions {
 /** Steps of a path that a report shows; `--seed` shows all. */
 const SHOWN_STEPS = 12;
 
-/** @throws CommandFailure when something can go wrong */
+/** @throws CommandFailure if the simulation finds a problem */
 export async function simulate(paths: readonly string[], options: SimulateOptions): Promise<void> {
   const messageTtlMs = durationFrom(options.messageTtl);
   const seed = options.seed === undefined ? undefined : numberFrom(options.seed, '--seed');
@@ -159,7 +159,7 @@ function durationFrom(text: string): number {
     const durationMs = parseDuration(text);
     if (durationMs >= 0) return durationMs;
   } catch {
-    // The message below says what is right.
+    // The usage failure below explains the correct format.
   }
   throw new UsageFailure(`--message-ttl needs a duration such as 1h or 30s, but was "${text}"`);
 }

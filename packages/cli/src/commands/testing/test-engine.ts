@@ -11,7 +11,7 @@ export interface TestEngineOptions {
   readonly managementPort?: string;
 }
 
-/** What the library waits for on the standard output (spec 05 §B1). */
+/** The line on standard output for which zeebe-process-test waits (spec 05 §B1). */
 const START_LINE = 'ZeebeProcessTestEngine container has started';
 
 /** @throws CommandFailure when a port is taken */
@@ -21,7 +21,7 @@ export function testEngine(options: TestEngineOptions): Promise<void> {
   return isServer ? serveCamundaProcessTest(options) : serveZeebeProcessTest(options);
 }
 
-/** That library asserts with the searches of the REST API, so it needs a whole server (ADR 154). */
+/** Starts a whole server, because Camunda Process Test makes its assertions with the searches of the REST API (ADR 154). */
 async function serveCamundaProcessTest(options: TestEngineOptions): Promise<void> {
   // The library would not find a server that has moved on to the next free port, so the port is always named.
   const { host, port, controlPort, restPort = '8080', managementPort = '9600' } = options;

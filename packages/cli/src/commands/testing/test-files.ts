@@ -18,7 +18,10 @@ export async function readResources(paths: readonly string[]): Promise<readonly 
   );
 }
 
-/** Where a test in the current directory gets the test engine: from its own package if the project has that. */
+/**
+ * Returns the module from which a generated test imports the test engine: `@grevy/testing` if the project has it, or else
+ * `grevy/testing`.
+ */
 export function testingPackage(): string {
   try {
     createRequire(resolve('package.json')).resolve('@grevy/testing');
@@ -28,7 +31,10 @@ export function testingPackage(): string {
   }
 }
 
-/** Writes a new file into the current directory, and says so. @throws CommandFailure when there is one already */
+/**
+ * Writes a new file into the current directory, and prints its name.
+ * @throws CommandFailure if the file already exists
+ */
 export async function writeTest(name: string, content: string | Uint8Array): Promise<void> {
   await writeFile(name, content, { flag: 'wx' }).catch((error: unknown) => {
     const isThere = error instanceof Error && 'code' in error && error.code === 'EEXIST';

@@ -21,9 +21,9 @@ export interface EditOptions {
 
 export interface Edit {
   readonly path: string;
-  /** JSON text. Without it, the edit removes the path. */
+  /** The new value as JSON text. If it is undefined, the edit removes the path. */
   readonly value: string | undefined;
-  /** JSON text. */
+  /** The expected current value as JSON text. */
   readonly expected: string | undefined;
 }
 
@@ -31,7 +31,7 @@ interface Assignment {
   readonly option: '--set' | '--expect';
   readonly path: VariablePath;
   readonly text: string;
-  /** Whether the text is JSON whatever the field holds, because it follows `:=` or stands in double quotes. */
+  /** Whether the text is read as JSON regardless of the field's type, because it follows `:=` or is in double quotes. */
   readonly isJson: boolean;
 }
 
@@ -42,7 +42,7 @@ export class EditArguments {
   readonly #unsets: readonly VariablePath[];
   readonly #expectations: readonly Assignment[];
 
-  /** @throws UsageFailure */
+  /** @throws UsageFailure if the edits are malformed, overlap, or are too many */
   constructor({ set = [], unset = [], expect = [] }: EditOptions) {
     if (set.length + unset.length + expect.length > MAX_VARIABLE_EDITS)
       throw new UsageFailure(`A command can have at most ${MAX_VARIABLE_EDITS} edits (MAX_VARIABLE_EDITS)`);
@@ -66,7 +66,11 @@ export class EditArguments {
     return this.#unsets.some((path) => typeof path.at(-1) === 'number');
   }
 
-  /** @throws UsageFailure if a text does not fit the type of its field, or has two meanings, or if a masked value is only expected */
+  /**
+   * Returns the edits with values of the stored types.
+   * @throws UsageFailure if a text does not fit the type of its field or is ambiguous, or if a masked value is expected without
+   * being changed
+   */
   async typed(typesAt: TypesAt): Promise<readonly Edit[]> {
     const valuesOf = async (assignments: readonly Assignment[]) => {
       const values = new Map<string, string>();
@@ -85,7 +89,7 @@ export class EditArguments {
     const values = await valuesOf(this.#sets);
     const expected = await valuesOf(this.#expectations);
     const edited = this.paths.map(formatVariablePath);
-    // An edit whose value is the expected one only compares. Unlike an edit without a value, a server of 1.6 accepts it too.
+    // A pure comparison is sent as an edit that sets the expected value, because a server of 1.6 rejects one without a value.
     const checks = [...expected].filter(([path]) => !edited.includes(path));
     return [
       ...edited.map((path) => ({ path, value: values.get(path), expected: expected.get(path) })),
@@ -142,7 +146,7 @@ function rejectOverlaps(paths: readonly VariablePath[], advice: string): void {
   }
 }
 
-/** How to write a value of the field's own type. The advice for a string follows in any case. */
+/** The syntax of a value of each type, for error messages. The advice on how to write a string is always appended. */
 const OWN_SYNTAX: Readonly<Partial<Record<StoredType, string>>> = {
   boolean: 'true or false',
   number: 'a number such as 1234.5',
@@ -150,7 +154,10 @@ const OWN_SYNTAX: Readonly<Partial<Record<StoredType, string>>> = {
   object: 'a JSON object such as {"name":"a"}',
 };
 
-/** A field keeps its type. A new or null field takes the text as JSON, or else as a string. */
+/**
+ * Converts the text to JSON of the field's current type. For a new or null field, the text is read as JSON if possible, or else
+ * as a string.
+ */
 function jsonFor(assignment: Assignment, stored: ReadonlySet<StoredType>): string {
   const { option, path, text } = assignment;
   const name = formatVariablePath(path);

@@ -1,4 +1,6 @@
-/** Puts the rejections of corrections and edits into the words of the command line, including those of an older server. */
+/**
+ * Rewords the rejections of corrections and edits in terms of command-line options, including the rejections of an older server.
+ */
 import { formatCorrectionReason, isOverridable, type OptionSyntax } from '@grevy/protocol/correction-words';
 import { RestFailure } from '../../rest/rest-client.js';
 
@@ -20,7 +22,10 @@ const NEW_FLAGS = {
 
 type NewOptions = { readonly [Name in keyof typeof NEW_FLAGS]?: unknown };
 
-/** The server's own words are right for the reasons that name no option, including those that only a newer server knows. */
+/**
+ * Rewords a rejection so that it names the command-line flags. Reasons that involve no flag, and unknown reasons, keep the
+ * server's message.
+ */
 export function withFlags(failure: RestFailure): RestFailure {
   const { reason, status, code } = failure;
   if (reason === undefined || !(isOverridable(reason) || reason.kind === 'AMBIGUOUS_NAME')) return failure;

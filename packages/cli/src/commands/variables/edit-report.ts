@@ -1,4 +1,4 @@
-/** Adds up and describes what the requests of one command have changed or would change, and what keeps an old value. */
+/** Sums up and formats what the requests of one command have changed or would change, and which copies keep an old value. */
 import type { CorrectedStep, CorrectedVariable, KeptValue } from '@grevy/api';
 import { formatKeptValues, MASKED_CHANGE, withMaskedChangeOnce } from '@grevy/protocol/correction-words';
 import { groupBy } from '@grevy/protocol/group-by';
@@ -10,7 +10,7 @@ import type { Report } from '../instances/batch-operation.js';
 import { type Edit, withArticle } from './edit-arguments.js';
 import { typeOfJson } from './stored-types.js';
 
-/** A server of 1.5 reports only the changes. */
+/** The result of an edit. A server of version 1.5 reports only `changes`. */
 export interface EditResult {
   readonly changes: readonly CorrectedVariable[];
   readonly kept?: readonly KeptValue[] | undefined;
@@ -28,7 +28,10 @@ const VERBS: Readonly<Record<CorrectedVariable['kind'], readonly [done: string, 
 
 const REFRESH_ADVICE = 'Add --refresh-copies to give these copies the new value.';
 
-/** Once a source has changed, the engine cannot tell its outdated copy from one that a worker has changed. */
+/**
+ * The advice for copies whose source has already changed. The engine can no longer distinguish them from copies that a worker has
+ * changed.
+ */
 const LATE_REFRESH_ADVICE =
   'To refresh these copies, set the old value again, and then the new one with --refresh-copies. ' +
   'For a failed step, "grevy retry KEY --refresh NAME" is enough.';
@@ -78,7 +81,7 @@ export function formatKept(
   ];
 }
 
-/** Entries that differ only in their instances become one. */
+/** Merges the entries that differ only in their instances, and adds up their counts. */
 function summed<Entry extends { readonly count: number }>(entries: readonly Entry[]): readonly Entry[] {
   const groups = groupBy(entries, (entry) => JSON.stringify({ ...entry, count: 0, scopeKey: '' }));
   return [...groups.values()].map((group) =>

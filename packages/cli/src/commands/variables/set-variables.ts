@@ -25,10 +25,10 @@ import { isFromOlderServer, upgradeAdvice, withFlags } from './edit-rejections.j
 import { instancesWith, storedTypesAt } from './stored-types.js';
 
 export interface SetVariablesOptions extends BatchOptions, EditOptions {
-  /** JSON, `@FILE` or `-`. */
+  /** The variables as JSON text, as `@FILE`, or as `-` for standard input. */
   readonly variables?: string;
   readonly local?: boolean;
-  /** A variable or a field that exists keeps its value, even if that is null. */
+  /** Whether to set only missing variables and fields. An existing one keeps its value, even if that is null. */
   readonly ifMissing?: boolean;
   readonly refreshCopies?: boolean;
   readonly force?: boolean;
@@ -46,7 +46,7 @@ export async function setVariables(
 ): Promise<void> {
   const edits = new EditArguments(options);
   const key = words.length === 1 ? words.find(isInt64) : undefined;
-  // The placeholder of a masked value was copied from one instance, and says nothing about the others.
+  // The placeholder of a masked value is allowed only for a single key, because it was copied from one instance.
   const variables = await (key === undefined
     ? variablesArgument(options.variables, rest)
     : jsonObjectArgument(options.variables ?? '{}', '--variables'));
@@ -57,8 +57,8 @@ export async function setVariables(
     throw new UsageFailure('--if-missing cannot be combined with --unset or --expect.');
   const update = new VariableUpdate(rest, variables, options);
 
-  // A refreshing edit of a caller reaches its called instances, which must not get it twice. So those go first, and the caller then
-  // finds their copies up to date. A called instance always has a higher key than its caller.
+  // Refreshing a parent's variable also updates its called instances, which must not get the edit twice. They are therefore
+  // edited first, and the parent then finds their copies up to date. A called instance always has a higher key than its parent.
   const isOrdered = options.refreshCopies === true;
   const run = <Row extends Pick<ProcessInstance, 'processInstanceKey' | 'rootProcessInstanceKey'>>(
     selection: Selection<Row>,
@@ -70,7 +70,8 @@ export async function setVariables(
       const keys = found.map(({ processInstanceKey }) => processInstanceKey);
       update.edits = await edits.typed((path) => storedTypesAt(path, keys, rest));
       if (key !== undefined || options.ifMissing !== true || edits.paths.length > 0) return found;
-      // This only makes the count in the question right. The engine decides when it writes.
+      // This filter only corrects the count in the confirmation prompt. The engine decides by itself whether a variable is
+      // missing.
       const having: ReadonlySet<string>[] = [];
       for (const name of names) having.push(await instancesWith(name, keys, rest));
       return found.filter(({ processInstanceKey }) => !having.every((each) => each.has(processInstanceKey)));
@@ -138,7 +139,8 @@ class VariableUpdate {
     try {
       const send = (...more: string[]) =>
         rest.sendText<VariableEditsResult>('POST', path, `{${[...released, ...added, ...more].join(',')}}`);
-      // A server of 1.6 neither knows "force" here nor rejects anything that needs it.
+      // A server of 1.6 does not know "force" here, so it is sent only after a rejection that calls for it, which 1.6 never
+      // gives.
       const result = await send().catch((error: unknown) => {
         if (force === true && error instanceof RestFailure && error.reason?.kind === 'KEPT_LOOP_ITEM')
           return send('"force":true');

@@ -8,17 +8,20 @@ import type { RestClient } from '../../rest/rest-client.js';
 
 export type JsonType = 'string' | 'number' | 'boolean' | 'null' | 'list' | 'object';
 
-/** Null is no type that a field could keep. */
+/** The type of a stored value. It excludes null, because a null field accepts a value of any type. */
 export type StoredType = Exclude<JsonType, 'null'> | 'masked';
 
 const PLACEHOLDER = tryParseJson(HIDDEN);
 
-/** Undefined for a text that is not JSON. */
+/** Returns the type of a JSON text, or undefined if the text is not JSON. */
 export function typeOfJson(text: string): JsonType | undefined {
   return typeOf(tryParseJson(text));
 }
 
-/** The variables of every scope count, because only the engine knows which of them an edit refers to. */
+/**
+ * Returns the types that the path has in the instances. All scopes are included, because only the engine knows which variable an
+ * edit refers to.
+ */
 export async function storedTypesAt(
   [name, ...steps]: VariablePath,
   processInstanceKeys: readonly string[],

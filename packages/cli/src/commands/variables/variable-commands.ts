@@ -53,7 +53,10 @@ export function setVariablesCommand(program: Command, onRest: OnRest): Command {
   );
 }
 
-/** A command line that zbctl accepts keeps its gRPC call and its output, because scripts run it against any gateway. */
+/**
+ * Extends zbctl's `set variables`. A command line that zbctl accepts keeps its gRPC call and its output, because scripts run it
+ * against any gateway.
+ */
 export function extendZbctlCommand(command: Command, onRest: OnRest): void {
   addOptions(command).action(async (words: readonly string[], options: SetVariablesOptions) => {
     const flags = FlagValues.of(command);

@@ -1,4 +1,4 @@
-/** Lets `grevy set variables` warn of what keeps an old value, which its gRPC call cannot report. */
+/** Lets `grevy set variables` warn about copies that keep an old value, which its gRPC call cannot report. */
 import type { VariableEditsResult } from '@grevy/api';
 import { formatKeptValue } from '@grevy/protocol/correction-words';
 import { REST_PROBE_TIMEOUT_MS } from '../../limits.js';
@@ -26,7 +26,10 @@ export const setVariablesWithWarnings: ZbctlCommand = {
   },
 };
 
-/** The command has always worked without the REST API. Only a placeholder that the gRPC call would store stops it. */
+/**
+ * Handles a failure of the REST check. The command must work without the REST API, so it fails only if the gRPC call would store
+ * a placeholder.
+ */
 function withoutWarnings(error: unknown): readonly string[] {
   if (error instanceof RestFailure && error.reason?.kind === 'UNRESOLVED_PLACEHOLDER')
     throw new ZbctlFailure(error.message);
