@@ -1,4 +1,4 @@
-/** Work that goes on when the request that began it has been answered acts for its caller all the same. */
+/** Provides a caller for background work, which keeps the request's access rights after the response has been sent. */
 import type { Caller } from '@grevy/gateway';
 import type { Access } from '@grevy/protocol';
 

@@ -33,14 +33,14 @@ export interface BatchOperationCreated {
   readonly batchOperationType: BatchOperationType;
 }
 
-/** Whether an operation's state says that every partition has followed the command. */
+/** For each intent, a check of the batch operation's state that holds once every partition has applied the command. */
 const HAS_TAKEN_EFFECT: Readonly<Record<Intent, BatchOperationCheck>> = {
   SUSPEND: (operation) => operation.state === 'SUSPENDED' || hasEnded(operation),
   RESUME: ({ state }) => state !== 'SUSPENDED',
   CANCEL: hasEnded,
 };
 
-/** Selects once, from a read model that shows everything that was acknowledged before. */
+/** Creates a batch operation. Its items are selected once, after the read model has caught up with all acknowledged commands. */
 export async function startBatchOperation(
   call: Call,
   plan: BatchOperationPlan,
@@ -55,12 +55,15 @@ export async function startBatchOperation(
     await authorizeTarget(plan.targetProcessDefinitionKey, call);
   const items = selectItems(readModel, plan.batchOperationType, filter, call.access);
   const created = await call.send(createBatchOperation, { plan, items, operationReference });
-  // The operation runs whether it is shown in time or not, so the caller gets its key in any case.
+  // The operation runs even if the read model does not show it in time, so the caller gets its key in any case.
   await isShownInTime(call, keyToText(created.batchOperationKey), hasWholeSelection(created.itemCount));
   return responseTo(created);
 }
 
-/** The items of an operation are executed without permissions, so the target of a migration is checked here. */
+/**
+ * Checks the caller's permission on the target of a migration, because the items of a batch operation are executed without
+ * permission checks.
+ */
 async function authorizeTarget(processDefinitionKey: Key, call: Call): Promise<void> {
   const permission = 'PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE';
   if (isPermitted(call.access.permissions, permission)) return;
@@ -79,7 +82,10 @@ export function responseTo({
   return { batchOperationKey: keyToText(batchOperationKey), batchOperationType };
 }
 
-/** @throws Problem (DEADLINE_EXCEEDED) if a partition may still be following the former state */
+/**
+ * Suspends, resumes or cancels a batch operation.
+ * @throws Problem (DEADLINE_EXCEEDED) if a partition may not have applied the change yet
+ */
 export async function changeBatchOperation(call: Call, key: string, intent: Intent): Promise<void> {
   const verb = intent.toLowerCase();
   try {
@@ -87,7 +93,7 @@ export async function changeBatchOperation(call: Call, key: string, intent: Inte
   } catch (error) {
     const isUnknown = error instanceof GrpcError && error.code === StatusCode.NOT_FOUND;
     if (!isUnknown || call.services.readModel === undefined) throw error;
-    // The engine forgets an operation when it ends.
+    // The engine forgets an operation when it ends, so look it up in the read model to give a better error.
     const operation = await entity('batch-operations', key, call.withAllPermissions());
     const state = hasEnded(operation) ? operation.state : 'ending';
     throw conflict(`Expected to ${verb} the batch operation with key '${key}', but it is ${state}`);

@@ -10,7 +10,7 @@ import type { RestServices } from './rest-services.js';
 const READ_DEFINITION = 'PROCESS_DEFINITION.READ_PROCESS_DEFINITION';
 
 /**
- * The process comes first. The caller's permission on forms and decisions is not checked.
+ * Returns the process, followed by the models that it uses. The caller's permission on forms and decisions is not checked.
  * @throws Problem if the caller may not read one of the processes
  */
 export async function boundModels(
@@ -52,7 +52,7 @@ export async function boundModels(
   return models;
 }
 
-/** The form of an open task. The caller's permission on the form is not checked. */
+/** Returns the form of an open task, without checking the caller's permission on the form. */
 export async function formModel(key: string, readModel: ReadModel, { access }: Caller): Promise<BoundModel> {
   const form = await readModel.ask(
     'definition-resource',

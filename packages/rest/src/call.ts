@@ -33,13 +33,13 @@ export interface SignIn {
   readonly userName: string | undefined;
   /** The caller's groups, which are compared with the candidate groups of a task. */
   readonly groups: readonly string[];
-  /** Undefined if the token gives none of the roles of this server. */
+  /** The caller's role, or undefined if the token grants none of this server's roles. */
   readonly role: Role | undefined;
-  /** The bearer token, which was verified; undefined with a password. */
+  /** The verified bearer token, or undefined after a sign-in with a password. */
   readonly token: string | undefined;
   /** The claims of the token. */
   readonly claims: object;
-  /** Only the authentication methods `basic` and `oidc` give a profile. */
+  /** The caller's profile. Only the authentication methods `basic` and `oidc` provide one. */
   readonly profile: Profile | undefined;
 }
 
@@ -47,13 +47,13 @@ export interface CallOrigin extends AccessLifetime {
   readonly access: Access;
   /** @throws Problem if the caller has a lesser role */
   readonly checkRole: (needed: Role) => void;
-  /** Undefined if the caller has not signed in. */
+  /** The caller's authentication, or undefined if the caller has not signed in. */
   readonly signIn: SignIn | undefined;
   /** The positions of the records that the request wants the read model to show. */
   readonly asked: Positions;
   /** The positions that the earlier commands of the same client have reached. */
   readonly followed: Positions;
-  /** The last change notification that the client has received. Undefined unless the request names one. */
+  /** The number of the last change notification that the client has received, or undefined if the request names none. */
   readonly heard: number | undefined;
   /** The positions that the request's own commands reach. */
   readonly reached: Positions;
@@ -62,18 +62,21 @@ export interface CallOrigin extends AccessLifetime {
   readonly serverUrl: () => string;
   readonly isFromThisMachine: () => boolean;
   readonly isFromPage: boolean;
-  /** False with `--json`, which adds a comment to the user agent, because a program reads that output. */
+  /**
+   * Whether the request comes from the command line for a human reader. It is false with `--json`, which the user agent
+   * indicates.
+   */
   readonly isFromCommandLine: boolean;
-  /** The cookies that keep this token in the caller's browser; an empty token deletes them. */
+  /** Returns the cookies that store the token in the caller's browser. An empty token gives cookies that delete it. */
   readonly tokenCookies: (token: string) => string[];
   readonly peer: Peer;
-  /** The cookies with which the session of this request outlives a change of its password; none without a session. */
+  /** Returns the cookies that keep this request's session valid after a password change, or none if there is no session. */
   readonly sessionCookiesAfter: (change: ChangedPassword) => Promise<string[]>;
-  /** The heap that the request holds until it is answered. */
+  /** The heap memory that is reserved for the request until it is answered. */
   readonly memory: Reservation;
   readonly isGone: () => boolean;
   readonly onGone: (listener: () => void) => void;
-  /** Ends the queries of the call. Undefined if they have to finish whether or not anybody waits, as those of a change do. */
+  /** Aborts the call's queries. It is undefined if they must finish even after the client has left, as during a change. */
   readonly signal?: AbortSignal | undefined;
 }
 
@@ -108,7 +111,10 @@ export class Call implements Caller {
     return this.origin.serverUrl();
   }
 
-  /** Lets the call read the parts of an entity to which the caller is already known to have access. Tenants and masks still apply. */
+  /**
+   * Returns a call without permission checks, for reading the parts of an entity that the caller is known to have access to.
+   * Tenants and masks still apply.
+   */
   withAllPermissions(): Call {
     const access = withAllPermissions(this.access);
     return access === this.access ? this : new Call(this.services, { ...this.origin, access });
@@ -132,7 +138,10 @@ export class Call implements Caller {
     return this.origin.isFromPage;
   }
 
-  /** The web pages and the command line only show the total of a list. Before a change they ask for the exact number. */
+  /**
+   * Whether an approximate total is enough. The web pages and the command line only display totals, and request an exact count
+   * before a change.
+   */
   get isTotalOptional(): boolean {
     return this.origin.isFromPage || this.origin.isFromCommandLine;
   }
@@ -162,15 +171,15 @@ export class Call implements Caller {
     this.origin.onGone(listener);
   }
 
-  /** The same call, whose queries end with this signal. */
+  /** Returns a copy of this call whose queries are aborted by the given signal. */
   until(signal: AbortSignal | undefined): Call {
     if (signal === this.origin.signal) return this;
-    // Each partition's part of a query listens to the signal.
+    // A query adds one listener for each partition, so the default limit of listeners is too low.
     if (signal !== undefined) setMaxListeners(0, signal);
     return new Call(this.services, { ...this.origin, signal });
   }
 
-  /** The same call, whose queries end when the caller has gone. */
+  /** Returns a copy of this call whose queries are aborted when the client disconnects. */
   untilGone(): Call {
     if (this.origin.signal !== undefined) return this;
     const leaving = new AbortController();
@@ -202,7 +211,10 @@ export class Call implements Caller {
     this.origin.checkRole(needed);
   }
 
-  /** @throws GrpcError as the command does; Problem if the caller lacks its role */
+  /**
+   * Authorizes and executes a gateway command.
+   * @throws GrpcError if the command fails, Problem if the caller lacks the required role
+   */
   send<Request, Result>(command: GatewayCommand<Request, Result>, request: Request): Result {
     this.checkRole(leastRoleFor(command));
     authorize(this.access, command.permission);
@@ -247,7 +259,7 @@ export class Call implements Caller {
     return readModel;
   }
 
-  /** Waits a moment for the read model to show what any client has done up to now. A leader that is down or hangs is skipped. */
+  /** Waits briefly for the read model to show all commands processed so far. It skips a leader that is down or hangs. */
   async catchUp(): Promise<void> {
     const readModel = await this.readModel();
     const partitions = await this.#partitionsInTime(true);
@@ -256,7 +268,7 @@ export class Call implements Caller {
     await now.shownBy(readModel, FOLLOW_UP_TIMEOUT_MS);
   }
 
-  /** Undefined unless the server is on hold, as far as the leaders have reported it. */
+  /** Returns the hold that the partition leaders have last reported, or undefined if the server is not on hold. */
   async hold(): Promise<PartitionState['hold']> {
     return (await this.#partitionsInTime(false)).find(({ hold }) => hold !== undefined)?.hold;
   }

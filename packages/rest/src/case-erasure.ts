@@ -24,7 +24,10 @@ import { linkedInstancesOf } from './process-instances/restart-links.js';
 export interface ErasurePlan {
   readonly preview: ErasurePreview;
   readonly items: readonly BatchOperationItem[];
-  /** Also the shared ones, because their other references may be erased at the same time. */
+  /**
+   * The documents of the cases. Shared documents are included, because the other cases that use them may be erased at the same
+   * time.
+   */
   readonly documents: readonly StoredDocument[];
 }
 
@@ -34,7 +37,11 @@ interface ErasureRequest {
   readonly maxCases?: number | undefined;
 }
 
-/** @throws Problem (409) beyond `maxCases`, GrpcError if the cases have documents and the caller may not delete documents */
+/**
+ * Selects everything that an erasure would delete.
+ * @throws Problem (409) if more than `maxCases` cases match, GrpcError if the cases have documents and the caller may not delete
+ * documents
+ */
 export async function planErasure(
   call: Call,
   { filter, includeWaitingMessages = false, maxCases = Infinity }: ErasureRequest,
@@ -51,7 +58,7 @@ export async function planErasure(
     );
   const instanceKeys = instances.map(({ itemKey }) => itemKey);
   const { messages, ...keptMessages } = await selectMessages(readModel, cases, nowMs, includeWaitingMessages);
-  // Messages are found through their instances, so they go first.
+  // Messages are erased before their instances, because they can only be found through those instances.
   const items = [...messages, ...instances];
   const holders = items.flatMap(({ itemKey, messageType }) =>
     messageType === 'REJECTED_MESSAGE' ? [] : itemKey,
@@ -90,7 +97,7 @@ export async function startErasure(
     operationReference,
   });
   const batchOperationKey = keyToText(created.batchOperationKey);
-  // The erasure goes on whatever fails now, so the caller gets its key in any case.
+  // The erasure continues in the background even if this wait fails, so the caller gets its key in any case.
   const isComplete = await finish(call, batchOperationKey, plan).catch(() => false);
   return { ...preview, batchOperationKey, isComplete };
 }
@@ -109,7 +116,7 @@ async function finish(
     !(await showsBatchOperation(await call.readModel(), key, isDone, gateway.runtime, call, ERASURE_WAIT_MS))
   )
     return false;
-  // A partition that has only messages does not show in the counts of the operation.
+  // The operation's counts omit a partition that erases only messages, so wait for the read model of all partitions.
   const readModel = await call.currentReadModel();
   if (documents.length > MAX_DOCUMENTS_ERASED_IN_REQUEST) return false;
   return (

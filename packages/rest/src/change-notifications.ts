@@ -1,9 +1,9 @@
 /**
- * Tells everybody who listens what has changed: the first change at once, further ones together, and no client faster than
- * it reads.
+ * Notifies subscribed clients of changes. The first change is sent at once, later ones are batched, and no client gets events
+ * faster than it reads them.
  *
- * Every event has a number. A client that sends back the last one it has heard may get a response that was made since then
- * (`ResponseCache`): whatever has changed later comes with the next event.
+ * Every event has a number. A client that sends back its last number may get a cached response made since that event
+ * (`ResponseCache`), because the next event announces any later change.
  */
 import type { Change } from '@grevy/api';
 import type { ReadModel } from '@grevy/read-model';
@@ -11,14 +11,14 @@ import type { Runtime, Timer } from '@grevy/protocol';
 import type { EventSink } from './response.js';
 import { EVENT_PAUSE_MS, EVENT_SILENCE_MS, MAX_KEYS_OF_EVENT, MAX_UNREAD_EVENT_BYTES } from './limits.js';
 
-/** The header with the last event that a client has heard. */
+/** The header in which a client sends the number of the last event that it has received. */
 export const EVENT_HEADER = 'grevy-event';
 
 interface Listener {
   readonly sink: EventSink;
-  /** False for callers who may not see everything: they only hear that something has changed. */
+  /** Whether the caller may see everything. Other callers are only notified that something has changed. */
   readonly seesEverything: boolean;
-  /** Whether it does not know what has changed, as at the beginning. */
+  /** Whether the listener has missed changes, as a new listener has. */
   isBehind: boolean;
 }
 
@@ -30,7 +30,7 @@ const ANYTHING = JSON.stringify({
 });
 
 export class ChangeNotifications {
-  /** Tells this server from others: each counts its own events. */
+  /** Distinguishes this server from other servers, because each numbers its own events. */
   readonly #name: string;
   #lastEvent = 0;
   #notifiedMs = -Infinity;
@@ -55,13 +55,13 @@ export class ChangeNotifications {
     return this.#lastEvent;
   }
 
-  /** The number in the header of a request; undefined without one, and for an event of another server. */
+  /** Returns the event number in a request's header, or undefined if the header is missing or comes from another server. */
   heardBy(header: string | readonly string[] | undefined): number | undefined {
     const [name, number] = String(header ?? '').split(':');
     return name === this.#name && /^\d{1,15}$/.test(number ?? '') ? Number(number) : undefined;
   }
 
-  /** Returns what ends the events. */
+  /** Subscribes the sink to change events, and returns a function that unsubscribes it. */
   tell(sink: EventSink, seesEverything: boolean): () => void {
     this.#stopListening ??= this.readModel.onChange((change) => this.#note(change));
     const listener = { sink, seesEverything, isBehind: true };
@@ -123,7 +123,7 @@ export class ChangeNotifications {
       this.#isIncomplete && !this.#hasAllDefinitions
         ? ANYTHING
         : JSON.stringify({
-            // A part of them would help nobody.
+            // An incomplete list of keys would be useless to clients, so none is sent.
             processInstanceKeys: this.#isIncomplete ? [] : [...this.#processInstanceKeys],
             processDefinitionKeys: [...this.#processDefinitionKeys],
             hasAllDefinitions: this.#hasAllDefinitions,

@@ -1,6 +1,9 @@
-/** The JavaScript SDK 8.6 sends its own options along. They ask nothing of the server, so they are not rejected as unknown. */
+/**
+ * The JavaScript SDK 8.6 includes its client-side options in requests. They do not concern the server, so they are not rejected
+ * as unknown.
+ */
 
-/** By operation. */
+/** The names of the ignored options, by operation. */
 const CLIENT_OPTIONS: Readonly<Record<string, readonly string[]>> = {
   'POST /jobs/activation': ['pollIntervalMs', 'maxBackoffTimeMs', 'autoStart', 'logger'],
   'POST /jobs/{jobKey}/failure': ['jobKey'],

@@ -1,4 +1,6 @@
-/** Combines the topology, which says who is a member, with the reports of the brokers, which have the positions. */
+/**
+ * Builds the cluster status from the topology, which lists the members, and from the brokers' reports, which have the positions.
+ */
 import type { ClusterBroker, ClusterPartition, ClusterStatus, PartitionReplica } from '@grevy/api';
 import type { Bus, ClusterTopology } from '@grevy/protocol';
 import { memberIdsOf } from '@grevy/protocol/outage';
@@ -73,12 +75,13 @@ function partitionOf(
       nodeId,
       role: leader ? 'LEADER' : 'FOLLOWER',
       health: report?.health ?? health,
-      // The reports are not of the same instant, so a follower may seem to be ahead.
+      // The reports are taken at different times, so a follower may seem to be ahead of its leader.
       lag: report && ofLeader ? Math.max(0, ofLeader.position - report.position) : null,
     };
   });
   const exporters = (ofLeader?.exporters ?? []).map(({ unresolvedRecords = 0, ...exporter }) => {
-    // Former leaders keep the records that were refused while they led. The leader also counts those of a lost disk.
+    // Former leaders keep the files of records that were refused while they led. The leader's count also includes records on a
+    // lost disk.
     const inFiles = reports
       .flatMap(({ refusedRecords }) => refusedRecords)
       .filter((each) => isThis(each) && each.exporterId === exporter.exporterId)

@@ -1,4 +1,4 @@
-/** What a deployment made of its files, as the API shows it. */
+/** Converts the result of a deployment to its API response. */
 import type { Deployed } from '@grevy/gateway/commands/deploy-resources';
 import { type DeploymentValue, keyToText } from '@grevy/protocol';
 
@@ -11,14 +11,14 @@ const NOTHING = {
 };
 
 interface Item {
-  /** The file whose warnings it may carry; undefined for a decision, which is only a part of one. */
+  /** The name of the file whose warnings this item may carry. It is undefined for a decision, which is only a part of a file. */
   readonly resourceName: string | undefined;
   readonly metadata: object;
 }
 
 /**
- * The warnings of a file stand in its first item. Beside `deployments` they would fail the JavaScript client, whose
- * strictest validation rejects a property at the top that its contract does not have.
+ * Builds the response, with each file's warnings in that file's first item. A top-level property would fail the strictest
+ * validation of the JavaScript client.
  */
 export function deploymentResult({ key, deployment, warnings = [] }: Deployed): object {
   const items = itemsOf(deployment);

@@ -1,4 +1,4 @@
-/** One entity by its key. */
+/** Looks up one entity by its key. */
 import type { WholeRowOf } from '@grevy/api';
 import { formatPolicyDuration } from '@grevy/api/job-policy-words';
 import type { EntityKind } from '@grevy/read-model';
@@ -17,7 +17,7 @@ export async function entity<Kind extends EntityKind>(
   return row;
 }
 
-/** An instance that has expired must not look as if it had never existed. */
+/** Returns a note on the retention for a "not found" error, so that an expired instance does not seem never to have existed. */
 function expiryNote({ services }: Call): string {
   const { retention } = services.server;
   const note = '. An ended instance leaves the history after its retention';

@@ -7,7 +7,7 @@ import { jobTypesWithBacklog, type WaitingJobs } from '@grevy/read-model';
 import { distance } from 'fastest-levenshtein';
 import type { Call } from './call.js';
 
-/** More letters make another word. */
+/** The largest edit distance that still counts as a typo. */
 const MAX_TYPO_LETTERS = 2;
 
 type Reach = Pick<SeenWorker, 'tenantIds' | 'processIds'>;
@@ -61,7 +61,10 @@ function workerOf({ worker, lastAskedMs, waitsUntilMs }: SeenWorker): JobType['w
   };
 }
 
-/** None while a worker serves the type. A worker that has not asked since the oldest job came may have been restarted with a typo. */
+/**
+ * Returns the other job types that workers have polled instead of this one, or none while it is served. A worker that has not
+ * polled since the oldest job arrived may have been restarted with a typo.
+ */
 export function askedInsteadOf(
   { type, activated, oldestWaitingDate }: JobTypeStatus,
   seen: readonly SeenWorker[],
@@ -73,7 +76,7 @@ export function askedInsteadOf(
   return [...new Set(later.map(({ jobType }) => jobType))];
 }
 
-/** The type that may have been meant, by one or two letters. */
+/** Returns a job type that differs from the given one by at most two letters, if there is one. */
 function similarTo(type: string, others: readonly string[]): string | undefined {
   return others.find((each) => distance(each, type) <= Math.min(MAX_TYPO_LETTERS, type.length / 4));
 }

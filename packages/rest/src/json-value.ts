@@ -1,4 +1,4 @@
-/** JSON of responses, in which parts stand as the text that they are: variables lose no digit and are not parsed. */
+/** Serializes responses that may embed raw JSON text, so variables are never parsed and lose no digits. */
 
 /** Printable ASCII without quote and backslash. */
 const PLAIN_TEXT = /^[ !#-[\]-~]*$/;
@@ -7,11 +7,11 @@ export class JsonPart {
   constructor(readonly text: string) {}
 }
 
-/** Properties that are undefined are left out. */
+/** Serializes a value as JSON, and omits properties that are undefined. */
 export function jsonText(value: unknown): string {
   if (typeof value === 'string') return quoted(value);
   if (value instanceof JsonPart) return value.text;
-  // Many times quicker, which counts for answers with thousands of rows.
+  // `JSON.stringify` is many times faster, which matters for responses with thousands of rows.
   if (!hasPart(value)) return JSON.stringify(value) ?? 'null';
   let text = '';
   if (Array.isArray(value)) {

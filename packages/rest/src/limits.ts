@@ -1,9 +1,9 @@
-/** Every bound of the REST API, in one place. */
+/** All limits of the REST API, in one place. */
 
-/** Bytes around the files of an upload: names, boundaries, other parts. */
+/** The maximum bytes of an upload besides its files: names, boundaries and other parts. */
 export const MAX_UPLOAD_OVERHEAD_BYTES = 256 * 1024;
 
-/** Parts of one upload. */
+/** The maximum number of parts in one upload. */
 export const MAX_UPLOAD_PARTS = 10_000;
 
 /** Memory of request bodies that are held at the same time; further requests get RESOURCE_EXHAUSTED. */
@@ -15,10 +15,10 @@ export const PARSED_ITEM_BYTES = 100;
 /** Memory of the responses to reads that clients have not taken yet; further reads get RESOURCE_EXHAUSTED. */
 export const MAX_UNREAD_RESPONSE_BYTES = 256 * 1024 * 1024;
 
-/** Characters of a request, with the caller's permissions, whose response may be cached. */
+/** The maximum length of a request, including the caller's permissions, whose response may be cached. */
 export const MAX_CACHED_REQUEST_LENGTH = 64 * 1024;
 
-/** Whole values of variables that one request reads at the same time. */
+/** The number of untruncated variable values that one request reads at the same time. */
 export const WHOLE_VALUES_PER_READ = 8;
 
 /** The share of the heap that open requests may take for their objects and headers. */
@@ -30,46 +30,54 @@ export const MAX_HEADER_BYTES = 32 * 1024;
 /** Time for a request to arrive completely, in ms. */
 export const REQUEST_RECEIVE_TIMEOUT_MS = 60_000;
 
-/** An idle connection is kept longer than the pools of clients keep it, in ms: the one who closes should be the client. */
+/** How long an idle connection is kept, in ms. It is longer than in the pools of clients, so that the client closes first. */
 export const KEEP_ALIVE_MS = 75_000;
 
-/** Connections at the same time; further ones are closed at once. */
+/** The maximum number of open connections. Further ones are closed at once. */
 export const MAX_CONNECTIONS = 10_000;
 
-/** Answers from this size on are compressed for clients that can read it, in bytes. */
+/** Responses of at least this many bytes are compressed for clients that accept it. */
 export const MIN_COMPRESSED_BYTES = 8 * 1024;
 
-/** Characters of a variable's value in search results, unless they ask for all. */
+/** The maximum characters of a variable's value in search results, unless the search requests full values. */
 export const MAX_SHOWN_VALUE_LENGTH = 8_191;
 
 /** How long a read waits for the position that it names, in ms. */
 export const POSITION_TIMEOUT_MS = 10_000;
 
-/** How long a read waits for the effect of the same client's commands before it, in ms; then it goes on. */
+/** How long a read waits for the effects of the same client's earlier commands, in ms. After that it proceeds anyway. */
 export const FOLLOW_UP_TIMEOUT_MS = 1_000;
 
-/** Clients whose next read waits for the effect of their commands; the most silent one is forgotten first. */
+/**
+ * The maximum number of clients whose command positions are remembered. The client that has been idle longest is forgotten first.
+ */
 export const MAX_FOLLOWED_CLIENTS = 10_000;
 
-/** Least time between two events of a stream, in ms: pages ask again at each, and show a change within a second. */
+/**
+ * The minimum interval between two events of a stream, in ms. Pages reload their data at each event, and so show a change within
+ * a second.
+ */
 export const EVENT_PAUSE_MS = 750;
 
-/** How long a response may be given to others who ask the same, in ms; less if something has changed. */
+/** How long a cached response may be reused for identical requests, in ms. A change ends that earlier. */
 export const RESPONSE_CACHE_MS = 1_000;
 
-/** Queries that one request may ask. */
+/** The maximum number of queries in one batched request. */
 export const MAX_QUERIES_PER_REQUEST = 50;
 
-/** How long such a request waits for others when its first response is there, in ms; what takes longer is asked alone. */
+/**
+ * How long a batched request waits for its other queries after the first has finished, in ms. The client repeats slower ones
+ * separately.
+ */
 export const MAX_WAIT_FOR_RESPONSES_MS = 250;
 
 /** How long a stream of events may be silent, in ms. */
 export const EVENT_SILENCE_MS = 15_000;
 
-/** Keys that one event names; with more it says only that much has changed. */
+/** The maximum number of keys in one event. Beyond that, the event only says that much has changed. */
 export const MAX_KEYS_OF_EVENT = 2_000;
 
-/** Bytes of events that a client may leave unread; until it reads on, further ones become one. */
+/** The maximum bytes of events that a client may leave unread. Further events are merged into one until it reads again. */
 export const MAX_UNREAD_EVENT_BYTES = 64 * 1024;
 
 /** Sessions whose renewal a gateway remembers. */
@@ -78,7 +86,7 @@ export const MAX_SESSIONS = 10_000;
 /** How long a session lasts after a sign-in with a password, in ms. */
 export const PASSWORD_SESSION_MS = 12 * 3_600_000;
 
-/** A session with tokens is no longer renewed when they have been expired for so long, in ms. */
+/** A session is no longer renewed once its tokens have been expired for this long, in ms. */
 export const TOKEN_SESSION_IDLE_MS = 7 * 86_400_000;
 
 /** The body of a sign-in with a password, in bytes. */
@@ -93,7 +101,7 @@ export const MAX_COOKIE_PARTS = 7;
 /** A longer ID token is left out of the URL for signing out. Servers commonly take URLs of 8 KB. */
 export const MAX_ID_TOKEN_HINT_LENGTH = 6_000;
 
-/** How long a failed renewal of a session waits before it is tried again, in ms. `Retry-After` chooses between them. */
+/** The minimum and maximum backoff after a failed renewal of a session, in ms. `Retry-After` selects a value between them. */
 export const MIN_RENEWAL_BACKOFF_MS = 1_000;
 export const MAX_RENEWAL_BACKOFF_MS = 60_000;
 
@@ -103,19 +111,19 @@ export const SIGN_IN_TIMEOUT_S = 600;
 /** How long after a sign-out the next sign-in demands the password, in s. Browsers keep no cookie for longer. */
 export const REAUTHENTICATION_COOKIE_AGE_S = 400 * 86_400;
 
-/** Time for the issuer to answer, in s. */
+/** The timeout of a request to the issuer, in seconds. */
 export const ISSUER_TIMEOUT_S = 10;
 
 /** Time for the UserInfo endpoint to respond, in s. It is short, because a sign-in goes on without the response. */
 export const USER_INFO_TIMEOUT_S = 3;
 
-/** Renewals of a session keep a claim for so long while its source does not respond, in ms. */
+/** How long renewals of a session keep a claim while its source does not respond, in ms. */
 export const MAX_UNCONFIRMED_CLAIM_AGE_MS = 12 * 3_600_000;
 
 /** Characters in the cookies of a browser's unfinished sign-ins, of which each takes about 300. The oldest ones are dropped. */
 export const MAX_BEGUN_SIGN_INS_LENGTH = 3_000;
 
-/** A token is replaced so long before it expires, in ms: it has to last for the request that it comes with. */
+/** How long before its expiry a token is renewed, in ms, so that it stays valid throughout the current request. */
 export const TOKEN_RENEWAL_MS = 10_000;
 
 /** A browser reopens an event stream this soon after its token has expired, so that its page does not look offline. */
@@ -127,12 +135,12 @@ export const MAX_DRY_RUN_INSTANCES = 10_000;
 /** Instances that are checked before a batch migration starts, so that its response can name changed events. */
 export const SAMPLED_INSTANCES_OF_MIGRATION = 200;
 
-/** Commands of one dry run that wait for the partitions at once. */
+/** The maximum number of concurrent commands of one migration dry run. */
 export const MIGRATION_CHECKS_IN_FLIGHT = 50;
 
 /** The content of a document is stored in objects of this size, in bytes. It fits a message of any cluster. */
 export const DOCUMENT_CHUNK_BYTES = 512 * 1024;
-/** The least that a document counts against a quota, because even an empty one takes several blocks of a disk. */
+/** The minimum bytes charged to a quota for a document, because even an empty one takes several disk blocks. */
 export const MIN_CHARGED_DOCUMENT_BYTES = 16 * 1024;
 /** A quota check reuses a listing of the store for 100 ms for each full 1,000 names, so that listing takes a bounded share of the time. */
 export const QUOTA_LISTING_REUSE = { ms: 100, perNames: 1_000 } as const;
@@ -155,13 +163,13 @@ export const MAX_EPHEMERAL_DOCUMENT_BYTES = 512 * 1024 * 1024;
 /** Characters of a file name in the header of a download. The end is kept, because it has the extension. */
 export const MAX_DOWNLOAD_NAME_LENGTH = 255;
 
-/** A download of which no byte moves for so long is closed, in ms. */
+/** A download that transfers no byte for this long is closed, in ms. */
 export const DOWNLOAD_SILENCE_TIMEOUT_MS = 60_000;
 
 /** Tasks on one page of an inbox. */
 export const MAX_INBOX_ITEMS = 1_000;
 
-/** Tasks that an inbox counts for each of its views; it says if there are more. */
+/** The maximum number of tasks that an inbox counts for each view. The response says if there are more. */
 export const MAX_INBOX_COUNT = 999;
 
 /** Process instances that a search by words finds, the newest first. */
@@ -173,16 +181,18 @@ export const MAX_LISTED_VALUE_LENGTH = 200;
 /** User tasks that the search line of an inbox finds. */
 export const MAX_FOUND_TASKS = 10_000;
 
-/** Groups, assignees of each group, and names of tasks in the workload. It has those with the most open tasks. */
+/**
+ * The maximum number of groups, assignees per group, and task names in the workload. The ones with the most open tasks are kept.
+ */
 export const MAX_WORKLOAD_ROWS = 200;
 
-/** A person's own requests on one page. */
+/** The maximum number of a person's own requests on one page. */
 export const MAX_REQUESTS_PER_PAGE = 200;
 
-/** Own requests that one search compares with its text; its cursor leads to the older ones. */
+/** The maximum number of a person's own requests that one text search examines. Its cursor leads to the older ones. */
 export const MAX_SEARCHED_REQUESTS = 2_000;
 
-/** Own requests that such a search reads at once. */
+/** The number of a person's own requests that a text search reads in one query. */
 export const SEARCHED_REQUESTS_PER_QUERY = 250;
 
 /** Users and groups that one search for recipients returns. */
@@ -194,13 +204,16 @@ export const MAX_TASKS_FOR_RECIPIENTS = 500;
 /** Days in the period of one request about the performance of a process. */
 export const MAX_PERFORMANCE_DAYS = 400;
 
-/** Paths that the response about the most common ones names. */
+/** The maximum number of paths in the response about a process's most common paths. */
 export const MAX_COMMON_PATHS = 10;
 
 /** Characters of the result of an MCP tool. That is about 100,000 tokens, half the context of many language models. */
 export const MAX_TOOL_RESULT_LENGTH = 400_000;
 
-/** Characters of the name of a process's tool, as in the Modeler. A longer name is cut, so that a key still fits into MCP's 128. */
+/**
+ * The maximum length of a process's tool name, as in the Modeler. A longer name is cut, so that an appended key still fits MCP's
+ * limit of 128.
+ */
 export const MAX_TOOL_NAME_LENGTH = 100;
 
 /** Items that a search by an MCP tool returns unless it names a limit. */
@@ -215,14 +228,17 @@ export const MAX_CHECKED_FILES = 100;
 /** Keys of process instances that one group of the audit log lists; its count covers all of them. */
 export const MAX_INSTANCE_KEYS_OF_GROUP = 100;
 
-/** How many times the maximum message size the body of an import may have. As JSON, a file is Base64 and a variable is escaped. */
+/**
+ * The maximum size of an import's body, as a multiple of the maximum message size. JSON inflates files by Base64 and variables by
+ * escaping.
+ */
 export const IMPORT_BODY_FACTOR = 3;
 
-/** A process that runs connectors reports every 5 s. Without a report for so long, in ms, it counts as stopped. */
+/** A process that runs connectors reports every 5 s. It counts as stopped after this many ms without a report. */
 export const CONNECTOR_REPORT_TIMEOUT_MS = 20_000;
 /** How long the last report of a process that ran connectors is shown, in ms. */
 export const CONNECTOR_REPORT_RETENTION_MS = 60 * 60_000;
-/** Processes whose reports on connectors are kept, and the bytes of all those reports as JSON. */
+/** The maximum number of connector runtimes whose reports are kept, and the maximum bytes of all those reports as JSON. */
 export const MAX_CONNECTOR_RUNTIMES = 200;
 export const MAX_CONNECTOR_REPORT_BYTES = 8 * 1024 * 1024;
 /** The last events that are shown of one inbound connector. */
@@ -246,15 +262,19 @@ export const EXPORTED_CHUNK_LENGTH = 64 * 1024;
 export const MAX_DOCUMENTS_READ_PER_PAGE = 2_000;
 export const DOCUMENT_READS_IN_FLIGHT = 16;
 
-/** How long the response to an erasure waits for its end, and how many documents the request deletes. The sweep deletes the rest. */
+/**
+ * How long a request waits for its erasure to end, and how many documents the request deletes itself. The sweep deletes the rest.
+ */
 export const ERASURE_WAIT_MS = 5_000;
 export const MAX_DOCUMENTS_ERASED_IN_REQUEST = 200;
 
 /** The minutes for which the completions and failures of job types are counted. */
 export const JOB_ACTIVITY_MINUTES = 30;
 
-/** A process with its forms, decisions and called processes, in base64. */
+/** The maximum size, in base64, of a process together with its forms, decisions and called processes. */
 export const MAX_BOUND_MODELS_BYTES = 32 * 1024 * 1024;
 
-/** The preview of a correction lists so many inputs of a step, and as many fields and copies. */
+/**
+ * The maximum number of inputs that the preview of a correction lists for a step. The same limit applies to fields and copies.
+ */
 export const MAX_SHOWN_STEP_VALUES = 200;

@@ -2,7 +2,10 @@
 import type { PageRequest } from '@grevy/read-model';
 import { badRequest } from './problem.js';
 
-/** @throws Problem for a cursor */
+/**
+ * Returns the offset and limit of a page request.
+ * @throws Problem if the request uses a cursor
+ */
 export function offsetOf(page: PageRequest): { readonly from: number; readonly limit: number } {
   if (page.kind !== 'offset')
     throw badRequest(`Request property [page.${page.kind}] cannot be used here, only from and limit.`);

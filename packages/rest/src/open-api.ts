@@ -8,7 +8,7 @@ const problemDetail = named(
   object({ type: text, title: text, status: integer, detail: text, instance: text }),
 );
 
-/** @param basePath what comes before the server's own paths */
+/** @param basePath the prefix of the server's own paths */
 export function openApi(operations: readonly Operation[], version: string, basePath: string): Shape {
   const components: Components = new Map();
   const paths = new Map<string, Record<string, Shape>>();

@@ -1,6 +1,6 @@
 /**
- * The API is made of operations. An operation says everything about a call, from its path to its response. Router, checks,
- * permissions and the OpenAPI description come from here.
+ * Defines the operations of which the API consists. An operation describes a call completely, from its path to its response. The
+ * router, the validation, the permission checks and the OpenAPI description are derived from it.
  */
 import {
   type Fields,
@@ -45,17 +45,20 @@ export interface OperationRequest<P extends string, Q extends Fields, B> {
 
 interface Definition<P extends string, Q extends Fields, B> extends RequiredAccess {
   readonly method: Method;
-  /** Below `/v2`, with parameters in braces. */
+  /** The path below `/v2`, with parameters in braces. */
   readonly path: P;
   readonly summary: string;
   /** Whether the operation changes anything. If so, it is rejected with `--read-only` and for pages of other origins. */
   readonly writes: boolean;
   /**
-   * The role for the operation follows from it. A plain permission is checked before `handle` is called. One that is
-   * `perResource` is left to the commands and queries of `handle`, or to its calls of `authorize`.
+   * The required permission, from which the operation's role is derived. A plain permission is checked before `handle` is called.
+   * A `perResource` permission is checked by the commands and queries of `handle`, or by its calls of `authorize`.
    */
   readonly permission: RequiredPermission;
-  /** The resource for which a plain permission must hold; without this, it must hold for all of its type. */
+  /**
+   * Returns the resource on which a plain permission is required. If it is omitted, the permission is required on all resources
+   * of its type.
+   */
   readonly resourceId?: (request: OperationRequest<P, Q, B>) => string;
   readonly query?: Q;
   /** The optional request headers that `handle` reads from the call, with their descriptions. */
@@ -63,14 +66,14 @@ interface Definition<P extends string, Q extends Fields, B> extends RequiredAcce
   readonly body?: BodyReader<B>;
   readonly response: ResponseSpec;
   /**
-   * Whether the response depends on the request and the access of the caller alone, and is JSON: then it may be given to
-   * several callers who ask the same at the same time.
+   * Whether the response is JSON and depends only on the request and the caller's access, so that identical concurrent requests
+   * can share it.
    */
   readonly isShared?: true;
   readonly handle: (request: OperationRequest<P, Q, B>, call: Call) => Promise<RestResponse> | RestResponse;
 }
 
-/** A request as it came, with the parts of its path that stand for parameters. */
+/** An unparsed request, with the values of its path parameters. */
 export interface RawRequest {
   readonly pathValues: readonly string[];
   readonly query: URLSearchParams;
@@ -91,9 +94,9 @@ export interface Operation {
   readonly response: ResponseSpec;
   /** Whether several callers may get the same response. */
   readonly isShared: boolean;
-  /** Whether the audit log records its refusals. */
+  /** Whether the audit log records rejections of this operation. */
   readonly isChange: boolean;
-  /** Audits a request that is refused before `serve`, which audits its own refusals. The promise never rejects. */
+  /** Audits a request that is rejected before `serve` is called, which audits its own rejections. The promise never rejects. */
   auditRefusal(
     error: unknown,
     pathValues: readonly string[],
@@ -120,7 +123,8 @@ export function operation<P extends string, B = undefined, Q extends Fields = Re
       ? definition.handle(request, call)
       : readOrRefuse(permission, call, (reader) => definition.handle(request, reader));
   const leastRole = leastRoleFor(definition, writes);
-  // A link to a document stores nothing, but needs the permission of a change. So do previews, which are not audited.
+  // Creating a link to a document stores nothing, but needs the permission of a change, so it is audited. Previews are excluded
+  // below.
   const needsChangePermission = leastRole !== 'viewer' && method !== 'GET' && !isPerResource(permission);
   const route = {
     method,
@@ -131,7 +135,7 @@ export function operation<P extends string, B = undefined, Q extends Fields = Re
   const read = async (request: RawRequest, call: Call): Promise<OperationRequest<P, Q, B>> => {
     const place = new Place('', [], clientOptions);
     checkQueryNames(request.query, queryParameters, place);
-    // The schemas above read exactly these types.
+    // The casts are safe, because the schemas above produce exactly these types.
     const parts: OperationRequest<P, Q, B> = {
       path: readTexts(pathSchemas, (_name, index) => request.pathValues[index], place) as PathParameters<P>,
       query: readTexts(querySchemas, (name) => request.query.get(name) ?? undefined, place) as ReadFields<Q>,
@@ -177,7 +181,8 @@ export function operation<P extends string, B = undefined, Q extends Fields = Re
         return result;
       } catch (error) {
         if (!isRefusedChange(route, error)) throw error;
-        // The id of a new entity is in the body. An upload is not received for a caller who may not make it.
+        // Read a JSON body for the audit entry, because it has the ID of a new entity. The upload of an unauthorized caller is
+        // not read.
         if (body.contentType === 'application/json') reading ??= read(request, call);
         const parts = await reading?.catch(() => undefined);
         await auditIfRefused(route, { ...parts, path: pathOf(request.pathValues) }, error, call, audit);
@@ -192,7 +197,7 @@ function pathParameter(name: string): Schema<string> {
   return name.endsWith('Key') ? key : text;
 }
 
-/** `_` is what libraries add to get past caches. */
+/** Rejects unknown query parameters, except `_`, which libraries add to bypass caches. */
 function checkQueryNames(query: URLSearchParams, fields: Fields, place: Place): void {
   if (query.size === 0) return;
   const unknown = [...query].find(

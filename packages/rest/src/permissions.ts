@@ -1,4 +1,4 @@
-/** How operations refuse a caller who lacks their permission, and the permissions that many of them share (spec 32 §4). */
+/** Rejects callers who lack an operation's permission, and defines the permissions that many operations share (spec 32 §4). */
 import { authorize } from '@grevy/gateway';
 import { beyondTaskListReason, TASK_LIST_OPERATIONS } from '@grevy/identity';
 import {
@@ -40,8 +40,9 @@ export function checkPermission(
 }
 
 /**
- * Holds a requester or a clerk to the allowlist, in a change whose permission no partition compares (ADR 205).
- * @throws Problem (FORBIDDEN)
+ * Restricts a requester or a clerk to the allowed operations and fields, for changes whose permission no partition checks (ADR
+ * 205).
+ * @throws Problem (FORBIDDEN) for any other operation or field
  */
 export function checkTaskListFields(
   { method, path, permission }: Permitted,
@@ -61,7 +62,8 @@ export function checkTaskListFields(
 }
 
 /**
- * A filter by business data selects only what the caller may read. If that is nothing at all, an empty selection would hide why.
+ * Rejects a filter by business data if the caller may read no such data, because the selection would be empty without an
+ * explanation.
  * @throws Problem (FORBIDDEN)
  */
 export function checkSelection(type: BatchOperationType, filter: Filter, { access }: Call): void {
@@ -73,8 +75,8 @@ export function checkSelection(type: BatchOperationType, filter: Filter, { acces
 }
 
 /**
- * The read model hides what the caller may not read. If that is why nothing is found, the response is 403. What belongs to
- * another tenant stays 404.
+ * Runs a read, and turns its 404 into a 403 if the entity is only hidden by a missing permission. An entity of another tenant
+ * stays a 404.
  */
 export function readOrRefuse<Result>(
   permission: RequiredPermission,

@@ -1,5 +1,5 @@
 /**
- * Positions in the logs of partitions, so that a read sees what a command before it has done. A command answers with
+ * Tracks positions in the partitions' logs, so that a read sees the effects of earlier commands. The response to a command has
  * the header `Grevy-Position`, and a read that sends it back waits for the read model.
  */
 import type { ReadModel } from '@grevy/read-model';
@@ -47,7 +47,7 @@ export class Positions {
     return header;
   }
 
-  /** Resolves to whether the read model shows everything up to here. */
+  /** Resolves to whether the read model has reached all these positions within the timeout. */
   async shownBy(readModel: ReadModel, timeoutMs: number): Promise<boolean> {
     const shown = await Promise.all(
       [...this.#byPartition].map(([partitionId, position]) =>

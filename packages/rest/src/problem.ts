@@ -1,4 +1,4 @@
-/** Errors as RFC 9457 has them. Clients decide by status and title whether they try again. */
+/** Errors as problem details (RFC 9457). Clients decide by the status and the title whether to retry. */
 import { type ValidationError, validationErrorsText } from '@grevy/api';
 import { GrpcError, PermanentError, StatusCode, TooManyAttemptsError } from '@grevy/gateway';
 import type { CorrectionReason } from '@grevy/protocol/correction-reason';
@@ -33,13 +33,13 @@ export const unavailable = (detail: string): Problem => new Problem(503, 'UNAVAI
 export const contentTooLarge = (detail: string, headers: Problem['headers'] = {}): Problem =>
   new Problem(413, 'Content Too Large', detail, headers);
 
-/** What is wrong with a request, all of it in one answer. */
+/** Combines all validation errors of a request into one problem. */
 export function problemOfValidationErrors(validationErrors: readonly ValidationError[]): Problem {
   const isUnreadable = validationErrors.some(({ kind }) => kind === 'unreadable');
   return (isUnreadable ? badRequest : invalidArgument)(validationErrorsText(validationErrors));
 }
 
-/** The same error as the gRPC gateway gives. Anything that nobody foresaw is INTERNAL. */
+/** Converts an error to the problem that matches the gRPC gateway's status. An unexpected error becomes INTERNAL. */
 export function problemOf(error: unknown): Problem {
   if (error instanceof Problem) return error;
   if (error instanceof PermanentError) return problemOf(error.overRest);
@@ -73,7 +73,7 @@ export function problemOf(error: unknown): Problem {
 const STATUS_OF_CODE: Readonly<Record<StatusCode, readonly [status: number, title: string]>> = {
   [StatusCode.OK]: [500, 'INTERNAL'],
   [StatusCode.CANCELLED]: [500, 'INTERNAL'],
-  // The gateway answers so when the engine's answer was too large: the request asked for too much.
+  // The gateway returns UNKNOWN if the engine's response was too large, which means that the request asked for too much.
   [StatusCode.UNKNOWN]: [400, 'INVALID_ARGUMENT'],
   [StatusCode.INVALID_ARGUMENT]: [400, 'INVALID_ARGUMENT'],
   [StatusCode.DEADLINE_EXCEEDED]: [504, 'DEADLINE_EXCEEDED'],

@@ -1,7 +1,7 @@
 /**
- * One answer for everybody who asks the same: many people look at the same page, and at every event all of them ask again.
+ * Shares one response among identical requests, because many people view the same page and all of them reload it at every event.
  *
- * Invariant: nobody gets a response from before the last event that they have heard, so the last response of a page shows the
+ * Invariant: no client gets a response that is older than the last event it has received, so a page's last response shows the
  * last change.
  */
 import type { Runtime } from '@grevy/protocol';
@@ -12,9 +12,9 @@ import { MAX_CACHED_REQUEST_LENGTH, RESPONSE_CACHE_MS } from './limits.js';
 
 interface Kept {
   readonly response: Promise<EncodedText | undefined>;
-  /** The last event when somebody asked. */
+  /** The number of the last event at the time when the response was requested. */
   readonly event: number;
-  /** Is aborted when every caller who has asked for the response has gone. */
+  /** Aborts the query when all callers that wait for the response have disconnected. */
   readonly wanted: AbortController;
   callers: number;
 }
@@ -28,9 +28,10 @@ export class ResponseCache {
   ) {}
 
   /**
-   * @param query the same for those who get the same response
-   * @param heard the last event that the caller has heard
-   * @param gone is aborted when this caller has gone
+   * Returns a cached response, or computes a new one with `answered`.
+   * @param query the cache key, which is equal for callers who get the same response
+   * @param heard the number of the last event that the caller has received
+   * @param gone is aborted when this caller disconnects
    */
   to(
     query: string,

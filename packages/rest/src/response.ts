@@ -1,4 +1,4 @@
-/** What operations answer with, beyond plain JSON. */
+/** The kinds of response that an operation can return besides plain JSON. */
 import { promisify } from 'node:util';
 import { constants, gzip } from 'node:zlib';
 import type { Schema } from '@grevy/api';
@@ -6,9 +6,9 @@ import type { Schema } from '@grevy/api';
 /** How a response looks in the OpenAPI description. */
 export interface ResponseSpec {
   readonly status: 200 | 201 | 204;
-  /** Of JSON responses. */
+  /** The schema of a JSON response. */
   readonly schema?: Schema<unknown>;
-  /** Of others. */
+  /** The content type of a response that is not JSON. */
   readonly contentType?: string;
 }
 
@@ -52,7 +52,7 @@ export class EncodedText {
   }
 }
 
-/** JSON that must arrive: when it does not, what it gave away is taken back. */
+/** A JSON response whose delivery matters. If it cannot be sent, `undelivered` is called to undo its effects. */
 export class DeliveredResponse {
   constructor(
     readonly value: object,
@@ -60,7 +60,7 @@ export class DeliveredResponse {
   ) {}
 }
 
-/** JSON about a request of which some items have failed. */
+/** A JSON response to a request in which some items have failed. */
 export class MultiStatusResponse {
   constructor(readonly value: object) {}
 }
@@ -89,7 +89,7 @@ export class StreamedResponse {
   ) {}
 }
 
-/** No body, but a cookie for the browser. */
+/** A response without a body that sets cookies in the browser. */
 export class CookieResponse {
   constructor(readonly cookies: string[]) {}
 }
@@ -100,12 +100,12 @@ export interface EventSink {
   readonly unreadBytes: number;
   /** @param event `data` is one line */
   send(event: { readonly id: string; readonly name: string; readonly data: string }): void;
-  /** Sends something that means nothing, because proxies close connections that are silent. */
+  /** Sends a keep-alive message, because proxies close idle connections. */
   keepOpen(): void;
 }
 
 /** A stream of events until the client leaves. */
 export class EventsResponse {
-  /** `begin` returns what ends the events. */
+  /** `begin` starts sending events to the sink, and returns a function that stops them. */
   constructor(readonly begin: (sink: EventSink) => () => void) {}
 }

@@ -12,12 +12,12 @@ import { type ReadSecret, secretInMemory } from './sign-in/session-secret.js';
 
 export interface RestApiOptions extends RestServerSettings {
   readonly gateway: GatewayServices;
-  /** Undefined for a server that only takes commands. */
+  /** The read model, or undefined for a server that only takes commands. */
   readonly readModel: ReadModel | undefined;
   readonly listProblems: RestServices['listProblems'];
   readonly listWorkers: RestServices['listWorkers'];
   readonly documents: DocumentStores;
-  /** A random one by default. */
+  /** Reads the secret of the installation. The default is a random secret. */
   readonly installationSecret?: ReadSecret;
   readonly server: ServerState;
   readonly runtime: Runtime;
@@ -45,7 +45,7 @@ export async function startRestApi(options: RestApiOptions): Promise<RestApi> {
   };
 }
 
-/** The same API without a port, for connections in memory. */
+/** Opens the REST API without a port, for in-memory connections. */
 export function openRestApi(options: RestApiOptions): Promise<Pick<RestServer, 'accept' | 'close'>> {
   return RestServer.open(servicesOf(options), options, OPERATIONS);
 }

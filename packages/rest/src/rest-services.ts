@@ -9,12 +9,12 @@ import type { DocumentStores } from './documents/document-stores.js';
 import type { ResponseCache } from './response-cache.js';
 import type { ReadSecret } from './sign-in/session-secret.js';
 
-/** The server around the API, as far as the API shows it. */
+/** The state of the surrounding server that the API reports. */
 export interface ServerState {
   /**
-   * The partitions that have a leader now.
-   * @param isFresh whether to ask the partitions; otherwise their last report, a moment old, will do
-   * @param partitionId asks only the broker that leads this partition, so others may be missing
+   * Returns the partitions that currently have a leader.
+   * @param isFresh whether to query the partitions instead of using their last report
+   * @param partitionId queries only the broker that leads this partition, so other partitions may be missing
    */
   partitions(isFresh?: boolean, partitionId?: number): Promise<readonly PartitionState[]>;
   /** Free bytes on the disk of the data directory, and how many are needed; undefined without a disk. */
@@ -23,7 +23,10 @@ export interface ServerState {
   brokers(): Promise<readonly BrokerReport[]>;
   /** Returns the problems of a standalone gateway itself, which no broker reports. */
   gatewayProblems?(): Promise<readonly ServerProblem[]>;
-  /** The newest first; undefined without a store. @throws Error when the store cannot be read */
+  /**
+   * Returns the backups, the newest first, or undefined without a backup store.
+   * @throws Error if the store cannot be read
+   */
   backups(): Promise<readonly Backup[] | undefined>;
   /** The retention of this broker's read model; a standalone gateway has none. */
   readonly retention?: Retention | undefined;
@@ -35,13 +38,13 @@ export interface ServerState {
 }
 
 export interface ExporterReport extends Omit<PartitionExporter, 'refusedRecords'> {
-  /** See `ExporterStatus`. */
+  /** The number of refused records that have been neither retried nor discarded. See `ExporterStatus`. */
   readonly unresolvedRecords?: number | undefined;
 }
 
 export interface ServerProblem {
   readonly reason: ServerProblemReason;
-  /** Tells apart the problems of one reason, as the name of a broker or an exporter does. */
+  /** Distinguishes problems that have the same reason. It is, for example, the name of a broker or an exporter. */
   readonly subject: string;
   /** The message quotes neither data nor settings, because alerts store it. */
   readonly message: string;
@@ -76,7 +79,7 @@ export interface PartitionState {
   readonly partitionId: number;
   readonly health: string;
   readonly hold?: HoldPurpose;
-  /** An operator has paused its processing. */
+  /** Whether an operator has paused the partition's processing. */
   readonly isPaused?: true;
   /** Position of the last record that is durable. */
   readonly position: number;
@@ -87,14 +90,14 @@ export interface PartitionState {
 export interface RestServices {
   readonly gateway: GatewayServices;
   readonly readModel: ReadModel | undefined;
-  /** With the read model. */
+  /** The change notifications, or undefined without a read model. */
   readonly notifications: ChangeNotifications | undefined;
   readonly responseCache: ResponseCache | undefined;
   readonly listProblems: (readModel: ReadModel, access: Access) => Promise<ProblemList>;
   /** Lists the workers of all gateways and tenants. */
   readonly listWorkers: () => Promise<readonly ConnectedWorker[]>;
   readonly documents: DocumentStores;
-  /** Seals sessions unless the settings have a secret. */
+  /** Reads the secret that seals sessions unless the settings have their own. */
   readonly installationSecret: ReadSecret;
   readonly runtime: Runtime;
   readonly server: ServerState;
@@ -106,7 +109,7 @@ export interface RestServices {
   readonly hasPlay: boolean;
   /** Whether every search of message subscriptions has a start event once, and not once for each partition. */
   readonly listsStartEventsOnce: boolean;
-  /** The level of the API that `GET /topology` reports; clients offer functions by it. */
+  /** The API version that `GET /topology` reports. Clients use it to decide which features to offer. */
   readonly apiVersion: string;
 }
 

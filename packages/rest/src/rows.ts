@@ -6,7 +6,7 @@ import { badRequest } from './problem.js';
 /** The digits of the largest key. */
 export const KEY_LENGTH = 19;
 
-/** `key` names the field that tells rows apart. Without an order, the rows keep theirs. */
+/** Returns one page of the rows. `key` names the field that identifies a row. Without a sort order, the rows keep their order. */
 export function pageOfRows(rows: readonly Row[], key: string, { filter, sort, page }: SearchRequest): Page {
   const found = rows.filter(inMemoryFilter(filter));
   if (sort.length > 0) {
@@ -47,7 +47,10 @@ function sortValueOf(row: Row, field: string): Json {
   return field.endsWith('Key') && typeof value === 'string' ? value.padStart(KEY_LENGTH, '0') : value;
 }
 
-/** A row by its key and its number among those with the same one, as places where one element waits have it. */
+/**
+ * Returns a cursor for each row, made of its key and its number among rows with that key. The wait states of one element share a
+ * key.
+ */
 function cursorsOf(rows: readonly Row[], key: string): readonly string[] {
   const counts = new Map<Json | undefined, number>();
   return rows.map((row) => {

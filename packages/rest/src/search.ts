@@ -1,4 +1,4 @@
-/** Searches: all alike but for what is searched, its filter and its order. */
+/** Builds the search operations, which differ only in their entity, filter and sort order. */
 import {
   type Filter,
   integer,
@@ -22,7 +22,7 @@ interface Search {
   readonly path: string;
   readonly summary: string;
   readonly kind: EntityKind;
-  /** For a search that leaves out more than the request does. */
+  /** Adds further conditions to the request's filter. */
   readonly narrow?: (filter: Filter, call: Call) => Filter;
 }
 
@@ -55,7 +55,7 @@ export function queryOf(request: SearchRequest, call: Call): Query {
   return call.isTotalOptional ? { ...request, isTotalOptional: true } : request;
 }
 
-/** An operation with a path parameter as the key of one entity. */
+/** Builds an operation that returns one entity by the key in its path. */
 export function get(path: string, summary: string, kind: EntityKind): Operation {
   return operation({
     method: 'GET',

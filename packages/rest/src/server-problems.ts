@@ -4,7 +4,7 @@ import { exporterName, HISTORY_EXPORTER } from '@grevy/api/problem-words';
 import { NO_BROKER_CAUSES } from '@grevy/protocol/outage';
 import type { ServerProblem } from './rest-services.js';
 
-/** @param reported what the brokers have found themselves */
+/** @param reported the problems that the brokers have detected themselves */
 export function serverProblemsOf(
   { brokers, partitions }: Pick<ClusterStatus, 'brokers' | 'partitions'>,
   reported: readonly ServerProblem[],
@@ -17,7 +17,7 @@ export function serverProblemsOf(
   const all = [
     ...leaderProblems(partitions),
     ...brokers.flatMap((broker) => brokerProblem(broker, partitions) ?? []),
-    // A broker says more about its history than the state of that exporter does.
+    // A broker's own report about its history comes first, because it says more than the state of the history exporter.
     ...reported.filter(isOfHistory),
     ...exporterProblems(partitions.flatMap(({ exporters }) => exporters)),
     ...reported.filter((problem) => !isOfHistory(problem)),

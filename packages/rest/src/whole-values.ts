@@ -1,4 +1,7 @@
-/** Replaces the truncated variables of a page by whole ones. Each may have megabytes, so few are read at once, and all are counted. */
+/**
+ * Replaces the truncated variables of a page with their full values. A value may have megabytes, so few are read at once, and all
+ * count towards the memory limit.
+ */
 import type { Access } from '@grevy/protocol';
 import { assembleResult } from '@grevy/read-model';
 import { WHOLE_VALUES_PER_READ } from './limits.js';

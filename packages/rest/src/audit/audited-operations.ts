@@ -1,11 +1,14 @@
-/** Reports to the audit log what an operation has refused, and what it has done to documents and sent from a page, which no command records (ADR 127). */
+/**
+ * Writes audit log entries for the things that no command records: rejected requests, operations on documents, and events sent
+ * from a web page (ADR 127).
+ */
 import { type Actor, type AuditReporter, isRefusal } from '@grevy/gateway';
 import { Problem } from '../problem.js';
 import { MultiStatusResponse, type RestResponse } from '../response.js';
 import { changeOfRoute, type NamedInRequest, type Route, textIn } from './route-changes.js';
 
 export interface AuditedRoute extends Route {
-  /** Whether the audit log records it. */
+  /** Whether the operation counts as a change, which the audit log records. */
   readonly isChange: boolean;
 }
 
@@ -13,7 +16,7 @@ export function isRefusedChange({ isChange }: AuditedRoute, error: unknown): err
   return isChange && (isRefusal(error) || (error instanceof Problem && error.status === 403));
 }
 
-/** Never rejects. */
+/** Writes an audit entry if the error is the rejection of a change. The promise never rejects. */
 export async function auditIfRefused(
   route: AuditedRoute,
   request: NamedInRequest,
@@ -28,7 +31,10 @@ export function changesDocuments({ isChange, path }: AuditedRoute): boolean {
   return isChange && path.startsWith('/documents');
 }
 
-/** Programs send far more messages and signals than an audit log can take, so only those from the web pages get an entry. */
+/**
+ * Audits a message or signal sent from a web page. Programs send far more of them than an audit log can take, so theirs get no
+ * entry.
+ */
 export async function auditSentEvent(
   route: AuditedRoute,
   request: NamedInRequest,
@@ -39,7 +45,7 @@ export async function auditSentEvent(
     await audit.changed(changeOfRoute(route, request), actor);
 }
 
-/** Each document gets an entry with its id, but without its name, its hash or the address of a link. */
+/** Writes an audit entry for each document. It has the document's ID, but not its name, its hash or the address of a link. */
 export async function auditDocuments(
   route: Route,
   request: NamedInRequest,

@@ -1,6 +1,6 @@
 /**
- * The change that an operation makes, for the audit log (ADR 127). It follows from the route, so a new operation is audited without a
- * declaration. A route that these tables do not know gets the operation type UNKNOWN, for which a test fails.
+ * Derives from an operation's route which change it makes, for the audit log (ADR 127). A new operation is thus audited without a
+ * declaration. A route that is missing from these tables gets the operation type UNKNOWN, which fails a test.
  */
 import type { AuditedChange } from '@grevy/gateway';
 import { type AuditedOperation, formatInstructions, OWNER_TYPES, type OwnerType } from '@grevy/protocol';
@@ -10,7 +10,7 @@ export interface Route {
   readonly path: string;
 }
 
-/** The parts of a request that were read before it was refused. */
+/** The parts of a request that had been parsed before it was rejected. */
 export interface NamedInRequest {
   readonly path: Readonly<Record<string, string>>;
   readonly query?: unknown;
@@ -20,11 +20,11 @@ export interface NamedInRequest {
 type Subject = Pick<AuditedChange, 'entityType' | 'kind'>;
 
 interface Collection extends Subject {
-  /** The properties that name the entity if the path does not. No value of a request is ever copied. */
+  /** The request properties that identify the entity if the path does not. No other value of a request is copied. */
   readonly idNames?: readonly string[];
 }
 
-/** By the first segment of the path. */
+/** Maps the first segment of a path to the type of entity that it addresses. */
 const COLLECTIONS: Readonly<Record<string, Collection>> = {
   authorizations: { entityType: 'AUTHORIZATION' },
   'batch-operations': { entityType: 'BATCH' },
@@ -70,7 +70,10 @@ const COLLECTIONS: Readonly<Record<string, Collection>> = {
 
 type Action = Partial<Subject> & { readonly operationType?: AuditedOperation };
 
-/** By the last two segments of the path or by the last one, which may follow a method. Without an operation type, the method decides. */
+/**
+ * Maps the last one or two segments of a path, optionally preceded by a method, to an action. If an action has no operation type,
+ * the HTTP method determines it.
+ */
 const ACTIONS: Readonly<Record<string, Action>> = {
   'jobs/activation': { operationType: 'UPDATE', kind: 'Job activation' },
   'jobs/batch-update': { entityType: 'BATCH', operationType: 'CREATE' },
@@ -122,7 +125,7 @@ const BY_METHOD: Readonly<Record<string, AuditedOperation>> = {
   DELETE: 'DELETE',
 };
 
-/** By the path parameter that names the member of a group, a role or a tenant. */
+/** Maps the path parameter that names a member of a group, role or tenant to the member's type. */
 const MEMBER_TYPES: Readonly<Record<string, OwnerType>> = {
   username: 'USER',
   clientId: 'CLIENT',

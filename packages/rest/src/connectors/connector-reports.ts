@@ -1,4 +1,7 @@
-/** The last report of each process that runs connectors. Brokers keep them in memory, because they are repeated (ADR 160). */
+/**
+ * Stores the last report of each process that runs connectors. Brokers keep the reports only in memory, because they are resent
+ * regularly (ADR 160).
+ */
 import type { ReportedListener } from '@grevy/api';
 import {
   CONNECTOR_REPORT_RETENTION_MS,
@@ -6,18 +9,18 @@ import {
   MAX_CONNECTOR_REPORT_BYTES,
 } from '../limits.js';
 
-/** Plain JSON. */
+/** The report of one connector runtime. It consists of plain JSON values. */
 export interface ConnectorReport {
-  /** A JSON list of its reporter and its runtime id, so that nobody can replace the report of another. */
+  /** A JSON list of the reporter and the runtime ID, so that one reporter cannot replace another's report. */
   readonly id: string;
   readonly host: string;
-  /** Null for all. */
+  /** The tenant IDs of the report, or null for all tenants. */
   readonly tenantIds: readonly string[] | null;
   readonly isStopping: boolean;
   readonly listeners: readonly ReportedListener[];
 }
 
-/** It has an age instead of a date, so that the clocks of machines need not agree. */
+/** A report with its age. An age is used instead of a date, so that the clocks of the machines need not agree. */
 export type AgedConnectorReport = ConnectorReport & { readonly ageMs: number };
 
 export interface ConnectorReportStore {
@@ -27,13 +30,13 @@ export interface ConnectorReportStore {
 
 interface KeptReport {
   readonly reporter: string;
-  /** As JSON, whose size is known, and which keeps no part of the request alive. */
+  /** The report serialized as JSON, so that its size is known and it retains no part of the request. */
   readonly json: Buffer;
   readonly receivedMs: number;
 }
 
 export class ConnectorReports implements ConnectorReportStore {
-  /** The oldest first. */
+  /** The reports by ID, the oldest first. */
   readonly #byId = new Map<string, KeptReport>();
 
   /** @param nowMs monotonic time */
@@ -68,7 +71,10 @@ export class ConnectorReports implements ConnectorReportStore {
     }
   }
 
-  /** The reporter who uses the most loses their oldest report, so that nobody can displace the reports of others. */
+  /**
+   * Evicts reports until their total size is within the limit. The reporter that uses the most loses its oldest report, so nobody
+   * can displace the reports of others.
+   */
   #evictBeyond(limit: number, sizeOf: (kept: KeptReport) => number): void {
     for (;;) {
       const usage = new Map<string, { readonly oldestId: string; size: number }>();

@@ -1,6 +1,7 @@
 /**
- * An edit expects a value as its author saw it, which may be masked. The engine compares unmasked values, so it gets the stored value
- * that looks like the expected one. The right guess of a masked value is therefore rejected like a wrong one (ADR 312).
+ * Translates the expected values of edits for the engine. A caller may have seen a masked value, whereas the engine compares
+ * unmasked ones, so it gets the stored value whose masked form matches. A correct guess of a masked value is thus rejected like a
+ * wrong one (ADR 312).
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { Read, variableEdits } from '@grevy/api';
@@ -26,7 +27,8 @@ export async function editsForEngine(
     ({ path, unset, expected, value = unset === true ? undefined : expected, scopeKey }) => ({
       path,
       value,
-      // A server of 1.6 has no expectation without a value, so clients also write one as an edit that repeats the expected value.
+      // A server of 1.6 cannot expect a value without setting one, so clients may send a pure comparison as an edit that sets the
+      // expected value.
       comparesOnly: expected !== undefined && value === expected,
       expected,
       scopeKey: scopeKey === undefined ? undefined : givenKey(scopeKey),
@@ -50,14 +52,15 @@ export async function editsForEngine(
       return { value: variable.before, path: part.path };
     });
     const masked = stored.find((each) => each.value.isMaskedAt(each.path));
-    // `ifMissing` has skipped the edit. Should its value be gone meanwhile, the engine must not compare a guess with another one.
+    // `ifMissing` has skipped this edit. Its expectation is dropped, so that the engine never compares a guess if the value
+    // disappears meanwhile.
     if (stored.length === 0) return { ...edit, expected: undefined };
     if (masked === undefined) return edit;
     if (!stored.every((each) => looksLike(each.value.textAt(each.path), expected)))
       throw new CorrectionError(intent, 'INVALID_STATE', {
         kind: 'UNEXPECTED_VALUE',
         path,
-        // Somebody who expects the placeholder has seen the mask, so another part of the value has changed.
+        // A caller that expects the placeholder already knows of the mask, so the mismatch is in another part of the value.
         ...(!expected.includes(PLACEHOLDER) && { isMasked: true }),
       });
     return { ...edit, expected: masked.value.real?.at(masked.path)?.text };

@@ -1,11 +1,14 @@
-/** Finds the variables in which a request gives a value of its own for one that the caller cannot see (spec 13 §9.7). */
+/** Finds the variables for which a request supplies a value in place of one that the caller cannot see (spec 13 §9.7). */
 import { documentEntries, MAX_PATH_STEPS } from '@grevy/protocol';
 import type { CorrectionReport } from '@grevy/protocol/correction-report';
 import { groupBy } from '@grevy/protocol/group-by';
 import { JsonTree } from '@grevy/protocol/json-tree';
 import type { SentValues, ShownVariable } from './shown-variables.js';
 
-/** Returns the names of the guessed variables. Undefined stands for a variable that is too large for the report, or that the caller may not read. */
+/**
+ * Returns the names of the guessed variables. An item is undefined if its variable is too large for the report, or if the caller
+ * may not read it.
+ */
 export function guessedVariables(
   { edits }: CorrectionReport,
   variables: readonly (ShownVariable | undefined)[],
@@ -29,7 +32,7 @@ export function guessedVariables(
   });
 }
 
-/** Whether the given value repeats each hidden part as it is shown, so that the stored one stays. */
+/** Returns whether the given value repeats the placeholder of each masked part, so that the stored parts are kept. */
 function keepsMaskedParts(
   given: JsonTree | undefined,
   shown: JsonTree | undefined,

@@ -15,7 +15,7 @@ export async function shownReport(
   call: Call,
 ): Promise<CorrectionPreview & VariableEditsResult> {
   const variables = await shownVariables(report.variables, request, call).catch((error: unknown) => {
-    // The variables have been changed, so a read model that does not respond must not fail the request.
+    // After a real run the variables have already changed, so an unavailable read model must not fail the request.
     if (isDryRun) throw error;
     return [];
   });
@@ -65,7 +65,10 @@ export async function shownChange(
   };
 }
 
-/** Undefined if the caller may change the variable, but not read it. */
+/**
+ * Returns the paths of the fields that the change has dropped, or undefined if the caller may change the variable but not read
+ * it.
+ */
 async function shownFields(
   change: Omit<VariableChange, 'kind'>,
   call: Call,

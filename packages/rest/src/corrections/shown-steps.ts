@@ -1,4 +1,4 @@
-/** Takes the inputs, the fields and the copies of a failed step apart into single values (spec 13 §9.7). */
+/** Splits the inputs, fields and variable copies of a failed step into single values (spec 13 §9.7). */
 import type { CorrectedStep, EditableField, StepInput } from '@grevy/api';
 import { isConnectorType } from '@grevy/api/connector-types';
 import { keyToText, MAX_PATH_STEPS } from '@grevy/protocol';
@@ -19,7 +19,10 @@ const CREDENTIAL =
   /^(?:authentication|authorization|connection|credentials?|password|(?:client)?secret|(?:access|api|auth|bearer)?[-_]?token|(?:x-)?(?:api|access|secret)[-_]?key)$/i;
 const URL_OR_SECRET = /^"(?:[a-z][a-z\d+.:-]*:\/\/|.*(?:camunda\.secrets\.|\{\{\s*secrets\.))/is;
 
-/** @param hidesEquality whether a masked input counts as changed as soon as the request reaches it */
+/**
+ * @param hidesEquality whether a masked input is reported as changed whenever the request touches it, even if its value stays
+ * equal
+ */
 export function shownStep(
   step: ReportedStep,
   variables: readonly (ShownVariable | undefined)[],
@@ -27,7 +30,7 @@ export function shownStep(
 ): CorrectedStep {
   const isConnector = isConnectorType(step.jobType);
   let { isIncomplete } = step;
-  /** Ends at the limit, so a large variable costs no more than a small one. */
+  /** Collects distinct items and stops at the limit, so a large variable costs no more than a small one. */
   const collect = <Item>(
     leaves: Iterable<Leaf>,
     itemOf: (leaf: Leaf) => Item | undefined,
@@ -52,7 +55,7 @@ export function shownStep(
     for (const part of parts) {
       const variable = variables[part.variable];
       if (variable === undefined) isIncomplete = true;
-      // The variable `error` of a failed job is the response of its service.
+      // Skip the local variable `error` of a failed job, which holds the response of the called service.
       else if (!(
         variable.name === 'error' &&
         variable.scopeKey === step.elementInstanceKey &&
@@ -169,7 +172,7 @@ function inputAt(leaf: Leaf, hidesEquality: boolean): StepInput {
       : before.real?.at(path)?.text !== after.real?.at(path)?.text;
   const old = before.textAt(path) ?? null;
   const next = after.textAt(path) ?? null;
-  // The successor of a masked value is hidden too, whatever it is.
+  // A value that replaces a masked value is always hidden too.
   return {
     path: pathOf(leaf),
     before: old,
@@ -178,7 +181,10 @@ function inputAt(leaf: Leaf, hidesEquality: boolean): StepInput {
   };
 }
 
-/** A step that has one row of a list as its loop item is not offered the other rows for seeing the whole variable. */
+/**
+ * Returns the lists of which the step reads one row as its loop item. Their other rows are not offered just because the step can
+ * see the whole variable.
+ */
 function listsWithRow(fields: readonly ReportedField[], field: ReportedField): readonly Path[] {
   if (field.input.length > 0) return [];
   return fields.flatMap(({ variable, path }) => {

@@ -24,18 +24,20 @@ export interface SentValues {
   readonly localVariables?: readonly { readonly variables: JsonDocument }[] | undefined;
 }
 
-/** One value of a variable. Both trees are undefined if the variable does not exist. */
+/**
+ * One value of a variable, both unmasked and as the caller may see it. Both trees are undefined if the variable does not exist.
+ */
 export class MaskedValue {
   readonly real: JsonTree | undefined;
   readonly shown: JsonTree | undefined;
 
   constructor(real: JsonText | null, shown: string | null) {
     this.real = real === null ? undefined : new JsonTree(real);
-    // Masking keeps the text canonical.
+    // The cast is safe, because masking keeps the JSON text canonical.
     this.shown = shown === real ? this.real : shown === null ? undefined : new JsonTree(shown as JsonText);
   }
 
-  /** Undefined if the path has no value. */
+  /** Returns the value at the path as the caller may see it, or undefined if the path has no value. */
   textAt(path: readonly PathStep[]): JsonText | undefined {
     return this.real?.at(path) && (this.shown?.at(path)?.text ?? HIDDEN);
   }
@@ -60,7 +62,10 @@ export function seesAllValues(call: Call): boolean {
   return call.access.maskedVariables.length === 0 && mayRead(call, '*');
 }
 
-/** In the order of the report. Undefined stands for a variable that the caller may not read. */
+/**
+ * Returns the report's variables in their order, as the caller may see them. An item is undefined if the caller may not read that
+ * variable.
+ */
 export async function shownVariables(
   variables: readonly ReportedVariable[],
   request: SentValues,

@@ -17,26 +17,26 @@ import { asDamaged } from './document-sweep.js';
 export interface StoredDocument {
   readonly store: DocumentStore;
   readonly entry: DocumentEntry;
-  /** The instances and messages by whose references the document was found. */
+  /** The keys of the instances and messages that refer to the document. */
   readonly holders: readonly number[];
 }
 
 export interface FoundDocuments {
   readonly own: readonly StoredDocument[];
-  /** The documents that a reference names without a right to them, and the damaged ones. */
+  /** The number of documents that are damaged, or that a reference names without having a right to them. */
   readonly otherCount: number;
 }
 
-/** Stands for the documents that were uploaded for a process instance. */
+/** Returns a pseudo-reference that matches all documents uploaded for the given process instance. */
 export function uploadsFor(holder: number, releasedMs: number | null = null): DocumentReference {
   return { holder, document: UPLOADED_FOR_HOLDER, proof: '', tenantId: '', releasedMs, isErased: 0 };
 }
 
-/** Serves one request or one sweep, because it lists the stores only once. */
+/** Finds and deletes the documents of cases. Use one object for one request or sweep, because it lists the stores only once. */
 export class CaseDocuments {
   #uploads: ReadonlyMap<number, readonly string[]> | undefined;
 
-  /** @param nowMs by the clock with which messages expire */
+  /** @param nowMs the current time on the clock by which messages expire */
   constructor(
     private readonly stores: DocumentStores,
     private readonly readModel: ReadModel,
@@ -56,7 +56,10 @@ export class CaseDocuments {
     return (this.#uploads = uploads);
   }
 
-  /** A reference may leave out its store, and the default store can change, so all stores are searched. */
+  /**
+   * Finds the referenced documents. It searches all stores, because a reference may omit its store and the default store can
+   * change.
+   */
   async find(references: readonly DocumentReference[]): Promise<FoundDocuments> {
     const byKey = new Map<string, DocumentReference[]>();
     for (const reference of references) {
@@ -78,7 +81,10 @@ export class CaseDocuments {
     return { own, otherCount };
   }
 
-  /** The read model must have caught up. @param ignoredHolders the instances and messages that are about to be erased */
+  /**
+   * Returns the documents to which nothing refers. The read model must have caught up.
+   * @param ignoredHolders the instances and messages that are about to be erased
+   */
   unreferenced(
     all: readonly StoredDocument[],
     ignoredHolders: readonly number[] = [],
@@ -105,12 +111,15 @@ export class CaseDocuments {
   }
 }
 
-/** Anybody can write an id into a variable, so a reference also needs the hash, and a tenant of the uploader. */
+/**
+ * Returns whether the reference owns the document. Anybody can write an ID into a variable, so the hash and a tenant of the
+ * uploader must match too.
+ */
 function belongsTo(
   entry: DocumentEntry,
   { holder, document, proof, tenantId, releasedMs, isErased }: DocumentReference,
 ): boolean {
-  // The id has been used again since the holder was removed.
+  // The document was uploaded after the holder was removed, so it only reuses the ID.
   if (releasedMs !== null && partsOfName(entry.uploadName).timeMs > releasedMs) return false;
   // Only an erasure overrides the expiry that a document was given.
   if (releasedMs !== null && isErased === 0 && entry.metadata.expiresAt !== null) return false;

@@ -21,28 +21,30 @@ export interface DocumentMetadata {
   readonly expiresAt: string | null;
   readonly processDefinitionId: string | null;
   readonly processInstanceKey: string | null;
-  /** A JSON object as text, so that its numbers stay exact. */
+  /** The custom properties as the text of a JSON object, so that its numbers stay exact. */
   readonly customProperties: string;
 }
 
 export interface DocumentEntry {
   readonly documentId: string;
-  /** SHA-256 in lower-case hex. */
+  /** The SHA-256 hash of the content, in lower-case hex. */
   readonly contentHash: string;
   readonly size: number;
-  /** What the names of its chunks begin with. */
+  /** The prefix of the names of the document's chunks. */
   readonly uploadName: string;
   readonly chunkCount: number;
-  /** Signs the links to this document. It never leaves the storage. */
+  /** The secret that signs the links to this document. It is never sent to a client. */
   readonly linkSecret: string;
   readonly metadata: DocumentMetadata;
-  /** Whose quota the document counts against, as a hash, and with how many bytes. */
+  /** The hash of the owner whose quota the document counts against, and the number of bytes charged. */
   readonly charge?: { readonly owner: string; readonly bytes: number } | undefined;
-  /** The tenants of the uploader, whose cases alone can take the document with them. Undefined for all tenants. */
+  /**
+   * The uploader's tenants, or undefined for all tenants. Only the removal of a case of these tenants can delete the document.
+   */
   readonly tenantIds?: readonly string[] | undefined;
-  /** A username or a client ID. Entries that were written before 1.2 have none. */
+  /** The username or client ID of the uploader. Entries written before version 1.2 have none. */
   readonly uploadedBy?: string | undefined;
-  /** Of the other fields. Entries that were written before 1.1 have none. */
+  /** The checksum of the other fields. Entries written before version 1.1 have none. */
   readonly checksum?: string;
 }
 
@@ -66,7 +68,7 @@ export function chunkNames(upload: Pick<DocumentEntry, 'uploadName' | 'chunkCoun
   return Array.from({ length: upload.chunkCount }, (_, index) => chunkName(upload.uploadName, index));
 }
 
-/** Undefined for a document that never expires and counts against no quota. */
+/** Returns the name of the document's expiry marker, or undefined if the document never expires and counts against no quota. */
 export function expiryName({
   documentId,
   uploadName,
@@ -92,13 +94,13 @@ export function markerNames(entry: DocumentEntry): readonly string[] {
   return names.filter((name) => name !== undefined);
 }
 
-/** Reads a name in `expiries`; undefined unless it names a process instance. */
+/** Parses a name in the folder `expiries`, and returns undefined unless it names a process instance. */
 export function instanceOfName(name: string): { instance: number; uploadedMs: number } | undefined {
   const [, instance, uploadedMs] = /^\w+-c(\d+)c(\d+)$/.exec(name) ?? [];
   return instance === undefined ? undefined : { instance: Number(instance), uploadedMs: Number(uploadedMs) };
 }
 
-/** Reads the name of an expiry; undefined if its document counts against no quota. */
+/** Parses the quota charge from the name of an expiry marker, or returns undefined if the document counts against no quota. */
 export function chargeOfName(name: string): { owner: string; bytes: number; uploadedMs: number } | undefined {
   const [, , owner, bytes, uploadedMs] = name.split('-');
   return owner === undefined ? undefined : { owner, bytes: Number(bytes), uploadedMs: Number(uploadedMs) };
@@ -122,17 +124,20 @@ export function withChecksum(entry: DocumentEntry): DocumentEntry {
   return { ...entry, checksum: createHash('sha256').update(encodeEntry(entry)).digest('hex') };
 }
 
-/** @throws {DamagedDocumentError} */
+/**
+ * Reads the entry of a document, or returns undefined if there is none.
+ * @throws {DamagedDocumentError} if the entry is damaged
+ */
 export async function readEntry(storage: ObjectStorage, key: string): Promise<DocumentEntry | undefined> {
   const bytes = await storage.read('entries', key);
   if (bytes === undefined) return undefined;
   try {
-    // Only `encodeEntry` writes into this folder.
+    // The cast is safe, because only `encodeEntry` writes into this folder.
     const entry = JSON.parse(new TextDecoder().decode(bytes)) as DocumentEntry;
     const { checksum, ...fields } = entry;
     if (checksum === undefined || checksum === withChecksum(fields).checksum) return entry;
   } catch {
-    // Invalid JSON is damage too.
+    // Invalid JSON is reported as damage too, by the error below.
   }
   throw new DamagedDocumentError(`The stored entry ${key} of a document is damaged.`);
 }

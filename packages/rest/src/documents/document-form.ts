@@ -1,4 +1,4 @@
-/** The form of an upload of documents: its files go to the store while they arrive, and its metadata is collected. */
+/** Reads the multipart form of a document upload. It streams the files to the store as they arrive, and collects the metadata. */
 import { documentMetadata, listOf, Place, type Read } from '@grevy/api';
 import { JsonList, type JsonText } from '@grevy/protocol';
 import { type FormPart, readForm } from '@grevy/runtime/multipart';
@@ -23,7 +23,7 @@ export const BATCH_FORM: FormLayout = {
   maxFiles: MAX_DOCUMENTS_PER_BATCH,
 };
 
-/** Leaves the body unread: where it goes depends on the query. */
+/** Returns a reader that leaves the body unread, because the query parameters decide which store receives it. */
 export function formBody({ filePart, metadataPart, maxFiles }: FormLayout): BodyReader<RequestBody> {
   const file = { type: 'string', format: 'binary' };
   return {
@@ -47,7 +47,7 @@ export function formBody({ filePart, metadataPart, maxFiles }: FormLayout): Body
 export interface ReceivedFile {
   readonly upload: DocumentUpload;
   readonly part: FormPart;
-  /** Its item of the form's metadata. */
+  /** The item of the form's metadata that belongs to this file. */
   readonly metadata?: JsonText | undefined;
 }
 
@@ -57,7 +57,7 @@ export class DocumentForm {
   readonly #metadataParts: string[] = [];
   #metadataBytes = 0;
 
-  /** @param documentId a random one for each file by default */
+  /** @param documentId the ID of the document; by default each file gets a random ID */
   constructor(
     private readonly layout: FormLayout,
     private readonly store: DocumentStore,
@@ -65,7 +65,7 @@ export class DocumentForm {
     private readonly documentId?: string,
   ) {}
 
-  /** Receives the files and hands them to `create`. Those that it makes no document of are removed, whatever happens. */
+  /** Receives the files and passes them to `create`. Files that `create` does not turn into documents are always removed. */
   async receive<Result>(
     body: RequestBody,
     create: (files: readonly [ReceivedFile, ...ReceivedFile[]]) => Promise<Result>,
@@ -102,7 +102,7 @@ export class DocumentForm {
     await upload?.flush();
   }
 
-  /** Undefined for a part with metadata. */
+  /** Begins a part of the form. Returns the upload for a file part, or undefined for a metadata part. */
   #beginPart(part: FormPart): DocumentUpload | undefined {
     const { filePart, metadataPart, maxFiles } = this.layout;
     this.#countMetadata(part.headerBytes);
@@ -139,7 +139,7 @@ export class DocumentForm {
     );
   }
 
-  /** Some clients send one list, others one part for each file. */
+  /** Pairs each file with its metadata. Some clients send the metadata as one list, and others as one part for each file. */
   #withMetadata(): readonly ReceivedFile[] {
     const { filePart, metadataPart } = this.layout;
     const parts = this.#metadataParts
@@ -158,7 +158,7 @@ export class DocumentForm {
 }
 
 /**
- * What the metadata says of a file, or else its part. The file name is empty if neither has one.
+ * Returns a file's metadata, with the headers of its form part as a fallback. The file name is empty if neither has one.
  * @throws Problem (400) if the metadata is not valid
  */
 export function metadataOf(file: ReceivedFile): DocumentMetadata {

@@ -1,7 +1,7 @@
 /**
- * Addresses that give one document to anybody, for a time. The secret that signs them is stored with the document, so
- * they work on every gateway, after a restart and after a restore, and they end when the document is deleted. They also end
- * with the rights of their maker: see `link-maker.ts`.
+ * Creates and checks links that give anybody access to one document for a limited time. The signing secret is stored with the
+ * document, so a link works on every gateway, survives restarts and restores, and ends when the document is deleted. It also ends
+ * when its creator loses their rights: see `link-maker.ts`.
  */
 import { createHmac, timingSafeEqual } from 'node:crypto';
 import { forbidden } from '../problem.js';
@@ -15,7 +15,7 @@ import { hasKeptRights, type LinkMaker } from './link-maker.js';
 
 export const DOCUMENT_LINK_PATH = '/v2/grevy/document-link';
 
-/** The path and the query of a link. Its maker is encrypted, because the link goes to strangers. */
+/** Returns the path and query of a link. The link's creator is encrypted in it, because the link goes to strangers. */
 export async function linkTo(
   store: DocumentStore,
   entry: DocumentEntry,
@@ -29,7 +29,10 @@ export async function linkTo(
   return `${DOCUMENT_LINK_PATH}?${query.toString()}`;
 }
 
-/** @throws Problem: 403 for a link that has ended. A forged one gets the same 404 as one to a deleted document. */
+/**
+ * Returns the document behind a link.
+ * @throws Problem (403) if the link has ended, or (404) if it is forged or its document is deleted
+ */
 export async function followLink(
   { documents, gateway }: RestServices,
   query: URLSearchParams,
@@ -55,13 +58,16 @@ export async function followLink(
   return fileOf(store, entry);
 }
 
-/** Takes the same time wherever the texts differ. */
+/** Compares two secrets in constant time. */
 export function isSameSecret(given: string, expected: string): boolean {
   const [one, other] = [Buffer.from(given), Buffer.from(expected)];
   return one.length === other.length && timingSafeEqual(one, other);
 }
 
-/** No number has a slash, so the maker cannot be moved into `expires` to be rid of it. */
+/**
+ * Signs a link. The separator is a slash, which no number contains, so an attacker cannot drop the creator by moving it into
+ * `expires`.
+ */
 function signatureOf({ linkSecret }: DocumentEntry, expires: string, sealedMaker: string | null): string {
   const signed = sealedMaker === null ? expires : `${expires}/${sealedMaker}`;
   return createHmac('sha256', linkSecret).update(signed).digest('hex');

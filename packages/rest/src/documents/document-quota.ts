@@ -1,6 +1,6 @@
 /**
- * Limits the bytes that one caller has in a storage (ADR 140). The names of the expiries say who is charged how much, so the usage
- * is wherever the documents are: on every gateway, after a restart and in a backup.
+ * Limits the bytes that one caller may keep in a storage (ADR 140). The charges are encoded in the names of the expiry markers,
+ * so the usage is known on every gateway, after a restart and in a backup.
  */
 import { type Access, missingPermission, type Sender, unlimitedPermissions } from '@grevy/protocol';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
@@ -9,7 +9,7 @@ import { contentTooLarge } from '../problem.js';
 import { chargeOfName, type DocumentEntry, type DocumentMetadata, keyOf } from './document-entry.js';
 import type { ObjectStorage } from './object-storage.js';
 
-/** In bytes, by the last part of the setting's name. */
+/** The quotas in bytes, keyed by the last part of the setting's name. */
 export type DocumentQuotas = Readonly<Record<'taskListUser' | 'otherCaller', number>>;
 
 export interface Quota {
@@ -18,7 +18,7 @@ export interface Quota {
   readonly maxBytes: number;
 }
 
-/** Undefined if the caller has no limit. Without authentication, all callers are one. */
+/** Returns the caller's quota, or undefined if there is no limit. Without authentication, all callers share one quota. */
 export function quotaOf(
   { sender, permissions }: Access,
   quotas: DocumentQuotas | undefined,
@@ -53,8 +53,10 @@ export class QuotaUsage {
   constructor(private readonly storage: ObjectStorage) {}
 
   /**
-   * @param expiry of the new document. It is stored already, so that concurrent uploads on other gateways see each other.
-   * @throws Problem (413), after it has removed the expiry
+   * Checks a new document against its owner's quota.
+   * @param expiry the name of the document's expiry marker. It is already stored, so that concurrent uploads on other gateways
+   * see each other.
+   * @throws Problem (413) if the quota is exceeded, after removing the marker
    */
   async admit({ owner, kind, maxBytes }: Quota, expiry: string): Promise<void> {
     if (SYSTEM_RUNTIME.monotonicMs() >= this.#reusableUntilMs) this.#listing = undefined;

@@ -1,4 +1,4 @@
-/** A stored document as clients get it: as a reference, or as a file. */
+/** Converts a stored document to its responses: a document reference or a file. */
 import { JsonPart } from '../json-value.js';
 import { FileResponse } from '../response.js';
 import type { DocumentEntry } from './document-entry.js';

@@ -23,8 +23,8 @@ export class DocumentStore {
   readonly #usage: QuotaUsage;
 
   /**
-   * @param defaultLifetimeMs of documents that do not say when they expire; they stay for ever without it
-   * @param newDocumentId names a document whose upload has chosen no id
+   * @param defaultLifetimeMs the lifetime of documents without an expiry date; if it is undefined, they never expire
+   * @param newDocumentId generates the ID of a document whose upload has none
    */
   constructor(
     readonly id: string,
@@ -40,7 +40,10 @@ export class DocumentStore {
     return new DocumentUpload(this.storage, documentId);
   }
 
-  /** Makes a document of an upload that is flushed. @throws Problem (409) if its id is taken, (413) beyond the quota */
+  /**
+   * Creates a document from an upload that has been flushed.
+   * @throws Problem (409) if the ID is taken, or (413) if the quota is exceeded
+   */
   async create(
     upload: DocumentUpload,
     metadata: DocumentMetadata,
@@ -62,11 +65,11 @@ export class DocumentStore {
     for (const name of markerNames(entry))
       await this.storage.create('expiries', name, Buffer.from(documentId));
     if (expiry !== undefined && quota !== undefined) await this.#usage.admit(quota, expiry);
-    // If the storage does not answer, the entry may have been written all the same.
+    // Keep the chunks from here on, because the entry may have been written even if the storage does not respond.
     upload.setKept(true);
     const key = keyOf(documentId);
     if (await this.storage.create('entries', key, encodeEntry(entry))) return entry;
-    // A write that was retried finds its own first attempt.
+    // If the storage has retried the write, the existing entry is this upload's own first attempt.
     const winner = await readEntry(this.storage, key);
     if (winner?.uploadName === entry.uploadName) return entry;
     upload.setKept(false);
@@ -80,7 +83,10 @@ export class DocumentStore {
     return entry;
   }
 
-  /** The last chunk is given out only if the hash is right, so nobody receives a damaged document as a whole one. */
+  /**
+   * Yields the content. The last chunk is withheld unless the hash matches, so nobody receives a damaged document as a complete
+   * one.
+   */
   async *contentOf(entry: DocumentEntry): AsyncGenerator<Uint8Array> {
     const hash = createHash('sha256');
     for (const [index, name] of chunkNames(entry).entries()) {
@@ -120,7 +126,10 @@ export function documentNotFound(documentId: string): Problem {
   return notFound(`Document with id '${documentId}' not found`);
 }
 
-/** @throws Problem (409) unless the upload may be repeated, and has the content of the existing document */
+/**
+ * Returns the existing entry if the upload repeats it.
+ * @throws Problem (409) unless the ID marks a repeatable upload and the content is the same
+ */
 function repeatedBy(
   { documentId, content }: DocumentUpload,
   existing: DocumentEntry | undefined,

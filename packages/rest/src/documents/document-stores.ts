@@ -10,7 +10,7 @@ export interface DocumentLimits {
 }
 
 export interface DocumentStores extends DocumentLimits {
-  /** Their ids are in lower case. */
+  /** The stores, whose IDs are in lower case. */
   readonly stores: readonly DocumentStore[];
   readonly defaultStoreId: string;
 }
@@ -33,7 +33,11 @@ export function writableStores(stores: DocumentStores): readonly DocumentStore[]
   return distinctStores(stores).filter(({ storage }) => storage.isReadOnly !== true);
 }
 
-/** A restored copy whose default store is shared keeps new documents in its own. @throws as `storeOf` */
+/**
+ * Returns the store for an upload. If the default store is read-only, as in a restored copy that shares it, a writable store is
+ * used instead.
+ * @throws Problem (400) for an unknown store ID
+ */
 export function storeOfUpload(stores: DocumentStores, storeId?: string): DocumentStore {
   const store = storeOf(stores, storeId);
   return store.storage.isReadOnly === true && !storeId ? (writableStores(stores)[0] ?? store) : store;

@@ -11,7 +11,7 @@ import type { DocumentStore } from './document-store.js';
 import { type DocumentStores, writableStores } from './document-stores.js';
 import { OBJECT_FOLDERS } from './object-storage.js';
 
-/** For a purge. Entries go first, so that nobody finds a document without its content. */
+/** Removes all documents during a purge. Entries are removed first, so that nobody finds a document without its content. */
 export async function removeAllDocuments(stores: DocumentStores): Promise<void> {
   for (const { storage } of writableStores(stores)) {
     for (const folder of OBJECT_FOLDERS) {
@@ -45,7 +45,7 @@ export async function removeAbandonedUploads(
   await storage.removeUnfinished?.(beforeMs);
   const keys = new Set(await storage.list('entries'));
   for (const name of await storage.list('expiries')) {
-    // The charge of a document that does not exist would count against its owner's quota for ever.
+    // Old markers without a document are removed, because their charge would count against the owner's quota for ever.
     const isOld = ((chargeOfName(name) ?? instanceOfName(name))?.uploadedMs ?? Infinity) < beforeMs;
     if (isOld && !keys.has(partsOfName(name).key)) await storage.remove('expiries', name);
   }
@@ -58,7 +58,7 @@ export async function removeAbandonedUploads(
   }
   for (const [key, names] of chunksByKey) {
     if (stopped.aborted) return;
-    // The listings alone clear nearly all documents, so few entries have to be read.
+    // Nearly all documents have an entry and the chunks of a single upload, which the listings show without reading the entry.
     if (keys.has(key) && new Set(names.map((name) => partsOfName(name).uploadName)).size === 1) continue;
     const entry = await readEntry(storage, key).catch(asDamaged);
     if (entry === 'damaged') continue;
@@ -69,7 +69,7 @@ export async function removeAbandonedUploads(
   }
 }
 
-/** A damaged entry must neither stop the sweep nor cost its document the content. */
+/** Turns the error for a damaged entry into a value, so that the sweep neither stops nor deletes that document's content. */
 export function asDamaged(error: unknown): 'damaged' {
   if (error instanceof DamagedDocumentError) return 'damaged';
   throw error;

@@ -1,4 +1,4 @@
-/** The content of one document while it arrives. It goes to the storage chunk by chunk. */
+/** Writes the content of one document to the storage chunk by chunk while it arrives. */
 import { createHash } from 'node:crypto';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { ByteAccumulator } from '@grevy/runtime/memory';
@@ -18,7 +18,7 @@ export class DocumentUpload {
     private readonly storage: ObjectStorage,
     readonly documentId: string,
   ) {
-    // Not the adjustable clock: moving that must not make a running upload look abandoned.
+    // The system clock is used, because moving the adjustable clock must not make a running upload look abandoned.
     this.#uploadName = newUploadName(documentId, SYSTEM_RUNTIME.now());
   }
 
@@ -50,22 +50,22 @@ export class DocumentUpload {
   async flush(): Promise<void> {
     if (this.#pending.length === 0) return;
     const name = chunkName(this.#uploadName, this.#chunkCount++);
-    // The name is unique, so it is taken only if the storage has retried this very write.
+    // The result is ignored: the name is unique, so it can only be taken if the storage has retried this very write.
     await this.storage.create('chunks', name, this.#pending.take());
   }
 
-  /** Says whether an entry may refer to the chunks. Then `discard` leaves them alone. */
+  /** Records whether an entry may refer to the chunks, in which case `discard` does not remove them. */
   setKept(isKept: boolean): void {
     this.#isKept = isKept;
   }
 
-  /** Never rejects: the sweep removes what cannot be removed now. */
+  /** Removes the chunks unless they are kept. It never rejects, because the sweep removes any chunks that remain. */
   async discard(): Promise<void> {
     if (this.#isKept) return;
     try {
       for (const name of chunkNames(this.content)) await this.storage.remove('chunks', name);
     } catch {
-      // The caller reports why the upload has failed, which matters more.
+      // This error is ignored, because the caller reports the more important reason why the upload has failed.
     }
   }
 }

@@ -1,28 +1,28 @@
 /**
- * Who has made a link to a document, and with which rights. The link carries this, and works only while the identity data gives its
- * maker the same rights (ADR 73).
+ * Describes the creator of a link to a document, and their rights. The link carries this description, and works only while the
+ * identity data still grants those rights (ADR 73).
  */
 import { type GatewayServices, holdingsOfCaller, isApiProtected, resolveCaller } from '@grevy/gateway';
 import type { IdentityData } from '@grevy/identity';
 import { isPermitted, type Key, NO_KEY, type Permission, qualifiedId, type Sender } from '@grevy/protocol';
 import type { Call } from '../call.js';
 
-/** One is needed to make a link, and the link passes on the other. */
+/** The permissions behind a link: CREATE is needed to create it, and READ is the right that it passes on. */
 const PERMISSIONS_OF_LINKS: readonly Permission[] = ['DOCUMENT.CREATE', 'DOCUMENT.READ'];
 
 export interface LinkMaker {
   readonly sender: Pick<Sender, 'kind' | 'name'>;
-  /** Tells a stored user from a later one of the same name; undefined for a maker with a token. */
+  /** Distinguishes a stored user from a later user of the same name. It is undefined if the creator used a token. */
   readonly creationKey?: Key;
-  /** Of a token, the claims that mapping rules have matched and the groups that have given rights. */
+  /** For a creator with a token, the claims that mapping rules have matched and the groups that have granted rights. */
   readonly claims?: object;
   readonly groupIds?: readonly string[] | undefined;
   readonly permissions: readonly Permission[];
-  /** A document has no tenant, so it may have come from any of these. */
+  /** The creator's tenants. A document has no tenant, so it may have come from any of them. */
   readonly tenantIds: readonly string[];
 }
 
-/** Undefined unless the caller has its rights from the identity data. */
+/** Describes the caller as the creator of a link. Returns undefined unless the caller's rights come from the identity data. */
 export async function linkMakerOf({ access, signIn, services }: Call): Promise<LinkMaker | undefined> {
   const { identity, settings } = services.gateway;
   const { authentication } = settings;
@@ -46,7 +46,10 @@ export async function linkMakerOf({ access, signIn, services }: Call): Promise<L
   return { ...maker, ...effectiveClaims(data, { sender, claims: signIn.claims, groupIds }) };
 }
 
-/** Rejects with a `GrpcError` (UNAVAILABLE) while the identity data cannot be read. */
+/**
+ * Resolves to whether the link's creator still has their rights. It rejects with a `GrpcError` (UNAVAILABLE) while the identity
+ * data cannot be read.
+ */
 export async function hasKeptRights(maker: LinkMaker, { identity }: GatewayServices): Promise<boolean> {
   const data = await identity.current();
   const { sender, creationKey } = maker;
@@ -63,7 +66,7 @@ export async function hasKeptRights(maker: LinkMaker, { identity }: GatewayServi
   );
 }
 
-/** A token may have hundreds of groups. The link stays short, because it keeps only what has given its maker something. */
+/** Returns only the claims that have granted rights, which keeps the link short although a token may have hundreds of groups. */
 function effectiveClaims(
   data: IdentityData,
   principal: Pick<LinkMaker, 'sender' | 'claims' | 'groupIds'>,

@@ -18,7 +18,7 @@ export class MemoryStorage implements ObjectStorage {
         `A server without a data directory holds at most ${MAX_EPHEMERAL_DOCUMENT_BYTES} bytes of documents (MAX_EPHEMERAL_DOCUMENT_BYTES).`,
       );
     }
-    // A copy, because the bytes may be a view of a larger buffer.
+    // The bytes are copied, because they may be a view of a larger buffer.
     this.#folders[folder].set(name, new Uint8Array(bytes));
     this.#bytes += bytes.length;
     return true;

@@ -8,18 +8,21 @@ export const OBJECT_NAME = /^[0-9a-f-]{1,100}$/;
 
 /** Every method may throw `StorageError`. */
 export interface ObjectStorage {
-  /** A restored copy shares it with its original, so sweeps, erasures and purges leave it out. */
+  /**
+   * Whether the storage must not be changed, because a restored copy shares it with its original. Sweeps, erasures and purges
+   * skip it.
+   */
   readonly isReadOnly?: boolean;
   /** The object is durable when this resolves. @returns false if the name is taken, and then nothing has changed */
   create(folder: ObjectFolder, name: string, bytes: Uint8Array): Promise<boolean>;
-  /** Undefined if there is no such object. */
+  /** Returns the object's bytes, or undefined if there is no such object. */
   read(folder: ObjectFolder, name: string): Promise<Uint8Array | undefined>;
-  /** Does nothing if there is no such object, or if it has other bytes than `expected`. */
+  /** Removes an object. It does nothing if the object does not exist, or if its bytes differ from `expected`. */
   remove(folder: ObjectFolder, name: string, expected?: Uint8Array): Promise<void>;
   list(folder: ObjectFolder): Promise<readonly string[]>;
   /** @throws StorageError (`full`) if the disk of this machine has no space for documents */
   checkSpace?(): void;
-  /** Removes what a crash in the middle of `create` has left before this time. */
+  /** Removes the files that crashed calls of `create` have left behind before the given time. */
   removeUnfinished?(beforeMs: number): Promise<void>;
 }
 

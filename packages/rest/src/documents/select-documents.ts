@@ -13,7 +13,7 @@ import { asDamaged } from './document-sweep.js';
 
 export interface SelectedDocuments {
   readonly documents: readonly (StoredDocument & { readonly isReferenced: boolean })[];
-  /** Null on the last page. */
+  /** The cursor of the next page, or null on the last page. */
   readonly endCursor: string | null;
 }
 
@@ -47,7 +47,7 @@ export async function selectDocuments(
   return { documents, endCursor: last === undefined || last === names.at(-1) ? null : last.cursor };
 }
 
-/** In the order of their cursors. */
+/** Returns the names of the entries in all stores, sorted by cursor. */
 async function entryNames(
   stores: DocumentStores,
   documentIds: readonly string[] | undefined,
@@ -60,7 +60,10 @@ async function entryNames(
   return names.sort((one, other) => (one.cursor < other.cursor ? -1 : 1));
 }
 
-/** A damaged entry has no ID to show, and must not hide the other documents. */
+/**
+ * Reads the entries that have not expired. A damaged entry is skipped, because it has no ID to show and must not hide the other
+ * documents.
+ */
 async function readEntries(names: readonly EntryName[]): Promise<readonly (StoredDocument & EntryName)[]> {
   const documents = [];
   for (let first = 0; first < names.length; first += DOCUMENT_READS_IN_FLIGHT) {
@@ -76,7 +79,7 @@ async function readEntries(names: readonly EntryName[]): Promise<readonly (Store
   return documents;
 }
 
-/** A document may be about any tenant of its uploader, so the caller needs them all. */
+/** Returns whether the caller has access to all tenants of the uploader, because the document may concern any of them. */
 function isVisible({ tenantIds = [] }: DocumentEntry, access: Access): boolean {
   return (tenantIds.length === 0 ? [DEFAULT_TENANT_ID] : tenantIds).every((id) =>
     hasAccessToTenant(access, id),

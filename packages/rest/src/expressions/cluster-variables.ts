@@ -15,7 +15,7 @@ export function withWholeValues(
   );
 }
 
-/** What `camunda.vars` has in an expression that is evaluated for a tenant. */
+/** Returns the contents of `camunda.vars` for an expression that is evaluated for the tenant. */
 export async function clusterVariablesOfTenant(
   tenantId: string,
   readModel: ReadModel,

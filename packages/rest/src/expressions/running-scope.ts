@@ -28,7 +28,10 @@ export async function runningScope(scopeKey: string, call: Call): Promise<Runnin
   });
 }
 
-/** The whole JSON texts of the variables of these names that the scope sees. A masked one has the placeholder as its value. */
+/**
+ * Returns the untruncated JSON of the named variables that are visible in the scope. A masked variable has the placeholder as its
+ * value.
+ */
 export async function variablesOfScope(
   { scopeKey, instance }: RunningScope,
   names: readonly string[],

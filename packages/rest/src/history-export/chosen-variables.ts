@@ -17,7 +17,7 @@ export function namesOnPaths(paths: readonly VariablePath[]): readonly string[] 
 
 export class ChosenVariables {
   readonly #reader: HistoryReader;
-  /** By the key of the instance and the name, with a blank between them. */
+  /** The variables, keyed by the instance key and the variable name with a space between them. */
   readonly #variables = new Map<string, Variable>();
   /** The last long value, because the next field or the next row often needs it again. */
   #whole: { readonly variableKey: string; readonly value: string | undefined } | undefined;
@@ -59,7 +59,7 @@ export class ChosenVariables {
 }
 
 function fieldOf(json: string | undefined, field: string): string | undefined {
-  // It must not show whether a masked value has the field.
+  // A masked value stays masked, so that the export does not reveal whether it has the field.
   if (json === HIDDEN) return json;
   if (json?.startsWith('{') !== true) return undefined;
   return documentEntries(json as JsonDocument).findLast(([name]) => name === field)?.[1];

@@ -14,7 +14,10 @@ interface LoggedEvent {
   readonly resource: string | null;
 }
 
-/** Process mining finds the gateways by itself, and a sub-process or a multi-instance body would repeat what it contains. */
+/**
+ * Which element types get rows. Process mining infers gateways by itself, and a sub-process or a multi-instance body would
+ * duplicate its contents.
+ */
 const IS_LOGGED: Readonly<Record<ElementInstance['type'], boolean>> = {
   START_EVENT: true,
   INTERMEDIATE_CATCH_EVENT: true,

@@ -51,7 +51,8 @@ export async function* exportedText(
   for await (const page of reader.instances(filter)) {
     for (let start = 0; start < page.length; start += groupSize)
       yield* linesOf(page.slice(start, start + groupSize));
-    // Few rows may come of many instances, and neither the headers nor these rows should wait for a full chunk.
+    // Flush after each page. Many instances may yield few rows, and neither the headers nor these rows should wait for a full
+    // chunk.
     yield takeChunk();
   }
 }

@@ -21,7 +21,7 @@ export class HistoryReader {
   readonly #access: Access;
   readonly #signal: AbortSignal;
 
-  /** @param signal ends the export before its next search */
+  /** @param signal aborts the export before its next search */
   constructor(readModel: ReadModel, access: Access, signal: AbortSignal) {
     this.#readModel = readModel;
     this.#access = access;
@@ -30,13 +30,13 @@ export class HistoryReader {
 
   /** The matching instances, the oldest first. There is at least one page, which may be empty. */
   async *instances(filter: Filter): AsyncGenerator<readonly ProcessInstance[]> {
-    // In another order than that of the index which serves the period, every page would sort all remaining instances.
+    // Sort by the field whose index serves the period. With another order, every page would sort all remaining instances.
     const field = limitsEndDate(filter) ? 'endDate' : 'startDate';
     const search = (order: SortField['order'], page: PageRequest) =>
       this.#search('process-instances', filter, [{ field, order }], page);
     const limit = EXPORTED_INSTANCES_PER_SEARCH;
     let page: PageRequest = { kind: 'offset', from: 0, limit };
-    // Without an end that is fixed at the beginning, a slow reader would never catch up with a busy server.
+    // The export ends at the date that is newest when it begins, because a slow reader would never catch up with a busy server.
     let newestDate: string | undefined;
     for (;;) {
       const { items, endCursor }: Page<ProcessInstance> = await search('ASC', page);
@@ -45,14 +45,14 @@ export class HistoryReader {
         newestDate = (await search('DESC', { kind: 'offset', from: 0, limit: 1 })).items[0]?.[field] ?? '';
       yield items;
       if (last === undefined || endCursor === null) return;
-      // An instance from before the kept history shows a later start than the one by which it is sorted.
+      // An instance that started before the kept history reports a later start than its sort key, so it cannot mark the end.
       if (hasKnownStart(last) && (last[field] ?? '') > (newestDate ?? '')) return;
       page = { kind: 'after', cursor: endCursor, limit };
     }
   }
 
   /**
-   * The rows that belong to some instances, instance by instance, and within each in the order of `sort` and of their keys.
+   * Yields the rows of the given instances, grouped by instance and ordered by `sort` and then by key.
    * @param conditions must have no index of their own, or each search would read the rows of all other instances
    */
   async *partsOf<Kind extends InstancePart>(
@@ -75,7 +75,10 @@ export class HistoryReader {
     }
   }
 
-  /** Who has completed each of the tasks, by its key. A job-based task has the key of its job, through which it may be completed. */
+  /**
+   * Returns the user who completed each task, by task key. A job-based task has the key of its job, and may have been completed
+   * through that job.
+   */
   async completersOf(tasks: readonly UserTask[]): Promise<ReadonlyMap<string, string | null>> {
     const completed = tasks.filter(({ state }) => state === 'COMPLETED');
     const instanceKeys = new Set(completed.map(({ processInstanceKey }) => processInstanceKey));
@@ -107,7 +110,7 @@ export class HistoryReader {
   }
 }
 
-/** The rows of the read model have this field, although the contract does not name it. */
+/** Returns whether the instance's start is known. The rows of the read model have this field, although the API type omits it. */
 export function hasKnownStart(instance: ProcessInstance): boolean {
   return !('isStartDateExact' in instance) || instance.isStartDateExact !== false;
 }

@@ -32,7 +32,10 @@ export const INSTANCE_TABLE: Table = {
   },
 };
 
-/** Searches show placeholders for what has happened in a gap of the history. An analyst would take them for facts. */
+/**
+ * Returns the state, or UNKNOWN if the outcome fell into a gap of the history. An analyst would take the search's placeholder for
+ * a fact.
+ */
 export function stateOf({ state, isOutcomeUnknown }: ProcessInstance): string {
   return isOutcomeUnknown ? 'UNKNOWN' : state;
 }

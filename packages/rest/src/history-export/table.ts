@@ -1,4 +1,4 @@
-/** What an export consists of: columns, and the rows that some process instances have. */
+/** Defines the table of an export: its columns, and its rows for a group of process instances. */
 import type { ProcessInstance } from '@grevy/api';
 import type { Cell } from '@grevy/api/csv';
 import type { Permission } from '@grevy/protocol';
@@ -7,9 +7,9 @@ import type { HistoryReader } from './history-reader.js';
 export interface ExportedRow {
   /** The instance whose variables are added to the row. */
   readonly processInstanceKey: string;
-  /** One for each column. */
+  /** One cell for each column. */
   readonly cells: readonly Cell[];
-  /** One for each trailing column. */
+  /** One cell for each trailing column. */
   readonly trailingCells?: readonly Cell[];
 }
 
@@ -18,9 +18,9 @@ export interface Table {
   /** The caller needs one permission of each list, for at least one resource. */
   readonly needs: readonly (readonly [Permission, ...Permission[]])[];
   readonly columns: readonly string[];
-  /** They follow the variables, so that the columns of earlier releases keep their places. */
+  /** The columns that follow the variables, so that the columns of earlier releases keep their positions. */
   readonly trailingColumns?: readonly string[];
-  /** In CSV, it stands before the name of each variable. */
+  /** The prefix of each variable's column name in CSV. */
   readonly variablePrefix: string;
   rowsOf(instances: readonly ProcessInstance[], reader: HistoryReader): AsyncIterable<readonly ExportedRow[]>;
 }

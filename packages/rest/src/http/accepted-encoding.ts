@@ -1,4 +1,4 @@
-/** Whether a client takes compressed answers. */
+/** Decides whether a client accepts compressed responses. */
 import type { IncomingMessage } from 'node:http';
 
 export function acceptsGzip({ headers }: IncomingMessage): boolean {

@@ -11,10 +11,10 @@ import { WELCOME_PAGE } from './pages.js';
 import { authorizationOf } from './sign-in-cookie.js';
 import { type Credentials, rememberPerson, signInOf, type TokenClaimSettings } from './sign-in.js';
 
-/** The pages name themselves in it: `operate`, `tasklist`, `admin` or `welcome`. */
+/** The header in which a web page sends its name: `operate`, `tasklist`, `admin` or `welcome`. */
 const PAGE_HEADER = 'grevy-page';
 
-/** With the methods `basic` and `oidc`, these need no credentials. */
+/** The paths that need no credentials with the authentication methods `basic` and `oidc`. */
 const OPEN_PATHS: ReadonlySet<string> = new Set(['/v2/status', '/v2/license', '/v2/setup/user']);
 
 const STRANGER: Identified = {
@@ -24,7 +24,7 @@ const STRANGER: Identified = {
 
 export interface Admitted {
   readonly identified: Identified;
-  /** Undefined if nobody has signed in. */
+  /** The caller's authentication, or undefined if nobody has signed in. */
   readonly signIn: SignIn | undefined;
 }
 
@@ -35,7 +35,10 @@ export class Admission {
     private readonly browserSignIn: BrowserSignIn | undefined,
   ) {}
 
-  /** @throws Problem or GrpcError for one who may not come in */
+  /**
+   * Authenticates the caller of a request.
+   * @throws Problem or GrpcError if the caller is not admitted
+   */
   async admit(request: BrowserRequest): Promise<Admitted> {
     const { authentication } = this.gateway.settings;
     const usesIdentityData = authentication.mode === 'basic' || authentication.mode === 'oidc';
@@ -56,7 +59,7 @@ export class Admission {
   problemOf(error: unknown, headers: IncomingHttpHeaders): Problem {
     const problem = problemOf(error);
     if (problem.status !== 401 || this.gateway.passwordSignIn === undefined) return problem;
-    // With `Basic`, a browser would put its own dialog in front of the page's form.
+    // Browsers get no `Basic` challenge, because they would show their own dialog in front of the page's sign-in form.
     const isFromBrowser =
       PAGE_HEADER in headers || 'cookie' in headers || headers.accept === 'text/event-stream';
     const challenge = isFromBrowser ? 'Form realm="Grevy"' : 'Basic realm="Grevy", charset="UTF-8"';
@@ -83,7 +86,10 @@ export class Admission {
     }
   }
 
-  /** A page shows only what the API gives its user anyway, so it can be trusted to name itself. */
+  /**
+   * Checks that the caller may open the page. The page's claim of its own name is trusted, because a page shows only what the API
+   * gives its user anyway.
+   */
   async #checkPage(
     page: string,
     { sender, permissions = ALL_PERMISSIONS }: Identified,
@@ -105,7 +111,7 @@ export class Admission {
   }
 }
 
-/** Programs sign in as users too, but with a header. Only a browser signs in with a cookie. */
+/** Returns whether a web page has sent the request. Only a browser signs in with a cookie, whereas programs use a header. */
 export function isFromPage(headers: IncomingHttpHeaders, signIn: SignIn | undefined): boolean {
   return (
     PAGE_HEADER in headers || (signIn !== undefined && 'cookie' in headers && !('authorization' in headers))

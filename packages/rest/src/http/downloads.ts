@@ -5,7 +5,10 @@ import { DOWNLOAD_SILENCE_TIMEOUT_MS, MAX_DOWNLOAD_NAME_LENGTH } from '../limits
 import type { FileResponse } from '../response.js';
 
 const MEDIA_TYPE = /^[\w.+-]{1,127}\/[\w.+-]{1,127}(?: ?;[ -+\--~]{0,255})?$/;
-/** Clients take this type for an error. Browsers load the others as scripts or styles, whatever the disposition. */
+/**
+ * Content types that a download must not have. Clients take `problem+json` for an error, and browsers load scripts and styles
+ * regardless of the disposition.
+ */
 const MISLEADING_TYPE = /^application\/problem\+json|^[^;]*(?:java|ecma|j|live)script|^text\/css/i;
 
 export async function sendFile(
@@ -13,7 +16,7 @@ export async function sendFile(
   response: ServerResponse,
   { file, content }: FileResponse,
 ): Promise<void> {
-  // While no header is sent, a failure of the storage can still be answered with a problem.
+  // The first chunk is read before any header is sent, so that a failure of the storage can still become an error response.
   const first = await content.next();
   const isServable = MEDIA_TYPE.test(file.contentType) && !MISLEADING_TYPE.test(file.contentType);
   response.writeHead(200, {
@@ -29,12 +32,16 @@ export async function sendFile(
   }
   response.setTimeout(DOWNLOAD_SILENCE_TIMEOUT_MS);
   response.write(first.value);
-  // The response stays open after a failure of the storage, so that the caller can tell it from a client that has gone.
+  // The response stays open if the storage fails, so that the caller can distinguish that failure from a client that has
+  // disconnected.
   await pipeline(content, response, { end: false });
   response.end();
 }
 
-/** RFC 6266: the name in UTF-8, and a plain one for clients that cannot read that. Neither is a path. */
+/**
+ * Builds a `Content-Disposition` header (RFC 6266) with the file name in UTF-8 and an ASCII fallback. Path separators are removed
+ * from both.
+ */
 export function attachment(fileName: string): string {
   const name = fileName.slice(-MAX_DOWNLOAD_NAME_LENGTH).replaceAll(/[\p{Cc}\p{Cs}\p{Bidi_C}/\\]/gu, '_');
   const plain = name.replaceAll(/[^\w .,()+-]/g, '_');

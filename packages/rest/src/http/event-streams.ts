@@ -14,7 +14,7 @@ export class EventStreams {
     response.writeHead(200, {
       'content-type': 'text/event-stream',
       'cache-control': 'no-store',
-      // Some proxies collect what they pass on unless they are told not to.
+      // Some proxies buffer a response unless this header forbids it.
       'x-accel-buffering': 'no',
     });
     response.flushHeaders();
@@ -28,7 +28,7 @@ export class EventStreams {
       send: ({ id, name, data }) => write(`id: ${id}\nevent: ${name}\ndata: ${data}`),
       keepOpen: () => write(':'),
     });
-    // The client may have left while the response was prepared; then there is no `close` to come.
+    // If the client has left while the response was being prepared, no `close` event will follow.
     if (response.destroyed) {
       stop();
       return;

@@ -41,7 +41,7 @@ export class GracefulShutdown {
   drain(timeoutMs: number): Promise<void> {
     this.#enter('draining');
     return new Promise((resolve) => {
-      // After a long turn of the event loop, requests that have already arrived are read first.
+      // The timeout is deferred, so that requests which arrived during a long turn of the event loop are read first.
       const timer = this.runtime.after(timeoutMs, () => this.runtime.defer(resolve));
       // The HTTP server's own `close` would also end the idle connections.
       Listener.prototype.close.call(this.server, () => {

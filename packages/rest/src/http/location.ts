@@ -5,7 +5,7 @@ import type { PublicAddressSettings } from './public-address.js';
 
 export type Location = Readonly<Pick<URL, 'pathname' | 'search' | 'searchParams'>>;
 
-/** Nothing in it is normalized or encoded by the URL parser. Nearly all commands have such a path. */
+/** Matches a path that the URL parser would neither normalize nor encode. Nearly all commands have such a path. */
 const PLAIN_PATH = /^\/[\w/-]*$/;
 const NO_QUERY = new URLSearchParams();
 
@@ -13,7 +13,10 @@ export function locationOf({ url }: IncomingMessage): Location {
   return parsed(url?.startsWith('/') === true ? url : '/');
 }
 
-/** @throws Problem for a path outside of it */
+/**
+ * Removes the context path from a location.
+ * @throws Problem if the path does not begin with the context path
+ */
 export function withoutContextPath(
   location: Location,
   { contextPath = '' }: PublicAddressSettings,

@@ -1,13 +1,13 @@
 /**
- * The contract is that of 8.9, but the Java client cannot read two of its responses. Up to 8.8 it expects nothing after the
- * deletion of a resource, and up to 8.9 a number for the process of a decision that was evaluated alone.
+ * Adapts two responses for older Java clients, which cannot read their 8.9 form. Up to 8.8 the client expects no body after the
+ * deletion of a resource, and up to 8.9 it expects a numeric process key for a decision that was evaluated alone.
  */
 import type { RestResponse } from '../response.js';
 import type { Operation } from '../operation.js';
 import { readableToCommandLine } from './older-command-lines.js';
 
 const JAVA_CLIENT = /^(camunda|zeebe)-client-java\/8\.(\d)\./;
-/** As records have it. */
+/** The value that records use for a missing key. */
 const NO_KEY = '-1';
 
 export function readableTo(

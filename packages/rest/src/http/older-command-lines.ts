@@ -1,6 +1,6 @@
 /**
- * The command lines up to 1.6 fail on a kind of event, wait state or problem that they do not know, so they get only those that
- * they know. Later ones show any kind, so the lists below are final and a new kind needs no entry.
+ * Command lines up to version 1.6 fail on an unknown kind of event, wait state or problem, so they get only the kinds that they
+ * know. Later versions show any kind, so the lists below are final and a new kind needs no entry.
  */
 import type { InstanceEvents, Items, ListedProblem, ProblemList, WaitState } from '@grevy/api';
 import { problemWordsOf } from '@grevy/api/problem-words';
@@ -33,7 +33,10 @@ const KINDS_BY_RELEASE = {
   },
 } as const;
 
-/** @param path of the operation whose response this is */
+/**
+ * Removes from a response the kinds that an older command line cannot read.
+ * @param path the path of the operation that has produced the response
+ */
 export function readableToCommandLine(userAgent: string, path: string, response: object): object {
   const release = COMMAND_LINE.exec(userAgent)?.[1];
   if (release === undefined) return response;
@@ -48,7 +51,7 @@ export function readableToCommandLine(userAgent: string, path: string, response:
       return {
         ...response,
         items: items.filter(({ kind }) => kinds.includes(kind)),
-        // The sentence for a gap says that events may be missing, which is true of every omission.
+        // Unknown omissions become GAP, whose message says that events may be missing, which is true of every omission.
         omissions: [...new Set(omissions.map((omission) => (reasons.includes(omission) ? omission : 'GAP')))],
       };
     }
@@ -66,12 +69,14 @@ export function readableToCommandLine(userAgent: string, path: string, response:
   }
 }
 
-/** Leaving a problem out would say that all is well, so an unknown one becomes a problem of the server, which has a free text. */
+/**
+ * Turns problems of an unknown kind into server problems, which have a free text. Dropping them would suggest that all is well.
+ */
 function withKnownProblems({ items, totals, unchecked }: ProblemList, kinds: readonly string[]): ProblemList {
   const isKept = ({ kind }: Pick<ListedProblem, 'kind'>) => kind !== 'server' && kinds.includes(kind);
   const asServerProblem = (problem: ListedProblem): ListedProblem => {
     const { title, describe } = problemWordsOf(problem.kind);
-    // Jobs are matched with their problems by these two fields.
+    // These two fields are removed, because the command line matches jobs with problems by them.
     const { jobType, errorType: _, ...rest } = problem;
     const subject = jobType === undefined ? title : `${title} (${jobType})`;
     return { ...rest, kind: 'server', errorMessage: `${subject}: ${describe(problem)}` };

@@ -1,6 +1,6 @@
 /**
- * The monitor under `/operate`, the task list under `/tasklist` and the admin page under `/admin`. Every address below a root
- * is one of its views, so all of them get the same page; the page itself asks `/v2` like any other client.
+ * Serves the monitor under `/operate`, the task list under `/tasklist` and the admin page under `/admin`. Every address below
+ * such a root gets the same HTML page, which calls `/v2` like any other client.
  */
 import { readdir, readFile } from 'node:fs/promises';
 import type { IncomingMessage, ServerResponse } from 'node:http';
@@ -12,7 +12,7 @@ import type { PublicAddress } from './public-address.js';
 
 export const PAGES_ROOT = '/operate';
 const FILES = `${PAGES_ROOT}/files/`;
-/** It asks people to sign in, and leads each of them to a page that they may open. */
+/** The page that asks people to sign in, and then sends them to a page that they may open. */
 export const WELCOME_PAGE = 'welcome';
 const START_PAGES: Readonly<Record<string, string>> = {
   [PAGES_ROOT]: 'index.html',
@@ -33,8 +33,8 @@ const CONTENT_TYPES: Readonly<Record<string, string>> = {
 };
 
 /**
- * No other host, no code or style that is not in a file, no frame around the page. Styles of single elements are allowed:
- * the diagram library positions its parts by them. Forms preview documents from blobs that they have fetched.
+ * Builds a policy that forbids other hosts, inline scripts and style sheets, and framing. Style attributes are allowed, because
+ * the diagram library positions elements with them. Blobs are allowed, because forms preview documents from them.
  * @param formOrigins the other hosts whose images and pages forms may show
  */
 const contentSecurityPolicy = (formOrigins: readonly string[]) =>
@@ -52,7 +52,7 @@ const contentSecurityPolicy = (formOrigins: readonly string[]) =>
     "frame-ancestors 'none'",
   ].join('; ');
 
-/** The file of the page at this address; undefined if it is no view of any page. */
+/** Returns the HTML file for this address, or undefined if the address belongs to no page. */
 export function startPageOf(pathname: string): string | undefined {
   return Object.entries(START_PAGES).find(([root]) => `${pathname}/`.startsWith(`${root}/`))?.[1];
 }
@@ -67,7 +67,7 @@ class PageFile {
     readonly plain: Buffer,
   ) {}
 
-  /** Compressed when somebody asks for it: few starts are followed by a look at the monitor. */
+  /** The gzipped content. It is compressed on first use, because few server starts are followed by a visit to the monitor. */
   get gzipped(): Promise<Buffer> {
     return (this.#gzipped ??= compressed(this.plain, { level: constants.Z_BEST_COMPRESSION }));
   }
@@ -106,7 +106,7 @@ export class Pages {
     );
   }
 
-  /** Whether it has answered; false for addresses of no page and no file. */
+  /** Serves a page or one of its files. Returns false, without responding, if the address names neither. */
   answer(
     request: IncomingMessage,
     response: ServerResponse,
@@ -125,7 +125,7 @@ export class Pages {
     return true;
   }
 
-  /** The same for `grevy preview`, whose only page is at the root. */
+  /** Works like `answer` for `grevy preview`, whose only page is at the root. */
   answerAsPreview(request: IncomingMessage, response: ServerResponse, pathname: string): boolean {
     if (pathname !== '/' && !pathname.startsWith(FILES)) return false;
     this.#serve(request, response, pathname, 'preview.html');
@@ -149,7 +149,7 @@ export class Pages {
   }
 }
 
-/** A page then finds its files, and from their address the API, under any prefix that a proxy strips. */
+/** Makes the page's links relative, so that it finds its files and the API under any prefix that a proxy strips. */
 function withRelativeLinks(html: string, pathname: string): string {
   const root = `.${'/..'.repeat(pathname.split('/').length - 2)}`;
   return html.replace(/ (?:href|src)="(?=\/)/g, `$&${root}`);
@@ -167,7 +167,8 @@ async function send(
   response.writeHead(200, {
     'content-type': file.contentType,
     'content-length': body.length,
-    // The names of files change with their content; the start page names them.
+    // Files can be cached for ever, because their names change with their content. The start page, which lists those names,
+    // cannot.
     'cache-control': isFile ? 'public, max-age=31536000, immutable' : 'no-cache',
     'content-security-policy': policy,
     'referrer-policy': 'same-origin',

@@ -1,4 +1,7 @@
-/** Where a request comes from: for the limits on guessing passwords, and for what only the server's own machine may do. */
+/**
+ * Determines where a request comes from, for the limits on password guessing and for operations that only the server's own
+ * machine may call.
+ */
 import type { IncomingMessage } from 'node:http';
 import { hasProxyHeader, type Peer, type TrustedProxies } from '@grevy/gateway';
 import { hostNameOf, isOwnHostName } from '@grevy/runtime';
@@ -11,7 +14,10 @@ export function peerOf({ socket, headers }: IncomingMessage, proxies: TrustedPro
   return { address, connection: socket };
 }
 
-/** A proxy on this machine brings requests from anywhere, so one that has passed a proxy, or may have, does not count. */
+/**
+ * Returns whether the request comes directly from this machine. A request that may have passed a proxy does not count, because a
+ * local proxy forwards requests from anywhere.
+ */
 export function isFromThisMachine(
   { socket, headers, httpVersion }: IncomingMessage,
   { serverAddress }: PublicAddressSettings,
@@ -20,7 +26,7 @@ export function isFromThisMachine(
   // A page of another site can reach this machine under a name of its own (DNS rebinding).
   const hostName = hostNameOf(headers.host);
   if (hostName === undefined || !isOwnHostName(hostName, [])) return false;
-  // By default nginx adds no header, but speaks HTTP/1.0. Of a proxy that is not trusted, nobody knows whether it adds one.
+  // By default nginx adds no proxy header, but it speaks HTTP/1.0. An untrusted proxy may or may not add such a header.
   if (httpVersion === '1.0' || (serverAddress !== undefined && proxies.isEmpty)) return false;
   return LOOPBACK.test(socket.remoteAddress ?? '') && !hasProxyHeader((name) => headers[name]);
 }

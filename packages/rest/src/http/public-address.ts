@@ -4,18 +4,18 @@ import type { TrustedProxies } from '@grevy/gateway';
 import { isPathPrefix, rememberLast } from '@grevy/runtime';
 
 export interface PublicAddressSettings {
-  /** The URL under which browsers reach the server; undefined: as each browser has asked for it. */
+  /** The URL under which browsers reach the server. If it is undefined, the URL of each request is used. */
   readonly serverAddress?: string | undefined;
-  /** What all paths on the port begin with, such as `/orchestration`, without a slash at its end. */
+  /** The prefix of all paths on the port, such as `/orchestration`, without a trailing slash. */
   readonly contextPath?: string | undefined;
 }
 
 export interface PublicAddress {
-  /** Such as `https://example.com`. */
+  /** The origin, such as `https://example.com`. */
   readonly origin: string;
-  /** What comes before the server's own paths in redirects and in the paths of cookies. */
+  /** The prefix of the server's own paths in redirects and in the paths of cookies. */
   readonly basePath: string;
-  /** Both together, without a slash at the end. */
+  /** The origin followed by the base path, without a trailing slash. */
   readonly baseUrl: string;
   /** Whether the browser uses TLS, to this server or to a proxy in front of it. */
   readonly isEncrypted: boolean;
@@ -31,7 +31,7 @@ export function publicAddressOf(
   const requested = requestedAddressOf(request, contextPath, proxies);
   if (serverAddress === undefined) return requested;
   const { origin, pathname } = new URL(serverAddress);
-  // A page that was opened past the proxy, as through a forwarded port, needs cookies for the address that it has.
+  // A page that was opened without the proxy, for example through a forwarded port, needs cookies for its own address.
   if (request.headers.origin === requested.origin && origin !== requested.origin) return requested;
   return addressOf(origin, pathname.replace(/\/+$/, '') || requested.basePath);
 }
@@ -42,7 +42,7 @@ function requestedAddressOf(
   proxies: TrustedProxies,
 ): PublicAddress {
   const forwarded = proxies.has(socket.remoteAddress) ? headers : {};
-  // Anybody may say this: it only makes the sender's own cookies and links stricter.
+  // `x-forwarded-proto` is accepted from anybody, because it only makes the sender's own cookies and links stricter.
   const isEncrypted = 'encrypted' in socket || firstOf(headers['x-forwarded-proto']) === 'https';
   const scheme = isEncrypted ? 'https' : 'http';
   const url = `${scheme}://${firstOf(forwarded['x-forwarded-host']) ?? headers.host ?? ''}`;
@@ -55,7 +55,7 @@ function addressOf(origin: string, basePath: string): PublicAddress {
   return { origin, basePath, baseUrl: origin + basePath, isEncrypted: origin.startsWith('https:') };
 }
 
-/** In a chain of proxies, the first value is from the one that the browser has reached. */
+/** Returns the first value of a header. In a chain of proxies, it comes from the proxy that the browser has reached. */
 function firstOf(header: string | readonly string[] | undefined): string | undefined {
   return header?.toString().split(',')[0]?.trim();
 }

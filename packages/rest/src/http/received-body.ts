@@ -37,7 +37,7 @@ export class ReceivedBody implements RequestBody {
 
   async #reject(error: unknown, maxBytes: number, setting: string): Promise<never> {
     if (!(error instanceof BodyRejection)) throw error;
-    // The problem closes the connection.
+    // The rest of the body is discarded, because the error response closes the connection.
     await this.incoming.discardBody();
     throw error.reason === 'too-large' ? tooLarge(maxBytes, setting) : tooMuchAtOnce();
   }

@@ -1,12 +1,12 @@
 /**
- * How far the commands of each client have come, so that its next read sees what they did. Clients spread their requests
- * over several connections, so the address stands for the client. Whoever shares it waits a moment longer, no more.
+ * Remembers the log positions that each client's commands have reached, so that its next read sees their effects. Clients use
+ * several connections, so they are identified by address. Clients that share an address merely wait a little longer.
  */
 import { MAX_FOLLOWED_CLIENTS } from '../limits.js';
 import { Positions } from '../positions.js';
 
 export class RecentCommands {
-  /** In the order of the last command. */
+  /** The positions by client address, ordered by the time of each client's last command. */
   readonly #byAddress = new Map<string, Positions>();
   #newest: string | undefined;
 

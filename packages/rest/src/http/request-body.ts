@@ -12,15 +12,19 @@ const UTF_8 = new TextDecoder('utf-8', { fatal: true });
 export interface RequestBody {
   readonly contentType: string;
   /**
-   * @param sizeFactor how many times the maximum message size the body may have
-   * @throws Problem when it is too large, or does not come in time
+   * Reads the whole body.
+   * @param sizeFactor the allowed size of the body, as a multiple of the maximum message size
+   * @throws Problem if the body is too large or does not arrive in time
    */
   bytes(sizeFactor?: number): Promise<Uint8Array>;
-  /** For a body that is never held whole. @throws as `bytes` */
+  /**
+   * Streams a body without holding all of it in memory.
+   * @throws Problem in the same cases as `bytes`
+   */
   stream(limits: StreamLimits): AsyncIterable<Buffer>;
 }
 
-/** For an operation that is called from within another request. */
+/** Wraps a JSON text as a request body, for an operation that is called from within another request. */
 export function bodyOfText(json: string): RequestBody {
   const bytes = Buffer.from(json);
   return {
@@ -39,14 +43,14 @@ export interface StreamLimits {
 }
 
 export interface BodyReader<T> {
-  /** Undefined for operations without a body. */
+  /** The content type of the body, or undefined for an operation without a body. */
   readonly contentType: string | undefined;
   readonly isRequired: boolean;
   read(body: RequestBody, place: Place): Promise<T | undefined>;
   shape(components: Components): Shape;
 }
 
-/** Whatever comes is not looked at. */
+/** A reader that ignores any body. */
 export const NO_BODY: BodyReader<undefined> = {
   contentType: undefined,
   isRequired: false,
@@ -82,7 +86,7 @@ export function optionalJsonBody<T>(schema: Schema<T>): BodyReader<T> {
 
 const NO_FIELDS = optionalJsonBody(object({}));
 
-/** For a command that takes no fields: one that is sent all the same is rejected, because it would have no effect. */
+/** A reader for a command without fields. It rejects any field that is sent, because the field would have no effect. */
 export const EMPTY_BODY: BodyReader<undefined> = {
   ...NO_BODY,
   read: async (body, place) => {
@@ -92,8 +96,8 @@ export const EMPTY_BODY: BodyReader<undefined> = {
 };
 
 /**
- * Undefined if there is nothing but white space.
- * @param subject what error messages call it
+ * Parses a JSON body, and returns undefined if it has only white space.
+ * @param subject the name of the body in error messages
  */
 export function parseJson(bytes: Uint8Array, subject: string): JsonText | undefined {
   const text = utf8Text(bytes, subject);
@@ -121,7 +125,7 @@ function utf8Text(bytes: Uint8Array, subject: string): string {
   }
 }
 
-/** @throws Problem (415) for a body that is no form */
+/** @throws Problem (415) if the body is not a multipart form */
 export function checkIsMultipart({ contentType }: RequestBody): void {
   if (/^multipart\/form-data\b/i.test(contentType)) return;
   const found = contentType === '' ? 'none' : `'${contentType}'`;
@@ -129,7 +133,7 @@ export function checkIsMultipart({ contentType }: RequestBody): void {
   throw new Problem(415, 'Unsupported Media Type', detail);
 }
 
-/** Files and texts of a form. */
+/** A reader for the files and text fields of a multipart form. */
 export const uploadBody: BodyReader<Upload> = {
   contentType: 'multipart/form-data',
   isRequired: true,

@@ -1,4 +1,4 @@
-/** Sends answers and problems. */
+/** Sends HTTP responses, including problem details for errors. */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { requestMemoryExhausted } from '@grevy/gateway';
 import type { Reservation } from '@grevy/runtime/memory';
@@ -25,9 +25,12 @@ const JSON_TYPE = 'application/json';
 export interface Exchange {
   readonly request: IncomingMessage;
   readonly response: ServerResponse;
-  /** Further headers of the response, names and values in turn. */
+  /** Further headers of the response, as a flat list of alternating names and values. */
   readonly headers: readonly string[];
-  /** Counts a long response until the client has taken it. Undefined if the response must not be rejected. */
+  /**
+   * Accounts for the memory of a long response until the client has read it. It is undefined if the response must never be
+   * rejected for lack of memory.
+   */
   readonly unread: Reservation | undefined;
 }
 
@@ -38,7 +41,7 @@ export function sendResponse(
   answer: RestResponse,
 ): Promise<void> | undefined {
   const { request, response } = exchange;
-  // Also where most answers have content: a form that is not there, for instance.
+  // An empty result is a 204 even for an operation that usually has content, for example if a task has no form.
   if (answer === undefined) return sendEmpty(exchange, 204);
   if (answer instanceof CookieResponse) {
     response.setHeader('set-cookie', answer.cookies);
@@ -80,7 +83,7 @@ export function sendProblem(response: ServerResponse, problem: Problem, path: st
 
 function deliver(exchange: Exchange, status: number, answer: DeliveredResponse): Promise<void> | undefined {
   const { response } = exchange;
-  // Whether all bytes have left is known only when the response has ended.
+  // Only when the response has closed is it known whether all its bytes were sent.
   response.on('close', () => {
     if (!response.writableFinished) answer.undelivered();
   });

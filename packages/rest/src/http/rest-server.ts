@@ -1,8 +1,8 @@
 /**
- * The HTTP server of the API: from a request to the operation that answers it.
+ * The HTTP server of the REST API, which routes each request to its operation.
  *
- * Invariant: no operation is looked for, and no body is read, before the caller is known to be allowed in. A signed
- * link to a document is its own proof, and opens nothing else.
+ * Invariant: no operation is looked up, and no body is read, before the caller has been admitted. A signed link to a document is
+ * its own credential, and opens nothing else.
  */
 import { createServer, type Server } from 'node:http';
 import { createServer as createTlsServer, type Server as TlsServer } from 'node:https';
@@ -72,13 +72,13 @@ const ROOT = '/v2';
 export interface RestServerSettings
   extends SiteGuardSettings, SessionSettings, TokenClaimSettings, PublicAddressSettings {
   readonly host: string;
-  /** 0 for any free port. */
+  /** The port to listen on, or 0 for any free port. */
   readonly port: number;
-  /** Whether another free port will do when this one is taken. */
+  /** Whether the server may use another free port if this one is taken. */
   readonly mayUseOtherPort: boolean;
-  /** Whether everything that changes something is refused. */
+  /** Whether all requests that change something are rejected. */
   readonly isReadOnly: boolean;
-  /** Where the files of the monitor are, which is served under `/operate`; undefined for none. */
+  /** The directory with the files of the monitor, which is served under `/operate`. If it is undefined, no pages are served. */
   readonly pagesDirectory?: string | undefined;
   /** Whether the monitor offers Play, which completes steps without asking; false by default. */
   readonly hasPlay?: boolean;
@@ -88,13 +88,13 @@ export interface RestServerSettings
   readonly hasTenantsApi?: boolean;
   /** Whether the MCP servers are served under `/mcp`; false by default. */
   readonly hasMcp?: boolean;
-  /** The newest version of the API that the server reports; by default the newest that it has. */
+  /** The API version that the server reports. The default is the newest version that it implements. */
   readonly apiVersion?: string | undefined;
   /** Whether a search of message subscriptions has each start event once, as in Camunda 8.10; false by default. */
   readonly listsStartEventsOnce?: boolean;
-  /** Names of variables whose values it does not show; `*` stands for any characters. */
+  /** The names of the variables whose values the API does not show. A `*` matches any characters. */
   readonly maskedVariables?: readonly string[];
-  /** Undefined without TLS. The files that the keys were read from are followed: renewed ones need no restart. */
+  /** The TLS keys and their files, or undefined without TLS. The files are watched, so renewed keys need no restart. */
   readonly tls?: { readonly keys: TlsKeys; readonly files: TlsSettings } | undefined;
 }
 
@@ -219,7 +219,7 @@ export class RestServer {
     }
   }
 
-  /** The next ports are easier to guess than any other; behind them any free one will do. */
+  /** Listens on one of the next three ports, which are easy to guess, or else on any free port. */
   async #listenBehind(port: number): Promise<void> {
     for (const next of [port + 1, port + 2, port + 3, 0]) {
       try {
@@ -272,7 +272,8 @@ export class RestServer {
         onAccessChange: identified.onAccessChange,
         signIn,
         asked: Positions.ofHeader(request.headers[POSITION_HEADER]),
-        // A client that names the last event only wants to know what has changed since, so the query does not wait for its commands.
+        // A client that names its last event only wants the changes since then, so the query does not wait for that client's
+        // commands.
         followed: heard === undefined ? this.#recentCommands.of(peer.address) : new Positions(),
         heard,
         reached,
@@ -301,7 +302,8 @@ export class RestServer {
       if (answer instanceof EventsResponse) this.#events.send(response, answer, call);
       else {
         const headers = reached.isEmpty ? [] : [POSITION_HEADER, reached.toHeader()];
-        // A client would repeat a change whose response is rejected. An MCP tool may have made one.
+        // Only the responses of reads may be rejected for lack of memory, because a client would repeat a change. An MCP tool may
+        // have made a change.
         const isRead = !operation.writes && !isMcpPath(operation.path);
         const unread = isRead ? this.#unreadResponses.reserve(ownerOf(access)) : undefined;
         if (unread !== undefined) incoming.onEnd = unread.release;
@@ -348,7 +350,7 @@ export class RestServer {
     );
   }
 
-  /** @throws Problem if the server does not answer under this name, or no longer at all */
+  /** @throws Problem if the server does not serve this host name, or has stopped serving */
   #checkReachable({ incoming, address }: BrowserRequest): void {
     const refusal = refusalOfHost(incoming.request.headers, address, this.settings);
     if (refusal !== undefined) throw refusal;
@@ -388,7 +390,7 @@ export class RestServer {
   }
 }
 
-/** @throws Problem for one who may not do what needs this role */
+/** @throws Problem if the caller's token does not grant the needed role */
 function checkRole({ claims }: SignIn, roles: RoleSettings | undefined, needed: Role): void {
   const refusal = refusalOfRole(claims, roles, needed);
   if (refusal !== undefined) throw forbidden(refusal);

@@ -1,9 +1,9 @@
-/** Finds the operation of a request by method and path. Parts that stand there literally win over parameters. */
+/** Finds the operation of a request by method and path. Literal path segments take precedence over parameters. */
 import type { Method, Operation } from '../operation.js';
 
 export type Route =
   | { readonly kind: 'found'; readonly operation: Operation; readonly pathValues: readonly string[] }
-  /** The path is known, with other methods. */
+  /** The path exists, but only for other methods. */
   | { readonly kind: 'other-methods'; readonly methods: readonly Method[] }
   | { readonly kind: 'unknown' };
 
@@ -43,7 +43,7 @@ export class Router {
     }
   }
 
-  /** `parts`: of the path below `/v2`, decoded. */
+  /** Finds the route of a request. `parts` are the decoded segments of the path below `/v2`. */
   route(method: string, parts: readonly string[]): Route {
     const matches: Match[] = [];
     collectMatches(matches, this.#root, parts, 0, []);

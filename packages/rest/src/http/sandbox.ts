@@ -4,7 +4,10 @@
  */
 import type { ServerResponse } from 'node:http';
 
-/** Called for every request before anything responds. Only the pages replace the policy, with their own (`pages.ts`). */
+/**
+ * Sets the sandbox headers. It is called for every request before any response, and only the web pages replace the policy
+ * (`pages.ts`).
+ */
 export function sandbox(response: ServerResponse): void {
   response.setHeader('content-security-policy', "sandbox; default-src 'none'");
   response.setHeader('x-content-type-options', 'nosniff');

@@ -1,6 +1,6 @@
 /**
- * The bearer token of a browser in a cookie, because an `EventSource` cannot send headers. Scripts cannot read it, and
- * browsers do not send it with requests of other sites.
+ * Keeps a browser's bearer token in a cookie, because an `EventSource` cannot send headers. Scripts cannot read the cookie, and
+ * browsers do not send it with requests from other sites.
  */
 import type { IncomingHttpHeaders } from 'node:http';
 import { badRequest } from '../problem.js';
@@ -10,8 +10,8 @@ import type { PublicAddress } from './public-address.js';
 const NAME = 'grevy-token';
 
 /**
- * @param token an empty one deletes the cookies
- * @throws Problem for a token that browsers cannot keep
+ * @param token the token to store; an empty token deletes the cookies
+ * @throws Problem if a browser could not store the token
  */
 export function tokenCookies(token: string, headers: IncomingHttpHeaders, address: PublicAddress): string[] {
   if (token.length <= MAX_SPLIT_COOKIE_LENGTH) return splitCookie(NAME, token, headers, address);
@@ -20,7 +20,7 @@ export function tokenCookies(token: string, headers: IncomingHttpHeaders, addres
   );
 }
 
-/** The header `authorization`; without it, what the cookie stands for. */
+/** Returns the `authorization` header, or else an equivalent value built from the token cookie. */
 export function authorizationOf(headers: IncomingHttpHeaders): string | undefined {
   const token = headers.authorization === undefined ? joinedCookie(headers, NAME) : undefined;
   return token === undefined ? headers.authorization : `Bearer ${token}`;

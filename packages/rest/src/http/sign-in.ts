@@ -1,4 +1,4 @@
-/** What operations and the directory of people know of a caller who has proved who it is. */
+/** Describes an authenticated caller for the operations and for the directory of people. */
 import {
   claimsOf,
   type GatewayServices,
@@ -19,13 +19,13 @@ export interface Credentials {
   readonly identified: Identified;
   /** The verified token; undefined after a sign-in with a password. */
   readonly token?: string | undefined;
-  /** Of a browser's session at an issuer. */
+  /** The ID token, if the caller has a browser session at an issuer. */
   readonly idToken?: string | undefined;
   readonly supplement?: Supplement | undefined;
 }
 
 export interface TokenClaimSettings {
-  /** What callers may do by their tokens; undefined: everything. */
+  /** The settings that map tokens to roles. If they are undefined, every caller may do everything. */
   readonly roles?: RoleSettings | undefined;
   /** The claim of a token with the groups of its user; `groups` by default. */
   readonly groupsClaim?: string;
@@ -55,7 +55,7 @@ export function signInOf(
   };
 }
 
-/** @param startedAtMs only for a session that has just begun */
+/** @param startedAtMs the start of the session; it is given only if the session has just begun */
 export function rememberPerson(
   credentials: Credentials,
   gateway: Pick<GatewayServices, 'people' | 'settings'>,
@@ -68,7 +68,7 @@ export function rememberPerson(
   gateway.people.remember(token + (idToken ?? ''), () => {
     const { claims, groups } = signInOf(credentials, settings);
     const groupsClaim = groupsClaimIn(gateway, settings);
-    // A large cookie leaves the ID token out.
+    // A session may lack the ID token, which is left out of a cookie that would be too large.
     const isSession = idToken !== undefined || supplement !== undefined;
     return {
       username: sender.name,
@@ -82,7 +82,10 @@ export function rememberPerson(
   });
 }
 
-/** Only tells the pages what to offer. The permissions themselves decide what is allowed. */
+/**
+ * Returns the role that best matches the permissions. It only tells the pages what to offer, and the permissions decide what is
+ * allowed.
+ */
 const nearestRole = memoize((permissions: Permissions): Role => {
   if (permissions.kind === 'all' || permissions.grants.RESOURCE?.CREATE !== undefined) return 'admin';
   const granted = Object.values(permissions.grants).flatMap((scopes) => Object.keys(scopes));

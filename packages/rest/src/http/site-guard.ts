@@ -9,7 +9,7 @@ import { forbidden, type Problem } from '../problem.js';
 import type { PublicAddress, PublicAddressSettings } from './public-address.js';
 
 export interface SiteGuardSettings {
-  /** Whether callers prove who they are; then any host name will do. */
+  /** Whether callers must authenticate, in which case any host name is accepted. */
   readonly hasSignIn: boolean;
   /** Names under which clients reach the server, besides localhost. */
   readonly hostNames: readonly string[];
@@ -17,14 +17,14 @@ export interface SiteGuardSettings {
   readonly acceptsPrivateNames?: boolean;
 }
 
-/** Why a request is refused whatever it asks for; undefined if it is not. */
+/** Returns the problem with which a request is rejected for its host name, or undefined if the name is accepted. */
 export function refusalOfHost(
   { host }: IncomingHttpHeaders,
   { origin }: PublicAddress,
   settings: SiteGuardSettings & PublicAddressSettings,
 ): Problem | undefined {
   if (settings.hasSignIn) return undefined;
-  // A proxy that replaces `Host` would otherwise hide the name that the browser has used.
+  // The public origin is checked too, because a proxy that replaces `Host` would hide the name that the browser has used.
   return refusalOfName(host, settings) ?? refusalOfName(origin.slice(origin.indexOf('//') + 2), settings);
 }
 
@@ -42,7 +42,7 @@ function refusalOfName(
   );
 }
 
-/** Why a request that changes something is refused. */
+/** Returns the problem with which a change from a page of another origin is rejected, or undefined if the origin is accepted. */
 export function refusalOfOrigin(headers: IncomingHttpHeaders, address: PublicAddress): Problem | undefined {
   if (headers.origin === address.origin || !isFromOtherOrigin(headers)) return undefined;
   const origin = headers.origin ?? headers['sec-fetch-site'] ?? '';

@@ -1,7 +1,7 @@
 /**
- * Sends a file while it is made.
+ * Streams a file to the client while it is being generated.
  *
- * Invariant: the last chunk of HTTP/1.1 is sent only after the whole file, so a client can tell a file that has broken off.
+ * Invariant: the final chunk of HTTP/1.1 is sent only after the whole file, so a client can detect a truncated file.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { DOWNLOAD_SILENCE_TIMEOUT_MS } from '../limits.js';
@@ -9,7 +9,7 @@ import { Problem } from '../problem.js';
 import type { StreamedResponse } from '../response.js';
 import { attachment } from './downloads.js';
 
-/** @throws what the content throws. Once the headers are sent, the caller must destroy the response. */
+/** @throws any error of the content. If the headers were already sent, the caller must then destroy the response. */
 export async function sendStreamed(
   request: IncomingMessage,
   response: ServerResponse,
@@ -23,7 +23,7 @@ export async function sendStreamed(
       'content-type': file.contentType,
       'content-disposition': attachment(file.fileName),
       'cache-control': 'no-store',
-      // A proxy that collects the response would take the back-pressure away.
+      // A proxy that buffers the response would defeat the back-pressure.
       'x-accel-buffering': 'no',
     });
   };
@@ -36,7 +36,10 @@ export async function sendStreamed(
   response.end();
 }
 
-/** Only the time in which the client reads nothing counts as silence, and not the time that the server searches. */
+/**
+ * Waits for the client to read the buffered data. Only this wait counts towards the idle timeout, and not the time that the
+ * server spends searching.
+ */
 function drained(response: ServerResponse): Promise<void> {
   return new Promise((resolve) => {
     const done = (): void => {

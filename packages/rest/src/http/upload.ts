@@ -15,7 +15,10 @@ export interface Upload {
   readonly texts: ReadonlyMap<string, string>;
 }
 
-/** @throws MalformedFormError */
+/**
+ * Parses a multipart form.
+ * @throws MalformedFormError if the form is malformed
+ */
 export async function readUpload(contentType: string, bytes: Uint8Array): Promise<Upload> {
   const tooManyParts = () =>
     new MalformedFormError(`it has more than ${MAX_UPLOAD_PARTS} parts (MAX_UPLOAD_PARTS)`);

@@ -4,7 +4,7 @@ import { grantsOfReadyRole, type IdentityData, READY_ROLE_IDS, type RoleAssignme
 
 type Holdings = Pick<IdentityData, 'authorizations' | 'roleAssignments'>;
 
-/** One item for each owner and role. */
+/** Returns one item for each pair of an owner and a ready role. */
 export function heldRolesOf({ authorizations, roleAssignments }: Holdings): readonly HeldReadyRole[] {
   const granted = new Set(
     authorizations.flatMap(({ ownerType, ownerId, resourceType, resource, permissionTypes }) =>

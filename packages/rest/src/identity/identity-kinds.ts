@@ -21,7 +21,7 @@ export interface IdentityRow extends Row {
 }
 
 interface IdentityKind {
-  /** Its name in paths. */
+  /** The plural name of the kind in URL paths. */
   readonly plural: string;
   readonly idName: string;
   readonly resource: Resource;
@@ -60,7 +60,7 @@ export function readableRows(
   return IDENTITY_KINDS[type].rowsOf(data).filter(({ id }) => mayReadIdentity(type, id, access));
 }
 
-/** Whether the caller's tenants let it know that this exists. */
+/** Returns whether the caller's tenants allow it to know that the entity exists. */
 export function isVisible(type: IdentityValueType, id: string, access: Access): boolean {
   return !isConfinedToOwnTenants(access) || (type === 'TENANT' && hasAccessToTenant(access, id));
 }
@@ -78,7 +78,7 @@ export function authorizationRow(authorization: IdentityData['authorizations'][n
   return { id, position: id.padStart(KEY_LENGTH, '0'), item: authorizationResult(authorization) };
 }
 
-/** It names the fields one by one, so that neither a password nor its hash can come along. */
+/** Builds the response for a user. It copies the fields one by one, so that neither a password nor its hash can leak. */
 export function userResult(user: {
   readonly username: string;
   readonly name?: string | undefined;
@@ -112,7 +112,7 @@ function containerKind(
   resource: Resource,
 ): IdentityKind {
   const rowsOf = (data: IdentityData) =>
-    // The lists are in the order of creation, which is that of keys.
+    // The lists are in order of creation, which is also the order of keys, so the index serves as the sort key.
     data[plural].map((each, key) => ({ ...rowOf(each.id, containerResult(idName, each)), unshown: { key } }));
   return { plural, idName, resource, rowsOf };
 }

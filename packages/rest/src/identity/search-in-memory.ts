@@ -3,9 +3,9 @@ import type { Json, SearchPage, SearchRequest } from '@grevy/api';
 import { compared, cursorText, cursorValues, inMemoryFilter } from '@grevy/read-model';
 
 export interface Row {
-  /** What a response shows. */
+  /** The item as it appears in a response. */
   readonly item: Readonly<Record<string, Json>>;
-  /** Unique; it is the last criterion of every order. */
+  /** A unique value, which is the final tie-breaker of every sort order. */
   readonly position: string;
   /** Fields that serve only to sort. */
   readonly unshown?: Readonly<Record<string, Json>>;

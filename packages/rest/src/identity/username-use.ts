@@ -1,4 +1,7 @@
-/** Finds out what a new user would get because of the username alone (ADR 205). The engine decides whether that is another person's. */
+/**
+ * Finds the tasks and requests that a new user would inherit through the username alone (ADR 205). The engine decides whether
+ * they belong to another person.
+ */
 import type { Filter } from '@grevy/api';
 import { FULL_ACCESS, type UsernameUse } from '@grevy/protocol';
 import type { ReadModel } from '@grevy/read-model';
@@ -15,7 +18,7 @@ export async function useOfUsername(username: string, call: Call): Promise<Usern
     if ((await readModel.ask('requests', query, FULL_ACCESS)).length > 0) return 'REQUESTS';
     return (await hasTasks(username, readModel)) ? 'TASKS' : 'NONE';
   } catch {
-    // While a partition is down, only the name of a deleted user has to be refused.
+    // If the check fails because a partition is down, assume tasks. That blocks only the name of a deleted user.
     return 'TASKS';
   }
 }

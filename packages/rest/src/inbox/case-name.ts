@@ -1,4 +1,4 @@
-/** The name of a task's case for other parts of the server, so that they call it as the task list does. */
+/** Computes the name of a task's case for other parts of the server, so that they use the same name as the task list. */
 import type { UserTask } from '@grevy/api';
 import type { Access } from '@grevy/protocol';
 import type { ReadModel } from '@grevy/read-model';

@@ -1,4 +1,4 @@
-/** The case of a task: what tells it from the other tasks with the same name. */
+/** Finds the case of a task, which distinguishes it from other tasks with the same name. */
 import type { Filter, UserTask, RowOf } from '@grevy/api';
 import { keyInText } from '@grevy/api/search';
 import type { Cases, CasesQuery, EntityKind, Page, SortField } from '@grevy/read-model';
@@ -15,7 +15,7 @@ export type Search = <Kind extends EntityKind>(
   from?: number,
 ) => Promise<Page<RowOf<Kind>>>;
 
-/** Asks the read model's query `cases` with the access of the caller. */
+/** Runs the read model's query `cases` with the caller's access. */
 export type SearchCases = (query: CasesQuery) => Promise<Cases>;
 
 export interface TaskWithCase {

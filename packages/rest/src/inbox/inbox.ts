@@ -17,7 +17,7 @@ export async function readInbox(
     const page = await search('user-tasks', filter, 1, indexedOrderOf(counted), MAX_INBOX_COUNT);
     return { totalItems: page.totalItems, hasMoreTotalItems: page.hasMoreTotalItems };
   };
-  // One task more than is shown tells whether there are more.
+  // One extra task is read to find out whether there are more.
   const list = async (filter: Filter) =>
     withCases(await tasksInOrder({ ...request, limit: limit + 1 }, filter, now, search), searchCases);
   const filtered = allOf(views[view], ...conditionsOf(request.filter, now));

@@ -25,7 +25,9 @@ const OWN_ORDERS: Readonly<Partial<Record<InboxView, readonly SortField[]>>> = {
   done: [{ field: 'completionDate', order: 'DESC' }],
 };
 
-/** An order that an index of the view's tasks has. Without one, a search would begin with the oldest ended tasks. */
+/**
+ * Returns a sort order that an index of the view's tasks supports. Without it, a search would begin with the oldest ended tasks.
+ */
 export function indexedOrderOf(view: InboxView): readonly SortField[] {
   return OWN_ORDERS[view] ?? BY_PRIORITY;
 }
@@ -39,7 +41,7 @@ export async function tasksInOrder(
   const order = sort === undefined ? OWN_ORDERS[view] : sort === 'urgency' ? undefined : ORDERS[sort];
   if (order !== undefined) return (await search('user-tasks', filter, limit, order, 0, from)).items;
 
-  // By urgency, overdue tasks come first. Their count is needed only if all of them are on earlier pages.
+  // When sorted by urgency, overdue tasks come first. Their count is needed only if all of them are on earlier pages.
   const overdue = await search('user-tasks', allOf(filter, isOverdue(now)), limit, BY_PRIORITY, from, from);
   if (overdue.items.length === limit) return overdue.items;
   const skipped = overdue.items.length > 0 ? 0 : Math.max(0, from - overdue.totalItems);
@@ -52,6 +54,6 @@ export async function tasksInOrder(
     0,
     skipped,
   );
-  // A due date may have changed between the two searches.
+  // Remove duplicates, because a due date may have changed between the two searches.
   return [...new Map([...overdue.items, ...items].map((task) => [task.userTaskKey, task])).values()];
 }

@@ -18,7 +18,10 @@ export const isOverdue = (now: string): Filter => where('dueDate', { operator: '
 export const isInTime = (now: string): Filter =>
   anyOf(lacks('dueDate'), where('dueDate', { operator: '$gte', value: now }));
 
-/** The read model uses its indexes of open tasks only where both conditions stand beside the others. */
+/**
+ * Builds a filter for open tasks. The read model uses its indexes of open tasks only if both conditions are at the top level of
+ * the filter.
+ */
 const open = (...filters: readonly Filter[]) =>
   allOf(lacks('completionDate'), isIn('state', WORKABLE_STATES), ...filters);
 

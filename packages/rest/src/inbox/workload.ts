@@ -1,4 +1,4 @@
-/** Adds the counts of the read model up for each group, and puts the busiest first. */
+/** Sums the read model's task counts for each group, and sorts the busiest group first. */
 import type { GroupWorkload, Workload } from '@grevy/api';
 import { joinShares, type WorkloadCounts, type WorkloadShare } from '@grevy/read-model';
 import { MAX_WORKLOAD_ROWS } from '../limits.js';
@@ -16,7 +16,7 @@ export function workloadOf({ shares, tasks }: WorkloadCounts): Workload {
 }
 
 function workloadOfGroup(shares: Shares): GroupWorkload {
-  // Masking gives several assignees the same placeholder.
+  // Masking gives several assignees the same placeholder, so their shares are merged.
   const byAssignee = grouped(shares, ({ assignee }) => assignee).map((each) => each.reduce(joinShares));
   const assignees = byAssignee.flatMap((share) =>
     share.assignee === null ? [] : [{ assignee: share.assignee, ...figuresOf(share) }],

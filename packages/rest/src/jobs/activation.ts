@@ -44,7 +44,9 @@ export async function activateJobs(
   return new DeliveredResponse({ jobs: jobs.map(jobOf) }, () => yieldJobs(jobs.splice(0), call));
 }
 
-/** Collects the jobs of all partitions for one response. A class, because an object literal with a getter is slow to create. */
+/**
+ * Collects the jobs of all partitions for one response. It is a class, because an object literal with a getter is slow to create.
+ */
 class CollectingClient implements PollClient {
   constructor(
     private readonly call: Call,
@@ -78,7 +80,7 @@ function checkRequest({ type, timeout, maxJobsToActivate }: Read<typeof jobActiv
   if (validationErrors.length > 0) throw invalidArgument(`${validationErrors.join('. ')}.`);
 }
 
-/** The two documents come last, so that `JSON.stringify` can write all other fields in one call. */
+/** Serializes a job. Its two JSON documents come last, so that `JSON.stringify` can write all other fields in one call. */
 function jobOf({ key, job, businessId, rootProcessInstanceKey }: PolledJob): JsonPart {
   const fields = JSON.stringify({
     type: job.type,
@@ -137,7 +139,7 @@ function yieldJobs(jobs: readonly PolledJob[], call: Call): void {
       retryBackoffMs: 0,
       variables: '',
     };
-    // The gateway acts for itself here, whoever the client was.
+    // The gateway yields the job with its own full access, regardless of the client's permissions.
     const caller = backgroundCaller(narrowedToTenant(FULL_ACCESS, job.tenantId));
     failJob.execute(failure, caller, gateway).catch((error: unknown) => {
       gateway.logger.warn({ error, jobKey: keyToText(key) }, 'A job that reached no client stays locked');

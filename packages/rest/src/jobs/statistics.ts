@@ -2,7 +2,7 @@
 import type { JobEventCount, JobStatisticsQuery, JobStatus } from '@grevy/read-model';
 import type { Call } from '../call.js';
 
-/** A type, as only those are JSON for TypeScript. */
+/** This is a type alias, because TypeScript does not accept an interface as a JSON value. */
 type StatusMetric = {
   count: number;
   lastUpdatedAt: string | null;
@@ -34,7 +34,8 @@ export async function jobStatistics(
 ): Promise<ReadonlyMap<string, JobCounts>> {
   const readModel = await call.readModel();
   const groups = new Map<string, JobCounts>();
-  // Errors tell of instances. The other numbers are metrics of the whole system, with a permission of their own.
+  // Errors reveal data of instances, so they need the caller's access. The other numbers are system-wide metrics with a
+  // permission of their own.
   const { access } = grouping.by === 'error' ? call : call.withAllPermissions();
   for (const count of await readModel.ask('job-statistics', { from, to, jobType, grouping }, access)) {
     const name = nameOf(count);

@@ -1,6 +1,6 @@
 /**
- * The input schema of a tool, derived from its operation. A language model reads every schema in every conversation, so
- * they leave out what repeats. They also have no references and no alternatives at the top, which providers reject.
+ * Derives a tool's input schema from its operation. A language model reads every schema in every conversation, so repeated parts
+ * are left out. The schemas have no references and no top-level alternatives, which model providers reject.
  */
 import { type Components, object } from '@grevy/api';
 import { DEFAULT_TOOL_PAGE_ITEMS } from '../limits.js';
@@ -68,7 +68,7 @@ function merged(body: Structure, components: Components): Structure {
 function shortened(given: Structure, components: Components): Structure {
   const { properties, items, oneOf, ...keywords } = resolved(given, components);
   const shorten = (shape: Structure): Structure => shortened(shape, components);
-  // The descriptions of the searches name the operators of a comparison once for all fields.
+  // Comparisons are reduced to plain objects, because the description of each search lists the operators once for all fields.
   if (oneOf !== undefined) {
     return {
       anyOf: oneOf.map((each) =>

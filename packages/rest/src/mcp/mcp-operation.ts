@@ -1,4 +1,6 @@
-/** An endpoint of the Model Context Protocol (spec 33 §4, ADR 50), as far as it is needed before the first request. */
+/**
+ * Declares an endpoint of the Model Context Protocol (spec 33 §4, ADR 50). The MCP server itself is loaded on the first request.
+ */
 import type { IncomingMessage } from 'node:http';
 import { isFromOtherOrigin } from '@grevy/runtime';
 import { fileBody } from '../http/request-body.js';
@@ -24,7 +26,7 @@ export function mcpOperation(
     method,
     path,
     summary: 'One message of the Model Context Protocol',
-    // Each tool is checked as the operations that it calls.
+    // The endpoint needs no permission, because each tool is checked like the operations that it calls.
     writes: false,
     permission: 'none',
     body: fileBody,

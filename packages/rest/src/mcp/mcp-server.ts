@@ -80,7 +80,10 @@ async function respond(
   return handler.fetch(request, { parsedBody });
 }
 
-/** For the revisions up to 2025, the SDK's handler would respond with an event stream. */
+/**
+ * Responds with plain JSON to clients of the protocol revisions up to 2025, for which the SDK's handler would use an event
+ * stream.
+ */
 async function respondAsOf2025(server: McpServer, request: Request, parsedBody: unknown): Promise<Response> {
   const transport = new WebStandardStreamableHTTPServerTransport({ enableJsonResponse: true });
   await server.connect(transport);
@@ -91,7 +94,10 @@ async function respondAsOf2025(server: McpServer, request: Request, parsedBody: 
   }
 }
 
-/** The response is always JSON, so a client need not accept event streams, which the SDK would insist on. */
+/**
+ * Builds the headers for the SDK. It insists that clients accept event streams, although the response is always JSON, so `accept`
+ * is overridden.
+ */
 function protocolHeaders(headers: IncomingHttpHeaders): Headers {
   const relevant = new Headers({ accept: 'application/json, text/event-stream' });
   for (const [name, value] of Object.entries(headers)) {
@@ -107,7 +113,7 @@ function serverFor(toolSet: ToolSet, body: Uint8Array, call: Call): McpServer {
     { name: 'grevy', title: 'Grevy', version: apiVersion },
     { instructions: toolSet.instructions },
   );
-  // `registerTool` would validate and pass on parsed arguments, in which long numbers have lost digits.
+  // The low-level server is used, because `registerTool` would pass on parsed arguments, in which long numbers have lost digits.
   const { server } = mcp;
   server.registerCapabilities({ tools: {} });
   server.setRequestHandler('tools/list', async () => ({

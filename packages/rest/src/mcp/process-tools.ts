@@ -51,7 +51,10 @@ export async function processTools(call: Call): Promise<readonly Tool[]> {
   return [...tools, ...FOLLOWING_TOOLS];
 }
 
-/** Those of the caller's tenants. Starting a process needs no permission to read it. */
+/**
+ * Returns the MCP start events of the caller's tenants. Permissions are not checked, because starting a process needs no
+ * permission to read it.
+ */
 async function mcpStartEvents(call: Call): Promise<readonly MessageSubscription[]> {
   await call.catchUp();
   const reader = call.withAllPermissions();
@@ -70,7 +73,9 @@ async function mcpStartEvents(call: Call): Promise<readonly MessageSubscription[
   }
 }
 
-/** One name that the protocol forbids would make some clients reject the whole list. */
+/**
+ * Returns the tool name with forbidden characters replaced, because one invalid name makes some clients reject the whole list.
+ */
 function plainNameOf({ toolName }: MessageSubscription): string {
   return (toolName ?? '').replace(/[^\w.-]/g, '_').slice(0, MAX_TOOL_NAME_LENGTH);
 }
@@ -99,7 +104,9 @@ function processTool(name: string, start: MessageSubscription): Tool {
   };
 }
 
-/** The purpose, and then each other property under its own name: `when_to_use` becomes "When to use". */
+/**
+ * Builds a tool's description from its purpose and each other property under its own label: `when_to_use` becomes "When to use".
+ */
 function descriptionOf({ toolProperties, tenantId }: MessageSubscription): string {
   const properties = Object.entries(toolProperties)
     .map(([name, text]) => [name.slice(PROPERTY_PREFIX.length), text.trim()] as const)
@@ -112,7 +119,7 @@ function descriptionOf({ toolProperties, tenantId }: MessageSubscription): strin
   return [...purpose, ...labelled, ...tenant].join('\n\n');
 }
 
-/** The arguments become the variables of the start event's message. */
+/** Starts the process of a tool. The tool's arguments become the variables of the start event's message. */
 async function startProcess(
   start: MessageSubscription,
   message: Uint8Array,

@@ -7,14 +7,14 @@ import { invalidArgument } from '../problem.js';
 export type ToolArguments = ReadonlyMap<string, JsonText>;
 
 /**
- * Arguments that are null are left out: some models send null for every optional one.
+ * Returns the arguments of a tool call without the null ones, because some models send null for every optional argument.
  * @param message the whole request `tools/call`
- * @throws Problem
+ * @throws Problem if the arguments are invalid
  */
 export function argumentsIn(message: Uint8Array): ToolArguments {
   const given = [...rawArgumentsIn(message)].filter(([, json]) => json !== 'null');
   for (const [name, json] of given) {
-    // The numbers in variables and in the values of edits are data, and no keys.
+    // The numbers in variables and in the values of edits are data, so they are not checked as keys.
     if (name === 'edits')
       for (const edit of JsonList.of(json)?.items ?? [])
         rejectRoundedKeys(name, membersOf(edit).get('scopeKey'));
@@ -23,13 +23,16 @@ export function argumentsIn(message: Uint8Array): ToolArguments {
   return new Map(given);
 }
 
-/** The arguments as they were sent. @throws Problem */
+/**
+ * Returns the arguments of a tool call as they were sent.
+ * @throws Problem if they are invalid
+ */
 export function rawArgumentsIn(message: Uint8Array): ToolArguments {
   const params = membersOf(parseJson(message, 'The request')).get('params');
   return membersOf(membersOf(params).get('arguments'));
 }
 
-/** Empty for anything but an object. */
+/** Returns the members of a JSON object, or an empty map for any other value. */
 export function membersOf(json: JsonText | undefined): ReadonlyMap<string, JsonText> {
   return new Map(json?.startsWith('{') === true ? documentEntries(json as JsonDocument) : []);
 }
@@ -38,12 +41,14 @@ export function stringsOf(json: JsonText | undefined): readonly string[] {
   return (json === undefined ? [] : (JsonList.of(json)?.items ?? [])).map(scalarOf);
 }
 
-/** A string without its quotes, and anything else as it is written. */
+/** Returns a JSON string without its quotes, and any other value as it is written. */
 export function scalarOf(json: JsonText): string {
   return json.startsWith('"') ? String(JSON.parse(json)) : json;
 }
 
-/** Most MCP clients parse a model's arguments as doubles. A key that was rounded that way names another entity. */
+/**
+ * Rejects keys that may have been rounded. Most MCP clients parse arguments as doubles, and a rounded key names another entity.
+ */
 function rejectRoundedKeys(name: string, json: JsonText | undefined): void {
   for (const [token] of (json ?? '').matchAll(/"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g)) {
     if (!token.startsWith('"') && Math.abs(Number(token)) > Number.MAX_SAFE_INTEGER) {
@@ -54,7 +59,10 @@ function rejectRoundedKeys(name: string, json: JsonText | undefined): void {
   }
 }
 
-/** A language model may copy the variables of a masked result into a new instance, which has no stored value to keep. */
+/**
+ * Rejects the placeholder of a masked value. A language model may copy it from a result into a new instance, which has no stored
+ * value to keep.
+ */
 export function rejectPlaceholder(variables: string, { maskedVariables }: Access): void {
   if (maskedVariables.length > 0 && mayHaveHiddenPart(variables))
     throw invalidArgument(PLACEHOLDER_REJECTION);

@@ -7,7 +7,7 @@ import { contentTooLarge, type Problem, problemOf } from '../problem.js';
 import { type RestResponse, TextResponse } from '../response.js';
 import type { Tool } from './tool.js';
 
-/** A failure becomes a result with `isError`, because clients show a model only those. */
+/** Runs a tool. A failure becomes a result with `isError`, because clients do not show protocol errors to the model. */
 export async function toolResult(
   tool: Tool,
   run: () => Promise<RestResponse>,

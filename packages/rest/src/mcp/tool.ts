@@ -9,13 +9,16 @@ import { callOperation } from './call-operation.js';
 import { inputSchemaOf } from './input-schema.js';
 import { argumentsIn, type ToolArguments } from './tool-arguments.js';
 
-/** @throws as an operation does */
+/**
+ * Runs a tool.
+ * @throws the same errors as an operation
+ */
 export type RunTool = (operation: Operation, given: ToolArguments, call: Call) => Promise<RestResponse>;
 
 interface Definition {
   readonly name: string;
   readonly description: string;
-  /** The tool takes its parameters and the properties of its body. */
+  /** The operation whose parameters and body properties are the tool's arguments. */
   readonly operation: Operation;
   /** The implementation of a tool that does more than call its operation. */
   readonly run?: RunTool;

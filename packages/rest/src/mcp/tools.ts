@@ -157,7 +157,7 @@ function searchTool(name: string, path: string, description: string): Tool {
   });
 }
 
-/** The default page of the REST API would fill much of a model's context. */
+/** Gives a search a small default page, because the REST API's default would fill much of a model's context. */
 function withSmallPage(given: ToolArguments): ToolArguments {
   const page = given.get('page');
   const members = membersOf(page);

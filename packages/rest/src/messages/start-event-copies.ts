@@ -3,7 +3,7 @@ import type { Filter } from '@grevy/api';
 import { keyToText, makeKey } from '@grevy/protocol';
 import { allOf, anyOf, where } from '../inbox/views.js';
 
-/** No client of 8.9 sends these fields, so the results of such clients stay as they were. */
+/** The filter fields that identify a client of 8.10. Clients of 8.9 never send them, so their results are unchanged. */
 const KINDS_OF_EVENTS: ReadonlySet<string> = new Set([
   'messageSubscriptionType',
   'toolName',

@@ -23,7 +23,8 @@ export const AUDIT_LOG_OPERATIONS = [
       const [{ maxTotal }, searchDepth] = [query, searchDepthOf(query)];
       if (maxTotal !== undefined && maxTotal < 0)
         throw badRequest(`maxTotal must not be negative, but is ${maxTotal}.`);
-      // A refusal returns no position, and whoever looks for its entry is rarely the client that was refused.
+      // Catch up first: a rejected request returns no position to wait for, and its audit entry is usually searched by another
+      // client.
       await call.catchUp();
       const sort = body.sort.length === 0 ? NEWEST_FIRST : body.sort;
       return found(

@@ -1,4 +1,4 @@
-/** The time of the server, for tests. */
+/** The operations that control the server's clock, for tests. */
 import { clockAddRequest, clockPinRequest, clockResult } from '@grevy/api';
 import { addToClock, readClock, setClock } from '@grevy/gateway/commands/set-clock';
 import { jsonBody } from '../http/request-body.js';

@@ -95,7 +95,7 @@ function operationsOf(path: ScopePath, what: string): readonly Operation[] {
   ];
 }
 
-/** The paths of global variables have no tenant. */
+/** Returns the tenant in the path, or undefined for a global variable, whose path has none. */
 function tenantIn(parameters: unknown): string | undefined {
   const hasTenant = typeof parameters === 'object' && parameters !== null && 'tenantId' in parameters;
   return hasTenant ? String(parameters.tenantId) : undefined;

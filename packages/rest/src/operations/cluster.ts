@@ -155,7 +155,7 @@ export const CLUSTER_OPERATIONS = [
   }),
 ];
 
-/** A partition that was shut down after an error has no role any more. */
+/** Returns the role of a partition. A partition that was shut down after an error is `inactive`. */
 function roleOf({ leader, health }: PartitionTopology): 'leader' | 'follower' | 'inactive' {
   if (leader) return 'leader';
   return health === 'DEAD' ? 'inactive' : 'follower';

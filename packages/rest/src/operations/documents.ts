@@ -31,7 +31,7 @@ import { invalidArgument, problemOf } from '../problem.js';
 import { MultiStatusResponse, NO_CONTENT } from '../response.js';
 
 const storeId = optional(text);
-/** Optional in the published description, but required: see `withHash`. */
+/** The hash is optional in the published API description, but `withHash` requires it. */
 const contentHash = optional(text);
 
 const UPLOAD = {
@@ -40,7 +40,10 @@ const UPLOAD = {
   permission: ['DOCUMENT.CREATE', 'USER_TASK.COMPLETE'],
 } as const;
 
-/** Whoever works on user tasks may attach files to their forms, and open those whose hash they know (spec 32 §4). */
+/**
+ * The operations on documents. Users who work on tasks may attach files to forms, and open the files whose hash they know (spec
+ * 32 §4).
+ */
 export const DOCUMENT_OPERATIONS = [
   operation({
     ...UPLOAD,
@@ -114,7 +117,7 @@ export const DOCUMENT_OPERATIONS = [
     path: '/documents/{documentId}/links',
     summary: 'Create a link to a document that needs no sign-in',
     writes: false,
-    // It stores nothing, but it opens the document to people who have no permission at all.
+    // A link stores nothing, but needs this permission because it opens the document to people who have none at all.
     permission: 'DOCUMENT.CREATE',
     query: { storeId, contentHash },
     body: optionalJsonBody(documentLinkRequest),
@@ -136,7 +139,7 @@ export const DOCUMENT_OPERATIONS = [
   }),
 ];
 
-/** Undefined if the client leaves the id to the server. */
+/** Returns the ID that the client has chosen, or undefined if it leaves the choice to the server. */
 function chosenId(documentId: string | undefined): string | undefined {
   if (documentId === undefined || documentId === '') return undefined;
   if (documentId.length > MAX_DOCUMENT_ID_LENGTH) {
@@ -172,7 +175,10 @@ async function createAll(
   return failedDocuments.length === 0 ? result : new MultiStatusResponse(result);
 }
 
-/** Documents have no tenant. The hash proves that the caller has seen the reference. */
+/**
+ * Returns the entry if the given hash matches. Documents have no tenant, so the hash proves that the caller has seen the
+ * reference.
+ */
 function withHash(entry: DocumentEntry, given = ''): DocumentEntry {
   if (isSameSecret(given.toLowerCase(), entry.contentHash)) return entry;
   throw invalidArgument(

@@ -1,4 +1,4 @@
-/** Incidents: what stopped, and its second chance. */
+/** The operations that search and resolve incidents. */
 import {
   incidentProcessInstanceStatisticsByDefinitionFilter,
   incidentProcessInstanceStatisticsByDefinitionResult,
@@ -79,7 +79,7 @@ export const INCIDENT_OPERATIONS = [
   }),
 ];
 
-/** A search for incidents in an instance, and in what was called from there. */
+/** Builds a search for the incidents of an instance and of the instances that it has called. */
 export function incidentsWithin(path: string, kind: 'process-instances' | 'element-instances'): Operation {
   const field = kind === 'process-instances' ? 'withinProcessInstanceKey' : 'withinElementInstanceKey';
   return operation({

@@ -118,7 +118,7 @@ export const JOB_STATISTICS_OPERATIONS = [
   }),
 ];
 
-/** One item for each group, in the order of their names. */
+/** Returns a page with one item for each group, sorted by name. */
 function pageOfGroups(
   groups: ReadonlyMap<string, JobCounts>,
   itemOf: (group: string, counts: JobCounts) => Row,
@@ -139,7 +139,10 @@ function comparisonsOf(field: string, comparisons: unknown) {
   } as const;
 }
 
-/** An ISO 8601 duration in ms. @throws Problem for one that is none, or shorter than a second */
+/**
+ * Parses an ISO 8601 duration into ms.
+ * @throws Problem if it is invalid or shorter than a second
+ */
 function resolutionOf(duration = 'PT1M'): number {
   const [match, hours = 0, minutes = 0, seconds = 0] = DURATION.exec(duration) ?? [];
   const ms = (Number(hours) * 60 + Number(minutes)) * MINUTE_MS + Number(seconds) * 1000;

@@ -3,7 +3,7 @@ import { Problem } from '../problem.js';
 
 const ROOT = /^(\/cluster)?\/v2(?=\/)/;
 
-/** By the first part of the path. */
+/** The advice for each missing operation, by the first segment of its path. */
 const ALTERNATIVES: readonly (readonly [names: readonly string[], advice: string])[] = [
   [
     ['backups'],
@@ -23,7 +23,7 @@ const ALTERNATIVES: readonly (readonly [names: readonly string[], advice: string
   ],
 ];
 
-/** The response for a path that no operation has; undefined if Camunda has none there either. */
+/** Returns the problem for a path that only Camunda implements, or undefined if Camunda does not have the path either. */
 export function notImplemented(pathname: string): Problem | undefined {
   const [root] = ROOT.exec(pathname) ?? [];
   if (root === undefined) return undefined;

@@ -4,7 +4,7 @@ import { ok } from '../response.js';
 import { openApi } from '../open-api.js';
 import { type Operation, operation } from '../operation.js';
 
-/** @param operations that are described; this one describes itself as well */
+/** @param operations the operations to describe; the returned operation also describes itself */
 export function openApiOperation(operations: readonly Operation[]): Operation {
   const own: Operation = operation({
     method: 'GET',

@@ -53,7 +53,8 @@ export const SUSPENSION_OPERATIONS = CHANGES.flatMap(
       response: ok(batchOperationCreatedResult),
       handle: ({ body }, call) => {
         const { includeCalledInstances: includesCalledInstances = false } = body;
-        // The items of an operation are executed without permissions, and may have called any process.
+        // The permission is needed on all processes, because the items are executed without permission checks and may have called
+        // any process.
         if (includesCalledInstances) authorize(call.access, 'PROCESS_DEFINITION.SUSPEND_PROCESS_INSTANCE');
         return startBatchOperation(call, { batchOperationType, includesCalledInstances }, body);
       },

@@ -1,4 +1,4 @@
-/** Process instances: start, look at, change, end. */
+/** The operations that start, read, change and cancel process instances. */
 import {
   cancellationRequest,
   createProcessInstanceResult,

@@ -10,7 +10,8 @@ export const SECRET_OPERATIONS = [
     method: 'POST',
     path: '/secrets/resolve',
     summary: 'Read the values of secrets',
-    // It writes audit entries, and neither a read-only server nor a page of another origin is to reveal a secret.
+    // This counts as a write, because it creates audit entries, and because neither a read-only server nor a page of another
+    // origin may reveal a secret.
     writes: true,
     permission: resolveSecrets.permission,
     body: jsonBody(secretResolveRequest),

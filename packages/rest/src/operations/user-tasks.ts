@@ -144,8 +144,8 @@ export const USER_TASK_OPERATIONS = [
 ];
 
 /**
- * Whoever may read a task reads all of its entries. A task that does not exist is denied to nobody, but the entries of a
- * deleted task are shown only to those who may read all tasks of its process.
+ * Returns the extra filters for a task's audit entries. A caller who may read the task gets all entries. For a deleted task, only
+ * callers who may read all tasks of its process get any.
  * @throws Problem (NOT_FOUND) if the task is hidden from the caller
  */
 async function readableAuditEntries(userTaskKey: string, call: Call): Promise<readonly Filter[]> {
@@ -174,7 +174,7 @@ async function formOfTask(userTaskKey: string, call: Call) {
   return readModel.ask('embedded-form', { processDefinitionKey, reference: externalFormReference }, access);
 }
 
-/** @param field the filter of variables that takes the key of an element instance */
+/** @param field the field of the variable filter that receives the key of the task's element instance */
 function variables(name: string, field: 'visibleFrom' | 'effectiveIn', summary: string): Operation {
   return operation({
     method: 'POST',
@@ -187,7 +187,7 @@ function variables(name: string, field: 'visibleFrom' | 'effectiveIn', summary: 
     response: ok(pageOf(variableResource.searchResult)),
     handle: async ({ path: { userTaskKey }, body, query }, call) => {
       const task = await entity('user-tasks', userTaskKey, call.withAllPermissions());
-      // Whoever may read the task may read its variables, or no form could be filled in (spec 32 §4).
+      // A caller who may read the task may also read its variables, because no form could be filled in otherwise (spec 32 §4).
       if (
         !isPermitted(
           call.access.permissions,

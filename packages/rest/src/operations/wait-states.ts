@@ -1,4 +1,4 @@
-/** Why elements wait. */
+/** The operations that explain why elements wait. */
 import {
   elementWaitStateResource,
   int64,

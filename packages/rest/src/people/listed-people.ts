@@ -12,7 +12,7 @@ export function listPeople(directory: PeopleDirectory, request: PeopleRequest, a
   const readable = [...new Set([...directory.ids('USER'), ...directory.remembered.keys()])]
     .filter((id) => (username ?? id) === id && mayReadIdentity('USER', id, access))
     .filter((id) => hasLeft === undefined || directory.hasLeft(id) === hasLeft)
-    // People with the same name have to keep their order from page to page.
+    // Sort by ID first, so that people with the same name keep their order from page to page.
     .sort()
     .map((id): Named => ({ type: 'USER', id, name: directory.nameOf('USER', id) }));
   const found = matching(readable, search);

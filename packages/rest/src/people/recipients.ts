@@ -7,7 +7,9 @@ import type { Access } from '@grevy/protocol';
 
 export type Named = Omit<Recipient, 'canOpen'>;
 
-/** Returns the people of the directory whom the caller may see. Others whom these tasks name are included with only their IDs. */
+/**
+ * Returns the people in the directory whom the caller may see. Other people whom the tasks name are included with only their IDs.
+ */
 export function knownPeople(
   directory: PeopleDirectory,
   access: Access,

@@ -16,7 +16,10 @@ export class TaskReaders {
     private readonly checksPermissions: boolean,
   ) {}
 
-  /** Null if the answer depends on somebody who has not signed in at the provider. */
+  /**
+   * Returns whether the user or group could open all the tasks, or null if that depends on somebody who has never signed in at
+   * the provider.
+   */
   canOpenAll(type: PersonType, id: string, tasks: readonly UserTask[]): boolean | null {
     const { isComplete, remembered } = this.directory;
     if (isComplete) return this.#canOpenAll(type, id, tasks);
@@ -29,7 +32,7 @@ export class TaskReaders {
   #canOpenAll(type: PersonType, id: string, tasks: readonly UserTask[]): boolean {
     if (type === 'USER') return tasks.every((task) => this.#canOpen(id, { ...task, assignee: id }));
     const members = [...this.membersOf(id)];
-    // Afterwards each task names only the group, so one task of each process stands for the others.
+    // After the reassignment each task names only the group, so checking one task of each process is enough.
     const samples = new Map(tasks.map((task) => [`${task.tenantId} ${task.processDefinitionId}`, task]));
     return [...samples.values()]
       .map((task) => ({ ...task, assignee: null, candidateUsers: [], candidateGroups: [id] }))

@@ -10,13 +10,13 @@ export function withChangedFields({
   ...variable
 }: FoundVariable): readonly EventVariable[] {
   const { name, value, former, isRemoved } = variable;
-  // Masking hides even the null that stands in for a removed value.
+  // A removed variable gets null again, because masking hides even the null that marks a removal.
   if (isRemoved === true) return [{ ...variable, value: JSON_NULL }];
   if (former === null || changedPaths.length === 0) return [variable];
   const [after, before] = [new JsonTree(value as JsonText), new JsonTree(former.value as JsonText)];
   const parts = new Map<string, EventVariable>();
   for (const changed of changedPaths) {
-    // A path ends where a mask hides the rest of it.
+    // Shorten the path to the part that exists after masking.
     let path = changed;
     while (after.at(path) === undefined && before.at(path) === undefined) path = path.slice(0, -1);
     if (path.length === 0) return [variable];

@@ -58,7 +58,7 @@ export async function listWithCases(
     items: items.map((item) => ({ ...item, caseName: names.get(item.processInstanceKey) ?? null })),
     page,
     ...(whole.searchedSince !== undefined && { searchedSince: whole.searchedSince }),
-    // The filter would also select the omitted instances, so a change of the listed ones needs their keys.
+    // The keys are returned because the filter also matches omitted instances, so changing only the listed ones requires them.
     caseSearch:
       processInstanceKeys === undefined
         ? null
@@ -68,7 +68,7 @@ export async function listWithCases(
   };
 }
 
-/** The matches on all pages, or none if they are too many to be listed by their keys. */
+/** Returns the matches on all pages, or none if there are too many to list by their keys. */
 async function allMatches(
   { items, page }: SearchPage<ProcessInstance>,
   request: SearchRequest,

@@ -82,13 +82,16 @@ export function migrationResultOf(key: string, report: MigrationReport, { access
   );
 }
 
-/** A migration needs no permission to read the models. Without that, it shows only what instances and workers wait for. */
+/**
+ * Hides the model texts of a finding from a caller who may migrate but not read the models. Job types and the events that
+ * instances wait for stay visible.
+ */
 function withoutTexts(kept: KeptPropertyValue): KeptPropertyValue {
   if (['JOB_TYPE', ...CHANGED_EVENT_PROPERTIES].includes(kept.property)) return kept;
   return { ...kept, kept: kept.kept && WITHHELD_TEXT, target: kept.target && WITHHELD_TEXT };
 }
 
-/** More than the limit if the filter matches more. */
+/** Returns the keys of the matching instances. It returns more than `limit` keys if more instances match. */
 async function selectedKeys({ filter }: Request, limit: number, call: Call): Promise<readonly string[]> {
   checkSelection('MIGRATE_PROCESS_INSTANCE', filter, call);
   const keys: string[] = [];
@@ -124,7 +127,7 @@ async function check(key: string, request: Request, call: Call): Promise<Outcome
   }
 }
 
-/** The same words for all instances that are rejected for the same reason. */
+/** Removes the instance key from a rejection, so that all instances rejected for the same reason get the same text. */
 function withoutInstance(reason: string, key: string): string {
   const rest = reason.replace(/^Expected to migrate process instance ('\d+' )?but /, '').replaceAll(key, '…');
   return rest.charAt(0).toUpperCase() + rest.slice(1);

@@ -17,7 +17,7 @@ type Plan = Omit<Read<typeof automaticBatchMigration>, 'filter'>;
 
 const READ_INSTANCES = 'PROCESS_DEFINITION.READ_PROCESS_INSTANCE';
 
-/** @param keys of the instances that the engine would migrate */
+/** @param keys the keys of the instances that the engine would migrate */
 export async function checkVariables(
   keys: readonly string[],
   plan: Plan,
@@ -39,14 +39,14 @@ export async function checkVariables(
   }
 }
 
-/** One result for each instance that could be checked. */
+/** Returns one result for each instance that could be checked. */
 async function checkEach(
   keys: readonly string[],
   plan: Plan,
   call: Call,
 ): Promise<readonly Partial<MigrationVariables>[]> {
   const { gateway } = call.services;
-  // The variables must be checked for the tokens that the engine has just seen, or for later ones.
+  // The read model must catch up, so that variables are checked for the tokens that the engine has just seen, or for later ones.
   const readModel = await call.currentReadModel();
   const server = {
     modelsOf: async (key: string) =>

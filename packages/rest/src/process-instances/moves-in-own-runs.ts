@@ -1,4 +1,7 @@
-/** The monitor and `grevy move` let nobody choose a scope, so each token stays in its own run of a sub-process. */
+/**
+ * Moves tokens for the monitor and `grevy move`. Neither lets the user choose a scope, so each token stays in its own instance of
+ * a sub-process.
+ */
 import { RejectionError } from '@grevy/gateway';
 import {
   modifyProcessInstance,
@@ -11,7 +14,10 @@ import type { Call } from '../call.js';
 /** Part of the rejection of spec 11 §11.16.1 for a flow scope with several instances. */
 const SEVERAL_RUNS = 'more than one active instance';
 
-/** The scope is inferred only after that rejection, because an inferred scope would not let a token enter a run that exists. */
+/**
+ * Sends a modification, and retries it with inferred scopes if the engine finds the flow scope ambiguous. Inferring from the
+ * start would keep a token from entering an existing sub-process instance.
+ */
 export async function modifyInOwnRuns(
   call: Call,
   request: ModifyProcessInstance,

@@ -2,7 +2,7 @@
 import type { Filter, ProcessInstance } from '@grevy/api';
 import { like } from '@grevy/api/compared-values';
 
-/** The keys of the roots. If a root is no match, the first of its called instances stands for the case. */
+/** Returns one key for each case: the root instance if it matches, or else the first matching called instance. */
 export function onePerCase(matches: readonly ProcessInstance[], filter: Filter): readonly string[] {
   const chosen = new Map<string, string>();
   for (const { processInstanceKey: key, rootProcessInstanceKey, processDefinitionId } of matches) {
@@ -12,7 +12,9 @@ export function onePerCase(matches: readonly ProcessInstance[], filter: Filter):
   return [...chosen.values()];
 }
 
-/** A value on its own that is the ID of a process asks for all instances of that process. */
+/**
+ * Returns whether the filter has a bare search value that matches the process ID, which selects all instances of that process.
+ */
 function namesProcess(filter: Filter, processId: string): boolean {
   if ('filters' in filter) return filter.filters.some((part) => namesProcess(part, processId));
   if (filter.kind !== 'value' || filter.path !== undefined) return false;

@@ -36,7 +36,7 @@ import { haveAllBrokers, linkedKeysOf } from './restart-links.js';
 
 type Request = Read<typeof restartRequest>;
 
-/** `restartedAs` is the new instance, unless this is a dry run that would start one. */
+/** The result of a restart. Its `restartedAs` names the new instance, except in a dry run that has yet to start one. */
 export type RestartOutcome = RestartPreview & { readonly isRepeated: boolean };
 
 const NEEDED = [
@@ -50,7 +50,7 @@ export async function restart(
   isDryRun: boolean,
   call: Call,
 ): Promise<RestartOutcome> {
-  // The earlier restart that has to be found may be on any partition.
+  // The read model must catch up on all partitions, because an earlier restart of this instance may be on any of them.
   const readModel = await call.currentReadModel();
   const instance = await entity('process-instances', key, call.withAllPermissions());
   const { processInstanceKey: sourceKey, processDefinitionId: id, processDefinitionKey, tenantId } = instance;
@@ -148,7 +148,7 @@ const refusal = (kind: RestartRefusal['kind'], message: string): RestartRefusal 
 
 const VERSION_DELETED = refusal('VERSION_DELETED', 'Its version of the process has been deleted.');
 
-/** Each takes the key of the instance that stands in the way. */
+/** Builds the rejection for each kind of conflict from the key of the conflicting instance. */
 const CONFLICTS = {
   ALREADY_RESTARTED: (key: string) =>
     refusal('ALREADY_RESTARTED', `It has already been restarted from another point, as the instance ${key}.`),
@@ -177,7 +177,10 @@ async function modelOf(key: string, readModel: ReadModel): Promise<string | unde
   return (await readModel.ask('definition-resource', query, FULL_ACCESS))?.base64;
 }
 
-/** The copies refer to the documents too, so the erasure or expiry of the source leaves those in place (ADR 125). */
+/**
+ * Returns a rejection for referenced documents that no longer exist. The new instance's variables refer to the same documents, so
+ * removing the source keeps them (ADR 125).
+ */
 async function missingDocuments(
   { variables, start }: RestartPlan,
   call: Call,
@@ -202,7 +205,7 @@ async function missingDocuments(
   );
 }
 
-/** A reference may leave out its store, and the default store can change, so all stores are searched. */
+/** Returns whether any store has the document, because a reference may omit its store and the default store can change. */
 async function exists(documentKey: string, { services }: Call): Promise<boolean> {
   for (const { storage, clock } of distinctStores(services.documents)) {
     const entry = await readEntry(storage, documentKey).catch(asDamaged);
@@ -211,7 +214,11 @@ async function exists(documentKey: string, { services }: Call): Promise<boolean>
   return false;
 }
 
-/** The engine's own words may quote the business ID, which can be a copy of a masked value. @throws the error unless it is a verdict */
+/**
+ * Converts the engine's rejection to a message of its own, because the original may quote a business ID that copies a masked
+ * value.
+ * @throws the error itself if it is not a known rejection
+ */
 function refusalOf(error: unknown): RestartRefusal {
   const tooLarge = refusal(
     'TOO_LARGE',

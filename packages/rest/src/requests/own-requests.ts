@@ -9,7 +9,7 @@ import { invalidArgument } from '../problem.js';
 
 const CURSOR = /^(\d{1,16})-(\d{1,19})$/;
 
-/** The text is compared after masking, so a search reveals nothing about a masked value. */
+/** Searches the caller's own requests. The text is compared after masking, so a search reveals nothing about a masked value. */
 export async function searchOwnRequests(request: RequestSearch, call: Call): Promise<RequestPage> {
   const { limit, processInstanceKeys } = request;
   if (limit < 1 || limit > MAX_REQUESTS_PER_PAGE) {
@@ -26,7 +26,7 @@ export async function searchOwnRequests(request: RequestSearch, call: Call): Pro
   }
   const matches = matcherOf(text);
   const items: OwnRequest[] = [];
-  // One request more than is shown tells whether there is another page.
+  // One extra request is read to find out whether there is another page.
   const perQuery = text === '' ? limit + 1 : SEARCHED_REQUESTS_PER_QUERY;
   for (let read = 0; read < MAX_SEARCHED_REQUESTS; read += perQuery) {
     const found = await readRequests(call, processInstanceKeys, after, perQuery);
@@ -43,7 +43,7 @@ export async function searchOwnRequests(request: RequestSearch, call: Call): Pro
   return { items, nextCursor: cursorOf(after) };
 }
 
-/** Undefined alike for an unknown key and for the instance of somebody else. */
+/** Returns one of the caller's requests. The result is undefined both for an unknown key and for another user's instance. */
 export async function findOwnRequest(
   processInstanceKey: string,
   call: Call,
@@ -67,7 +67,10 @@ function ownTaskKey(
   return sender === undefined || sender.name === step.assignee ? step.userTaskKey : null;
 }
 
-/** A user reads what they have started, and a client nothing. Without a sign-in, the ordinary permissions apply to the named keys. */
+/**
+ * Reads the instances that the calling user has started, and none for a client. Without a sign-in, it reads the given keys under
+ * the ordinary permissions.
+ */
 async function readRequests(
   call: Call,
   processInstanceKeys: readonly string[] | undefined,
@@ -93,7 +96,7 @@ async function readRequests(
   return readModel.ask('requests', query, withAllPermissions(access));
 }
 
-/** Each field is named, so that nothing else of the query's result can reach the caller. */
+/** Builds the response field by field, so that nothing else of the query's result can reach the caller. */
 function resultOf(found: FoundRequest, call: Call): OwnRequest {
   const { processDefinitionId, businessId, variables, localVariables, startedMs } = found;
   const isMasked = call.access.maskedVariables.length > 0;
@@ -121,7 +124,7 @@ function resultOf(found: FoundRequest, call: Call): OwnRequest {
   };
 }
 
-/** Keys share their first digits, so only the last ones count. */
+/** Returns a matcher for the search text. Digits match the end of a key, because keys share their first digits. */
 function matcherOf(text: string): (request: OwnRequest) => boolean {
   const hasWords = containsWords(text);
   const digits = text.replace(/\s/g, '');

@@ -19,7 +19,10 @@ interface CheckedVersion {
   readonly hasNoneStart: boolean;
 }
 
-/** The version of each process whose file was read last. A file never changes, and open pages repeat their query often. */
+/**
+ * Caches the last version of each process whose file was read, because a file never changes and open pages repeat their query
+ * often.
+ */
 const checkedVersions = new WeakMap<RestServices, Map<string, CheckedVersion>>();
 
 export async function startableProcesses(call: Call): Promise<readonly StartableProcess[]> {

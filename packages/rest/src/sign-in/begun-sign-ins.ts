@@ -1,4 +1,4 @@
-/** The cookies of sign-ins that are under way at the issuer. Each has its own, because every tab of a browser may begin one. */
+/** The cookies of unfinished sign-ins at the issuer. Each sign-in has its own cookie, because every browser tab may begin one. */
 import { MAX_BEGUN_SIGN_INS_LENGTH, SIGN_IN_TIMEOUT_S } from '../limits.js';
 import { cookieOf, cookieText } from './cookies.js';
 import type { SignInSecrets } from './issuer.js';
@@ -29,7 +29,7 @@ export function cookieToFinish({ state }: Begun, request: BrowserRequest): strin
   return cookie(nameOf(state), '', request);
 }
 
-/** The sign-in from which the issuer has sent the browser back. The caller has to compare its state. */
+/** Returns the unfinished sign-in from which the issuer has redirected the browser. The caller must still compare its `state`. */
 export function begunOf({ incoming, url }: BrowserRequest): Begun | undefined {
   const { headers } = incoming.request;
   const value = cookieOf(headers, nameOf(url.searchParams.get('state') ?? ''));

@@ -30,7 +30,7 @@ export class BrowserSignIn {
     private readonly signOuts: GatewayServices['signOuts'],
   ) {}
 
-  /** Undefined if nobody can sign in with a browser. */
+  /** Creates the browser sign-in for these settings, or returns undefined if nobody can sign in with a browser. */
   static of(
     { gateway, installationSecret, logger, runtime }: RestServices,
     settings: SessionSettings & TokenClaimSettings,
@@ -53,13 +53,19 @@ export class BrowserSignIn {
     );
   }
 
-  /** Undefined for a request that is about no sign-in. Rejects with what the response should say. */
+  /**
+   * Handles a sign-in or sign-out request, and returns undefined for any other request. The promise rejects with the error to
+   * send.
+   */
   answer(request: BrowserRequest): Promise<void> | undefined {
     const isSignOut = request.incoming.request.method === 'POST' && request.url.pathname === SIGN_OUT;
     return isSignOut ? this.#signOut(request) : this.method.answer(request);
   }
 
-  /** Undefined without a session. If it was renewed, the response gets the new cookies. */
+  /**
+   * Returns the request's session, or undefined if it has none. If the session was renewed, the new cookies are set on the
+   * response.
+   */
   async sessionOf(browserRequest: BrowserRequest): Promise<Session | undefined> {
     const { request, response } = browserRequest.incoming;
     const sealed = sealedSessionOf(request.headers);
@@ -76,14 +82,17 @@ export class BrowserSignIn {
     return { ...session, identified: this.#untilSignOut(id, session.identified) };
   }
 
-  /** A new password ends every session of its user. These cookies let the one of this request go on. */
+  /**
+   * Returns the cookies that keep this request's session alive after a password change, which ends all other sessions of the
+   * user.
+   */
   async cookiesAfter(change: ChangedPassword, browserRequest: BrowserRequest): Promise<string[]> {
     const sealed = sealedSessionOf(browserRequest.incoming.request.headers);
     const resealed = sealed === undefined ? undefined : await this.method.reseal?.(sealed, change);
     return resealed === undefined ? [] : sessionCookies(resealed, browserRequest);
   }
 
-  /** Calls that stay open end with their session. */
+  /** Extends the identity so that its long-running calls end when the session is signed out. */
   #untilSignOut(sessionId: string, identified: Identified): Identified {
     return {
       ...identified,
@@ -102,7 +111,7 @@ export class BrowserSignIn {
     const cookie = await this.method.unseal(sealed);
     if (cookie !== undefined) await this.signOuts.add(sessionIdOf(sealed), cookie.forgetAtMs);
     const location = await cookie?.endAtIssuer?.(browserRequest);
-    // The page goes there itself: a redirect would only be followed by its `fetch`.
+    // The page navigates to this location itself, because a redirect would only be followed by its `fetch`.
     if (location !== undefined) response.setHeader('location', location);
     const marker =
       location === undefined ? this.method.reauthenticationCookie?.(browserRequest.address) : undefined;

@@ -35,12 +35,16 @@ interface AddedClaim {
 /** The claims of each source, or undefined if it has not responded this time. */
 type Sources = Readonly<Record<AddedClaim['source'], object | undefined>>;
 
-/** A property with the whole path as its name takes precedence wherever a claim is read. */
+/**
+ * Returns the added claims as an object keyed by their whole paths. Such a property takes precedence wherever a claim is read.
+ */
 export function addedClaimsOf(supplement: Pick<Supplement, 'claims'> | undefined): object {
   return Object.fromEntries(supplement?.claims.map(({ path, values }) => [path, values]) ?? []);
 }
 
-/** The part that even a session with full cookies must keep, because dropping it would give rights. */
+/**
+ * Returns the claims that must be kept even if the cookies are full, because dropping the "unverified" mark would grant rights.
+ */
 export function restrictionsOf(supplement: Supplement | undefined): Supplement | undefined {
   if (supplement === undefined || !isMarkedUnverified(addedClaimsOf(supplement))) return undefined;
   const claims = supplement.claims.filter(({ path }) => path === 'email' || path === 'email_verified');
@@ -57,8 +61,8 @@ export class ClaimSources {
   ) {}
 
   /**
-   * Never rejects.
-   * @param issued as the provider has just given them. A renewal need not have an ID token.
+   * Collects the claims that the session's token lacks. It never rejects.
+   * @param issued the tokens that the provider has just issued, which need not include an ID token after a renewal
    * @param previous the session that is being renewed
    */
   async supplementFor(
@@ -109,18 +113,21 @@ export class ClaimSources {
     return paths.filter((path) => path !== 'email_verified');
   }
 
-  /** The mode `identity` has no verifier for ID tokens, and relies on the token endpoint (OpenID Connect Core 1.0, §3.1.3.7). */
+  /**
+   * Verifies a token. The mode `identity` has no verifier for ID tokens, and trusts the token endpoint (OpenID Connect Core 1.0,
+   * §3.1.3.7).
+   */
   #isValid(tokens: Tokens, kind: 'access' | 'id'): Promise<boolean> | boolean {
     return this.gateway.tokenSignIn?.isValid(tokens[kind] ?? '', kind) ?? true;
   }
 
-  /** An earlier claim of a source counts for a while if that source has not responded. */
+  /** Looks a claim up in the sources. If a source has not responded, its earlier claim stays valid for a limited time. */
   #find(path: string, sources: Sources, earlier: readonly AddedClaim[]): AddedClaim | undefined {
     const nowMs = this.runtime.now();
     for (const source of ['token', 'userInfo'] as const) {
       const claims = sources[source] ?? {};
       if (!hasClaim(claims, path)) continue;
-      // The address itself is kept for display, together with its mark.
+      // An unverified e-mail address is still kept for display, together with its "unverified" mark.
       const values = (path === 'email' ? valuesInClaim : trustedValuesInClaim)(claims, path);
       return { path, values, source, readAtMs: nowMs };
     }
@@ -148,7 +155,7 @@ export class ClaimSources {
     return [...added.filter((each) => each.path !== path), mark];
   }
 
-  /** `email_verified` vouches only for the address in the same source. */
+  /** Finds the `email_verified` claim for the session's address. Such a claim applies only to the address in the same source. */
   #verificationOf(
     own: object,
     added: readonly AddedClaim[],
@@ -171,7 +178,10 @@ export class ClaimSources {
   }
 }
 
-/** Okta's access tokens have the subject in `uid`. Entra ID has another `sub` for each audience, but the same `oid`. */
+/**
+ * Returns whether both tokens name the same user. Okta's access tokens have the subject in `uid`. Entra ID has a different `sub`
+ * for each audience, but the same `oid`.
+ */
 function haveSameSubject(access: object, id: object): boolean {
   const isEqual = (inAccess: string, inId: string) =>
     textInClaim(id, inId) !== undefined && textInClaim(access, inAccess) === textInClaim(id, inId);

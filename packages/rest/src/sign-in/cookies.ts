@@ -7,11 +7,11 @@ import { COOKIE_PART_LENGTH, MAX_COOKIE_PARTS } from '../limits.js';
 export const MAX_SPLIT_COOKIE_LENGTH = COOKIE_PART_LENGTH * MAX_COOKIE_PARTS;
 
 interface Cookie {
-  /** An empty one deletes the cookie. */
+  /** The value of the cookie. An empty value deletes the cookie. */
   readonly value: string;
-  /** `Lax` also comes with a link from another site, such as the one back from the issuer. */
+  /** A `Lax` cookie is also sent when a link from another site is followed, such as the redirect back from the issuer. */
   readonly sameSite: 'Strict' | 'Lax';
-  /** Undefined: until the browser is closed. */
+  /** The lifetime in seconds. If it is undefined, the cookie lasts until the browser is closed. */
   readonly maxAgeS?: number;
 }
 
@@ -28,7 +28,7 @@ export function cookieText(name: string, cookie: Cookie, { basePath, isEncrypted
   ].join('; ');
 }
 
-/** Undefined if it is missing or empty. */
+/** Returns the value of a cookie, or undefined if it is missing or empty. */
 export function cookieOf({ cookie }: IncomingHttpHeaders, name: string): string | undefined {
   const value = cookie
     ?.split(';')
@@ -39,9 +39,9 @@ export function cookieOf({ cookie }: IncomingHttpHeaders, name: string): string 
 }
 
 /**
- * Browsers drop a cookie of more than 4 KB, so a long value takes several: `name`, `name.1` and so on. Parts that the browser
- * has and that are no longer needed are deleted.
- * @param value an empty one deletes all parts
+ * Splits a long value over the cookies `name`, `name.1` and so on, because browsers drop a cookie of more than 4 KB. Parts that
+ * are no longer needed are deleted.
+ * @param value an empty value deletes all parts
  */
 export function splitCookie(
   name: string,

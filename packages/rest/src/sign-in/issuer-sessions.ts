@@ -33,11 +33,11 @@ import {
 import { TokenRenewals, type TokenSession } from './token-renewals.js';
 
 export interface BrowserSignInSettings extends IssuerSettings {
-  /** Address of the server for browsers; undefined: as the browser has asked for it. */
+  /** The address of the server for browsers. If it is undefined, the address of each request is used. */
   readonly serverAddress: string | undefined;
-  /** As it is registered at the issuer; `{baseUrl}` stands for the address of the server. */
+  /** The redirect URI as it is registered at the issuer. `{baseUrl}` stands for the address of the server. */
   readonly redirectUri?: string | undefined;
-  /** Where the issuer sends a browser that has signed out; the redirect URI by default, which it is sure to know. */
+  /** Where the issuer sends a browser after a sign-out. The default is the redirect URI, which the issuer is sure to accept. */
   readonly postLogoutUri?: string | undefined;
   /** Whether signing out ends the session at the issuer too; true by default. */
   readonly signsOutAtIssuer?: boolean;
@@ -92,7 +92,7 @@ export class IssuerSessions implements SignInMethod {
     const { pathname } = request.url;
     if (request.incoming.request.method !== 'GET') return undefined;
     if (pathname === SIGN_IN) return this.#begin(request);
-    // A redirect URI that is written out has the prefix in its path.
+    // A configured redirect URI without `{baseUrl}` includes the base path, so both forms are tried.
     const isReturn = [pathname, request.address.basePath + pathname].some((path) =>
       this.#returnPaths.has(path),
     );
@@ -108,7 +108,8 @@ export class IssuerSessions implements SignInMethod {
     // Some issuers cannot revoke a refresh token. Without this limit, a sign-out would have to be remembered for ever.
     if (nowMs >= tokens.expiresAtMs + TOKEN_SESSION_IDLE_MS) return undefined;
     return {
-      // Twice the limit, because a copy of the cookie may have been renewed elsewhere, and then has younger tokens.
+      // The sign-out is kept for twice the limit, because another gateway may have renewed a copy of the cookie with newer
+      // tokens.
       forgetAtMs: Math.ceil(Math.max(nowMs, tokens.expiresAtMs)) + 2 * TOKEN_SESSION_IDLE_MS,
       open: () => this.#open(sealed, presented),
       endAtIssuer: (request) => this.#end(id, tokens, request),
@@ -142,7 +143,7 @@ export class IssuerSessions implements SignInMethod {
     if (this.settings.signsOutAtIssuer === false) return undefined;
     const returnUri = this.settings.postLogoutUri?.replace(BASE_URL, () => address.baseUrl);
     const to = pageOf(url.searchParams.get('to'));
-    // Without the hint the issuer asks the person to confirm; with a huge one it would refuse the URL.
+    // Without the hint, the issuer asks the person to confirm the sign-out. A very long hint would make it reject the URL.
     const hint = (tokens.id?.length ?? 0) <= MAX_ID_TOKEN_HINT_LENGTH ? tokens.id : undefined;
     const location = await this.#issuer
       .signOutUrl(hint, returnUri ?? this.#redirectUri(address), to)
@@ -192,7 +193,7 @@ export class IssuerSessions implements SignInMethod {
     }
   }
 
-  /** With the method `oidc`, the ID token is the proof if the access token will not do. */
+  /** Creates a session from new tokens. With the method `oidc`, the ID token identifies the user if the access token cannot. */
   async #sessionWith(tokens: Tokens): Promise<TokenSession> {
     const proof = await this.#identify({ tokens, proof: 'access', renewals: 0 }).then(
       () => 'access' as const,
@@ -204,7 +205,7 @@ export class IssuerSessions implements SignInMethod {
     return { tokens, proof, renewals: 0, supplement: await this.#claimSources.supplementFor(tokens, proof) };
   }
 
-  /** Rejects if the proof is not valid or names nobody. */
+  /** Returns the credentials of a session. It rejects if the identifying token is invalid or names no user. */
   async #credentialsOf(session: TokenSession): Promise<Credentials> {
     const { tokens, proof, supplement } = session;
     return {
@@ -220,7 +221,7 @@ export class IssuerSessions implements SignInMethod {
     const { tokenSignIn, authenticate } = this.gateway;
     if (tokenSignIn !== undefined) return tokenSignIn.identifyUser(token, proof, addedClaimsOf(supplement));
     const identified = await authenticate(`Bearer ${token}`);
-    // Whoever signs in is a person, even if the token looks like one of the monitor's own.
+    // A browser sign-in is always a person's, even if the token looks like that of the monitor's OAuth client.
     const subject = identified.sender?.kind === 'client' ? textInClaim(claimsOf(token), 'sub') : undefined;
     return subject === undefined ? identified : { ...identified, sender: { kind: 'user', name: subject } };
   }
@@ -273,7 +274,7 @@ export class IssuerSessions implements SignInMethod {
   }
 }
 
-/** Whole errors of the library may hold tokens, which have no place in a log. */
+/** Extracts only the messages of an error for the log, because the library's error objects may contain tokens. */
 function causeOf(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
   const told = ['error', 'error_description'].map((name): unknown => Reflect.get(error, name));

@@ -1,6 +1,6 @@
 /**
- * The issuer of tokens as a browser's sign-in needs it: OpenID Connect with an authorization code and PKCE (RFC 7636).
- * The library is loaded with the first sign-in, because most servers never see one.
+ * The OpenID Connect client for browser sign-ins, which uses an authorization code with PKCE (RFC 7636). The library is loaded on
+ * the first sign-in, because most servers never have one.
  */
 import {
   claimsOf,
@@ -26,14 +26,14 @@ export interface IssuerSettings {
   /** Address below which the issuer's discovery document is; undefined if `endpoints` has the addresses. */
   readonly url: string | undefined;
   readonly endpoints?: IssuerEndpoints | undefined;
-  /** What the issuer calls itself, besides what its discovery document says. */
+  /** The accepted names of the issuer, in addition to the name in its discovery document. */
   readonly name: IssuerNames;
-  /** For whom its access tokens must be; undefined if the issuer is not told. */
+  /** The audience to request for access tokens, or undefined to request none. */
   readonly audience: string | undefined;
   readonly clientId: string;
-  /** Undefined for a public client. */
+  /** The client secret, or undefined for a public client. */
   readonly clientSecret: string | undefined;
-  /** How the secret is sent first; undefined: as the discovery document suggests. */
+  /** The method of sending the client secret that is tried first. If it is undefined, the discovery document decides. */
   readonly clientAuthentication?: ClientAuthentication | undefined;
   readonly scopes: readonly string[];
   /** Whether the UserInfo endpoint is asked for claims that the tokens lack; true by default. */
@@ -48,7 +48,7 @@ export interface IssuerEndpoints {
   readonly endSession: string | undefined;
 }
 
-/** What only the browser that began a sign-in can know. */
+/** The secrets that only the browser which began a sign-in knows. */
 export interface SignInSecrets {
   readonly state: string;
   readonly nonce: string;
@@ -57,7 +57,7 @@ export interface SignInSecrets {
 
 export interface Tokens {
   readonly access: string;
-  /** Undefined if the issuer gives none; then the session ends with the access token. */
+  /** The refresh token, or undefined if the issuer gives none, in which case the session ends with the access token. */
   readonly refresh: string | undefined;
   readonly id: string | undefined;
   /** When the first of the access token and the ID token expires, in epoch milliseconds. */
@@ -69,12 +69,12 @@ export type Renewal =
   | { readonly kind: 'ended' }
   | { readonly kind: 'postponed'; readonly retryAfterMs: number; readonly cause: unknown };
 
-/** What came of a request to the token endpoint. `reply` is undefined if the issuer did not respond. */
+/** The outcome of a request to the token endpoint. `reply` is undefined if the issuer did not respond. */
 type Grant =
   | { readonly tokens: Tokens }
   | { readonly error: unknown; readonly reply: Response | undefined; readonly body: object };
 
-/** Of tokens that do not say when they expire. */
+/** The assumed lifetime of a token that does not state its expiry, in seconds. */
 const DEFAULT_LIFE_S = 300;
 
 /** The statuses with which issuers refuse a token. Auth0 uses 403. */
@@ -87,7 +87,7 @@ const library = () => import('openid-client');
 
 export class Issuer {
   #metadata: Promise<ServerMetadata> | undefined;
-  /** The way to send the secret that has worked. */
+  /** The method of sending the client secret that has last worked. */
   #clientAuthentication: ClientAuthentication | undefined;
 
   constructor(
@@ -98,8 +98,9 @@ export class Issuer {
   }
 
   /**
-   * Where the browser goes to sign in. Rejects while the issuer cannot be reached.
-   * @param reauthenticates whether the issuer has to ask for credentials even if it has a session (OpenID Connect Core 1.0, §3.1.2.1)
+   * Begins a sign-in, and returns the URL to which the browser is sent. It rejects while the issuer is unreachable.
+   * @param reauthenticates whether the issuer has to ask for credentials even if it has a session (OpenID Connect Core 1.0,
+   * §3.1.2.1)
    */
   async begin(
     redirectUri: string,
@@ -125,7 +126,10 @@ export class Issuer {
     return { url, secrets };
   }
 
-  /** The tokens for the code in `address`, to which the issuer has sent the browser back. Rejects if it is not right. */
+  /**
+   * Exchanges the code in `address`, the URL to which the issuer has redirected the browser, for tokens. It rejects if the code
+   * or the response is invalid.
+   */
   async finish(address: URL, { state, nonce, verifier }: SignInSecrets): Promise<Tokens> {
     const client = await library();
     const checks = { expectedState: state, expectedNonce: nonce, pkceCodeVerifier: verifier };
@@ -134,7 +138,7 @@ export class Issuer {
       address.searchParams.get('iss') ?? undefined,
     );
     if ('tokens' in grant) return grant.tokens;
-    // The library's message has neither of the two values.
+    // A wrong issuer name gets its own error, because the library's message shows neither the expected nor the actual name.
     const claimed =
       textInClaim(claimsOf(textInClaim(grant.body, 'id_token') ?? ''), 'iss') ??
       address.searchParams.get('iss');
@@ -143,7 +147,7 @@ export class Issuer {
     throw new WrongClaimError('iss', `one of ${JSON.stringify(names)}`, claimed);
   }
 
-  /** Never rejects. */
+  /** Renews the tokens with a refresh token. The promise never rejects. */
   async renew(refreshToken: string): Promise<Renewal> {
     const client = await library();
     const grant = await this.#grant((configuration) =>
@@ -159,7 +163,10 @@ export class Issuer {
     return { kind: 'postponed', retryAfterMs, cause: error };
   }
 
-  /** Empty if the issuer has no endpoint for this token. Rejects if the endpoint fails, or describes another subject. */
+  /**
+   * Returns the claims from the UserInfo endpoint, or none if the issuer has no endpoint for this token. It rejects if the
+   * endpoint fails or describes another subject.
+   */
   async userInfo(accessToken: string, subject: string): Promise<object> {
     if (this.settings.readsUserInfo === false || (await this.#known()).userinfo_endpoint === undefined)
       return {};
@@ -173,7 +180,7 @@ export class Issuer {
       return reply;
     };
     return client.fetchUserInfo(configuration, accessToken, subject).catch((error: unknown) => {
-      // Many issuers take no token here that they have issued for an API.
+      // Many issuers reject a token at the UserInfo endpoint if they have issued it for an API.
       if (REFUSALS.includes(status)) return {};
       throw error;
     });
@@ -188,7 +195,9 @@ export class Issuer {
     });
   }
 
-  /** Where a browser ends its session at the issuer (RP-Initiated Logout 1.0); undefined if it cannot. */
+  /**
+   * Returns the URL at which a browser ends its session at the issuer (RP-Initiated Logout 1.0), or undefined if there is none.
+   */
   async signOutUrl(idToken: string | undefined, returnUri: string, state: string): Promise<URL | undefined> {
     if ((await this.#known()).end_session_endpoint === undefined) return undefined;
     const client = await library();
@@ -199,13 +208,16 @@ export class Issuer {
     });
   }
 
-  /** Some issuers give tokens for an API only to who asks for it; others ignore this. */
+  /** The `audience` parameter. Some issuers need it to issue tokens for an API, and the others ignore it. */
   get #audience(): Readonly<Record<string, string>> {
     const { audience } = this.settings;
     return audience === undefined ? {} : { audience };
   }
 
-  /** A client is registered for one way to send its secret, and the discovery document does not say which. */
+  /**
+   * Requests tokens, and tries the other method of sending the secret if the first is rejected. The discovery document does not
+   * say which one the client is registered for.
+   */
   async #grant(request: TokenRequest, issuerName?: string): Promise<Grant> {
     const first = await this.#preferredAuthentication();
     const grant = await this.#grantWith(first, request, issuerName);
@@ -217,7 +229,10 @@ export class Issuer {
     return second;
   }
 
-  /** The library knows one name of an issuer. If the ID token has another valid one, it checks the same reply again. */
+  /**
+   * Requests tokens with one authentication method. The library accepts only one issuer name, so if the ID token has another
+   * valid name, the same response is validated again.
+   */
   async #grantWith(
     authentication: ClientAuthentication,
     request: TokenRequest,
@@ -249,7 +264,7 @@ export class Issuer {
     return this.#clientAuthentication ?? suggested;
   }
 
-  /** @param claimedName is expected in `iss` if it is one of the issuer's names */
+  /** @param claimedName the value to expect in `iss`, provided that it is one of the issuer's names */
   async #configuration(claimedName?: string, authentication?: ClientAuthentication): Promise<Configuration> {
     const client = await library();
     const { url, clientId, clientSecret } = this.settings;
@@ -271,7 +286,10 @@ export class Issuer {
     return configuration;
   }
 
-  /** Undefined without a discovery document or a configured name. Then only the keys vouch for the tokens. */
+  /**
+   * Returns the issuer's accepted names. Without a discovery document or a configured name it returns undefined, and only the
+   * signing keys vouch for the tokens.
+   */
   async #names(): Promise<readonly string[] | undefined> {
     const configured = issuerNamesOf(this.settings.name);
     if (this.settings.url === undefined && configured.length === 0) return undefined;

@@ -40,7 +40,7 @@ export class PasswordSessions implements SignInMethod {
   async unseal(sealed: string): Promise<GenuineCookie | undefined> {
     const username = await keyIdOf(sealed);
     const user = username === undefined ? undefined : await this.passwords.userNamed(username);
-    // An unknown user takes the same steps as a wrong seal, so the time does not tell them apart.
+    // An unknown user goes through the same steps as an invalid seal, so the response time does not reveal which users exist.
     const content = await unseal<Content>(sealed, await this.#secretOf(user));
     if (user === undefined || content === undefined) return undefined;
     const { expiresAtMs } = content;
@@ -49,7 +49,7 @@ export class PasswordSessions implements SignInMethod {
     return { forgetAtMs: expiresAtMs, open: () => ({ identified, sealed }) };
   }
 
-  /** The session keeps its ID and its end, so a sign-out still applies to it. */
+  /** Seals a session again for a new password. It keeps its ID and its expiry, so a sign-out still applies to it. */
   async reseal(sealed: string, { before, after }: ChangedPassword): Promise<string | undefined> {
     const content = await unseal<Content>(sealed, await this.#secretOf(before));
     return content && seal(sessionIdOf(sealed), content, await this.#secretOf(after), after.username);

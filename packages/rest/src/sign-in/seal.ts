@@ -2,7 +2,7 @@
 import { hkdfSync, randomBytes } from 'node:crypto';
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
 
-/** Loaded with the first session, because most servers never see one. */
+/** The library is loaded with the first session, because most servers never have one. */
 const jose = () => import('jose');
 
 const ALGORITHMS = { alg: 'dir', enc: 'A256GCM' } as const;
@@ -13,22 +13,25 @@ export function newSessionId(): string {
   return randomBytes(ID_BYTES).toString('base64url');
 }
 
-/** The id comes first and in the clear. The key is derived with it, so it cannot be changed. */
+/**
+ * Returns the session ID, which is the unencrypted prefix of the sealed text. The key is derived from it, so it cannot be
+ * changed.
+ */
 export function sessionIdOf(sealed: string): string {
   return sealed.split('.', 1)[0] ?? '';
 }
 
-/** @param keyId says in the clear which secret opens it */
+/** @param keyId an unencrypted hint that identifies the secret needed for unsealing */
 export async function seal(id: string, content: object, secret: string, keyId?: string): Promise<string> {
   const { CompactEncrypt } = await jose();
-  // Tokens are base64 already. Compressed, they do not grow by another third.
+  // Tokens are already base64, so they are compressed to keep a second encoding from growing them by another third.
   const jwe = await new CompactEncrypt(deflateRawSync(JSON.stringify(content)))
     .setProtectedHeader({ ...ALGORITHMS, ...(keyId === undefined ? {} : { kid: keyId }) })
     .encrypt(keyOf(secret, id));
   return `${id}.${jwe}`;
 }
 
-/** Undefined unless it was sealed with this secret. */
+/** Decrypts a sealed text. Returns undefined unless it was sealed with this secret. */
 export async function unseal<Content>(sealed: string, secret: string): Promise<Content | undefined> {
   const { compactDecrypt } = await jose();
   const id = sessionIdOf(sealed);
@@ -43,7 +46,7 @@ export async function unseal<Content>(sealed: string, secret: string): Promise<C
   }
 }
 
-/** Nothing proves it before `unseal` has succeeded. */
+/** Returns the key ID of a sealed text. It must not be trusted until `unseal` has succeeded. */
 export async function keyIdOf(sealed: string): Promise<string | undefined> {
   const { decodeProtectedHeader } = await jose();
   try {

@@ -4,22 +4,25 @@ import type { Bus, ClusterTopology } from '@grevy/protocol';
 import { unavailable } from '../problem.js';
 
 export interface SessionSecretSettings {
-  /** Seals the cookies of sessions, instead of the secret of the installation. */
+  /** A secret that seals session cookies in place of the secret of the installation. */
   readonly sessionSecret?: string | undefined;
   /** Where a broker keeps the secret of the installation; `session-secret` in its data directory by default. */
   readonly sessionSecretFile?: string | undefined;
 }
 
-/** It is called for every cookie, because a broker may still take over the secret of its cluster. */
+/** Returns the current secret. It is called for every cookie, because a broker may later adopt the secret of its cluster. */
 export type ReadSecret = () => Promise<string> | string;
 
-/** For an API without a server around it: its sessions end with the process. */
+/** Creates a secret that is never stored, for an API without a server around it. Its sessions end with the process. */
 export function secretInMemory(): ReadSecret {
   const secret = randomBytes(32).toString('base64url');
   return () => secret;
 }
 
-/** A backup lacks the sign-outs after it, and a configured secret outlives a restore, so each restore changes the key. */
+/**
+ * Mixes the ID of the last restore into the secret, so that a restore ends all sessions. A backup lacks later sign-outs, and a
+ * configured secret would survive the restore.
+ */
 export function secretSinceRestore(readSecret: ReadSecret, bus: Pick<Bus, 'topology'>): ReadSecret {
   let known: ClusterTopology | undefined;
   return async () => {

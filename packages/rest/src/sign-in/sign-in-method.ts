@@ -13,7 +13,7 @@ const SESSION = 'grevy-session';
 
 export interface BrowserRequest {
   readonly incoming: IncomingRequest;
-  /** Without the context path. */
+  /** The path and query of the request, without the context path. */
   readonly url: Location;
   readonly address: PublicAddress;
   readonly peer: Peer;
@@ -25,20 +25,20 @@ export interface Session extends Credentials {
 }
 
 export interface SignInMethod {
-  /** Undefined for a request that is none of its own. */
+  /** Handles a request of this sign-in method, and returns undefined for any other request. */
   answer(request: BrowserRequest): Promise<void> | undefined;
-  /** Undefined unless the cookie was sealed here and has not expired. It asks no issuer. */
+  /** Opens a cookie without contacting the issuer. Returns undefined unless the cookie was sealed here and has not expired. */
   unseal(sealed: string): Promise<GenuineCookie | undefined>;
   /** The cookie for a browser that has signed out here, but may still be signed in at the issuer. */
   reauthenticationCookie?(address: PublicAddress): string;
-  /** The same session for the user's new password. Undefined unless it was sealed for the old one. */
+  /** Seals the session again for the user's new password. Returns undefined unless it was sealed for the old password. */
   reseal?(sealed: string, change: ChangedPassword): Promise<string | undefined>;
 }
 
 export interface GenuineCookie {
-  /** How long a sign-out has to be remembered: from then on, every cookie of the session is refused anyway. */
+  /** The time until which a sign-out must be remembered. After it, every cookie of the session is rejected anyway. */
   readonly forgetAtMs: number;
-  /** Undefined if the issuer has ended the session. Rejects if that cannot be told at present. */
+  /** Returns the session, or undefined if the issuer has ended it. It rejects if that cannot be determined at present. */
   open(): Promise<Session | undefined> | Session;
   /** Ends the session at the issuer too. Resolves to where the browser has to go for that, if anywhere. */
   endAtIssuer?(request: BrowserRequest): Promise<string | undefined>;
@@ -48,12 +48,15 @@ export function sealedSessionOf(headers: IncomingHttpHeaders): string | undefine
   return joinedCookie(headers, SESSION);
 }
 
-/** @param sealed an empty one deletes the cookies */
+/** @param sealed the sealed session; an empty string deletes the cookies */
 export function sessionCookies(sealed: string, { incoming, address }: BrowserRequest): string[] {
   return splitCookie(SESSION, sealed, incoming.request.headers, address);
 }
 
-/** A page of this server, whatever a link asks for: nobody is sent to another site from here. */
+/**
+ * Returns the page to open after a sign-in. It is always a page of this server, so a link cannot redirect anybody to another
+ * site.
+ */
 export function pageOf(to: string | null): string {
   const base = 'http://grevy';
   const address = URL.canParse(to ?? '', base) ? new URL(to ?? '', base) : new URL(base);

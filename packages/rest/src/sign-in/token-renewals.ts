@@ -1,8 +1,9 @@
 /**
- * Renews the tokens of sessions. The cookie is what counts; this only bridges the time until a browser has the new one.
+ * Renews the tokens of sessions. The cookie is authoritative, and this cache only bridges the time until a browser has the new
+ * cookie.
  *
- * Invariants: for one session one renewal is under way at most, and a request with an older cookie gets the newest tokens,
- * because many issuers take a refresh token only once. An issuer that is busy or down ends no session.
+ * Invariants: a session has at most one renewal in progress, and a request with an older cookie gets the newest tokens, because
+ * many issuers accept a refresh token only once. An issuer that is busy or down ends no session.
  */
 import type { Runtime } from '@grevy/protocol';
 import { BoundedMap } from '@grevy/runtime';
@@ -11,20 +12,20 @@ import { unavailable } from '../problem.js';
 import type { ClaimSources, Supplement } from './claim-sources.js';
 import type { Renewal, Tokens } from './issuer.js';
 
-/** What a cookie holds. */
+/** The contents of a session cookie. */
 export interface TokenSession {
   readonly tokens: Tokens;
   /** Which token names the person. The access token of some issuers is opaque, or lacks the claim. */
   readonly proof: 'access' | 'id';
   readonly renewals: number;
-  /** Undefined in a cookie of an older version, and if the cookie is too small for it. */
+  /** The claims from other sources. They are missing in a cookie of an older version, and if they do not fit into the cookie. */
   readonly supplement?: Supplement | undefined;
 }
 
 interface Entry {
   session: TokenSession;
   pending: Promise<void> | undefined;
-  /** Of the next attempt, in monotonic time; infinite when the issuer has ended the session. */
+  /** The monotonic time of the next renewal attempt. It is infinite if the issuer has ended the session. */
   retryAtMs: number;
 }
 
@@ -60,7 +61,7 @@ export class TokenRenewals {
       entry = { session, pending: undefined, retryAtMs: -Infinity };
     this.#entries.set(id, entry);
     if (this.runtime.monotonicMs() >= entry.retryAtMs) await (entry.pending ??= this.#renew(entry, refresh));
-    // Also after a refusal: another gateway may just have used the refresh token, and its cookie is on the way.
+    // Unexpired tokens stay valid even after a rejected renewal, because another gateway may just have used the refresh token.
     if (this.runtime.now() < entry.session.tokens.expiresAtMs) return entry.session;
     if (entry.retryAtMs === Infinity) return undefined;
     throw unavailable('The sign-in service cannot renew the session at present. Please try again later.');

@@ -11,7 +11,7 @@ import { ok } from '../../response.js';
 
 const DECLARED_ENCODING = /^(\s*<\?xml[^>]*?\sencoding\s*=\s*["'])[^"']*/;
 
-/** The REST API does not offer it. */
+/** The operation behind the tool. The REST API does not expose it. */
 export const CHECK_MODELS_OPERATION = operation({
   method: 'POST',
   path: '/grevy/models/check',
@@ -32,7 +32,7 @@ function fileOf({ name, content }: { readonly name: string; readonly content: st
   return {
     path: name,
     name: name.replace(/\.\w+$/, (ending) => ending.toLowerCase()),
-    // The content is decoded already, whichever encoding its file had.
+    // The content is already decoded, so its encoding declaration is changed to UTF-8.
     content: Buffer.from(content.replace(DECLARED_ENCODING, '$1UTF-8')),
   };
 }

@@ -15,8 +15,8 @@ const UPDATE_JOB = operationAt('PATCH', '/jobs/{jobKey}');
 const ONE_RETRY = '{"retries":1}' as JsonText;
 
 /**
- * The engine's rejection names the job. The read model could be behind, and would have retries overwritten that somebody
- * has just set.
+ * Extracts the job's key from the engine's rejection. The read model is not used, because it may lag, and retries that were just
+ * set would then be overwritten.
  */
 const JOB_WITHOUT_RETRIES = /job with key '(\d+)' has no retries left/;
 
@@ -51,7 +51,10 @@ export const resolveIncident: RunTool = async (resolution, all, call) => {
   );
 };
 
-/** Only edits get a report, because a cluster that is being upgraded to 1.6 could not give one for the older arguments. */
+/**
+ * Applies the correction. Only edits request a report, because a cluster that is being upgraded to 1.6 cannot give one for the
+ * older arguments.
+ */
 async function correct(given: ToolArguments, call: Call): Promise<object | undefined> {
   if (!given.has('edits')) {
     await callOperation(CORRECT, given, call);
@@ -62,7 +65,7 @@ async function correct(given: ToolArguments, call: Call): Promise<object | undef
   return { changes, kept, hasMoreKept };
 }
 
-/** The open incidents of the step. Undefined if the caller may not read them. */
+/** Returns the open incidents of the step, or undefined if the caller may not read them. */
 async function successorsOf(incidentKey: string, call: Call): Promise<readonly Incident[] | undefined> {
   const resolved = await (
     await call.currentReadModel(incidentKey)

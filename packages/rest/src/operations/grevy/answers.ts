@@ -1,6 +1,6 @@
 /**
- * Several queries with one request. A page asks for all that it shows whenever something has changed, and most of what a
- * small answer costs is the request around it.
+ * Runs several queries in one request. A page reloads all its data after each change, and most of the cost of a small query is
+ * the HTTP request around it.
  */
 import { batchedQuery, batchedResponse, listOf, object, type Read } from '@grevy/api';
 import type { Runtime, Timer } from '@grevy/protocol';
@@ -14,10 +14,10 @@ import { MAX_QUERIES_PER_REQUEST, MAX_WAIT_FOR_RESPONSES_MS, RESPONSE_CACHE_MS }
 import { type Operation, operation } from '../../operation.js';
 import { invalidArgument, problemOf } from '../../problem.js';
 
-/** Nobody knows yet, or the query has to be asked alone. */
+/** The result that tells the client to send a query separately, because it is still running or cannot be answered in a batch. */
 const ASK_ALONE = { status: 202 };
 
-/** @param operations among which the queries are looked for; only what may be shared is answered */
+/** @param operations the operations that a query may name; only the shareable ones are served */
 export function answersOperation(operations: readonly Operation[]): Operation {
   const router = new Router(
     operations.filter(({ isShared, leastRole }) => isShared && leastRole === 'viewer'),
@@ -42,14 +42,16 @@ export function answersOperation(operations: readonly Operation[]): Operation {
         questions.map((query) => responseTo(query, router, batched)),
         runtime,
       );
-      // A late query goes on only as long as the cache lets the page's own request for it take over.
+      // A late query keeps running only as long as the page's separate request could take its result from the cache.
       if (answers.includes(ASK_ALONE)) runtime.after(RESPONSE_CACHE_MS, () => wanted.abort());
       return { answers };
     },
   });
 }
 
-/** Nobody waits long for the slowest one; a server that is slow with all of them is given its time. */
+/**
+ * Waits without a limit for the first result, and only briefly for the others, so that one slow query does not delay the rest.
+ */
 async function promptResponses(
   answers: readonly Promise<object>[],
   runtime: Runtime,
@@ -78,7 +80,7 @@ async function responseTo(
     return response === undefined ? ASK_ALONE : { status: 200, answer: new JsonPart(textOf(response)) };
   } catch (error) {
     const { status, message } = problemOf(error);
-    // What went wrong in the server is told, and logged, where it is asked alone.
+    // A server error is reported and logged when the client repeats the query separately.
     return status >= 500 ? ASK_ALONE : { status, detail: message };
   }
 }

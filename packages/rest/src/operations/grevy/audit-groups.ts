@@ -8,7 +8,7 @@ import { READS_INSTANCES } from '../../permissions.js';
 import { badRequest } from '../../problem.js';
 import { ok } from '../../response.js';
 
-/** Each source has the limit to itself, so that many refusals do not push out the other changes. */
+/** The sources of entries. Each has its own limit, so that many rejections do not displace the other changes. */
 const SOURCES = ['commands', 'failures', 'administration'] as const;
 
 export const AUDIT_GROUP_OPERATIONS = [

@@ -1,4 +1,4 @@
-/** The state of the cluster for those who cannot reach the management port, such as a browser. */
+/** Reports the state of the cluster to clients that cannot reach the management port, such as a browser. */
 import { backupList, clusterStatus } from '@grevy/api';
 import { messageOf } from '@grevy/protocol/message-of';
 import { readClusterStatus } from '../../cluster-status.js';

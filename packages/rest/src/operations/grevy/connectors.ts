@@ -20,7 +20,7 @@ import { READS_DEFINITIONS } from '../../permissions.js';
 import { forbidden } from '../../problem.js';
 import { NO_CONTENT, ok } from '../../response.js';
 
-/** Whoever may work on the jobs of a process may also say how its connectors are. */
+/** The permission to report on connectors. It is the same as for working on the jobs of a process. */
 const REPORTS = 'PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE';
 
 export const CONNECTOR_OPERATIONS = [

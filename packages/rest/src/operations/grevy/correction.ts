@@ -88,10 +88,10 @@ async function correct(
     return { changes };
   };
   const isPlain = !(showsAll || force || refreshesCopies || requested.length > 0);
-  // The plain changes leave out a value that equals the stored one, and so would confirm the guess of a hidden value.
+  // The plain report omits a value that equals the stored one, which would confirm a guess of a masked value.
   if (isPlain && (!reportChanges || seesAllValues(call))) return correctPlainly();
 
-  // An empty dry run asks for the fields, so it lists outdated copies as kept instead of being rejected for them.
+  // An empty dry run only lists the fields, so it is forced: outdated copies are then reported instead of causing a rejection.
   const isEmpty =
     variables === EMPTY_DOCUMENT && localVariables.length + refresh.length + requested.length === 0;
   const isForced = force || (isDryRun && isEmpty);

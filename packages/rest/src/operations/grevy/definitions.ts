@@ -1,4 +1,4 @@
-/** For a diagram with numbers: where instances spend their time, and which ways they take. */
+/** The statistics that a diagram shows: where instances spend their time, and which paths they take. */
 import { busyInstance, elementDurations, finishedInstances, listOf, object, takenFlow } from '@grevy/api';
 import { ok } from '../../response.js';
 import { operation } from '../../operation.js';

@@ -9,7 +9,10 @@ import { operation } from '../../operation.js';
 import { invalidArgument } from '../../problem.js';
 import { ok } from '../../response.js';
 
-/** Connectors may delete the documents that they know. Only a reader of the whole audit log learns the IDs of all others. */
+/**
+ * The permission to list all documents. Connectors may delete documents whose IDs they know, but only a reader of the whole audit
+ * log may learn the other IDs.
+ */
 const KNOWS_ALL_DOCUMENTS = 'AUDIT_LOG.READ';
 
 const DELETION = { method: 'POST', path: '/grevy/documents/deletion' } as const;

@@ -58,7 +58,7 @@ export const HISTORY_EXPORT_OPERATIONS = EXPORT_CONTENTS.map((content) =>
   }),
 );
 
-/** The filter is left out, because it may contain values of variables. */
+/** Describes an export for the audit log. The filter is left out, because it may contain variable values. */
 function auditedExport(
   content: ExportContent,
   { format, variableNames }: HistoryExportRequest,
@@ -74,7 +74,10 @@ function auditedExport(
   };
 }
 
-/** Searches hide what the caller may not read. If that is everything, an empty file would hide why. */
+/**
+ * Rejects a caller who may read none of the needed data. Searches hide such data, so the export would be empty without an
+ * explanation.
+ */
 function checkNeeds({ needs }: Table, { access }: Call): void {
   const missing = needs.find((anyOf) => !anyOf.some((each) => isPermittedAnywhere(access.permissions, each)));
   if (missing !== undefined) throw forbidden(unauthorizedReadReason(missing[0]));
@@ -90,7 +93,7 @@ async function filterOf(request: HistoryExportRequest, call: Call): Promise<Filt
   );
 }
 
-/** An export ends when its client has gone, and when its caller loses a right or signs out. */
+/** Yields the text of an export until the client disconnects, or the caller loses a permission or signs out. */
 async function* textWhileWanted(
   table: Table,
   request: HistoryExportRequest,
@@ -99,7 +102,7 @@ async function* textWhileWanted(
   const ending = new AbortController();
   const reader = new HistoryReader(await call.readModel(), call.access, ending.signal);
   call.onGone(() => ending.abort());
-  // UNAVAILABLE asks the caller to call again because of a new right, which an export can do without.
+  // UNAVAILABLE means that the caller has gained a permission and should call again, which is no reason to abort an export.
   const stopWatching = call.onAccessChange?.((reason) => {
     if (reason.code !== StatusCode.UNAVAILABLE) ending.abort(reason);
   });
@@ -111,7 +114,7 @@ async function* textWhileWanted(
       yield chunk;
     }
   } catch (error) {
-    // After the headers, the response cannot give the reason any more.
+    // Once the headers are sent, the response cannot carry the error, so it is logged.
     if (hasBegun && !call.gone)
       call.services.logger.warn({ reason: messageOf(error) }, 'An export of the history has broken off');
     throw error;

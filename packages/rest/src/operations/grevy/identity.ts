@@ -69,7 +69,10 @@ export const IDENTITY_OVERVIEW_OPERATIONS = [
   }),
 ];
 
-/** A user of a provider also has what the groups and mapping rules of the last sign-in give. */
+/**
+ * Returns an owner's memberships and authorizations. For a user of an identity provider, they include the groups and mapping
+ * rules of the last sign-in.
+ */
 async function knownHoldingsOf(type: OwnerType, id: string, { access, services }: Call) {
   const { people, settings } = services.gateway;
   const directory = await people.current();
@@ -79,7 +82,7 @@ async function knownHoldingsOf(type: OwnerType, id: string, { access, services }
   return holdingsOf(directory.data, type, id, groupIds, rememberedIds('MAPPING_RULE'));
 }
 
-/** A stored membership has further fields. */
+/** Copies only the public fields, because a stored membership has further ones. */
 function membershipResult({ containerType, containerId, memberType, memberId }: Membership): Membership {
   return { containerType, containerId, memberType, memberId };
 }

@@ -1,4 +1,7 @@
-/** What a task list needs besides the published API: "mine or my groups'" in one search, the case of each task, and the workload. */
+/**
+ * The operations that a task list needs beyond the published API: one search for a user's and their groups' tasks, the case of
+ * each task, and the workload.
+ */
 import { inbox, inboxItem, inboxRequest, workload } from '@grevy/api';
 import type { Call } from '../../call.js';
 import { entity } from '../../entity.js';

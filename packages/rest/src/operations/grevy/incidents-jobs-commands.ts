@@ -1,4 +1,6 @@
-/** What needs somebody: incidents by cause and by hour, jobs that nobody takes, and what people did about them. */
+/**
+ * The operations for operators: incidents by cause and by hour, jobs without a worker, and the commands that people have sent.
+ */
 import {
   commandLogEntry,
   date,
@@ -115,7 +117,10 @@ export const INCIDENT_JOB_AND_COMMAND_OPERATIONS = [
   }),
 ];
 
-/** @throws Problem unless it is like `1:4711` */
+/**
+ * Parses a partition and a log position, written like `1:4711`.
+ * @throws Problem if the text has another form
+ */
 function placeOf(text: string): { readonly partitionId: number; readonly position: number } {
   const [, partitionId, position] = /^(\d{1,4}):(\d{1,16})$/.exec(text) ?? [];
   if (partitionId === undefined || position === undefined) {

@@ -1,4 +1,7 @@
-/** One process instance: why it waits, its history, how it was at any moment, and what a modification did. */
+/**
+ * The operations on one process instance: why it waits, its history, its state at any point in time, and the effect of a
+ * modification.
+ */
 import {
   caseSearch,
   EVERYTHING,
@@ -55,7 +58,7 @@ import { SEARCH_DEPTH, searchDepthOf } from '../../search.js';
 
 const RECORD_LINES = 'application/x-ndjson';
 
-/** Many keys in a query would make the line of the request longer than a server reads. */
+/** The limit on keys in a query string. More would make the request line longer than a server accepts. */
 const MAX_QUERIED_INSTANCES = 200;
 
 const tooMany = (count: number) =>
@@ -95,7 +98,7 @@ export const INSTANCE_OPERATIONS = [
           caseName: optional(searchText, ''),
           /** Words that the values of the instance contain. */
           contains: optional(searchText, ''),
-          /** Stops that search earlier than its limit does, for a first result. It applies to each read model. */
+          /** Lowers the number of instances that `contains` searches in each read model, to get a first result sooner. */
           maxSearchedInstances: optional(integer),
           /** Lists one instance of each case: the root if it matches. */
           isOnePerCase: optional(flag, false),
@@ -116,7 +119,7 @@ export const INSTANCE_OPERATIONS = [
         valueSearch: nullable(valueSearch),
         /** The matches that `isOnePerCase` has left out. */
         omittedInstances: integer,
-        /** Only if `searchDepth` has left out the tags of the instances that started before this time. */
+        /** Set only if `searchDepth` has excluded the tags of the instances that started before this time. */
         searchedSince: optional(text),
         variables: listOf(listedVariable),
       }),
@@ -220,7 +223,7 @@ export const INSTANCE_OPERATIONS = [
       if (found === undefined) throw noSuch('process-instances', processInstanceKey);
       const items = found.items.map(({ sentKey: _sentKey, ...event }) => ({
         ...event,
-        // A cut before the masking could leave the beginning of a masked value.
+        // The text is shortened only after masking, because an earlier cut could leave the beginning of a masked value.
         text: event.text && summaryOf(event.text),
         variables: event.variables.flatMap(withChangedFields),
       }));

@@ -1,6 +1,6 @@
 /**
- * The operations for a page that stays open: notifications of changes, the state of the server, and a sign-in that browsers send by
- * themselves.
+ * The operations for a page that stays open: change notifications, the state of the server, and a token cookie that the browser
+ * sends automatically.
  */
 import { serverHealth, type SignedInUser, text } from '@grevy/api';
 import type { GatewayServices } from '@grevy/gateway';
@@ -30,7 +30,7 @@ export const LIVE_OPERATIONS = [
     permission: READS_INSTANCES,
     response: { status: 200, schema: text, contentType: 'text/event-stream' },
     handle: async (_request, call) => {
-      // Says why there are none without a read model.
+      // This throws an explanatory error if the server has no read model, and therefore no events.
       await call.readModel();
       return new EventsResponse(
         (sink) => call.services.notifications?.tell(sink, seesEveryProcess(call.access)) ?? (() => undefined),
@@ -138,7 +138,10 @@ function grantedPermissionsOf(permissions: Permissions): SignedInUser['permissio
     .filter(({ resourceIds, properties }) => resourceIds.length + properties.length > 0);
 }
 
-/** Some providers put the name into the ID token only, from which the directory has it. */
+/**
+ * Returns the user's display name. Some providers put it only into the ID token, so it may have to come from the directory of
+ * people.
+ */
 async function displayNameOf(
   { profile, token, userName = '' }: SignIn,
   { people }: GatewayServices,

@@ -41,7 +41,7 @@ export const MIGRATION_OPERATIONS = [
         fingerprint: body.fingerprint ?? '',
       });
       const result = migrationResultOf(path.processInstanceKey, changes, call);
-      // A client that knows only of changed events may rely on the 204.
+      // An older client that knows only about changed events may rely on a 204 when there are none.
       const reported =
         body.recreateJobElementIds === undefined
           ? result.changedEvents

@@ -11,7 +11,7 @@ export const PASSWORD_OPERATIONS = [
     path: '/grevy/password',
     summary: 'Change the password of the caller, and end their other sessions',
     writes: true,
-    // It changes nothing but the caller's own password.
+    // Any role may call this, because it changes only the caller's own password.
     leastRole: 'viewer',
     permission: changeOwnPassword.permission,
     body: jsonBody(passwordChange),

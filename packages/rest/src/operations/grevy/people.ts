@@ -150,10 +150,10 @@ export const PEOPLE_OPERATIONS = [
   }),
 ];
 
-/** @throws Problem, in the same words for a group of another tenant */
+/** @throws Problem if the group does not exist; a group of another tenant gets the same message */
 async function checkGroupExists(groupId: string, call: Call): Promise<void> {
   const { people, settings } = call.services.gateway;
-  // A provider may have groups of which no member has signed in yet.
+  // Only stored groups can be checked, because an identity provider may have groups of which no member has signed in yet.
   if (settings.authentication.mode !== 'basic') return;
   const directory = await people.current();
   const isVisible = directory.visibilityFor(call.withAllPermissions().access, []);
@@ -193,7 +193,7 @@ async function findUpdatable(
   return (await readModel.search('user-tasks', query, readingWhatItUpdates(access))).items;
 }
 
-/** With this access, a search finds exactly the tasks that the caller may update. */
+/** Returns an access with which a search finds exactly the tasks that the caller may update. */
 function readingWhatItUpdates(access: Access): Access {
   const { permissions } = access;
   if (permissions.kind === 'all') return access;

@@ -1,4 +1,4 @@
-/** The one answer to the question what needs attention (ADR 301). */
+/** The operation that lists everything that needs an operator's attention (ADR 301). */
 import { problemList } from '@grevy/api';
 import { operation } from '../../operation.js';
 import { READS_INSTANCES } from '../../permissions.js';
@@ -13,7 +13,7 @@ export const PROBLEMS_OPERATION = operation({
   isShared: true,
   response: ok(problemList),
   async handle(_request, call) {
-    // A read model that lacks the caller's last change is itself a problem, which the list has to show.
+    // A lagging read model must not fail this request, because the lag is itself a problem that the list has to show.
     const readModel = await call.readModel().catch((error: unknown) => {
       if (call.services.readModel === undefined) throw error;
       return call.services.readModel;

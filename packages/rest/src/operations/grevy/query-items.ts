@@ -1,4 +1,4 @@
-/** Lists that the read model answers just as they are shown. */
+/** Serves the lists that the read model already returns in their response form. */
 import type { Queries } from '@grevy/read-model';
 import type { Call } from '../../call.js';
 

@@ -15,7 +15,7 @@ export const REQUEST_OPERATIONS = [
     summary: 'The latest version of each process that has a none start event and that the caller may start',
     writes: false,
     permission: perResource('PROCESS_DEFINITION.READ_PROCESS_DEFINITION', CREATES_INSTANCES),
-    // The permission to start only selects the processes that are listed.
+    // A viewer may call this, because the permission to start only selects which processes are listed.
     leastRole: 'viewer',
     response: ok(object({ items: listOf(startableProcess) })),
     isShared: true,
@@ -23,7 +23,7 @@ export const REQUEST_OPERATIONS = [
       items: await startableProcesses(call),
     }),
   }),
-  // These two are not shared, because their responses depend on who the caller is.
+  // The next two operations are not shared, because their responses depend on the caller's identity.
   operation({
     method: 'POST',
     path: '/grevy/requests/search',

@@ -1,4 +1,4 @@
-/** What the check of a release reads (ADR 304). */
+/** The operations that the release check of a deployment reads (ADR 304). */
 import {
   boundModel,
   instanceGroup,
@@ -27,7 +27,7 @@ export const RUNNING_VERSION_OPERATIONS = [
     path: '/grevy/running-versions',
     summary: 'All process definitions of a tenant that have running instances',
     writes: false,
-    // A list without the processes that the caller may not read would let a release pass unchecked.
+    // The permission is needed on all processes, because a partial list would let a release pass unchecked.
     permission: 'PROCESS_DEFINITION.READ_PROCESS_INSTANCE',
     query: { tenantId: text },
     response: ok(object({ items: listOf(runningVersion) })),
@@ -92,7 +92,9 @@ export const RUNNING_VERSION_OPERATIONS = [
   }),
 ];
 
-/** Those who may read all tasks of a process see its forms anyway. */
+/**
+ * Throws unless the caller may read the form or decision. A caller who may read all tasks of a process may also read its forms.
+ */
 function checkReadable({ kind, id, key }: BoundModel, models: readonly BoundModel[], { access }: Call): void {
   if (kind === 'process') return;
   const permission: Permission =

@@ -7,7 +7,7 @@ import { jsonBody, optionalJsonBody } from '../../http/request-body.js';
 import { operation } from '../../operation.js';
 import { ok } from '../../response.js';
 
-/** The timer event or what waits for it. It may be left out if the instance has only one timer. */
+/** The ID of the timer event, or of the element that waits for it. It may be omitted if the instance has only one timer. */
 const elementId = optional(text, '');
 
 export const TIMER_OPERATIONS = [

@@ -73,7 +73,7 @@ function operationsOf(containerType: ContainerType, memberType: OwnerType): read
   ];
 }
 
-/** Here it is the group that is the member. */
+/** Returns the IDs of the roles of which the group is a member. */
 function rolesOfGroup({ memberships }: IdentityData, groupId: string): readonly string[] {
   return memberships
     .filter(
@@ -89,7 +89,7 @@ function search(
 ): Operation {
   const { plural, idName, resource } = MEMBER_KINDS[memberType];
   const containerIdIn = (path: unknown) => parameterOf(path, IDENTITY_KINDS[containerType].idName);
-  // Roles and mapping rules are returned whole, so they need their own permission.
+  // Roles and mapping rules are returned with all their fields, so listing them needs their own read permission.
   const wholeType = memberType === 'ROLE' || memberType === 'MAPPING_RULE' ? memberType : undefined;
   return operation({
     method: 'POST',

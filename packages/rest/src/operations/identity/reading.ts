@@ -1,4 +1,4 @@
-/** The search and the request by id, which every kind of identity data has (spec 20 §7.28). */
+/** The search and the get-by-ID operation, which every kind of identity data has (spec 20 §7.28). */
 import { pageOf } from '@grevy/api';
 import { requireStoredUsers } from '@grevy/gateway';
 import type { IdentityData } from '@grevy/identity';
@@ -15,7 +15,7 @@ export function readingOperations(type: IdentityValueType): readonly Operation[]
   const { plural, idName, resource } = IDENTITY_KINDS[type];
   const rowsFor = async (call: Call) => {
     const { authentication } = call.services.gateway.settings;
-    // With the settings of 8.3, a search for users finds nothing instead.
+    // In the 8.3 mode `identity`, a search for users returns nothing instead of failing.
     if (type === 'USER' && authentication.mode !== 'identity') requireStoredUsers(authentication);
     return readableRows(type, await identityDataFor(call), call.access);
   };
@@ -56,12 +56,12 @@ export function unknown(type: IdentityValueType, id: string): Problem {
   return notFound(`Expected to find the ${formatIdentity(type, id)}, but it does not exist`);
 }
 
-/** For summaries: `a mapping rule`. */
+/** Returns the noun of a type with its article, such as `a mapping rule`, for the summaries of operations. */
 export function nounOf(type: string): string {
   return `${type === 'AUTHORIZATION' ? 'an' : 'a'} ${type.toLowerCase().replace('_', ' ')}`;
 }
 
-/** These paths are made from a table, so the compiler does not know the names of their parameters. */
+/** Reads a path parameter. The paths are generated from a table, so the compiler does not know the names of their parameters. */
 export function parameterOf(parameters: unknown, name: string): string {
   return String(Reflect.get(Object(parameters), name));
 }
