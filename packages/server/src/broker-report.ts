@@ -60,7 +60,9 @@ export async function brokerReport(reporting: ReportingBroker): Promise<BrokerRe
   };
 }
 
-/** A thread that has ended cannot respond, and its last status stays true. */
+/**
+ * Refreshes the status of each partition. Failures are ignored, because the last status of a thread that has ended stays valid.
+ */
 export async function refreshStatuses({ partitions }: Broker): Promise<void> {
   await Promise.allSettled(partitions.map(async (partition) => partition.refreshStatus?.()));
 }

@@ -1,10 +1,13 @@
-/** The checks of `startServer`, whose callers may have no compiler: nothing that protects or stores is silently dropped. */
+/**
+ * Validates the options of `startServer`, whose callers may not use TypeScript, so that no option about security or storage is
+ * silently ignored.
+ */
 import { checkEmbeddedEnvironment, ConfigurationError } from '@grevy/configuration';
 import { type AuthenticationSettings, isApiProtected } from '@grevy/gateway';
 import type { EmbeddedOptions } from './embedded-options.js';
 import type { ServerOptions } from './server-options.js';
 
-/** Names about security, the shape of the cluster or where data is stored. */
+/** Matches the option names that concern security, the cluster configuration or where data is stored. */
 const UNSAFE_TO_IGNORE = /secur|auth|tls|ssl|tenan|role|mask|cluster|replica|partition|^data|dir|backup/i;
 
 const OF_EVERY_SERVER = ['dataDirectory', 'partitionCount', 'gateway.settings.authentication'];
@@ -38,7 +41,7 @@ export function checkOptions(options: ServerOptions | EmbeddedOptions): void {
     );
   }
   if (problems.length > 0) throw new ConfigurationError(problems);
-  // Nobody outside of the process reaches a server without a port.
+  // A server without a port needs no further checks, because nothing outside the process can reach it.
   if (!listens) return;
   checkEmbeddedEnvironment(options.environment ?? process.env, {
     'zeebe.broker.gateway.security.authentication.mode': modeSettingOf(settings?.authentication),
@@ -47,7 +50,7 @@ export function checkOptions(options: ServerOptions | EmbeddedOptions): void {
   });
 }
 
-/** What the setting of 8.3 would say for the same protection. */
+/** Returns the value of Zeebe 8.3's authentication mode setting that corresponds to these settings. */
 function modeSettingOf(authentication: AuthenticationSettings | undefined): string {
   if (authentication === undefined || !isApiProtected(authentication)) return 'none';
   return authentication.mode === 'oidc' ? 'identity' : authentication.mode;

@@ -1,7 +1,7 @@
-/** What the topology says of a broker that clients of the reference expect. */
+/** The values that the topology reports for a broker, so that Zeebe's clients accept it. */
 import { VERSION_8_9, VERSION_8_10 } from '@grevy/gateway';
 
-/** The release of the reference whose protocol and behaviour Grevy has; clients check it. */
+/** The Zeebe release whose protocol and behaviour Grevy implements. Clients check this version. */
 export const COMPATIBLE_VERSION = '8.3.13';
 
 /** What a server reports with each value of `grevy.compatibility`. */
@@ -11,5 +11,5 @@ export const REPORTED_VERSIONS = {
   '8.10': VERSION_8_10,
 } as const;
 
-/** Where brokers of the reference take commands. */
+/** The port on which Zeebe's brokers receive commands. */
 export const COMMAND_API_PORT = 26501;

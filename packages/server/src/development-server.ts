@@ -30,7 +30,7 @@ export class DevelopmentServer {
 
   static async start(options: ServerOptions): Promise<DevelopmentServer> {
     const served: RestApiOptions[] = [];
-    // The polls at further gateway processes would not be known here.
+    // There is only one gateway process, because this class could not see the job polls in further ones.
     const gateway = { ...options.gateway, processes: 1 };
     const running = await startListening({ ...options, gateway }, (api) => served.push(api));
     const [api] = served;
@@ -61,7 +61,7 @@ export class DevelopmentServer {
     };
   }
 
-  /** False for a user who is not stored. */
+  /** Returns whether the stored user has another password than the given one, and false if the user does not exist. */
   async hasOtherPassword(username: string, password: string): Promise<boolean> {
     const { identity, passwords } = this.api.gateway;
     const user = (await identity.current()).users.find((each) => each.username === username);
@@ -76,7 +76,7 @@ export class DevelopmentServer {
     return new Set((await this.api.listWorkers()).map(({ jobType }) => jobType));
   }
 
-  /** The newest jobs that have failed at least once, also if a retry has succeeded since. */
+  /** Returns the newest jobs that have failed at least once, even if a retry has succeeded since. */
   async failedJobs(): Promise<readonly Job[]> {
     const filter: Filter = {
       kind: 'field',
@@ -92,7 +92,10 @@ export class DevelopmentServer {
     return (await this.readModel.search('jobs', query, this.#maskedAccess)).items;
   }
 
-  /** Releases the active jobs of workers that have gone. A stream or a poll that is still open belongs to another program. */
+  /**
+   * Releases the active jobs of workers that have disconnected. A worker with an open stream or poll belongs to another program,
+   * and keeps its jobs.
+   */
   async releaseAbandonedJobs(): Promise<JobRelease> {
     const { gateway } = this.api;
     await this.#catchUp();

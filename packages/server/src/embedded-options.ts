@@ -1,4 +1,4 @@
-/** What the engine is started with as a library, and what it offers. */
+/** The options and the interface of the engine when it is used as a library. */
 import type { BrokerLogger, ExporterSpec } from '@grevy/broker';
 import type { PostgresqlOptions } from '@grevy/exporter-postgresql/settings';
 import type { Logger } from '@grevy/gateway';
@@ -9,18 +9,20 @@ import type { ConfiguredGateway } from './configuration/gateway-options.js';
 import type { ReadModelSettings } from './configuration/read-model-options.js';
 
 export interface EmbeddedOptions {
-  /** Folder that keeps everything; undefined keeps it in memory. One process may use it at a time. */
+  /** The folder for all data, or undefined to keep everything in memory. Only one process may use it at a time. */
   readonly dataDirectory: string | undefined;
-  /** Several have a thread each. Default: 1, which runs in the thread of the application. */
+  /**
+   * The number of partitions. The default is 1, which runs in the application's thread. With several, each has its own thread.
+   */
   readonly partitionCount?: number;
   readonly exporters?: readonly ExporterSpec[];
   readonly broker?: ConfiguredBroker;
   readonly gateway?: Pick<ConfiguredGateway, 'settings'>;
-  /** Remembers what happens, for `EmbeddedServer.readModel`; undefined for none. */
+  /** The settings of the read model behind `EmbeddedServer.readModel`. If they are undefined, there is no read model. */
   readonly readModel?: ReadModelSettings | undefined;
   /** Exports the history to PostgreSQL; undefined for no export. It needs a read model. */
   readonly postgresql?: PostgresqlOptions | undefined;
-  /** Warnings and errors go to the error output by default. */
+  /** The logger. By default, warnings and errors go to standard error. */
   readonly logger?: Logger & BrokerLogger;
 }
 
@@ -29,6 +31,6 @@ export interface EmbeddedServer {
   readonly calls: GatewayCalls;
   /** Answers queries about history and current state; undefined when the server has none. */
   readonly readModel: PublicReadModel | undefined;
-  /** Answers what is being answered, takes a last checkpoint and frees everything. */
+  /** Completes the requests in progress, takes a last checkpoint and releases all resources. */
   stop(): Promise<void>;
 }

@@ -1,6 +1,6 @@
 /**
- * The engine as a library: brokers and a gateway that listen nowhere, for clients and workers in the same process. What
- * is acknowledged is on disk, as with a server of its own.
+ * The engine as a library: a broker and a gateway without ports, for clients and workers in the same process. Acknowledged
+ * commands are on disk, as with a separate server.
  */
 import type { BrokerLogger } from '@grevy/broker';
 import type { Logger } from '@grevy/gateway';

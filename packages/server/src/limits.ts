@@ -1,6 +1,6 @@
-/** Every bound of the server itself, in one place. */
+/** All limits of the server itself, in one place. */
 
-/** Loggers that may have a level of their own. */
+/** The maximum number of loggers that have their own level. */
 export const MAX_CONFIGURED_LOGGERS = 1_000;
 
 /** Incidents that the log names one by one in a period; the others are counted. */
@@ -10,19 +10,21 @@ export const INCIDENT_LOG_PERIOD_MS = 60_000;
 /** How long a clean stop waits for calls that are being answered. */
 export const STOP_GRACE_MS = 10_000;
 
-/** After a signal to stop, an idle REST connection may bring a last request for so long, in ms. */
+/** How long an idle REST connection may still send a last request after a stop signal, in ms. */
 export const STOP_DRAIN_MS = 1_000;
 
-/** A broker without history fetches that of another one in pieces of this size. */
+/** The size of the pieces in which a broker fetches a read model from another broker. */
 export const READ_MODEL_PIECE_BYTES = 1024 * 1024;
 
-/** A replica syncs the read model that it fetches after so many bytes, and continues there after a restart. */
+/** A replica syncs the read model that it fetches after this many bytes, and resumes from there after a restart. */
 export const READ_MODEL_SYNC_BYTES = 16 * READ_MODEL_PIECE_BYTES;
 
-/** A piece is requested again for at least so long while its broker is unreachable. Then another replica is tried. */
+/**
+ * The minimum time for which a piece is requested again while its broker is unreachable. After that, another replica is tried.
+ */
 export const READ_MODEL_PIECE_RETRY_MS = 10_000;
 
-/** Both sides of a transfer add its duration so far to their timeouts, but no more than this. */
+/** The maximum extension of a transfer's timeouts. Both sides extend them by the time for which the transfer has run. */
 export const READ_MODEL_MAX_SILENCE_MS = 5 * 60_000;
 
 /** The pause before a replica tries again to fetch a read model for which its disk had no space. */
@@ -34,13 +36,15 @@ export const HISTORY_MERGE_SPACE_FACTOR = 3;
 /** The memory for the entities of the engine's state while they fill a gap in the history. */
 export const GAP_STATE_BUDGET_BYTES = 16 * 1024 * 1024;
 
-/** An image is kept for at least so long after a replica has requested a piece of it. */
+/** The minimum time for which an image stays open after a replica has requested a piece of it. */
 export const READ_MODEL_COPY_SILENCE_MS = 60_000;
 
-/** How long a broker waits for a copy that it makes before it answers that the request must be repeated. */
+/** How long a broker waits for its own copy to finish before it responds that the request must be repeated. */
 export const LONG_WORK_WAIT_MS = 20_000;
 
-/** How often a replica checks whether its read model needs a repair, and how soon it retries one that has not made it whole. */
+/**
+ * How often a replica checks whether its read model needs a repair, and how soon it retries a repair that has left it incomplete.
+ */
 export const READ_MODEL_CHECK_PERIOD_MS = 1_000;
 export const READ_MODEL_RETRY_MS = 5_000;
 
@@ -51,14 +55,17 @@ export const READ_MODEL_CATCH_UP_TIMEOUT_MS = 3_000;
 export const OTHER_BROKERS_WAIT_MS = 15_000;
 export const OTHER_BROKERS_PAUSE_MS = 200;
 
-/** Objects of a backup travel to S3 in parts of this size. S3 takes at most so many parts for one object. */
+/**
+ * The size of the parts in which backup objects are uploaded to S3, and the maximum number of parts that S3 accepts for one
+ * object.
+ */
 export const S3_PART_BYTES = 16 * 1024 * 1024;
 export const MAX_S3_PARTS = 10_000;
 
 /** Largest response of S3 that is not an object, in bytes. A page of a listing has 1,000 names of at most 1 KB. */
 export const MAX_S3_RESPONSE_BYTES = 16 * 1024 * 1024;
 
-/** A connection to S3 on which no byte moves for so long is closed. */
+/** A connection to S3 that transfers no byte for this long is closed. */
 export const S3_SILENCE_TIMEOUT_MS = 10_000;
 
 /** How often a request to S3 is retried. The parts of a large object get more retries, because more work would be lost. */
@@ -75,32 +82,38 @@ export const CONCURRENT_MANIFEST_READS = 32;
 /** A larger file is not a manifest of a backup, whatever its name. */
 export const MAX_MANIFEST_BYTES = 64 * 1024;
 
-/** A gateway whose process has ended is started again after so long. */
+/** The delay before a gateway process that has ended is restarted. */
 export const GATEWAY_RESTART_MS = 1_000;
 
-/** After the grace for its calls, the process of a gateway has so long to end. */
+/** How long a gateway process may take to exit after the grace period for its calls. */
 export const GATEWAY_END_MS = 3_000;
 
 /** How often gateways in processes of their own tell the server which workers have asked for jobs. */
 export const WORKERS_PERIOD_MS = 1_000;
 
-/** Where nobody says how many gateways there are: one for so many cores, and never more than this. */
+/** The default number of gateways is one for this many cores, up to `MAX_GATEWAYS_BY_DEFAULT`. */
 export const CORES_PER_GATEWAY = 4;
 export const MAX_GATEWAYS_BY_DEFAULT = 4;
 
 /** How often expired documents are removed. */
 export const DOCUMENT_SWEEP_PERIOD_MS = 60_000;
 
-/** The same under a controlled clock, where days can pass in a second. */
+/** How often expired documents are removed under a controlled clock, where days can pass in a second. */
 export const CONTROLLED_DOCUMENT_SWEEP_PERIOD_MS = 2_000;
 
-/** How far a sweep for the documents of removed cases goes back before the previous one, because replicas remove them at different times. */
+/**
+ * How far each sweep for the documents of removed cases overlaps the previous one, because replicas remove cases at different
+ * times.
+ */
 export const CASE_SWEEP_OVERLAP_MS = 5 * 60_000;
 
 /** How long a document may name a process instance that does not exist yet, as it does during an import. */
 export const MISSING_INSTANCE_GRACE_MS = 86_400_000;
 
-/** That sweep fails during a start, a failover and a rolling upgrade, so only this many failures in a row are logged. */
+/**
+ * The number of consecutive failures of the case sweep that cause one warning. Some failures are normal during a start, a
+ * failover or a rolling upgrade.
+ */
 export const CASE_SWEEP_FAILURES_PER_WARNING = 10;
 
 /** A running scrub stores its position with this period, so a restart repeats at most this much of its work. */
@@ -109,7 +122,7 @@ export const SCRUB_SAVE_PERIOD_MS = 15_000;
 /** Damaged documents that the log names after a scrub. The others are counted. */
 export const MAX_NAMED_DAMAGED_DOCUMENTS = 20;
 
-/** Chunks of this age that belong to no document are removed; they are looked for this often, too. */
+/** The age at which chunks without a document are removed, and also the interval of the search for them. */
 export const ABANDONED_UPLOAD_MS = 3_600_000;
 
 /** A backup reads and writes in slices of this size, because each wait on a busy thread takes tens of milliseconds. */
@@ -122,12 +135,14 @@ export const BACKUP_DOCUMENTS_AT_ONCE = 64;
 /** The schedule that removes deleted values from the files (ADR 278). */
 export const ERASURE = {
   passesPerDeadline: 4,
-  /** The shorter interval applies while a pass is unfinished, and while the clock can be moved. */
+  /**
+   * The interval of the check for due passes. The minimum applies while a pass is unfinished, and while the clock can be moved.
+   */
   checkMs: { min: 1_000, max: 60_000 },
   maxRetryMs: 15 * 60_000,
   /** A pass that is held up for this long is logged. Exporters and replicas usually need some seconds. */
   warnAfterMs: 30_000,
-  /** By then, the retention and the sweep of documents have run after a jump in time. */
+  /** The delay of the extra pass after a jump in time, by which the retention and the document sweep have run. */
   repeatAfterJumpMs: 90_000,
   /** A temporary copy that has not changed for this long belongs to no running transfer. */
   abandonedCopyMs: 24 * 3_600_000,
@@ -136,7 +151,10 @@ export const ERASURE = {
 /** How long a gateway retries a request to the documents of its cluster, and the pause before each round of retries. */
 export const DOCUMENT_FAILOVER_TIMEOUT_MS = 20_000;
 export const DOCUMENT_RETRY_DELAY_MS = 200;
-/** Free space above that which commands need. Uploads leave up to this much, and within it old notifications are given up. */
+/**
+ * The maximum headroom above the free space that commands need. Uploads leave it free, and old notifications are dropped once the
+ * disk is within it.
+ */
 export const MAX_LOG_HEADROOM_BYTES = 1024 ** 3;
 /** How often a gateway with uploads asks the brokers that hold documents for their free space, and how long it waits for them. */
 export const DOCUMENT_SPACE_CHECK = { periodMs: 1_000, timeoutMs: 250 } as const;
@@ -144,16 +162,16 @@ export const DOCUMENT_SPACE_CHECK = { periodMs: 1_000, timeoutMs: 250 } as const
 /** Timeout of one call to the S3 bucket of a document store. */
 export const DOCUMENT_S3_TIMEOUT_MS = 30_000;
 
-/** No chunk or entry of a document is larger, in bytes, so an archive in a backup that says otherwise is damaged. */
+/** The maximum size of a document's chunk or entry, in bytes. A backup archive that declares a larger object is damaged. */
 export const MAX_ARCHIVED_OBJECT_BYTES = 4 * 1024 * 1024;
 
-/** Characters of the secret that seals session cookies. */
+/** The minimum length of the secret that seals session cookies. */
 export const MIN_SESSION_SECRET_LENGTH = 16;
 
 /** How often each process of a cluster asks the brokers for the secret of the installation, in ms. */
 export const SESSION_SECRET_SYNC_MS = 10_000;
 
-/** How long it waits for a broker that hangs, in ms. */
+/** How long a process waits for a hanging broker to return its session secret, in ms. */
 export const SESSION_SECRET_TIMEOUT_MS = 2_000;
 
 /** How long `GET /v2/grevy/cluster` waits for a broker. It is needed most when one of them hangs. */
@@ -171,13 +189,13 @@ export const MAX_REMEMBERED_CHANGES = 100;
 /** The pause before a restore tries again to store the routing of a cluster. */
 export const RESTORE_ROUTING_RETRY_MS = 2000;
 
-/** Pause before a broker tries again to hand over the refused records of a replica that has left it. */
+/** The delay before a broker retries the transfer of the refused records of a replica that has left it. */
 export const REFUSED_RECORDS_TRANSFER_RETRY_MS = 5_000;
 
 /** How often the leader of partition 1 checks whether a backup or a cleanup is due, and whether a backup has ended. */
 export const BACKUP_CHECK_PERIOD_MS = 5_000;
 
-/** The schedule and the metrics read an unchanged backup store at most so often. */
+/** The schedule and the metrics reuse their listing of an unchanged backup store for this long. */
 export const BACKUP_LIST_MAX_AGE_MS = 5 * 60_000;
 
 /** The pause after a scheduled backup has failed. It doubles with each failure, up to the maximum. */
@@ -190,25 +208,28 @@ export const MAX_SCRAPE_WAIT_MS = 3_000;
 /** The job types that have their own series of waiting and active jobs. The others are summed up. */
 export const MAX_MEASURED_JOB_TYPES = 1_000;
 
-/** So often a single broker tries to copy its data into a new cluster, before its start fails. */
+/** The number of attempts that a single broker makes to copy its data into a new cluster before its start fails. */
 export const CONVERSION_ATTEMPTS = 3;
 
-/** Its read model is read in pieces of this size, each of which becomes a message. */
+/** The size of the pieces in which a single broker's read model is copied into a cluster. Each piece becomes one message. */
 export const IMPORTED_HISTORY_READ_BYTES = 512 * 1024;
 
-/** How long a search for user tasks in the same process waits for the read model. It then answers with what is there. */
+/** How long an in-process search for user tasks waits for the read model. After that, it returns the current results. */
 export const USER_TASK_SEARCH_CATCH_UP_MS = 5_000;
 
 /** How long a notification waits for the read model to show its task. It is retried after that. */
 export const NOTIFICATION_CATCH_UP_MS = 10_000;
 
-/** Groups of incidents, jobs or instances that a check of problems reads from each shard. With so many, the kind is unchecked. */
+/**
+ * The maximum groups of incidents, jobs or instances that a problem check reads from each shard. At this limit, the kind of
+ * problem is reported as unchecked.
+ */
 export const MAX_PROBLEM_GROUPS = 20_000;
 
 /** Problems of each kind that the REST API lists. Its totals, the alerts and the metrics count the others too. */
 export const MAX_LISTED_PROBLEMS = 200;
 
-/** Characters of the error of a connector or of the server that its alert has. */
+/** The maximum length of a connector's or the server's error message in an alert. */
 export const MAX_STORED_ALERT_MESSAGE_LENGTH = 400;
 
 /** Time that a check of problems waits for the read model. A stuck history must be listed before the command line gives up after 10 s. */
@@ -220,29 +241,37 @@ export const MAX_DISK_SAMPLES = 100 * 24;
 /** How long a survey of workers waits for the other gateways, how long it serves further callers, and how long a response counts. */
 export const WORKER_SURVEY = { waitMs: 250, reusedMs: 2_000, keptMs: 45_000 } as const;
 
-/** Records that the log keeps for an exporter of notifications that has failed for good. */
+/** The maximum number of records that the log retains for a notification exporter that has failed permanently. */
 export const MAX_NOTIFICATION_EXPORTER_LAG = 100_000_000;
 
-/** Characters of the management token. Wrong tokens are not throttled, so the token must be too long to guess. */
+/** The minimum length of the management token. Wrong tokens are not throttled, so the token must be too long to guess. */
 export const MIN_MANAGEMENT_TOKEN_LENGTH = 16;
 
-/** How long a repeated restore that was complete waits for brokers that may not have heard so. They may also have ended. */
+/**
+ * How long a repeated, already complete restore waits for brokers that may have missed its completion. Those brokers may also
+ * have exited already.
+ */
 export const RESTORE_CONFIRMATION_TIMEOUT_MS = 30_000;
 
-/** Reads that the waits for next steps have in progress at one partition. Further ones queue in the gateway. */
+/** The maximum number of concurrent reads on one partition by waits for a next step. Further reads queue in the gateway. */
 export const STEP_READS_IN_FLIGHT = 8;
 
-/** How long one such read waits for the read model to catch up, and the pause after a read that has failed, in ms. */
+/** How long a wait for a next step lets the read model catch up, and its backoff after a failed read, in ms. */
 export const STEP_CATCH_UP_MS = 5_000;
 export const STEP_RETRY_MS = 500;
 
-/** While parallel tasks are still being created, a wait reads again after this pause in ms, at most so many times. */
+/**
+ * The delay in ms before a wait reads again while parallel tasks are still being created, and the maximum number of such reads.
+ */
 export const STEP_REREAD_MS = 100;
 export const MAX_STEP_REREADS = 30;
 
-/** The pause between two checks of all awaited instances, in ms: while notifications are incomplete, and otherwise. */
+/**
+ * The interval between checks of all awaited instances, in ms. The minimum applies while notifications are incomplete, and the
+ * maximum otherwise.
+ */
 export const MIN_INSTANCE_CHECK_PAUSE_MS = 1_000;
 export const MAX_INSTANCE_CHECK_PAUSE_MS = 5_000;
 
-/** How long a broker's report waits for the IDs of the processes, before it names the retention problems of the last check. */
+/** How long a broker's report waits for a new check of the retention settings, before it uses the results of the last check. */
 export const RETENTION_CHECK_WAIT_MS = 200;

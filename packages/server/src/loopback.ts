@@ -1,4 +1,4 @@
-/** Which hosts keep a port to this machine. */
+/** Recognizes the loopback hosts, on which a port is reachable only from this machine. */
 import { BlockList } from 'node:net';
 
 const LOOPBACK = new BlockList();

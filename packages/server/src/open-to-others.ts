@@ -1,4 +1,4 @@
-/** What `grevy start` says when everybody who reaches the gateway may use it. */
+/** Builds the warning that `grevy start` prints if everybody who can reach the gateway may use it. */
 import { isApiProtected, NO_AUTHENTICATION } from '@grevy/gateway';
 import { isLoopback } from './loopback.js';
 import type { ServerOptions } from './server-options.js';
@@ -11,7 +11,7 @@ export function isProtected({ gateway }: OpenedServer): boolean {
   return asksForCredentials || asksForCertificates;
 }
 
-/** @returns the warning; undefined when callers sign in, or all are on this machine */
+/** Returns the warning, or undefined if callers must sign in or the server is reachable only from this machine. */
 export function openToOthers(server: OpenedServer): string | undefined {
   if (isProtected(server) || isLoopback(server.host)) return undefined;
   return (

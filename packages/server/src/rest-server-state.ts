@@ -10,7 +10,7 @@ import { brokerReport, diskOf, refreshStatuses, type ReportingBroker } from './b
 import { partitionsOfCluster, reportsOfBrokers } from './cluster/cluster-state.js';
 import { connectorReportsOfBrokers } from './cluster/connector-reports-of-brokers.js';
 
-/** @param cluster where the other partitions are; undefined when all are here */
+/** @param cluster reaches the other partitions; it is undefined if all partitions are on this broker */
 export function restServerState(
   own: ReportingBroker,
   cluster: BrokerRequests | undefined,

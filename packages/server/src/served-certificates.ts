@@ -1,4 +1,7 @@
-/** When the certificates of this server's ports expire. Each port is asked what it has loaded, because its files may be newer. */
+/**
+ * Tracks when the certificates of this server's ports expire. It queries each port for its loaded certificate, because the files
+ * may be newer.
+ */
 import { X509Certificate } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import type { NatsReport } from '@grevy/cluster/gateway';
@@ -10,7 +13,7 @@ export interface ServedCertificate {
   readonly port: 'grpc' | 'rest' | 'cluster';
   readonly isIssuer: boolean;
   readonly expiresMs: number;
-  /** When it should have been renewed. */
+  /** The time by which the certificate should have been renewed. */
   readonly overdueMs: number;
 }
 
@@ -18,7 +21,10 @@ interface ClientPort {
   tlsKeys(): TlsKeys | undefined;
 }
 
-/** Of a certificate's life. Automatic renewal usually begins when a third or 30 days are left. */
+/**
+ * A certificate is overdue when this share of its lifetime is left, but at most `maxLeftMs`. Automatic renewal usually begins
+ * when a third or 30 days are left.
+ */
 const OVERDUE = { shareLeft: 1 / 5, maxLeftMs: 14 * 24 * 3_600_000 };
 
 const PEM_CERTIFICATE = /-----BEGIN [A-Z0-9 ]*CERTIFICATE-----[^-]+-----END [A-Z0-9 ]*CERTIFICATE-----/g;
@@ -36,7 +42,7 @@ export class ServedCertificates {
     this.#clusterPort = { natsReport, chainPath };
   }
 
-  /** Ports without TLS are left out. While `nats-server` does not respond, its last answer counts. */
+  /** Lists the certificates of the ports that use TLS. While `nats-server` does not respond, its last response is used. */
   async list(): Promise<readonly ServedCertificate[]> {
     await resultInTime(this.#readClusterChain());
     const ofClients = [...this.#clientPorts].flatMap(([port, served]) =>
@@ -45,7 +51,10 @@ export class ServedCertificates {
     return [...ofClients, ...this.#clusterChain];
   }
 
-  /** `nats-server` reports only when its own certificate expires, so the chain is read from the file if that has the same one. */
+  /**
+   * Reads the cluster port's chain. `nats-server` reports only its own certificate's expiry, so the chain is read from the file
+   * if that has the same certificate.
+   */
   async #readClusterChain(): Promise<void> {
     if (this.#clusterPort === undefined) return;
     const expiresMs = (await this.#clusterPort.natsReport()).server?.certificateExpiresMs;
@@ -65,7 +74,8 @@ function chainOf(port: ServedCertificate['port'], pem: string): readonly ServedC
     return { expiresMs: Date.parse(validTo), lifeMs: Date.parse(validTo) - Date.parse(validFrom) };
   });
   return chain.map(({ expiresMs, lifeMs }, index) => {
-    // A chain is renewed at the pace of its first certificate, which is too slow for an issuer with a shorter life.
+    // A chain is only renewed with its first certificate, so a shorter-lived issuer gets at least that certificate's warning
+    // time.
     const leftMs = Math.max(lifeMs, chain[0]?.lifeMs ?? 0) * OVERDUE.shareLeft;
     return {
       port,

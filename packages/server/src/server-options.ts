@@ -1,4 +1,4 @@
-/** What a server that listens is started with, and what it offers. */
+/** The options and the interface of a server that listens on ports. */
 import type { BrokerLogger, ExporterSpec } from '@grevy/broker';
 import type { PostgresqlOptions } from '@grevy/exporter-postgresql/settings';
 import type { Logger } from '@grevy/gateway';
@@ -21,9 +21,9 @@ export interface ServerOptions {
   readonly port: number;
   /** Host that the topology shows to clients; `host` by default. */
   readonly advertisedHost?: string | undefined;
-  /** Port of the broker that the topology shows to clients; nothing listens there. */
+  /** The broker port that the topology shows to clients. Nothing listens on it. */
   readonly advertisedPort?: number;
-  /** `host` by default. */
+  /** The host of the management port. The default is `host`. */
   readonly managementHost?: string | undefined;
   readonly managementPort: number;
   /** A path such as `/orchestration`, below which the management endpoints respond as well. */
@@ -32,30 +32,30 @@ export interface ServerOptions {
   readonly managementToken?: string | undefined;
   /** The version that the broker reports in the topology and in its records; `8.3.13` by default. */
   readonly brokerVersion?: string | undefined;
-  /** Further names under which the management port answers; those of `rest` by default. */
+  /** Further host names that the management port accepts. The default is the names in `rest`. */
   readonly managementHostNames?: readonly string[] | undefined;
-  /** Undefined keeps everything in memory. */
+  /** The folder for all data, or undefined to keep everything in memory. */
   readonly dataDirectory: string | undefined;
   /** The time within which deleted values leave the data directory; seven days by default. */
   readonly erasureDeadlineMs?: number;
-  /** Partitions of the broker; several run on other threads. Default: 1. */
+  /** The number of partitions, 1 by default. If there are several, they run on other threads. */
   readonly partitionCount?: number;
   /** File to which every record is written as a line of JSON. */
   readonly recordsFile: string | undefined;
-  /** The record format of that file; `8.3` by default. */
+  /** The record format of `recordsFile`. The default is `8.3`. */
   readonly recordsFileFormat?: RecordFormat;
-  /** Whether a file that was written in another format keeps that one. */
+  /** Whether the format is only a default, so that an existing file keeps the format in which it was written. */
   readonly isRecordsFileFormatImplied?: boolean;
   readonly exporters?: readonly ExporterSpec[];
   readonly broker?: ConfiguredBroker;
-  /** The other brokers; undefined when there are none. It needs a data directory. */
+  /** The settings of the cluster, or undefined for a single broker. A cluster needs a data directory. */
   readonly cluster?: ConfiguredCluster | undefined;
   readonly gateway?: ConfiguredGateway;
-  /** The API `/v2`; undefined for none. */
+  /** The settings of the REST API, or undefined if it is not served. */
   readonly rest?: RestServerSettings | undefined;
-  /** Remembers what happens, for `Server.readModel`; undefined for none. */
+  /** The settings of the read model behind `Server.readModel`. If they are undefined, there is no read model. */
   readonly readModel?: ReadModelSettings | undefined;
-  /** Sentences for the list of problems, each beginning with a setting that deletes later than it says. */
+  /** Warnings for the list of problems. Each begins with the name of a setting that deletes data later than it suggests. */
   readonly retentionWarnings?: readonly string[];
   /** Exports the history to PostgreSQL; undefined for no export. It needs a read model. */
   readonly postgresql?: PostgresqlOptions | undefined;
@@ -65,25 +65,30 @@ export interface ServerOptions {
   readonly backups?: BackupSettings | undefined;
   /** Notifications of user tasks, and alerts; undefined for none. They need a read model. */
   readonly notifications?: NotificationSettings | undefined;
-  /** Whether a management endpoint answers; all do by default. */
+  /** Returns whether a management endpoint is enabled. By default, all are. */
   readonly isEndpointEnabled?: (id: string) => boolean;
-  /** The start fails if one of these variables asks for a protection that the options lack; `process.env` by default. */
+  /**
+   * The environment variables, `process.env` by default. The start fails if one of them requests a protection that the options
+   * lack.
+   */
   readonly environment?: Readonly<Record<string, string | undefined>>;
   readonly logger: Logger & BrokerLogger;
-  /** That of the gateway; `logger` by default. */
+  /** The gateway's logger. The default is `logger`. */
   readonly gatewayLogger?: Logger;
-  /** Gets the changes on the management port, and should not be among `loggers`; `logger` by default. */
+  /** The logger for changes made through the management port, `logger` by default. It should not be among `loggers`. */
   readonly managementLogger?: Pick<Logger, 'info'>;
   /** The loggers whose levels `/actuator/loggers` changes. */
   readonly loggers?: Loggers;
-  /** Aborts when the server is to stop before it has started: it waits for no other broker then, and the start fails. */
+  /**
+   * A signal to stop the server before its start has finished. The server then waits for no other broker, and the start fails.
+   */
   readonly stopped?: AbortSignal | undefined;
 }
 
 export interface Server extends EmbeddedServer {
   readonly gatewayAddress: { readonly host: string; readonly port: number };
   readonly managementAddress: { readonly host: string; readonly port: number };
-  /** Undefined when the API `/v2` is not served. */
+  /** The address of the REST API, or undefined if it is not served. */
   readonly restAddress: { readonly host: string; readonly port: number } | undefined;
   /** Answers queries about history and current state; undefined when the server has none. */
   readonly readModel: PublicReadModel | undefined;

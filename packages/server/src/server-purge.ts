@@ -1,4 +1,7 @@
-/** A purge as a server or a standalone gateway runs it: the coordinator purges the partitions, and then this one what lives outside the logs (ADR 154). */
+/**
+ * Runs a purge for a server or a standalone gateway. The coordinator purges the partitions, and then this process deletes the
+ * data outside the logs (ADR 154).
+ */
 import type { GatewayServices } from '@grevy/gateway';
 import type { ManagedPurge, PurgeOutcome } from '@grevy/management';
 import type { ClusterTopology } from '@grevy/protocol';
@@ -16,7 +19,7 @@ export interface ServerPurgeOptions {
   readonly scaling: ScalingClient;
   readonly readModel: ReadModel | undefined;
   readonly documents: DocumentStores | undefined;
-  /** Asks the leaders how far their logs are. */
+  /** Queries the leaders for their log positions. */
   ledPartitions(): Promise<readonly PartitionState[]>;
 }
 
@@ -40,10 +43,10 @@ export class ServerPurge implements ManagedPurge {
     return this.options.gateway.bus.topology();
   }
 
-  /** Of the last change or purge, for the topology; -1 if there was none. */
+  /** Returns the ID of the last completed change or purge for the topology, or -1 if there was none. */
   async lastCompletedChangeId(): Promise<number> {
     const changeId = await this.options.scaling.lastChangeId();
-    // The purge of this server is not complete before the documents and the history are gone, too.
+    // A purge that this server runs is not complete until the documents and the history are deleted too.
     if (!this.#isRunning) this.#completed(changeId);
     return this.#lastCompletedId;
   }

@@ -13,9 +13,9 @@ export interface StandaloneGateway extends Omit<Server, 'readModel'> {
 }
 
 /**
- * Starts it; it serves when the promise resolves, whether brokers are there or not.
- * @throws {ClusterError} when the settings of the cluster cannot work, or there is no `nats-server`
- * @throws when a port is taken
+ * Starts a standalone gateway, which serves once the promise resolves, whether or not any broker is reachable.
+ * @throws {ClusterError} if the cluster settings are invalid, or there is no `nats-server`
+ * @throws if a port is taken
  */
 export function startStandaloneGateway(
   given: ServerOptions,

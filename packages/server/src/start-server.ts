@@ -1,6 +1,6 @@
 /**
- * Starts a server that listens, or one for this process alone. Each is loaded when it is started: a gateway without a broker
- * carries neither engine nor LMDB.
+ * Starts a server with ports, or one for this process alone. Each variant is loaded on demand, so a standalone gateway loads
+ * neither the engine nor LMDB.
  */
 import { prestartExporterWorker } from '@grevy/broker/exporter-worker';
 import { EXPORTER_MODULE } from '@grevy/read-model/exporter-module';
@@ -8,10 +8,10 @@ import type { EmbeddedOptions, EmbeddedServer } from './embedded-options.js';
 import type { Server, ServerOptions } from './server-options.js';
 
 /**
- * Starts everything; it serves when the promise resolves. The probes answer from the beginning.
+ * Starts a server, which serves once the promise resolves. The health probes respond from the beginning.
  *
- * Without a port the server listens nowhere: its clients are in the same process.
- * @throws when an option is not supported, a port is taken, or the data directory is locked, damaged or of a newer format
+ * Without a port the server listens nowhere, and its clients are in the same process.
+ * @throws if an option is not supported, a port is taken, or the data directory is locked, damaged or of a newer format
  */
 export function startServer(options: ServerOptions): Promise<Server>;
 export function startServer(options: EmbeddedOptions): Promise<EmbeddedServer>;
@@ -26,7 +26,10 @@ export async function startServer(options: ServerOptions | EmbeddedOptions): Pro
   }
 }
 
-/** Whether this thread is likely to start one for the read model. Partitions on other threads start their own, and replicas none. */
+/**
+ * Returns whether this thread is likely to start an exporter thread for the read model. Partitions on other threads start their
+ * own, and replicas start none.
+ */
 function needsExporterThread(options: ServerOptions | EmbeddedOptions): boolean {
   const { readModel, dataDirectory, partitionCount = 1 } = options;
   const isAlone = !('cluster' in options) || options.cluster === undefined;

@@ -15,12 +15,12 @@ import { gatewayResourceHistory } from '../read-model/resource-history.js';
 import { userTaskSearch } from '../read-model/user-task-search.js';
 import type { RunningBackend } from './assemble.js';
 
-/** What the REST API needs of a backend that has started. */
+/** The parts of a started backend that the REST API needs. */
 export interface RestBackend extends RunningBackend {
   readonly state: ServerState;
   readonly documents: DocumentStores;
   readonly installationSecret: ReadSecret;
-  /** The time as the engine has it. */
+  /** The engine's clock. */
   readonly clock: Runtime;
 }
 

@@ -6,7 +6,7 @@ import type { Bus, CommandTarget } from '@grevy/protocol';
 import type { ReadModel } from '@grevy/read-model';
 import type { ServerState } from '@grevy/rest';
 
-/** What every frontend needs of a backend that has started. */
+/** The parts of a started backend that every frontend needs. */
 export interface RunningBackend {
   readonly bus: Bus & CommandTarget;
   readonly readModel: ReadModel | undefined;
@@ -15,12 +15,12 @@ export interface RunningBackend {
 
 export interface Backend<Running extends RunningBackend> {
   start(): Promise<Running>;
-  /** Closes what has been started, also after a start that has failed. */
+  /** Closes the parts that have been started. It is also called after a failed start. */
   close(): Promise<void>;
 }
 
 export interface Frontend<Running extends RunningBackend, Handle> {
-  /** The probes respond while the backend starts, and until it has closed. */
+  /** Opens the health probes, which respond while the backend starts and until it has closed. */
   openProbes?(): Promise<void>;
   serve(backend: Running): Promise<Handle>;
   /** Takes no more requests, and lets those in flight end. */
@@ -28,7 +28,10 @@ export interface Frontend<Running extends RunningBackend, Handle> {
   closeProbes?(): Promise<void>;
 }
 
-/** It serves when the promise resolves. @throws what the start of a part throws; nothing stays open then */
+/**
+ * Starts the backend and the frontend, which serve once the promise resolves.
+ * @throws the error of a part that fails to start, after closing all other parts
+ */
 export async function assemble<Running extends RunningBackend, Handle>(
   backend: Backend<Running>,
   frontend: Frontend<Running, Handle>,

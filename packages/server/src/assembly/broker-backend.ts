@@ -87,7 +87,7 @@ export class BrokerBackend implements ServedBackend {
   readonly #engine: EngineBackend;
   readonly #refusedRecords: ServerRefusedRecords;
   readonly #transfers: Transfers;
-  /** Undefined until the backend has started. */
+  /** The broker, or undefined until the backend has started. */
   #broker: Broker | undefined;
   #cluster: JoinedCluster | undefined;
   readonly #connectors = new ConnectorReports(() => SYSTEM_RUNTIME.monotonicMs());
@@ -219,7 +219,7 @@ export class BrokerBackend implements ServedBackend {
   async #startBroker(): Promise<StartedBroker> {
     const { dataDirectory, gateway, logger } = this.options;
     const { host: advertisedHost, port: advertisedPort, version } = this.#identity;
-    // Joining a cluster already works on the data.
+    // This check comes first, because joining a cluster already changes the data.
     await refuseUnfinishedRestore(dataDirectory);
     const cluster = (this.#cluster = await this.#joinCluster());
     this.#isCopy = await startsAsCopy(dataDirectory, cluster?.configuration);
@@ -231,7 +231,7 @@ export class BrokerBackend implements ServedBackend {
         this.options.cluster.settings.tls.certificateChainPath,
       );
     const clusterId = gateway?.settings?.clusterId;
-    // An embedding program may say only that some variables are masked, and then the log hides all values.
+    // If an embedding program says that variables are masked without naming them, the log hides all values.
     const maskedVariables =
       this.options.rest?.maskedVariables ??
       gateway?.settings?.hiddenNames ??
@@ -308,7 +308,7 @@ export class BrokerBackend implements ServedBackend {
       };
       handleRequests(cluster.requests, asked);
     }
-    // Other replicas can ask this one by now, so brokers that start together do not wait for each other.
+    // This broker already handles requests of other replicas, so brokers that start together cannot wait for each other for ever.
     await whileWaiting(this.#history?.start() ?? Promise.resolve(), SYSTEM_RUNTIME, () =>
       logger.info({}, 'Waiting for the read models to be checked, and completed from other replicas'),
     );
@@ -410,7 +410,7 @@ export class BrokerBackend implements ServedBackend {
       runtime: SYSTEM_RUNTIME,
       stopped,
     };
-    // A broker that is alone does not wait for what only several need.
+    // A single broker does not load the conversion code, which only a cluster with shared logs needs.
     if (!sharesLogs(cluster)) {
       const restore = (await ConfigurationFile.stored(dataDirectory))?.restore;
       return (await import('@grevy/cluster')).joinCluster(settings, { ...broker, restore });

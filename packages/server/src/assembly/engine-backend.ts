@@ -30,17 +30,17 @@ export class EngineBackend implements Backend<RunningEngine> {
     private readonly steps = new StepTimes(options.logger),
   ) {}
 
-  /** Undefined without a read model, and until it has started. */
+  /** The read model, or undefined if it is disabled or has not started yet. */
   get history(): ServerReadModel | undefined {
     return this.#history;
   }
 
-  /** Undefined unless the history is exported to PostgreSQL. */
+  /** The export to PostgreSQL, or undefined if none is configured. */
   get postgresql(): ServerExport | undefined {
     return this.#postgresql;
   }
 
-  /** @param ofServer what a server knows better than an embedded engine */
+  /** @param ofServer the broker options with which a server overrides the defaults of an embedded engine */
   async start(
     ofServer: Partial<BrokerOptions> = {},
     startReadModel: (context: ReadModelContext) => Promise<ServerReadModel> = startSingleBrokerReadModel,

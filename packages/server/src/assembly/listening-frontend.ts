@@ -95,10 +95,11 @@ export class ListeningFrontend implements Frontend<RunningServedBackend, Omit<Se
     this.#state = 'SHUTDOWN';
     const rest = this.#rest;
     const gateway = this.#gateway;
-    // A signal comes while clients are at work. A program that only calls `stop` is not kept waiting for its own idle connections.
+    // Connections are drained only after a signal, when clients may be active. A program that calls `stop` should not wait for
+    // its own idle connections.
     if (this.options.stopped?.aborted === true) await rest?.drain(STOP_DRAIN_MS);
     const restClosed = rest && this.steps.closing('rest', () => rest.close(STOP_GRACE_MS));
-    // Together, because requests for jobs over either of them wait in the gateway, which lets them go.
+    // Both close together, because job polls over REST and gRPC wait in the gateway, which ends them when it closes.
     await Promise.all([
       restClosed,
       gateway && this.steps.closing('gateway', () => gateway.close(STOP_GRACE_MS, restClosed)),

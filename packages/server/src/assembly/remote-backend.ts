@@ -49,7 +49,7 @@ export class RemoteBackend implements ServedBackend {
     private readonly cluster: StandaloneGatewaySettings,
   ) {}
 
-  /** Resolves whether brokers are there or not. */
+  /** Starts the backend. The promise resolves whether or not any broker is reachable. */
   async start(): Promise<RunningServedBackend> {
     const { readModel, documents, logger, stopped } = this.options;
     this.#membership = await this.#reported(
@@ -129,7 +129,7 @@ export class RemoteBackend implements ServedBackend {
     );
   }
 
-  /** Those of all gateway processes, as Prometheus text. */
+  /** Returns the metrics of all gateway processes as Prometheus text. */
   async #metrics(): Promise<string> {
     const own = await this.#registry.getMetricsAsJSON();
     const others = (await this.#gateway?.metrics()) ?? [];
@@ -141,7 +141,10 @@ function knowsLeader(bus: GatewayMembership['bus']): boolean {
   return bus.topology()?.brokers.some(({ partitions }) => partitions.some(({ leader }) => leader)) === true;
 }
 
-/** What the endpoints can say without a broker. It is not ready before it knows a partition that is led (spec 15 §11). */
+/**
+ * Provides the management endpoints of a gateway without a broker. The gateway is not ready until it knows a partition with a
+ * leader (spec 15 §11).
+ */
 function withoutPartitions(
   { bus, rebalance, progress }: GatewayMembership,
   gateway: RunningGateways | undefined,

@@ -1,4 +1,6 @@
-/** What a frontend with ports needs of its backend besides the bus: it also has management endpoints and the REST API. */
+/**
+ * The interface that a frontend with ports needs of its backend, which adds the management endpoints and the REST API to the bus.
+ */
 import type { managementEndpoints } from '@grevy/management';
 import type { Registry } from 'prom-client';
 import type { WorkerSurvey } from '../cluster/worker-survey.js';
@@ -14,15 +16,18 @@ export interface RunningServedBackend extends RestBackend {
   readonly scaling: ScalingClient;
   /** Where the gateway registers its metrics. */
   readonly registry: Registry;
-  /** The frontend adds its ports. */
+  /** The served TLS certificates, to which the frontend adds those of its ports. */
   readonly certificates: ServedCertificates;
-  /** The management endpoints show the metrics and job streams of these gateways from now on, and notifications use their identity data. */
+  /**
+   * Registers the gateways, so that the management endpoints show their metrics and job streams, and notifications use their
+   * identity data.
+   */
   observeGateways(gateways: RunningGateways): WorkerSurvey;
 }
 
 export interface ServedBackend extends Backend<RunningServedBackend> {
-  /** Without a broker, the start of the backend is part of the start of the gateway. */
+  /** Whether the backend has a broker. Without one, starting the backend counts as part of starting the gateway. */
   readonly hasBroker: boolean;
-  /** It is asked before the start, too. */
+  /** The backend's part of the management endpoints. It is also queried before the backend has started. */
   readonly managed: Omit<ManagedServer, 'gatewayState' | 'purge' | 'scaling' | 'loggers' | 'isEnabled'>;
 }

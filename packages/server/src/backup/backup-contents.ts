@@ -1,4 +1,4 @@
-/** What a restore and its verification read of a backup. */
+/** Reads the parts of a backup for a restore and for its verification. */
 import { join } from 'node:path';
 import type { BackupStore } from '@grevy/broker';
 import type { ObjectStorage } from '@grevy/rest';
@@ -11,7 +11,10 @@ import type { PartitionSource } from './import-partition.js';
 import { type Manifest, manifestOf, readManifests } from './manifest.js';
 import type { RestoreMeter } from './restore-meter.js';
 
-/** One manifest for each partition. @throws when the backup is not completed, or does not fit the settings */
+/**
+ * Returns one manifest for each partition of the backup.
+ * @throws if the backup is not completed, or does not fit the settings
+ */
 export async function wholeBackup(
   store: BackupStore,
   backupId: number,
@@ -40,7 +43,7 @@ export async function wholeBackup(
   });
 }
 
-/** @param directory into which `verifyPartition` has downloaded the checkpoint */
+/** @param directory the directory into which `verifyPartition` has downloaded the checkpoint */
 export function sourceOf(meter: RestoreMeter, manifest: Manifest, directory: string): PartitionSource {
   const { brokerId, firstPosition = 1, checkpointPosition = 0 } = manifest;
   return {
@@ -52,7 +55,10 @@ export function sourceOf(meter: RestoreMeter, manifest: Manifest, directory: str
   };
 }
 
-/** A document that an older release has backed up damaged must not keep everything else from being restored. */
+/**
+ * Copies the documents of a backup into the storage. A document that an older release has backed up damaged is only reported, so
+ * that the rest is still restored.
+ */
 export async function copyDocuments(
   store: Pick<BackupStore, 'read'>,
   manifest: Manifest,

@@ -1,20 +1,20 @@
-/** When backups expire (ADR 76). Everything follows from the backups in the store. */
+/** Decides which backups have expired (ADR 76). The decision depends only on the backups in the store. */
 import type { Schedule } from './backup-schedule.js';
 import { hasCompleteHistory, hasHistory, type StoredBackup } from './stored-backups.js';
 
 export interface BackupRetention {
-  /** Backups that are older are deleted. */
+  /** The age in ms beyond which a backup is deleted. */
   readonly windowMs: number;
-  /** When that is checked. */
+  /** The schedule on which expired backups are deleted. */
   readonly cleanupSchedule: Schedule;
-  /** Whether it also applies to backups that an operator has taken. */
+  /** Whether the retention also applies to backups that an operator has taken. */
   readonly includesManual: boolean;
 }
 
 /**
- * The newest complete backup never expires. Neither does the newest complete scheduled one, which the schedule counts from,
- * nor the one from which missing history can be restored.
- * @param backups the newest first
+ * Returns the expired backups. Three never expire: the newest complete backup, the newest complete scheduled one, from which the
+ * schedule counts, and the one from which missing history can be restored.
+ * @param backups sorted with the newest first
  */
 export function expiredBackups(
   backups: readonly StoredBackup[],
@@ -33,15 +33,16 @@ export function expiredBackups(
       (backup.isScheduled || includesManual) &&
       !backup.isRunning &&
       !kept.includes(backup) &&
-      // It may be the newest complete one, in a store that has failed for a moment.
+      // A backup with an unreadable manifest is kept, because it may be the newest complete one in a store that has failed
+      // briefly.
       backup.manifests.every(({ isUnreadable }) => isUnreadable !== true),
   );
 }
 
 /**
- * While the newest backups lack history, the last one that has all of it. Manifests of older releases do not say what they lack,
- * so each of those may be the last one.
- * @param complete the newest first
+ * Returns the last backup with a complete history if the newest backups lack some. It may return several, because manifests of
+ * older releases do not say what they lack.
+ * @param complete the completed backups, the newest first
  */
 function lastWithCompleteHistory(complete: readonly StoredBackup[]): readonly StoredBackup[] {
   const newest = complete.find(hasHistory);

@@ -4,7 +4,9 @@ import { backoffMs } from '@grevy/protocol/backoff';
 import { BACKUP_RETRY_MS, MAX_BACKUP_RETRY_MS } from '../limits.js';
 import type { StoredBackup } from './stored-backups.js';
 
-/** `cron` has six fields, as in timer events, and counts in `zone`. */
+/**
+ * A fixed interval, or a cron expression. `cron` has six fields, as in timer events, and is evaluated in the time zone `zone`.
+ */
 export type Schedule = { readonly intervalMs: number } | { readonly cron: string; readonly zone: string };
 
 /** @throws RangeError for a cron expression that is malformed or never applies */
@@ -19,16 +21,16 @@ export function nextTime(schedule: Schedule, afterMs: number): number {
   return dueDateMs;
 }
 
-/** An interval begins at once. */
+/** Returns the first due time of a schedule. An interval is due at once. */
 export function firstTime(schedule: Schedule, nowMs: number): number {
   return 'intervalMs' in schedule ? nowMs : nextTime(schedule, nowMs);
 }
 
 /**
- * When the next scheduled backup should be taken. That stays in the past until one succeeds, so times that were missed are
- * made up for once.
- * @param backups the newest first
- * @param sinceMs since when this broker has the schedule
+ * Returns when the next scheduled backup is due. The time stays in the past until a backup succeeds, so one backup makes up for
+ * all missed times.
+ * @param backups sorted with the newest first
+ * @param sinceMs the time since which this broker has had the schedule
  */
 export function dueTime(schedule: Schedule, backups: readonly StoredBackup[], sinceMs: number): number {
   const scheduled = backups.filter(({ isScheduled }) => isScheduled);
@@ -37,7 +39,10 @@ export function dueTime(schedule: Schedule, backups: readonly StoredBackup[], si
   return Math.min(scheduled.at(-1)?.startedMs ?? Infinity, firstTime(schedule, sinceMs));
 }
 
-/** After failures in a row, the pause doubles. It never skips a time of the schedule. */
+/**
+ * Returns when a failed backup is retried. The backoff doubles with each consecutive failure, but never passes the next scheduled
+ * time.
+ */
 export function retryTime(schedule: Schedule, lastFailureMs: number, failures: number): number {
   const pauseMs = backoffMs(failures - 1, BACKUP_RETRY_MS, MAX_BACKUP_RETRY_MS);
   return Math.min(lastFailureMs + pauseMs, nextTime(schedule, lastFailureMs));

@@ -1,9 +1,9 @@
 /**
- * Takes the scheduled backups, deletes the expired ones, and knows how backups are doing (ADR 76).
+ * Takes the scheduled backups, deletes the expired ones, and tracks the status of backups (ADR 76).
  *
  * Invariants:
  *  1. Only the broker that leads partition 1 acts, and it reads the store before it does.
- *  2. After the first backup, the store is all that it remembers, so another broker can take its place at any time.
+ *  2. After the first backup, all state is in the store, so another broker can take its place at any time.
  */
 import type { BrokerLogger } from '@grevy/broker';
 import type { Runtime, Timer } from '@grevy/protocol';
@@ -15,10 +15,10 @@ import type { StoredBackup } from './stored-backups.js';
 export interface BackupSchedulerOptions {
   readonly schedule: Schedule | undefined;
   readonly retention: BackupRetention | undefined;
-  /** Since when this broker has had the schedules, also before its restarts. */
+  /** The time since which this broker has had the schedules, including before its restarts. */
   readonly sinceMs: number;
   readonly leadsFirstPartition: () => boolean;
-  /** The newest first. */
+  /** Lists the stored backups, the newest first. */
   readonly list: () => Promise<readonly StoredBackup[]>;
   /** Resolves when the backup has begun. */
   readonly take: (backupId: number) => Promise<void>;
@@ -29,11 +29,11 @@ export interface BackupSchedulerOptions {
 
 export interface BackupStatus {
   readonly isStoreUp: boolean;
-  /** As they were when the store last responded; undefined if it never has. */
+  /** The backups in the last successful listing of the store, or undefined if there has been none. */
   readonly backups: readonly StoredBackup[] | undefined;
   /** Attempts that have failed since the last complete backup, scheduled or not. */
   readonly failures: number;
-  /** Undefined without a schedule. */
+  /** The time at which the next backup is due, or undefined without a schedule. */
   readonly dueMs: number | undefined;
 }
 
@@ -41,10 +41,10 @@ export class BackupScheduler {
   readonly #startedMs: number;
   #backups: readonly StoredBackup[] | undefined;
   #isStoreUp = true;
-  /** Until when `#backups` need not be read again. */
+  /** The time until which `#backups` need not be read again. */
   #freshUntilMs = 0;
   #reading: Promise<void> | undefined;
-  /** The scheduled attempts in a row that could not begin, and so may have left nothing in the store. */
+  /** The consecutive scheduled attempts that failed to start, and so may have left nothing in the store. */
   #failedStarts = { count: 0, lastMs: 0 };
   /** The scheduled backup whose end has not been logged yet. */
   #runningId: number | undefined;
@@ -59,18 +59,18 @@ export class BackupScheduler {
     if (schedule !== undefined || retention !== undefined) this.#checkLater();
   }
 
-  /** A backup has begun or is being deleted. */
+  /** Marks the cached list of backups as outdated, because a backup has begun or is being deleted. */
   invalidate(): void {
     this.#freshUntilMs = 0;
   }
 
-  /** Reads the store, unless that is recent or not up to this broker. It does not throw. */
+  /** Reads the store again if the cached list is outdated and this broker leads partition 1. It never throws. */
   async refresh(): Promise<void> {
     if (!this.options.leadsFirstPartition()) this.invalidate();
     else if (this.options.runtime.now() >= this.#freshUntilMs) await this.#read();
   }
 
-  /** Undefined on the other brokers. */
+  /** The status of the backups, or undefined unless this broker leads partition 1. */
   get status(): BackupStatus | undefined {
     const { schedule, leadsFirstPartition } = this.options;
     if (!leadsFirstPartition()) return undefined;
@@ -95,7 +95,8 @@ export class BackupScheduler {
   }
 
   #dueMs(schedule: Schedule): number {
-    // A store that has not responded yet may have last night's backup, so only the times since the start are known to be missed.
+    // A store that has not responded yet may hold a recent backup, so only the scheduled times since the broker's start count as
+    // missed.
     if (this.#backups === undefined) return firstTime(schedule, this.#startedMs);
     return dueTime(schedule, this.#backups, this.options.sinceMs);
   }
@@ -112,7 +113,7 @@ export class BackupScheduler {
     await this.refresh();
     if (!this.#mayAct) return;
     this.#logEnd();
-    // First, because a store that is full takes no backup.
+    // The cleanup runs first, because a full store cannot take a new backup.
     if (runtime.now() >= this.#cleanupMs) await this.#cleanUp();
     if (runtime.now() >= this.#attemptMs) await this.#attempt();
   }
@@ -134,7 +135,7 @@ export class BackupScheduler {
     const { take, runtime, logger } = this.options;
     await this.#read();
     if (!this.#mayAct || runtime.now() < this.#attemptMs) return;
-    // As `grevy backup create` does, unless an operator has chosen higher ids.
+    // The ID is the current time, as with `grevy backup create`, unless an operator has already used a higher ID.
     const backupId = Math.max(runtime.now(), (this.#backups?.[0]?.backupId ?? 0) + 1);
     try {
       if (!this.#isStoreUp) throw new Error('The store cannot be read.');
@@ -193,7 +194,7 @@ export class BackupScheduler {
 
   async #readStore(): Promise<void> {
     const { list, runtime, logger } = this.options;
-    // Set before, so that a change in the meantime invalidates what is being read.
+    // This is set before the read, so that a change during the read still invalidates its result.
     this.#freshUntilMs = runtime.now() + BACKUP_LIST_MAX_AGE_MS;
     try {
       this.#backups = await list();
@@ -207,7 +208,7 @@ export class BackupScheduler {
   }
 }
 
-/** The failed ones that are newer than the newest complete one. */
+/** Returns the failed backups that are newer than the newest complete backup. */
 function failuresOf(backups: readonly StoredBackup[]): readonly StoredBackup[] {
   const complete = backups.findIndex(({ state }) => state === 'COMPLETED');
   return backups.slice(0, complete === -1 ? undefined : complete).filter(({ isRunning }) => !isRunning);

@@ -8,10 +8,13 @@ import { fileBytes } from '../file-bytes.js';
 import { readModelDirectory } from '../read-model/start-read-model.js';
 
 export class BackupSpace {
-  /** Each backup finds this out anew, because the store may be mounted after the start. */
+  /**
+   * Whether the store is on the data directory's disk. Each backup checks this again, because the store may be mounted after the
+   * start.
+   */
   #isStoreOnThisDisk = false;
 
-  /** @param storeDirectory undefined for a store that is no directory */
+  /** @param storeDirectory the directory of the backup store, or undefined if the store is not a directory */
   constructor(
     private readonly dataDirectory: string,
     private readonly storeDirectory: string | undefined,
@@ -22,7 +25,10 @@ export class BackupSpace {
     return fileBytes(join(partitionRoot(this.dataDirectory, partitionId), 'state', DATA_FILE));
   }
 
-  /** The store's directory must exist by now. @throws {InsufficientSpaceError} */
+  /**
+   * Checks that the disk has space for a backup of these partitions. The store's directory must already exist.
+   * @throws {InsufficientSpaceError}
+   */
   async requireForBackup(partitionIds: readonly number[]): Promise<void> {
     const { dataDirectory, storeDirectory } = this;
     this.#isStoreOnThisDisk = await isOnSameDisk(dataDirectory, storeDirectory);
@@ -34,13 +40,20 @@ export class BackupSpace {
     await this.requireInStore(2 * stateBytes + historyBytes);
   }
 
-  /** For each slice, because the sizes of the log and the documents are not known in advance. @throws {InsufficientSpaceError} */
+  /**
+   * Checks the space for one slice. It is called for each slice, because the sizes of the log and the documents are not known in
+   * advance.
+   * @throws {InsufficientSpaceError}
+   */
   async requireInStore(bytes: number): Promise<void> {
     if (this.#isStoreOnThisDisk)
       await this.#require(bytes, 'a backup whose store is on the disk of the data');
   }
 
-  /** A broker that has stopped already may go down to its lower threshold, so that it can be backed up before history is removed. */
+  /**
+   * Checks the space for a copy of the state. A broker that has already paused for lack of space may use its lower threshold, so
+   * that it can be backed up before history is deleted.
+   */
   async #requireForState(bytes: number): Promise<void> {
     const purpose = 'a temporary copy of the state';
     await this.#require(bytes, purpose).catch((error: unknown) => {
@@ -59,7 +72,7 @@ export class BackupSpace {
   }
 }
 
-/** False if the other directory is undefined or missing. */
+/** Returns whether both directories are on the same disk, and false if `other` is undefined or missing. */
 export async function isOnSameDisk(directory: string, other: string | undefined): Promise<boolean> {
   const status = other === undefined ? undefined : await stat(other).catch(() => undefined);
   return status?.dev === (await stat(directory)).dev;

@@ -1,4 +1,4 @@
-/** Backups as a gateway without a broker has them: the brokers have the store. */
+/** The backup operations of a standalone gateway, which forwards them to the brokers because only they have the store. */
 import type { BrokerRequests } from '@grevy/cluster';
 import { BackupRefusal, type BackupInfo, type Backups } from '@grevy/management';
 import { callBroker } from '../cluster/call-broker.js';

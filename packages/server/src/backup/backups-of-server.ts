@@ -18,7 +18,7 @@ import { scheduleStart } from './schedule-start.js';
 import { storedBackups } from './stored-backups.js';
 
 export interface ServerBackups extends Backups {
-  /** The part of this broker. */
+  /** Carries out this broker's part of a backup step. */
   carryOut(step: BackupStep, backupId: number): Promise<readonly number[]>;
   readonly scheduler: BackupScheduler;
 }
@@ -54,7 +54,8 @@ export async function serverBackups(options: ServerBackupOptions): Promise<Serve
     get partitionsCount() {
       return partitionsCount();
     },
-    // Not `backup`: people choose that name for the store itself, whose directories are also named by partition.
+    // The directory is not called `backup`, because people choose that name for the store, whose subdirectories are also named by
+    // partition.
     directory: join(dataDirectory, 'checkpoint-copies.tmp'),
     space: new BackupSpace(
       dataDirectory,
@@ -95,7 +96,8 @@ export async function serverBackups(options: ServerBackupOptions): Promise<Serve
       return backups.schedule(backupId);
     },
     async remove({ manifests }) {
-      // What an interrupted deletion leaves must still be known as scheduled.
+      // The manifests marked as scheduled are removed last, so that the rest of an interrupted deletion is still known as
+      // scheduled.
       const ordered = [...manifests].sort(
         (one, other) => Number(one.isScheduled ?? 0) - Number(other.isScheduled ?? 0),
       );

@@ -47,16 +47,16 @@ type Partition = Broker['partitions'][number];
 export interface BrokerBackupOptions {
   readonly store: BackupStore;
   readonly broker: Pick<Broker, 'partitions' | 'configuration'>;
-  /** Undefined when the server keeps none. */
+  /** The read model, or undefined if the server has none. */
   readonly readModel: Pick<ServerReadModel, 'isOneFile' | 'openImage' | 'progress'> | undefined;
   /** The built-in storage of documents. */
   readonly documents: ObjectStorage;
-  /** A damaged replica lists only the documents that it still has. */
+  /** Returns whether this replica of the documents is damaged, in which case it lists only the documents that it still has. */
   readonly areDocumentsDamaged?: (() => boolean) | undefined;
   readonly brokerId: number;
   readonly brokerVersion: string;
   readonly partitionsCount: number;
-  /** For the copies of checkpoints. Its contents are deleted. */
+  /** The directory for temporary copies of checkpoints. Its contents are deleted. */
   readonly directory: string;
   readonly space: BackupSpace;
   readonly transfers: Transfers;
@@ -67,7 +67,7 @@ interface PartitionBackup {
   readonly partition: Partition;
   manifest: Manifest;
   image?: ReadModelImage;
-  /** The total grows with the log and the documents, whose sizes are not known in advance. */
+  /** The progress of the upload. The total grows with the log and the documents, whose sizes are not known in advance. */
   readonly uploaded: { doneBytes: number; totalBytes: number };
   report?: ReportProgress;
   /** The progress of the read model when its image was opened. */
@@ -75,7 +75,7 @@ interface PartitionBackup {
 }
 
 export class BrokerBackup {
-  /** The backup that the schedule has started last on this broker. */
+  /** The ID of the last backup that the schedule has started on this broker. */
   scheduledId: number | undefined;
   #parts: readonly PartitionBackup[] = [];
   #backupId: number | undefined;
@@ -91,7 +91,7 @@ export class BrokerBackup {
 
   constructor(private readonly options: BrokerBackupOptions) {}
 
-  /** Marks the backups as failed that ended because the broker was stopped or the store was down. */
+  /** Marks as failed the backups that were interrupted because the broker was stopped or the store was down. */
   async failInterrupted(): Promise<void> {
     if (!this.#mayHaveInterrupted || this.#backupId !== undefined) return;
     this.#failingInterrupted ??= this.#failAllInProgress()
@@ -126,7 +126,8 @@ export class BrokerBackup {
       case 'plan':
         break;
       case 'begin':
-        // The coordinator repeats only the next step, so that step waits for the copies and reports their failure.
+        // The copies run in the background. The coordinator repeats only `copy-read-model`, so that step waits for them and
+        // reports their failure.
         (this.#copyingStates ??= this.#copyStates()).catch(() => undefined);
         break;
       case 'copy-read-model':
@@ -160,7 +161,7 @@ export class BrokerBackup {
     const { routing } = current;
     const ofScaled = routing.messagePartitionCount < partitionsCount ? { routing } : {};
     this.#backupId = backupId;
-    // The search for interrupted backups would take the new backup for an interrupted one.
+    // Wait for `failInterrupted`, which would otherwise mistake the new backup for an interrupted one.
     await this.#failingInterrupted;
     const createdAt = nowText();
     const origin = backupId === this.scheduledId ? ({ isScheduled: true } as const) : {};
@@ -178,7 +179,10 @@ export class BrokerBackup {
     await this.#each((part) => this.#note(part, {}));
   }
 
-  /** The state of the first partition would count on partitions that the backup does not have, or not whole. */
+  /**
+   * Fails the backup if partitions were added meanwhile, because the first partition's state would refer to partitions that the
+   * backup lacks.
+   */
   async #failIfScaled(): Promise<void> {
     const { current } = this.options.broker.configuration;
     const isUnchanged = this.#parts.every(
@@ -292,7 +296,7 @@ export class BrokerBackup {
       }
     };
     await this.#upload(part, 'log', addedToTotal(part, encodeLog(batches())));
-    // Without records, the checkpoint has everything.
+    // If the log has no records, the checkpoint contains the whole state.
     firstPosition ??= lastPosition + 1;
     requireEndOfLog(manifest, lastPosition);
     await verifyCheckpoint({ ...manifest, snapshotFiles, firstPosition }, directory);
@@ -331,12 +335,12 @@ export class BrokerBackup {
     }
   }
 
-  /** The manifests carry the progress, so that any broker can report that of the whole cluster. */
+  /** Writes the upload progress into the manifests, so that any broker can report the progress of the whole cluster. */
   async #storeProgress(): Promise<void> {
     await this.#each(async (part) => {
       const { state, progress } = part.manifest;
       if (state !== 'IN_PROGRESS' || progress?.doneBytes === part.uploaded.doneBytes) return;
-      // A store that stays unreachable fails the upload itself.
+      // A failure is ignored here, because the upload itself fails if the store stays unreachable.
       await this.#note(part, { progress: { ...part.uploaded } }).catch(() => undefined);
     });
     this.#nextProgressMs = SYSTEM_RUNTIME.monotonicMs() + BACKUP_PROGRESS_PERIOD_MS;
@@ -353,7 +357,7 @@ export class BrokerBackup {
   }
 
   async #cancel(): Promise<void> {
-    // A copy that went on would bring back a backup that is being deleted.
+    // Running copies must stop, or they would recreate a backup that is being deleted.
     this.#isCancelled = true;
     if (this.#copying !== undefined) {
       await this.#each(async ({ image }) => image?.close());
@@ -379,7 +383,7 @@ export class BrokerBackup {
     this.#isCancelled = false;
   }
 
-  /** Keeps the first cause. */
+  /** Marks a partition's backup as failed. If it has failed already, the first reason is kept. */
   async #fail(part: PartitionBackup, failureReason: string): Promise<void> {
     if (part.manifest.state !== 'IN_PROGRESS') return;
     await this.#note(part, { state: 'FAILED', failureReason }).catch(() => {
@@ -433,7 +437,10 @@ async function* inSlices(stream: AsyncIterable<Uint8Array>): AsyncGenerator<Uint
   }
 }
 
-/** A read model that cannot be written also lacks what the log has dropped since. */
+/**
+ * Returns the history that the backup lacks. If the read model is stuck, that includes the records that the log has compacted
+ * since.
+ */
 function missingInBackup(progress: Progress, firstPosition: number) {
   const { position: fromPosition, recordTimeMs: fromMs, gaps = [] } = progress;
   if (firstPosition <= fromPosition + 1) return missingHistoryOf([progress]);

@@ -1,6 +1,6 @@
 /**
- * Backups of all partitions, consistent with each other: all stand still for a moment, and what none had done by then is in
- * none of them. What was on its way between partitions is sent again, as after any restart.
+ * Takes backups of all partitions that are consistent with each other. All partitions pause briefly, and the backup contains only
+ * what they had done by then. Commands in transit between partitions are sent again after a restore, as after any restart.
  */
 import type { BackupStore, BrokerLogger } from '@grevy/broker';
 import { BackupRefusal, type BackupInfo, type Backups } from '@grevy/management';
@@ -11,11 +11,14 @@ import { backupInfos, type Manifest, readManifests, removePartitionBackup } from
 export interface BackedUpBrokers {
   readonly partitionsCount: number;
   readonly isAddingPartitions: boolean;
-  /** Who leads which partition, in which epoch; another text as soon as that changes. */
+  /** Returns a text that identifies the leader and epoch of each partition, and so changes with any change of leadership. */
   leaders(): string;
-  /** Has each leader carry out a step. @returns the partitions that have taken part */
+  /**
+   * Makes each leader carry out a step.
+   * @returns the partitions that have taken part
+   */
   carryOut(step: BackupStep, backupId: number): Promise<readonly number[]>;
-  /** Has this broker record the failures that it could not record while the store was down. */
+  /** Makes this broker record the failures that it could not record while the store was down. */
   failInterrupted?(): Promise<void>;
 }
 

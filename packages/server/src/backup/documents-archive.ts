@@ -23,8 +23,8 @@ export const DOCUMENTS_ARCHIVE = 'documents';
 const END = 'end';
 
 /**
- * A document that is deleted while it is copied is left out.
- * @param keys of the entries
+ * Yields the archive of the documents, and omits any that is deleted while it is copied.
+ * @param keys the keys of the documents' entries
  * @throws Error if a document is damaged, or is listed and cannot be read
  */
 export async function* archiveOf(

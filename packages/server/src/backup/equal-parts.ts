@@ -5,7 +5,9 @@ export interface Part {
   readonly isLast: boolean;
 }
 
-/** All parts but the last have exactly this size, as Cloudflare R2 demands. Only an empty stream has an empty part. */
+/**
+ * Yields parts of exactly this size, except for the last, as Cloudflare R2 demands. Only an empty stream yields an empty part.
+ */
 export async function* equalParts(
   stream: AsyncIterable<Uint8Array>,
   partBytes: number,

@@ -5,21 +5,21 @@ import { type AppendRequest, LogError, type LogCursor, logStartAt, type Partitio
 import { COMPATIBLE_VERSION } from '../compatible-version.js';
 
 export interface PartitionSource {
-  /** The broker that it is from. */
+  /** The ID of the broker from which the data comes. */
   readonly brokerId: number;
   readonly firstPosition: number;
   readonly lastPosition: number;
-  /** The file of a checkpoint that the records go back to. It is read only if they do not begin at position 1. */
+  /** Reads the file of the checkpoint that precedes the records. It is needed only if the records do not begin at position 1. */
   checkpoint(): AsyncIterable<Uint8Array>;
-  /** As `encodeLog` gives them. */
+  /** Reads the records in the format of `encodeLog`. */
   records(): AsyncIterable<Uint8Array>;
 }
 
 const LEAD_TIMEOUT_MS = 10_000;
 
 /**
- * Brokers without data follow the log from its first record, or begin with the snapshot where that record is gone. The log is
- * empty, or has what an interrupted import of the same source has left.
+ * Imports a partition into its streams. If the records do not begin at position 1, it first writes a snapshot, from which brokers
+ * without data start. The log must be empty, or hold an interrupted import of the same source.
  */
 export async function importIntoStreams(
   cluster: Pick<Cluster, 'snapshots'>,
@@ -36,7 +36,7 @@ export async function importIntoStreams(
   await importRecords(log, source, start);
 }
 
-/** @param start the end of the log, up to which the source's records are left out */
+/** @param start the current end of the log; the source's records up to there are skipped */
 export async function importRecords(
   log: PartitionLog,
   source: PartitionSource,
@@ -48,7 +48,7 @@ export async function importRecords(
       if (batch.firstPosition > start.position) yield batch;
   }
   const appended = await appendBatches(log, start, source.brokerId, missingBatches());
-  // Without records, the checkpoint has everything.
+  // If the source has no records, the checkpoint contains the whole state.
   const position = Math.max(appended, start.position);
   if (position < source.lastPosition) {
     throw new Error(
@@ -57,7 +57,10 @@ export async function importRecords(
   }
 }
 
-/** Leads the log for as long as the batches take. @returns the position of their last record */
+/**
+ * Becomes the leader of the log, and appends the batches.
+ * @returns the position of their last record
+ */
 async function appendBatches(
   log: PartitionLog,
   end: LogCursor,
@@ -77,7 +80,7 @@ async function appendBatches(
   return appended;
 }
 
-/** Appends the skip, or what the log still lacks of it. */
+/** Appends the records of a skip, or the ones that the log still lacks. */
 export async function appendSkip(log: PartitionLog, nodeId: number, skip: Skip): Promise<void> {
   const end = await log.find(Number.MAX_SAFE_INTEGER);
   await appendBatches(log, end, nodeId, batchesOfSkip({ ...skip, position: end.position }));

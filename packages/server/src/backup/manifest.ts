@@ -1,4 +1,7 @@
-/** What a backup says of one partition, and what all of them say together (spec 15 §13.3). */
+/**
+ * Defines the manifest, which describes one partition of a backup, and derives a backup's status from its manifests (spec 15
+ * §13.3).
+ */
 import type { BackupStore, BrokerLogger } from '@grevy/broker';
 import type { BackupInfo, BackupState, PartitionBackupInfo } from '@grevy/management';
 import type { Routing } from '@grevy/protocol';
@@ -12,24 +15,30 @@ import { DOCUMENTS_ARCHIVE } from './documents-archive.js';
 export interface Manifest extends PartitionBackupInfo {
   readonly backupId: number;
   readonly partitionsCount: number;
-  /** Only if partitions were added after the first start. */
+  /** The routing of the cluster. It is set only if partitions were added after the first start. */
   readonly routing?: Routing | undefined;
   readonly brokerId: number;
   /** First position of the log in the backup. */
   readonly firstPosition?: number;
-  /** Files of the checkpoint in it; none where the log goes back to its beginning. */
+  /** The files of the checkpoint in the backup. There are none if the log goes back to its beginning. */
   readonly snapshotFiles: readonly string[];
-  /** What the read model in it has. A single broker stores one for all partitions, with the first. */
+  /**
+   * Which partitions the read model in this backup covers. A single broker stores one for all partitions, with the first
+   * partition.
+   */
   readonly readModel?: 'this-partition' | 'all-partitions';
-  /** What the backup lacks of this partition's history. Older releases and servers without a read model do not say it. */
+  /**
+   * The periods of this partition's history that the backup lacks. Older releases and servers without a read model omit the
+   * field.
+   */
   readonly missingHistory?: readonly MissingHistory[];
-  /** The documents of the built-in store are kept with the first partition, if there are any. */
+  /** Whether this partition's backup has the documents of the built-in store. Only the first partition's can. */
   readonly hasDocuments?: true;
   /** The SHA-256 of each object, by its name within the partition's backup. Releases before 1.1 store none. */
   readonly checksums?: Readonly<Record<string, string>>;
   /** The bytes that have been uploaded. Releases before 1.4 store none. */
   readonly progress?: BackupInfo['progress'];
-  /** The schedule has taken the backup. Only the manifests of the broker that has started it say so. */
+  /** Whether the schedule has taken the backup. Only the manifests of the broker that has started it have this flag. */
   readonly isScheduled?: true;
   /** This is a placeholder for a manifest that cannot be read, of which only the name is known. */
   readonly isUnreadable?: true;
@@ -38,10 +47,10 @@ export interface Manifest extends PartitionBackupInfo {
 const MANIFEST = 'manifest.json';
 const MANIFEST_NAME = /^\d+\/\d+\/\d+\/manifest\.json$/;
 
-/** Every name begins with a partition id, so whatever else shares the store is not even listed. */
+/** Only these prefixes are listed. Every name begins with a partition ID, so most unrelated objects in the store are skipped. */
 const FIRST_DIGITS = ['1', '2', '3', '4', '5', '6', '7', '8', '9'];
 
-/** Objects of a backup are below the partition, the id and the broker that made it. */
+/** Returns the name of an object in a backup. It begins with the IDs of the partition, the backup and the broker. */
 export function nameOf(
   { partitionId, backupId, brokerId }: Pick<Manifest, 'partitionId' | 'backupId' | 'brokerId'>,
   object: string,
@@ -55,8 +64,8 @@ export async function writeManifest(store: BackupStore, manifest: Manifest): Pro
 }
 
 /**
- * Those of all backups. Files of others that have the name of a manifest are ignored. One that cannot be read counts as
- * failed, if its name fits a server with so many partitions, so that it can be seen and deleted and blocks no other backup.
+ * Reads the manifests of all backups, and ignores foreign files that only have a manifest's name. An unreadable manifest counts
+ * as failed if its partition exists, so that it can be seen and deleted, and blocks no other backup.
  */
 export async function readManifests(
   store: BackupStore,
@@ -85,13 +94,13 @@ export async function removePartitionBackup(
   if (manifest.state !== 'COMPLETED') await abortWrites(store, manifest, logger);
   if (manifest.isUnreadable !== true) {
     const failureReason = 'an interrupted deletion. Delete the backup again';
-    // A store that is full must still let backups be deleted.
+    // A failed write is ignored, because it must be possible to delete backups from a full store.
     await writeManifest(store, { ...manifest, state: 'FAILED', failureReason }).catch(() => undefined);
   }
   for (const name of [...contentsOf(manifest), nameOf(manifest, MANIFEST)]) await store.remove(name);
 }
 
-/** Frees the space of uploads that were never finished. It only warns if it fails, since that needs permissions of its own. */
+/** Frees the space of unfinished uploads. A failure is only a warning, because this needs additional permissions on the store. */
 export async function abortWrites(
   store: BackupStore,
   manifest: Manifest,
@@ -107,9 +116,9 @@ export async function abortWrites(
   }
 }
 
-/** The names of all objects that may belong to it. */
+/** Returns the names of all objects that may belong to the manifest's backup. */
 function contentsOf(manifest: Manifest): readonly string[] {
-  // A manifest lists the files of its checkpoint only once they are all stored.
+  // The data file is always included, because a manifest lists the files of its checkpoint only once they are all stored.
   const snapshot = [...new Set([DATA_FILE, ...manifest.snapshotFiles])].map((file) => `snapshot/${file}`);
   return [...snapshot, 'log', READ_MODEL_FILE, DOCUMENTS_ARCHIVE].map((object) => nameOf(manifest, object));
 }
@@ -131,7 +140,7 @@ function placeholderFor(name: string, partitionsCount: number, error: unknown): 
     error instanceof Error && 'code' in error && ['ENOENT', 'NoSuchKey'].includes(String(error.code));
   if (isDeleted || partitionId > partitionsCount || nameOf(ids, MANIFEST) !== name) return undefined;
   const failureReason = `its manifest ${name}, which cannot be read: ${messageOf(error)}`;
-  // The backup may have fewer partitions than the server has today.
+  // The partition count is the smallest possible one, because the backup may have fewer partitions than the server has today.
   return {
     ...ids,
     partitionsCount: partitionId,
@@ -152,7 +161,8 @@ function isManifest(content: unknown): content is Manifest {
     typeof state === 'string' &&
     (missingHistory === undefined || Array.isArray(missingHistory)) &&
     Array.isArray(snapshotFiles) &&
-    // A path could lead out of the backup, and out of the data directory at a restore.
+    // Only plain file names are valid, because a path could lead out of the backup, or out of the data directory during a
+    // restore.
     snapshotFiles.every((file) => typeof file === 'string' && /^\w[\w.-]*$/.test(file))
   );
 }
@@ -168,7 +178,7 @@ function isRoutingOver(partitionsCount: number, routing: unknown): boolean {
   );
 }
 
-/** The newest backup first. */
+/** Returns the status of each backup, the newest first. */
 export function backupInfos(manifests: readonly Manifest[]): readonly BackupInfo[] {
   const ids = [...new Set(manifests.map(({ backupId }) => backupId))].sort((one, other) => other - one);
   return ids.map((backupId) =>
@@ -218,7 +228,10 @@ function infoOf(backupId: number, manifests: readonly Manifest[]): BackupInfo {
   };
 }
 
-/** Empty until a running partition has stored its progress, because the completed ones alone would show 100 %. */
+/**
+ * Returns the progress of a backup. It is empty until a running partition has stored some, because the completed partitions alone
+ * would show 100 %.
+ */
 function progressOf(manifests: readonly Manifest[]): Pick<BackupInfo, 'progress'> {
   if (!manifests.some(({ state, progress }) => state === 'IN_PROGRESS' && progress !== undefined)) return {};
   const sumOf = (field: 'doneBytes' | 'totalBytes') =>
@@ -226,7 +239,10 @@ function progressOf(manifests: readonly Manifest[]): Pick<BackupInfo, 'progress'
   return { progress: { doneBytes: sumOf('doneBytes'), totalBytes: sumOf('totalBytes') } };
 }
 
-/** After a failure another broker may have made it whole. */
+/**
+ * Returns a partition's best manifest. There may be several, because another broker may have completed the backup after a
+ * failure.
+ */
 export function manifestOf(manifests: readonly Manifest[], partitionId: number): Manifest | undefined {
   const found = manifests.filter((each) => each.partitionId === partitionId);
   return (

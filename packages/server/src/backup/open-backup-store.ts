@@ -6,13 +6,13 @@ import type { Schedule } from './backup-schedule.js';
 import { S3BackupStore, type S3Settings } from './s3-backup-store.js';
 
 export interface BackupTiming {
-  /** When backups are taken; without it, only on request. */
+  /** The schedule on which backups are taken. Without it, they are taken only on request. */
   readonly schedule?: Schedule;
-  /** When backups are deleted; without it, only on request. */
+  /** The rule by which backups are deleted. Without it, they are deleted only on request. */
   readonly retention?: BackupRetention;
 }
 
-/** The brokers of a cluster have the same one. */
+/** The backup store and its timing. All brokers of a cluster use the same store. */
 export type BackupSettings = BackupTiming & ({ readonly directory: string } | { readonly s3: S3Settings });
 
 export function openBackupStore(settings: BackupSettings): BackupStore {

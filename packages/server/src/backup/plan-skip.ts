@@ -12,15 +12,18 @@ import { type BackupSettings, openBackupStore } from './open-backup-store.js';
 
 export interface SkipOptions {
   readonly backups: BackupSettings | undefined;
-  /** Of `grevy.data.keysAbove`, which may have been set after the last record that is left. */
+  /** The key counter from `grevy.data.keysAbove`, which may have been set after the last surviving record was written. */
   readonly lowestKeyCounter?: number | undefined;
-  /** A copy only reads the store, which belongs to the original. */
+  /** Whether the server is a restored copy, which only reads the store because that belongs to the original. */
   readonly isCopy?: boolean | undefined;
-  /** Is told what is being done. */
+  /** Receives progress messages. */
   readonly report: (text: string) => void;
 }
 
-/** A store that is read-only or down does not prevent a recovery. @throws as `floorOfSkip` */
+/**
+ * Plans the skip of a partition. A store that is read-only or down does not prevent the recovery.
+ * @throws the errors of `floorOfSkip`
+ */
 export async function planSkip(
   end: PartitionEnd,
   { backups, lowestKeyCounter = 0, isCopy = false, report }: SkipOptions,

@@ -1,4 +1,7 @@
-/** One broker's part in restoring a backup into the streams of a new cluster. A repeated command continues where they end. */
+/**
+ * One broker's part in restoring a backup into the streams of a new cluster. A repeated command continues at the end of the
+ * streams.
+ */
 import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -23,7 +26,7 @@ import { progressOf, type RestoreProgress, writeProgress } from './restore-progr
 import { historyOfAllPartitions, restoreReadModel } from './restore-read-model.js';
 import { verifyPartition } from './verify-partition.js';
 
-/** Holds the checkpoints on their way into the streams. */
+/** The temporary directory for the checkpoints before they are written to the streams. */
 export const SCRATCH = 'restore.tmp';
 
 const STEPS = { checked: 1, copied: 2, done: 3 } as const;
@@ -34,7 +37,10 @@ interface RestoreNote extends Pick<Manifest, 'backupId' | 'createdAt'> {
   readonly skip: Skip;
 }
 
-/** The streams may have a part of the backup, so the data directory has to stay as it is. */
+/**
+ * Signals that a restore was interrupted when the streams may already hold part of the backup, so the data directory must be
+ * kept.
+ */
 export class InterruptedRestore extends Error {}
 
 export async function restoreCluster(
@@ -54,10 +60,10 @@ export async function restoreCluster(
   const ends = new Map<Manifest, PartitionEnd>();
   for (const manifest of imported) {
     ends.set(manifest, await verifyPartition(meter, manifest, scratchOf(options, manifest)));
-    // Streams keep the first version of an object, so a damaged one must not get there.
+    // Verify the documents first without storing them, because streams keep the first version of an object even if it is damaged.
     await copyDocuments(meter, manifest, { create: () => Promise.resolve(true) }, () => undefined);
   }
-  // This directory shows that the data is still there, also with an external NATS.
+  // The directory `nats` is created even with an external NATS, because its presence shows that the data is still there.
   await createDirectory(join(dataDirectory, 'nats'));
   const { despiteElections } = await import('@grevy/cluster');
   await withRestoringBrokers(progress, settings, options, async (cluster, barrier) => {
@@ -86,7 +92,8 @@ export async function restoreCluster(
 }
 
 /**
- * This broker has replicas of the backup's partitions in `own`, and writes the streams of those in `imported`.
+ * Measures the restore and checks the disk space. `own` lists the partitions of which this broker has replicas, and `imported`
+ * those whose streams it writes.
  * @throws {InsufficientSpaceError}
  */
 async function measure(
@@ -148,7 +155,10 @@ async function restoreStreams(
   await copyDocuments(meter, manifest, cluster.documents, options.report);
 }
 
-/** Undefined when the streams are empty. @throws when they have anything but a part of this backup */
+/**
+ * Returns the restore's metadata from the streams, or undefined if they are empty.
+ * @throws if they hold anything but a part of this backup
+ */
 async function noteOf(
   cluster: Cluster,
   { partitionId, backupId, createdAt }: Manifest,
@@ -166,7 +176,10 @@ async function noteOf(
   );
 }
 
-/** Only brokers with the same command can connect. Those that disagree about `--copy` wait for each other, and restore nothing. */
+/**
+ * Connects to the other brokers that run the same restore command. Brokers that disagree about `--copy` wait for each other, and
+ * restore nothing.
+ */
 async function withRestoringBrokers(
   { backupId, isCopy }: Omit<RestoreProgress, 'phase'>,
   settings: ConfiguredCluster['settings'],

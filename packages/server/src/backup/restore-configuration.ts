@@ -1,6 +1,6 @@
 /**
- * Stores what a new installation's configuration takes over: the mark of its restore (ADR 76), and the routing of partitions that
- * were added after the first start, so that messages keep theirs (ADR 165).
+ * Stores the configuration that a restored installation inherits: the mark of its restore (ADR 76), and the routing of partitions
+ * that were added after the first start, so that messages keep their partitions (ADR 165).
  */
 import { ConfigurationFile } from '@grevy/broker';
 import type { Routing } from '@grevy/protocol';
@@ -28,7 +28,10 @@ export async function restoreConfigurationOfBroker(
   await storeCarried(file, carried);
 }
 
-/** Every broker calls it. One of them writes, and all have the result in their data directory afterwards. */
+/**
+ * Stores the inherited configuration in a cluster. Every broker calls this, one of them writes, and all have the result in their
+ * data directory afterwards.
+ */
 export async function restoreConfigurationOfCluster(
   store: ConfigurationStore,
   carried: CarriedConfiguration,
@@ -50,7 +53,7 @@ export async function restoreConfigurationOfCluster(
 async function storeCarried(store: ConfigurationStore, carried: CarriedConfiguration): Promise<boolean> {
   const current = await store.read();
   const { routing = current.routing, restore = current.restore } = carried;
-  // Each broker proposes an ID of its own, and the first one counts.
+  // The restore ID is not compared, because each broker proposes its own and the first stored one wins.
   const isStored =
     current.routing.messagePartitionCount === routing.messagePartitionCount &&
     current.restore?.isCopy === restore?.isCopy;

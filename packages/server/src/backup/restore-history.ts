@@ -45,18 +45,18 @@ import { historyOfAllPartitions, writeReadModel } from './restore-read-model.js'
 import { hasCompleteHistory, hasHistory, storedBackups } from './stored-backups.js';
 
 export interface HistoryRestoreOptions {
-  /** By default the newest backup whose history is complete, or else the newest one that has any. */
+  /** The backup to use. The default is the newest backup with a complete history, or else the newest that has any history. */
   readonly backupId: number | undefined;
   readonly backups: BackupSettings;
   readonly readModel: ReadModelSettings;
   readonly dataDirectory: string;
-  /** That of the settings. */
+  /** The partition count in the settings. */
   readonly partitionCount: number;
   /** Whether the broker is one of several, whose logs are shared. */
   readonly isReplica: boolean;
-  /** Begins anew for each read model of the backup. */
+  /** Receives the progress, which starts again for each read model in the backup. */
   readonly onProgress?: ReportProgress | undefined;
-  /** Takes a line for the operator. */
+  /** Receives messages for the operator. */
   readonly report: (text: string) => void;
 }
 
@@ -69,7 +69,7 @@ export interface RestoredHistory extends MergeResult {
 
 interface Restore extends HistoryRestoreOptions {
   readonly store: BackupStore;
-  /** One for each partition of the backup. */
+  /** One manifest for each partition of the backup. */
   readonly manifests: readonly Manifest[];
   readonly context: ReadModelContext;
 }
@@ -137,7 +137,7 @@ async function chooseBackup(store: BackupStore, options: HistoryRestoreOptions, 
   return { backupId, manifests: partitionIds.flatMap((id) => manifestOf(backup.manifests, id) ?? []) };
 }
 
-/** @param fileId as for `readModelDirectory` */
+/** @param fileId the ID of the file's partition, or undefined for the file that has all partitions */
 async function restoreFile(restore: Restore, partitions: LocalPartitions, fileId: number | undefined) {
   const { context, dataDirectory, isReplica, manifests } = restore;
   if (isReplica && !existsSync(join(readModelDirectory(dataDirectory, fileId), READ_MODEL_FILE))) {
@@ -214,7 +214,7 @@ async function* recordsOf(meter: RestoreMeter, manifest: Manifest) {
   for await (const { payload } of decodeLog(readObject(meter, manifest, 'log'))) yield decodeRecords(payload);
 }
 
-/** The log of a replica cannot be read while its broker is stopped. */
+/** Reads the history deletions from the checkpoints alone, because a replica's log cannot be read while its broker is stopped. */
 async function deletionsInCheckpoints(partitions: LocalPartitions): Promise<readonly HistoryDeletionValue[]> {
   const deletions: (readonly HistoryDeletionValue[])[] = [];
   for (const [partitionId, { state }] of partitions) {

@@ -6,7 +6,7 @@ import { type Manifest, nameOf } from './manifest.js';
 
 export type ObjectBytes = Readonly<Record<'state' | 'log' | 'history' | 'documents', number>>;
 
-/** The sums over some partitions of a backup. */
+/** Returns the total sizes of the objects of the given partitions of a backup. */
 export async function objectBytes(store: BackupStore, manifests: readonly Manifest[]): Promise<ObjectBytes> {
   const sums = { state: 0, log: 0, history: 0, documents: 0 };
   for (const manifest of manifests) {
@@ -29,7 +29,7 @@ export class RestoreMeter implements Pick<BackupStore, 'read'> {
     private readonly report: ReportProgress | undefined,
   ) {}
 
-  /** For a restore into a directory, which reads each log twice: to replay it, and to import it. */
+  /** Creates the meter for a restore into a directory, which reads each log twice: once to replay it and once to import it. */
   static ofLocalRestore(
     store: BackupStore,
     bytes: ObjectBytes,

@@ -1,4 +1,4 @@
-/** What the parts of a restore share. */
+/** The options that all parts of a restore share. */
 import type { ReportProgress } from '@grevy/broker';
 import type { StoppableCommand } from '../cluster/with-all-brokers.js';
 import type { ConfiguredCluster } from '../configuration/cluster-options.js';
@@ -9,9 +9,9 @@ export interface RestoreOptions extends SkipOptions, StoppableCommand {
   readonly backupId: number;
   readonly backups: BackupSettings;
   readonly dataDirectory: string;
-  /** That of the settings. A backup with added partitions brings its own. */
+  /** The partition count in the settings. A backup with added partitions overrides it. */
   readonly partitionCount: number;
-  /** Of a single broker. */
+  /** The cluster ID, if the backup is restored for a single broker. */
   readonly clusterId?: string | undefined;
   readonly cluster: ConfiguredCluster | undefined;
   readonly onProgress?: ReportProgress | undefined;

@@ -9,7 +9,7 @@ export const PROGRESS_FILE = 'restore.json';
 export interface RestoreProgress {
   readonly backupId: number;
   readonly partitionCount: number;
-  /** How the command was given. The mark itself is in the cluster configuration. */
+  /** Whether the command was given with `--copy`. The authoritative mark of a copy is in the cluster configuration. */
   readonly isCopy?: true;
   /**
    * - `copying`: the data is incomplete, and no server starts on it.
@@ -26,7 +26,10 @@ export function progressOf(
   return { backupId, partitionCount, ...(isCopy === true && { isCopy }) };
 }
 
-/** Undefined when no restore has begun. @throws when the file cannot be read */
+/**
+ * Reads the progress of a restore, or returns undefined if none has begun.
+ * @throws if the file cannot be read
+ */
 export async function readProgress(dataDirectory: string): Promise<RestoreProgress | undefined> {
   const file = join(dataDirectory, PROGRESS_FILE);
   if (!existsSync(file)) return undefined;

@@ -13,8 +13,8 @@ import { readObject } from './backup-objects.js';
 import type { Manifest } from './manifest.js';
 
 /**
- * A read model that is already there would show what has happened after the backup.
- * @returns where it is now; undefined if there was none
+ * Moves an existing read model aside, because it would show events from after the backup.
+ * @returns its new path, or undefined if there was none
  */
 export async function moveReadModelAside(dataDirectory: string): Promise<string | undefined> {
   const directory = readModelDirectory(dataDirectory);
@@ -58,7 +58,10 @@ function download(store: Pick<BackupStore, 'read'>, manifest: Manifest, director
   return writeReadModel(readObject(store, manifest, READ_MODEL_FILE), directory);
 }
 
-/** The file gets its name when it is whole. @returns its path */
+/**
+ * Writes a read model's file, and gives it its final name only when it is complete.
+ * @returns the path of the file
+ */
 export async function writeReadModel(bytes: AsyncIterable<Uint8Array>, directory: string): Promise<string> {
   await createDirectory(directory);
   const file = join(directory, READ_MODEL_FILE);

@@ -23,7 +23,7 @@ import { PROGRESS_FILE, progressOf, readProgress, writeProgress } from './restor
 import { moveReadModelAside, restoreReadModel } from './restore-read-model.js';
 import { verifyPartition } from './verify-partition.js';
 
-/** Each attempt writes these anew. */
+/** The files and directories that each attempt of a restore writes from scratch. */
 const RESTORED_FILES = ['partitions', 'read-model', 'cluster-configuration.json', SCRATCH];
 
 /**
@@ -52,7 +52,10 @@ export async function restoreBackup(options: RestoreOptions): Promise<boolean> {
   return true;
 }
 
-/** The stored mark counts, and not how the command was given: the copy may have been released since. */
+/**
+ * Throws if the directory holds a restored copy. It checks the stored mark instead of the original flag, because the copy may
+ * have been released since.
+ */
 async function refuseCopy({ backupId, dataDirectory }: RestoreOptions): Promise<void> {
   const stored =
     (await ConfigurationFile.stored(dataDirectory)) ??
@@ -64,7 +67,10 @@ async function refuseCopy({ backupId, dataDirectory }: RestoreOptions): Promise<
   );
 }
 
-/** @returns whether the directory has what an interrupted restore has left */
+/**
+ * Throws if the directory holds other data.
+ * @returns whether it holds the remains of an interrupted restore
+ */
 async function refuseOtherData({ dataDirectory, backupId }: RestoreOptions): Promise<boolean> {
   const progress = await readProgress(dataDirectory);
   if (progress?.phase === 'copying') {
@@ -117,7 +123,8 @@ async function fillDirectory(
   };
   // Another process may have finished a restore before this one got the lock.
   const isResumed = await refuseOtherData(options);
-  // The ID of the restore ends all sessions, but an older release to which the directory is rolled back ignores that ID.
+  // The session secret is removed too. The restore's ID already ends all sessions, but an older release ignores that ID after a
+  // rollback.
   await rm(secretFileOf(dataDirectory), { force: true });
   const aside = isResumed ? undefined : await moveReadModelAside(dataDirectory);
   const progress = progressOf(options, manifests.length);

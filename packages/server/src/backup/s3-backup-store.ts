@@ -11,11 +11,11 @@ import { xmlTexts } from './s3-xml.js';
 
 export interface S3Settings extends S3Access {
   readonly bucketName: string;
-  /** `https://…` of a server that is not Amazon's. */
+  /** The `https://…` endpoint of an S3-compatible server, or undefined for Amazon S3. */
   readonly endpoint: string | undefined;
-  /** In front of all names. */
+  /** The prefix of all object names. */
   readonly basePath: string | undefined;
-  /** Whether the bucket stands in the path, and not in the name of the host. */
+  /** Whether the bucket name is part of the path instead of the host name. */
   readonly hasPathStyle: boolean;
 }
 
@@ -45,13 +45,13 @@ export class S3BackupStore implements BackupStore {
       }
       if (uploadId !== undefined) await this.#completeUpload(name, uploadId, etags, size);
     } catch (error) {
-      // The caller reports why the upload has failed, which matters more, and calls `abortWrite`.
+      // A failed abort is ignored, because the caller reports the upload's own error and calls `abortWrite`.
       if (uploadId !== undefined) await this.#abortUpload(name, uploadId).catch(() => undefined);
       throw error;
     }
   }
 
-  /** The parts of an unfinished upload take space, and no listing of objects shows them. */
+  /** Aborts the unfinished uploads of an object. Their parts take space, although no listing of objects shows them. */
   async abortWrite(name: string): Promise<void> {
     // MinIO finds uploads only by the whole key.
     const key = this.#keyOf(name);
@@ -73,7 +73,7 @@ export class S3BackupStore implements BackupStore {
     } catch (error) {
       if (!(error instanceof S3StatusError) || error.status !== 412) throw error;
       if (!error.isAfterRetry) return false;
-      // An attempt whose response was lost may have taken the name.
+      // An earlier attempt whose response was lost may have written this object, so compare its content.
       const tooLarge = () => new Error(`${name} is larger than ${MAX_S3_RESPONSE_BYTES} bytes`);
       return (await readAll(this.read(name), MAX_S3_RESPONSE_BYTES, tooLarge)).equals(body);
     }
@@ -123,7 +123,7 @@ export class S3BackupStore implements BackupStore {
     return uploadId;
   }
 
-  /** @returns its ETag */
+  /** Uploads one part of a multipart upload, and returns its ETag. */
   async #uploadPart(name: string, uploadId: string, number: number, body: Uint8Array): Promise<string> {
     if (number > MAX_S3_PARTS) {
       throw new Error(
@@ -162,7 +162,7 @@ export class S3BackupStore implements BackupStore {
         retries: S3_TRANSFER_RETRIES,
       });
     } catch (error) {
-      // An attempt whose response was lost may have completed it.
+      // An earlier attempt whose response was lost may have completed the upload.
       if (!hasS3Code(error, 'NoSuchUpload') || (await this.size(name)) !== size) throw error;
     }
   }
@@ -180,7 +180,7 @@ export class S3BackupStore implements BackupStore {
     return basePath === '' ? name : `${basePath.replace(/\/+$/, '')}/${name}`;
   }
 
-  /** @param name undefined for the bucket itself */
+  /** @param name the name of an object, or undefined for the URL of the bucket itself */
   #urlOf(name: string | undefined, query: Readonly<Record<string, string>> = {}): URL {
     const { bucketName, endpoint, region } = this.settings;
     const url = new URL(
@@ -193,13 +193,16 @@ export class S3BackupStore implements BackupStore {
       ...(name === undefined ? [] : this.#keyOf(name).split('/')),
     ];
     url.pathname = `${url.pathname.replace(/\/+$/, '')}/${path.map(encodeURIComponent).join('/')}`;
-    // Not all servers read a plus as the blank that the signature has.
+    // Spaces are encoded as in the signature, because not all servers read a plus as a space.
     url.search = new URLSearchParams(query).toString().replaceAll('+', '%20');
     return url;
   }
 }
 
-/** An IP address has no subdomains, and a wildcard certificate does not cover a bucket name with dots. */
+/**
+ * Returns whether the bucket name can be a subdomain. An IP address has none, and a wildcard certificate does not cover a name
+ * with dots.
+ */
 function fitsIntoHost(bucketName: string, { hostname, protocol }: URL): boolean {
   if (isIP(hostname) !== 0 || hostname.startsWith('[')) return false;
   return protocol !== 'https:' || !bucketName.includes('.');

@@ -1,4 +1,4 @@
-/** Signed requests to an S3 server. A connection that falls silent is given up after seconds, and the request is retried. */
+/** Sends signed requests to an S3 server. A silent connection is closed after some seconds, and the request is retried. */
 import type { IncomingHttpHeaders } from 'node:http';
 import type { Runtime } from '@grevy/protocol';
 import { backoffMs } from '@grevy/protocol/backoff';
@@ -17,13 +17,13 @@ import { isErrorDocument, S3StatusError } from './s3-errors.js';
 
 export interface S3Access {
   readonly region: string;
-  /** Without both keys, the credentials come from the environment or from a role. */
+  /** The access key. Unless both keys are set, the credentials come from the environment or from a role. */
   readonly accessKey?: string | undefined;
   readonly secretKey?: string | undefined;
   readonly sessionToken?: string | undefined;
-  /** How long one attempt may take. Of a download, only the wait for its headers counts. */
+  /** The timeout of one attempt. For a download, it covers only the wait for the headers. */
   readonly timeoutMs: number;
-  /** `S3_SILENCE_TIMEOUT_MS` by default. */
+  /** How long a connection may be silent. The default is `S3_SILENCE_TIMEOUT_MS`. */
   readonly silenceTimeoutMs?: number;
 }
 
@@ -32,11 +32,11 @@ export interface S3Request {
   readonly url: URL;
   readonly body?: Uint8Array | string | undefined;
   readonly headers?: Readonly<Record<string, string>>;
-  /** The server may work on it for long without sending anything. */
+  /** Whether the server may work on this request for a long time without sending anything. */
   readonly isSlow?: boolean | undefined;
-  /** A successful response without this element was cut short. */
+  /** The XML element that a complete response contains. A successful response without it was cut short. */
   readonly resultElement?: string;
-  /** `S3_RETRIES` by default. */
+  /** The number of retries. The default is `S3_RETRIES`. */
   readonly retries?: number;
 }
 
@@ -66,7 +66,7 @@ export class S3Connection {
     });
   }
 
-  /** A download that breaks continues where it was, provided that the ETag shows that the object is still the same. */
+  /** Downloads an object. A broken download resumes at its offset, provided that the ETag shows that the object is unchanged. */
   async *download(url: URL): AsyncGenerator<Uint8Array> {
     let [offset, failures] = [0, 0];
     let etag: string | undefined;

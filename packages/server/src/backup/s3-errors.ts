@@ -1,10 +1,12 @@
 /** The errors that an S3 server reports, and which of them are worth a retry. */
 import { xmlTexts } from './s3-xml.js';
 
-/** Timeout, conflict with a concurrent request, throttling, and an error that came after the status had been sent. */
+/**
+ * The statuses that are retried: a timeout, a conflict with a concurrent request, throttling, and an error in the body of a 200.
+ */
 const TRANSIENT_STATUSES: ReadonlySet<number> = new Set([200, 408, 409, 429]);
 
-/** These come with the status 400. */
+/** The error codes that are retried although they come with the status 400. */
 const TRANSIENT_CODES: ReadonlySet<string> = new Set([
   'RequestTimeout',
   'IncompleteBody',
@@ -23,12 +25,12 @@ const EXCERPT_LENGTH = 200;
 /** The server has responded, but not with success. */
 export class S3StatusError extends Error {
   override readonly name = 'S3StatusError';
-  /** Such as `NoSuchKey`. */
+  /** The S3 error code, such as `NoSuchKey`. */
   readonly code: string | undefined;
-  /** An earlier attempt may have taken effect, although its response was lost. */
+  /** Whether this error followed a retry, in which case an earlier attempt may have taken effect. */
   isAfterRetry = false;
 
-  /** @param request its method and path */
+  /** @param request the method and path of the request */
   constructor(
     request: string,
     readonly status: number,

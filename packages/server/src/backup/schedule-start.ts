@@ -1,4 +1,7 @@
-/** Since when a broker has had a schedule for backups or their retention. The time is stored, so that restarts do not postpone the first run. */
+/**
+ * Records since when a broker has had a schedule for backups or their retention. The time is stored, so that restarts do not
+ * postpone the first run.
+ */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { writeFileAtomically } from '@grevy/broker';

@@ -6,15 +6,15 @@ import { backupInfos, type Manifest } from './manifest.js';
 export interface StoredBackup {
   readonly backupId: number;
   readonly state: BackupState;
-  /** Epoch milliseconds; 0 if no manifest says it. */
+  /** The start time in epoch milliseconds, or 0 if no manifest has it. */
   readonly startedMs: number;
   readonly isScheduled: boolean;
-  /** A broker is working on it. One that is down leaves its manifests in progress until it starts again. */
+  /** Whether a broker is working on the backup. A broker that is down leaves its manifests in progress until it restarts. */
   readonly isRunning: boolean;
   readonly manifests: readonly Manifest[];
 }
 
-/** The newest first. */
+/** Groups the manifests into backups, the newest first. */
 export function storedBackups(
   all: readonly Manifest[],
   isBrokerUp: (brokerId: number) => boolean,
@@ -34,12 +34,12 @@ export function storedBackups(
     .sort((one, other) => other.backupId - one.backupId);
 }
 
-/** Whether it is completed and has a read model. */
+/** Returns whether the backup is completed and has a read model. */
 export function hasHistory({ state, manifests }: StoredBackup): boolean {
   return state === 'COMPLETED' && manifests.some(({ readModel }) => readModel !== undefined);
 }
 
-/** Whether it has history, and no manifest says that any is missing. */
+/** Returns whether the backup has a read model and no manifest reports missing history. */
 export function hasCompleteHistory(backup: StoredBackup): boolean {
   return (
     hasHistory(backup) && backup.manifests.every(({ missingHistory = [] }) => missingHistory.length === 0)

@@ -1,4 +1,4 @@
-/** Proves that a backup restores, in a temporary directory. It changes neither the store nor a data directory. */
+/** Verifies a backup by restoring it into a temporary directory. It changes neither the store nor a data directory. */
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { SegmentLog } from '@grevy/log';
@@ -24,9 +24,9 @@ import { writeReadModel } from './restore-read-model.js';
 import { verifyPartition } from './verify-partition.js';
 
 export interface VerifyOptions extends Pick<RestoreOptions, 'backups' | 'partitionCount' | 'onProgress'> {
-  /** By default the newest completed backup. */
+  /** The backup to verify. The default is the newest completed backup. */
   readonly backupId: number | undefined;
-  /** A server may be running on this directory, whose disk has to keep `reservedBytes` free. */
+  /** The data directory, on which a server may be running. Its disk has to keep `reservedBytes` free. */
   readonly dataDirectory?: string;
   readonly reservedBytes?: number | undefined;
 }
@@ -37,7 +37,7 @@ export interface VerifiedBackup {
   readonly documentCount: number;
   readonly hasHistory: boolean;
   readonly missingHistory: readonly MissingHistory[];
-  /** Without checksums, a changed value in the log or the history goes unnoticed. */
+  /** Whether the backup has checksums. Without them, a changed value in the log or the history goes unnoticed. */
   readonly hasChecksums: boolean;
 }
 
@@ -96,7 +96,7 @@ async function restoreForTrial(
   try {
     const file = await writeReadModel(readObject(meter, manifest, READ_MODEL_FILE), directory);
     verifyReadModel(file);
-    // Opening the file brings that of an older release up to date.
+    // Opening the file migrates a read model of an older release, so the migration is tested too.
     openDatabase(file).close();
   } catch (error) {
     throw new Error(

@@ -12,8 +12,8 @@ import type { Manifest } from './manifest.js';
 
 /**
  * Downloads the checkpoint into a directory, and applies the log to it. A long log leaves a newer checkpoint there.
- * @param reservedBytes have to stay free on the disk of the directory
- * @throws when either is damaged or incomplete
+ * @param reservedBytes the bytes that must stay free on the directory's disk
+ * @throws if the checkpoint or the log is damaged or incomplete
  */
 export async function verifyPartition(
   store: Pick<BackupStore, 'read'>,

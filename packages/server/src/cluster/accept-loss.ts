@@ -1,7 +1,7 @@
 /**
- * Lets a partition go on with what is left of its log, after the log has lost acknowledged records. All brokers do it at the
- * same time, as they restore a backup: so none runs meanwhile, no copy of the log is away, and none keeps a state that has
- * what is lost.
+ * Lets a partition continue with the rest of its log after the log has lost acknowledged records. All brokers run this command at
+ * the same time, as for a restore. Thus no broker is serving, no replica of the log is down, and no broker keeps a state with the
+ * lost records.
  */
 import { isCopy, partitionOf } from '@grevy/scaling';
 import { existsSync } from 'node:fs';
@@ -27,13 +27,16 @@ import { readModelDirectory } from '../read-model/start-read-model.js';
 import { lockBrokerDirectory, type StoppableCommand, withAllBrokers } from './with-all-brokers.js';
 
 export interface AcceptLossOptions extends SkipOptions, StoppableCommand {
-  /** Undefined for all partitions. */
+  /** The partition to recover, or undefined for all partitions. */
   readonly partitionId: number | undefined;
   readonly dataDirectory: string;
   readonly cluster: ConfiguredCluster;
 }
 
-/** The skip comes before anything is moved aside: until then, a state with lost records stops the start. */
+/**
+ * The steps at which the brokers wait for each other. The skip is appended before any state is moved aside, because until then a
+ * state with lost records must prevent a start.
+ */
 const STEPS = { present: 1, checked: 2, skipped: 3, done: 4 } as const;
 
 /**
@@ -76,7 +79,7 @@ async function accept(options: AcceptLossOptions, cluster: Cluster, barrier: Bro
       report(`Partition ${id} continues after position ${position}.`);
     }
   } finally {
-    // The other replicas need their majority to find the same error.
+    // Wait even after an error, because the other replicas need a majority to detect the same error.
     await barrier.reach(STEPS.checked);
   }
   const skipOptions = { ...options, isCopy: isCopy(current) };
@@ -91,7 +94,10 @@ async function accept(options: AcceptLossOptions, cluster: Cluster, barrier: Bro
   report('The loss is accepted, and no key or position will be used again. Start the brokers.');
 }
 
-/** A broker that repeats the command restarts its `nats-server`, which may have led the stream. */
+/**
+ * Runs work on a log, and retries it across elections. A broker that repeats the command restarts its `nats-server`, which may
+ * have led the stream.
+ */
 function withLog(
   cluster: Cluster,
   partitionId: number,
@@ -103,12 +109,15 @@ function withLog(
   });
 }
 
-/** The history goes first: if this is cut short, the state that is left still stops the start. */
+/**
+ * Moves aside a history and a state that contain lost records. The history goes first, so that after an interruption the
+ * remaining state still prevents a start.
+ */
 async function moveLostAside(log: PartitionLog, { dataDirectory, report }: AcceptLossOptions): Promise<void> {
   const { partitionId } = log;
   const history = readModelDirectory(dataDirectory, partitionId);
   const state = partitionRoot(dataDirectory, partitionId);
-  // Files that cannot be read prove nothing, so they are moved too.
+  // A file that cannot be read cannot be shown to match the log, so it is moved too.
   const proves = (check: () => Promise<boolean>) =>
     despiteElections(SYSTEM_RUNTIME, check).catch(() => false);
   const keepsHistory = !existsSync(history) || (await proves(() => isHistoryOfLog(log, history)));

@@ -5,8 +5,9 @@ import { QueryError, QueryLimitError, ReadModelError, ReadModelUnavailableError 
 import type { BrokerResponse, BrokerRequest } from './broker-request.js';
 
 /**
- * @throws {ReadModelUnavailableError} when it cannot be asked now, or has nothing to answer from
- * @throws {QueryError} for a request that makes no sense
+ * Sends a request to a broker, and returns its result.
+ * @throws {ReadModelUnavailableError} if the broker is unreachable, or has no usable read model
+ * @throws {QueryError} if the request is invalid
  */
 export async function callBroker(
   requests: BrokerRequests,
@@ -19,7 +20,7 @@ export async function callBroker(
     if (!(error instanceof ClusterError)) throw error;
     throw new ReadModelUnavailableError(error.message, { cause: error });
   });
-  // Only brokers of the same cluster answer.
+  // The cast is safe, because only brokers of the same cluster respond.
   const { kind, ...rest } = answer as BrokerResponse & { readonly message: string; readonly answer: unknown };
   if (kind === 'answer') return rest.answer;
   if ('status' in rest) throw new QueryLimitError(rest.status);

@@ -1,6 +1,6 @@
 /**
- * What the brokers of a cluster know of their partitions, as one read model. Each partition is asked where it is led; while
- * nobody leads it, another replica answers.
+ * Presents the read models of a cluster's brokers as one. Each partition is queried at its leader, or at another replica while it
+ * has no leader.
  */
 import type { BrokerRequests } from '@grevy/cluster';
 import { noReadModel } from '@grevy/gateway';
@@ -35,7 +35,7 @@ class ClusterShards implements ShardSource {
     if (partitions === undefined)
       throw new ReadModelUnavailableError('No broker of the cluster is reachable.');
     const ids = partitions.map(({ partitionId }) => partitionId);
-    // A single broker has one read model for all of them.
+    // A single broker has one read model for all partitions, so they form one shard.
     const groups = isOneBroker ? [ids] : ids.map((id) => [id]);
     return groups.map((partitionIds) => ({
       partitionIds,

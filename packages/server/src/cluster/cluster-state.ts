@@ -6,7 +6,7 @@ import { BROKER_REPORT_TIMEOUT_MS } from '../limits.js';
 import type { BrokerRequest } from './broker-request.js';
 import { callBroker } from './call-broker.js';
 
-/** Each partition as its leader sees it. With `partitionId`, only the leader of that partition is asked. */
+/** Returns each partition's state as its leader reports it. With `partitionId`, only that partition's leader is queried. */
 export async function partitionsOfCluster(
   requests: BrokerRequests,
   isFresh = false,
@@ -34,7 +34,9 @@ export function reportsOfBrokers(
   return askAllBrokers<BrokerReport>(requests, runtime, { kind: 'report' });
 }
 
-/** Without the brokers that are down, hang, or run a version that does not know the request. */
+/**
+ * Sends a request to all brokers. The result omits brokers that are down, hang, or run a version that does not know the request.
+ */
 export async function askAllBrokers<Response>(
   requests: BrokerRequests,
   runtime: Runtime,

@@ -1,4 +1,4 @@
-/** A broker answers what the gateways of its cluster ask. */
+/** Handles the requests that the gateways of a cluster send to a broker. */
 import type { BrokerRequests } from '@grevy/cluster';
 import { banHere, type ManagedBroker } from '@grevy/management';
 import { messageOf } from '@grevy/protocol/message-of';
@@ -21,9 +21,9 @@ import type { BrokerScaling } from '../scaling/broker-scaling.js';
 
 export interface RequestedBroker {
   readonly managed: ManagedBroker;
-  /** Undefined when it keeps none. */
+  /** The broker's read model, or undefined if it has none. */
   readonly readModel: (Pick<ServerReadModel, 'ownReadModel' | 'copies'> & OwnHistory) | undefined;
-  /** Undefined when it has no store for them. */
+  /** Returns the broker's backups, or undefined if it has no backup store. */
   backups(): ServerBackups | undefined;
   readonly connectors: ConnectorReportStore;
   readonly documents: ObjectStorage;
@@ -32,13 +32,13 @@ export interface RequestedBroker {
   sessionSecret(): string;
   readonly isCopy: boolean;
   releaseCopy(): Promise<void>;
-  /** Those that it leads. */
+  /** Returns the state of the partitions that the broker leads. */
   partitions(isFresh: boolean): Promise<readonly PartitionState[]>;
   report(): Promise<BrokerReport>;
 }
 
 export function handleRequests(requests: BrokerRequests, broker: RequestedBroker): void {
-  // All processes of a cluster are of this software.
+  // The cast is safe, because all processes of a cluster run Grevy.
   requests.answer((request, signal) => answerTo(request as BrokerRequest, broker, signal));
 }
 
@@ -108,7 +108,7 @@ async function answerTo(
     }
   } catch (error) {
     const message = messageOf(error);
-    // The gateway then asks another replica.
+    // The response `unavailable` makes the gateway query another replica.
     if (error instanceof ReadModelUnavailableError)
       return { kind: 'unavailable', message: `cannot answer. ${message}` };
     if (error instanceof QueryLimitError) return { kind: 'query-error', message, status: error.status };

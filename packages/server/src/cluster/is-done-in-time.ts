@@ -1,8 +1,11 @@
-/** Lets a broker answer a request before it times out, while the work that it has asked for goes on. */
+/** Lets a broker respond before a request times out, while the requested work continues in the background. */
 import type { Runtime, Timer } from '@grevy/protocol';
 import { LONG_WORK_WAIT_MS } from '../limits.js';
 
-/** @throws what the work throws in that time */
+/**
+ * Resolves to whether the work has finished within the wait.
+ * @throws the work's error if it fails within that time
+ */
 export async function isDoneInTime(
   work: Promise<unknown>,
   runtime: Pick<Runtime, 'after'>,

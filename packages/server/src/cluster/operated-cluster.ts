@@ -1,4 +1,4 @@
-/** Brings what an operator asks of one broker or gateway to the brokers that it is for (spec 15 §11). */
+/** Forwards an operator's request from the broker or gateway that received it to the brokers that it concerns (spec 15 §11). */
 import type { BrokerRequests } from '@grevy/cluster';
 import type { ManagedCluster } from '@grevy/management';
 import { partitionOfKey } from '@grevy/protocol';

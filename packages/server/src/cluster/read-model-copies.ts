@@ -6,7 +6,7 @@ import type { ReadModelCopyRequest } from './broker-request.js';
 import { isDoneInTime } from './is-done-in-time.js';
 
 export interface ReadModelPiece {
-  /** In base64. */
+  /** The bytes of the piece, in base64. */
   readonly bytes: string;
   /** The length of the whole image. */
   readonly byteLength: number;
@@ -26,7 +26,7 @@ interface ImageSource {
 interface Transfer {
   readonly image: Promise<ReadModelImage>;
   readonly startedMs: number;
-  /** The response to the latest request, which is repeated if that response is late or lost. */
+  /** The response to the latest request. It is kept, because the request is repeated if the response is late or lost. */
   latest?: { readonly from: number; readonly piece: Promise<ReadModelPiece> };
   timer?: Timer;
 }
@@ -44,7 +44,10 @@ export class ReadModelCopies {
     private readonly runtime: Runtime,
   ) {}
 
-  /** How complete a copy would be. @throws when there is nothing to copy */
+  /**
+   * Describes how complete a copy of the partition's read model would be.
+   * @throws if there is nothing to copy
+   */
   offer(partitionId: number): OfferedReadModel {
     return this.sourceOf(partitionId).offer();
   }
@@ -97,7 +100,8 @@ export class ReadModelCopies {
 async function readPiece(transfer: Transfer, from: number): Promise<ReadModelPiece> {
   const image = await transfer.image;
   const bytes = await image.read(from, READ_MODEL_PIECE_BYTES);
-  // An open image delays erasure. The transfer keeps this last piece for a repeated request.
+  // Close the image after its last piece, because an open image delays erasure. The transfer keeps that piece for a repeated
+  // request.
   if (from + bytes.length === image.byteLength) await image.close();
   return { bytes: bytes.toString('base64'), byteLength: image.byteLength };
 }

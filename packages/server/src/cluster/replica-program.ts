@@ -1,7 +1,7 @@
-/** What runs on the threads of a broker that is one of several. */
+/** The code that runs on the partition threads of a broker in a cluster. */
 import type { ReplicaProgram } from '@grevy/cluster';
 
-/** Undefined when the server keeps no read model. */
+/** Where the read model is stored, or undefined if the server has none. */
 export type ReadModelLocation =
   { readonly dataDirectory: string; readonly reservedBytes: number } | undefined;
 

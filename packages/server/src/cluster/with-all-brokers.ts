@@ -1,4 +1,4 @@
-/** Connects a command that all brokers run at the same time, while none of them is started. */
+/** Connects the brokers for a command that all of them run at the same time while they are stopped. */
 import { once } from 'node:events';
 import { join } from 'node:path';
 import { ConfigurationFile, DataDirectory } from '@grevy/broker';
@@ -8,13 +8,13 @@ import type { ConfiguredCluster } from '../configuration/cluster-options.js';
 
 export interface StoppableCommand {
   /**
-   * Surrounds the time in which the command runs a `nats-server`, which would outlive the process. When `stopped` aborts, the
-   * server is stopped and `run` rejects. The work is abandoned as after a kill, so the caller has to end the process then.
+   * Wraps the part of the command that runs a `nats-server`, which would otherwise outlive the process. When `stopped` aborts,
+   * that server is stopped and `run` rejects. The work is abandoned as after a kill, so the caller must then end the process.
    */
   readonly whileConnected?: ((run: (stopped: AbortSignal) => Promise<void>) => Promise<void>) | undefined;
 }
 
-/** @param work ends with a barrier, because a broker that leaves earlier takes the majority away that the others still need */
+/** @param work must end with a barrier, because a broker that leaves early breaks the majority that the others still need */
 export async function withAllBrokers(
   command: string,
   settings: ConfiguredCluster['settings'],
@@ -48,7 +48,10 @@ function neverStopped(run: (stopped: AbortSignal) => Promise<void>): Promise<voi
   return run(new AbortController().signal);
 }
 
-/** @throws as `DataDirectory.open`, for example when the broker still runs */
+/**
+ * Locks the data directory of a stopped broker.
+ * @throws the errors of `DataDirectory.open`, for example if the broker still runs
+ */
 export async function lockBrokerDirectory(
   dataDirectory: string,
   partitionCount: number,

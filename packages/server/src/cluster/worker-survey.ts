@@ -1,6 +1,6 @@
 /**
- * Finds the workers of all gateways, which no log knows. A cluster has no list of its standalone gateways, so a survey is published
- * to everybody and waits for a fixed time. A response that comes later counts for the next surveys.
+ * Finds the workers of all gateways, which no log records. A cluster has no list of its standalone gateways, so a survey is
+ * broadcast and waits for a fixed time. A late response counts for the next surveys.
  */
 import { WORKER_GONE_MS } from '@grevy/api/worker-presence';
 import type { BrokerRequests } from '@grevy/cluster';
@@ -9,28 +9,28 @@ import { FULL_ACCESS, type JobStreamSpec, type Runtime } from '@grevy/protocol';
 import { WORKER_SURVEY } from '../limits.js';
 
 export interface SurveyedWorker extends Pick<SeenWorker, 'jobType' | 'worker' | 'tenantIds' | 'processIds'> {
-  /** By the clock of its gateway. A worker that is full does not poll. */
+  /** Whether the worker has polled recently, by its gateway's clock. A worker at full capacity does not poll. */
   readonly isPolling?: boolean;
   readonly isStream?: true;
 }
 
 interface WorkerSurveyOptions {
   readonly gateway: Pick<GatewayServices, 'longPolling' | 'jobStreams'>;
-  /** Every gateway opens its streams at every broker. */
+  /** The local broker, which knows the job streams of all gateways, because every gateway opens its streams at every broker. */
   readonly broker?: { readonly jobStreams: Iterable<JobStreamSpec> };
   readonly cluster?: Pick<BrokerRequests, 'publish' | 'onNotification' | 'member'> | undefined;
   readonly runtime: Runtime;
 }
 
 interface Survey {
-  /** Undefined for all types. */
+  /** The job types to survey, or undefined for all types. */
   readonly jobTypes: readonly string[] | undefined;
   readonly asker: string;
 }
 
-/** Also responds to the surveys of the other members, so a server has only one. */
+/** Surveys the workers of the cluster. It also responds to the surveys of other members, so a server has only one instance. */
 export class WorkerSurvey {
-  /** By the JSON of the worker. All times are monotonic. */
+  /** The responses, keyed by the JSON of the worker. All times are monotonic. */
   readonly #responses = new Map<string, { readonly worker: SurveyedWorker; readonly atMs: number }>();
   #latest:
     | {

@@ -6,7 +6,10 @@ import { backupTiming } from './backup-schedule-options.js';
 
 const PATH = 'zeebe.broker.data.backup';
 
-/** Undefined for no backups. @throws ConfigurationError for a store that there is not, or that lacks something */
+/**
+ * Returns the backup settings, or undefined if backups are off.
+ * @throws ConfigurationError if the store is unknown, or lacks a setting
+ */
 export function backupOptions(configuration: Configuration): BackupSettings | undefined {
   const store = configuration.value(SETTINGS['zeebe.broker.data.backup.store']);
   const timing = backupTiming(configuration);
@@ -52,11 +55,11 @@ function s3Settings(configuration: Configuration): S3Settings {
 
 function s3Region(configuration: Configuration): string {
   const own = SETTINGS['zeebe.broker.data.backup.s3.region'];
-  // The variable AWS_REGION arrives as the setting of document stores.
+  // The fallback is the variable AWS_REGION, which the table maps to the region setting of document stores.
   return configuration.value(configuration.given(own) === undefined ? SETTINGS['document.aws.region'] : own);
 }
 
-/** Without keys, the credentials come from the environment or from a role. */
+/** Returns the configured S3 keys. Without keys, the credentials come from the environment or from a role. */
 function s3Keys(configuration: Configuration): Pick<S3Settings, 'accessKey' | 'secretKey'> {
   const accessKey = nonEmpty(configuration.value(SETTINGS['zeebe.broker.data.backup.s3.accessKey']));
   const secretKey = nonEmpty(configuration.value(SETTINGS['zeebe.broker.data.backup.s3.secretKey']));

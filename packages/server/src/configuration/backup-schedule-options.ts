@@ -9,10 +9,13 @@ const SCHEDULE = 'zeebe.broker.data.backup.schedule';
 const WINDOW = 'zeebe.broker.data.backup.retention.window';
 const CLEANUP_SCHEDULE = 'zeebe.broker.data.backup.retention.cleanupSchedule';
 
-/** A bare number counts milliseconds, which nobody means here. */
+/** The shortest accepted duration. It catches a number without a unit, which would be read as milliseconds. */
 const MIN_DURATION_MS = 1_000;
 
-/** @throws ConfigurationError */
+/**
+ * Reads the schedule and the retention of backups.
+ * @throws ConfigurationError if either is invalid
+ */
 export function backupTiming(configuration: Configuration): BackupTiming {
   const schedule = scheduleOf(SCHEDULE, configuration.value(SETTINGS[SCHEDULE]));
   const cleanupSchedule = scheduleOf(CLEANUP_SCHEDULE, configuration.value(SETTINGS[CLEANUP_SCHEDULE]));

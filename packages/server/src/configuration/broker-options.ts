@@ -1,4 +1,4 @@
-/** The settings of the broker. Most go to its parts as the table has them; the others are worked out here. */
+/** Derives the broker's options. Most settings pass unchanged from the table of settings, and the others are computed here. */
 import type { CommonPartitionSettings, DiskWatermarks, FlowControlSettings } from '@grevy/broker';
 import {
   configuredDefaultBackoff,
@@ -11,7 +11,10 @@ import {
 import { diskWatermarks } from './disk-options.js';
 import { configuredGlobalListeners } from './global-listeners.js';
 
-/** Spelled out, because picking from `BrokerOptions` would make all of the broker's types public. */
+/**
+ * The broker's options from the configuration. They are spelled out, because picking from `BrokerOptions` would make all of the
+ * broker's types public.
+ */
 export interface ConfiguredBroker {
   readonly partitions?: CommonPartitionSettings;
   readonly maxThreads?: number | undefined;

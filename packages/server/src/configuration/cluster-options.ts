@@ -11,11 +11,11 @@ import { clusterHost } from './listen-hosts.js';
 export interface ConfiguredCluster {
   readonly settings: Omit<ClusterSettings, 'directory'>;
   readonly electionTimeoutMs: number;
-  /** Undefined when leadership does not return to the preferred replicas by itself. */
+  /** The delay before leadership returns to the preferred replicas, or undefined if it does not return automatically. */
   readonly rebalanceDelayMs?: number | undefined;
 }
 
-/** Whether the logs are in NATS; otherwise a broker has them on its disk, though gateways may be elsewhere. */
+/** Returns whether the logs are in NATS. Otherwise a single broker has them on its disk, even if it has standalone gateways. */
 export function sharesLogs(cluster: ConfiguredCluster | undefined): cluster is ConfiguredCluster {
   return (
     cluster !== undefined && (cluster.settings.clusterSize > 1 || cluster.settings.existingNats !== undefined)
@@ -24,10 +24,10 @@ export function sharesLogs(cluster: ConfiguredCluster | undefined): cluster is C
 
 export type StandaloneGatewaySettings = Omit<MemberSettings, 'directory'> & { readonly memberId: string };
 
-/** Where a gateway looks for brokers when nobody says where they are (spec 15 §9). */
+/** The default address at which a gateway looks for brokers (spec 15 §9). */
 const USUAL_CONTACT_POINT = '127.0.0.1:26502';
 
-/** Undefined for a broker that is alone, with its own gateway. */
+/** Returns the cluster options, or undefined for a single broker with only its own gateway. */
 export function clusterOptions(configuration: Configuration): ConfiguredCluster | undefined {
   const { cluster, leadership } = sectionsOf(configuration);
   const hasGateway = configuration.value(SETTINGS['zeebe.broker.gateway.enable']);
@@ -48,7 +48,7 @@ export function clusterOptions(configuration: Configuration): ConfiguredCluster 
   };
 }
 
-/** Undefined unless the gateway runs without a broker. */
+/** Returns the options of a standalone gateway, or undefined if the gateway runs with a broker. */
 export function standaloneGatewayOptions(
   configuration: Configuration,
 ): StandaloneGatewaySettings | undefined {
@@ -86,7 +86,10 @@ function common(configuration: Configuration) {
   };
 }
 
-/** @throws ConfigurationError when there are two, or the file cannot be read */
+/**
+ * Returns the cluster secret from its setting or its file.
+ * @throws ConfigurationError if both are set, or the file cannot be read
+ */
 export function clusterSecretOf(configuration: Configuration): string | undefined {
   const secret = configuration.value(SETTINGS['grevy.cluster.secret']);
   const file = configuration.value(SETTINGS['grevy.cluster.secretFile']);
@@ -129,7 +132,10 @@ function tls(configuration: Configuration, prefix: TlsPrefix): Pick<ClusterSetti
   return { tls: { certificateChainPath, privateKeyPath, caPath: caPath(configuration), checksHostNames } };
 }
 
-/** @throws ConfigurationError when the file has no certificate, as a `ca.crt` whose issuer does not name its root */
+/**
+ * Returns the path of the cluster's CA file.
+ * @throws ConfigurationError if the file has no certificate, like a `ca.crt` from an issuer that omits its root
+ */
 function caPath(configuration: Configuration): string | undefined {
   const setting = 'grevy.cluster.tlsCaPath';
   const path = configuration.value(SETTINGS[setting]);
@@ -145,7 +151,10 @@ function caPath(configuration: Configuration): string | undefined {
   return path;
 }
 
-/** `nats-server` reads these files itself, and would only say that it finds no PEM data. */
+/**
+ * Rejects a PEM file in UTF-16 or with a byte order mark. `nats-server` reads the file itself, and would only report that it
+ * finds no PEM data.
+ */
 function refuseWideOrMarked(setting: string, path: string): void {
   if (!existsSync(path)) return;
   const bytes = readFileSync(path);

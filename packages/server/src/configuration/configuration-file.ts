@@ -1,20 +1,26 @@
-/** Which configuration file the commands read, and where others may lie that they do not read. */
+/** Finds the configuration file that the commands read, and the usual places of files that they do not read. */
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { ConfigurationSources, Environment } from '@grevy/configuration';
 
-/** Read when nothing names a file and it exists, relative to the working directory. */
+/** The default file, relative to the working directory. It is read if it exists and no other file is named. */
 const USUAL_FILE = 'config/application.yaml';
 
-/** Where Spring looks by itself, and where set-ups for the image of Camunda 8.8 mount their file. */
+/** The directories that Spring searches by default, and the one in which set-ups for Camunda 8.8's image mount their file. */
 const USUAL_DIRECTORIES = ['.', 'config', '/usr/local/camunda/config'];
 
-/** Grevy's image and Podman set the first; the start command `camunda` and Kubernetes set the others. */
+/**
+ * The variables that indicate a container. Grevy's image and Podman set the first, the start command `camunda` the second, and
+ * Kubernetes the third.
+ */
 const CONTAINER_VARIABLES = ['container', 'GREVY_CAMUNDAHOME', 'KUBERNETES_SERVICE_HOST'];
-/** Docker and Podman create these. */
+/** The files that Docker and Podman create in a container. */
 const CONTAINER_FILES = ['/.dockerenv', '/run/.containerenv'];
 
-/** The flag, then the variable GREVY_CONFIG, then the usual place; undefined for none. */
+/**
+ * Returns the configuration file from the flag, or else from GREVY_CONFIG, or else the default file. Returns undefined if there
+ * is none.
+ */
 export function configurationFile(flag: string | undefined, environment: Environment): string | undefined {
   return namedFile(flag, environment) ?? (existsSync(USUAL_FILE) ? USUAL_FILE : undefined);
 }
@@ -24,7 +30,7 @@ export interface ServerSources extends ConfigurationSources {
   readonly isContainer?: boolean;
 }
 
-/** A user who names the file has chosen it over those in the usual directories. */
+/** Collects the sources of the settings. If the user names a file, the files in the usual directories are deliberately unused. */
 export function configurationSources(flag: string | undefined, environment: Environment): ServerSources {
   const home = environment['GREVY_CAMUNDAHOME'];
   const ofImage = home === undefined ? [] : [join(zeebeHomeBeside(home), 'config')];
@@ -36,7 +42,7 @@ export function configurationSources(flag: string | undefined, environment: Envi
   };
 }
 
-/** The image has `/usr/local/zeebe` beside `/usr/local/camunda`. */
+/** Returns Zeebe's home directory in the image, which has `/usr/local/zeebe` beside `/usr/local/camunda`. */
 export function zeebeHomeBeside(camundaHome: string): string {
   return join(dirname(camundaHome), 'zeebe');
 }

@@ -1,6 +1,6 @@
 /**
- * Which part of the server gets which section of the table of settings, unchanged. A field that its part does not have
- * would do nothing, so it does not compile.
+ * Declares which part of the server receives each section of the settings unchanged. A field that its part does not know would
+ * have no effect, so it is a compile error.
  */
 import type {
   BrokerOptions,
@@ -22,11 +22,11 @@ interface Consumers {
   readonly server: ServerOptions;
   readonly broker: BrokerOptions;
   readonly partitions: CommonPartitionSettings;
-  /** Those of the algorithm that is chosen. */
+  /** The flow control settings, with one section for each algorithm, of which the chosen one applies. */
   readonly flowControl: Pick<FlowControlSettings, 'windowed'> & {
     readonly [Each in FlowControlSettings as Each['algorithm']]: Each;
   };
-  /** Of each exporter. */
+  /** The settings that apply to each exporter. */
   readonly exporters: ExporterSpec;
   readonly cluster: ClusterSettings;
   readonly leadership: ConfiguredCluster;
@@ -53,5 +53,5 @@ type Strays<Given, Known> = {
     : Name;
 }[keyof Given & string];
 
-/** Does not compile while there is one; the message of the compiler names it. */
+/** Fails to compile if any setting has no consumer. The compiler's message names that setting. */
 export const FIELDS_WITHOUT_CONSUMER: Readonly<Record<Strays<Sections, Consumers>, never>> = {};

@@ -1,6 +1,6 @@
 /**
- * Which directory has the data. Earlier builds ignored the unified names and knew one layout of the image, so data may lie
- * elsewhere than the settings say. A server never starts empty beside it (ADR 250).
+ * Chooses the data directory. Earlier builds ignored the unified setting names and knew only one image layout, so existing data
+ * may be elsewhere than the settings say. A server never starts empty next to such data (ADR 250).
  */
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
@@ -10,7 +10,7 @@ import { zeebeHomeBeside } from './configuration-file.js';
 const DIRECTORY = SETTINGS['zeebe.broker.data.directory'];
 
 export interface ChosenDirectory {
-  /** Undefined keeps everything in memory. */
+  /** The path of the directory, or undefined to keep everything in memory. */
   readonly path: string | undefined;
   readonly notices: readonly string[];
 }
@@ -29,7 +29,10 @@ export function chooseDataDirectory(configuration: Configuration): ChosenDirecto
   return chosen;
 }
 
-/** Published compose files of 8.8 and 8.9 mount their volume at either place. */
+/**
+ * Chooses between the image's two data directories, because published compose files for 8.8 and 8.9 mount their volume at either
+ * one.
+ */
 function directoryOfImage(camundaHome: string): ChosenDirectory & { readonly path: string } {
   const newer = join(camundaHome, 'data');
   const older = join(zeebeHomeBeside(camundaHome), 'data');
@@ -66,7 +69,10 @@ function checkEarlierDirectory(configuration: Configuration, camundaHome: string
   ]);
 }
 
-/** Every broker of a cluster has the directory `nats`, unless its logs are in an external NATS. */
+/**
+ * Throws if the settings ask for a cluster but the data is a single broker's. Such data lacks the directory `nats`, which every
+ * broker of a cluster has unless it uses an external NATS.
+ */
 function checkEarlierSingleBroker(configuration: Configuration, path: string): void {
   const size = SETTINGS['zeebe.broker.cluster.clusterSize'];
   const name = configuration.given(size)?.unified?.name;
@@ -82,7 +88,10 @@ function checkEarlierSingleBroker(configuration: Configuration, path: string): v
   ]);
 }
 
-/** The streams of a cluster have its name in theirs, so it would start empty under another one. */
+/**
+ * Throws if the data belongs to a cluster of another name. Stream names contain the cluster's name, so it would start empty under
+ * a new one.
+ */
 function checkEarlierClusterName(configuration: Configuration, path: string): void {
   const setting = SETTINGS['zeebe.broker.cluster.clusterName'];
   const name = configuration.given(setting)?.unified?.name;
@@ -98,7 +107,7 @@ function checkEarlierClusterName(configuration: Configuration, path: string): vo
   ]);
 }
 
-/** NATS has a directory for each stream, in one that is called `streams`. */
+/** Returns the names of the streams on disk. NATS keeps one directory for each stream inside a directory called `streams`. */
 function streamsBelow(directory: string): readonly string[] {
   return readdirSync(directory, { withFileTypes: true })
     .filter((entry) => entry.isDirectory())

@@ -1,5 +1,6 @@
 /**
- * How much room the disk must have: free bytes, or with the deprecated settings a share that may be used (spec 15 §6).
+ * Reads the free disk space that the broker requires: a number of bytes, or with the deprecated settings a maximum used share
+ * (spec 15 §6).
  */
 import { watermarksOfUsage, type DiskWatermarks } from '@grevy/broker/disk-watermarks';
 import { SETTINGS, type Configuration, type Setting } from '@grevy/configuration';
@@ -34,7 +35,7 @@ export function diskWatermarks(configuration: Configuration): DiskWatermarks | u
   };
 }
 
-/** The deprecated setting counts where it alone is given. */
+/** Returns the setting to use. The deprecated setting applies only if it is given and the newer one is not. */
 function newer<T>(configuration: Configuration, setting: Setting<T>, deprecated: Setting<T>): Setting<T> {
   const isOld = configuration.given(setting) === undefined && configuration.given(deprecated) !== undefined;
   return isOld ? deprecated : setting;

@@ -27,7 +27,7 @@ class GivenStore {
     private readonly values: ReadonlyMap<string, string>,
   ) {}
 
-  /** @param name the end of its variable, such as `BUCKET_PATH` */
+  /** @param name the suffix of the store's environment variable, such as `BUCKET_PATH` */
   value(name: string): string | undefined {
     return this.values.get(relaxed(name));
   }
@@ -70,7 +70,10 @@ export function documentOptions(configuration: Configuration): DocumentSettings 
   };
 }
 
-/** Nothing can tell from here whether the other machines see the same directory. */
+/**
+ * Returns a reminder for each store in a directory, because the server cannot check that the other machines see the same
+ * directory.
+ */
 export function sharedDirectoryNotices({ stores }: DocumentSettings): readonly string[] {
   return Object.entries(stores)
     .filter(([, { kind }]) => kind === 'directory')
@@ -120,7 +123,7 @@ function s3Store(store: GivenStore, configuration: Configuration): DocumentStore
   }
   const days = store.value('BUCKET_TTL');
   if (days !== undefined && !/^\d{1,5}$/.test(days)) store.fail('BUCKET_TTL', 'must be a number of days.');
-  // Most servers that are not Amazon's have no host name for each bucket.
+  // A custom endpoint defaults to path style, because most S3-compatible servers have no host name for each bucket.
   const pathStyle = store.value('FORCE_PATH_STYLE')?.toLowerCase() ?? String(endpoint !== undefined);
   if (pathStyle !== 'true' && pathStyle !== 'false') store.fail('FORCE_PATH_STYLE', 'must be true or false.');
   return {

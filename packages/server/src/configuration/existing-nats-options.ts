@@ -1,8 +1,11 @@
-/** The settings of a NATS that somebody else runs (ADR 36). */
+/** The settings of an external NATS (ADR 36). */
 import type { ExistingNats, MemberSettings, NatsLogin } from '@grevy/cluster';
 import { ConfigurationError, sectionsOf, SETTINGS, type Configuration } from '@grevy/configuration';
 
-/** Nothing without `grevy.nats.url`. @throws ConfigurationError when the settings contradict each other, or one is missing */
+/**
+ * Returns the settings of the external NATS, or nothing without `grevy.nats.url`.
+ * @throws ConfigurationError if the settings contradict each other, or one is missing
+ */
 export function existingNatsOptions(configuration: Configuration): Pick<MemberSettings, 'existingNats'> {
   const { existingNats } = sectionsOf(configuration);
   const { urls } = existingNats;
@@ -20,7 +23,7 @@ export function existingNatsOptions(configuration: Configuration): Pick<MemberSe
     existingNats: {
       ...existingNats,
       login: loginOf(configuration),
-      // A gateway writes nothing there.
+      // A gateway writes nothing to the streams, so it needs no check of how NATS syncs them.
       syncs: isGateway ? { kind: 'promised' } : syncsOf(configuration),
     },
   };

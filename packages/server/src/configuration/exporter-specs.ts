@@ -55,7 +55,7 @@ export function exporterSpecs(configuration: Configuration): readonly ExporterSp
   }));
 }
 
-/** Whether nobody has chosen the default record format, so that it follows from settings about other things (ADR 11). */
+/** Returns whether the default record format was not set explicitly, but derived from other settings (ADR 11). */
 export function isRecordFormatImplied(configuration: Configuration): boolean {
   return [SETTINGS['grevy.exporting.recordFormat'], SETTINGS['grevy.compatibility']].every(
     (setting) => (configuration.given(setting)?.origin.kind ?? 'derived') === 'derived',
@@ -85,7 +85,7 @@ function exporterSpec(id: string, exporter: Tree): ExporterSpec {
   const path = textOf(exporter, 'jarPath');
   const args = memberOf(exporter, 'args');
   const given = { ...(isTree(args) ? { args } : {}), ...recordFormatOf(id, exporter) };
-  // Settings for the reference name the archive of an exporter that has an equal here.
+  // Settings written for Zeebe may name the JAR of an exporter that has a built-in equivalent, which is then used instead.
   const hasEqual = path?.endsWith('.jar') === true && className !== undefined && isKnown(className);
   if (path !== undefined && !hasEqual) {
     const module = isAbsolute(path) ? path : resolve(path);

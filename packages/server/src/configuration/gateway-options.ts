@@ -1,4 +1,4 @@
-/** The settings of the gateway. Most go to its parts as the table has them; the others are worked out here. */
+/** Derives the gateway's options. Most settings pass unchanged from the table of settings, and the others are computed here. */
 import { statSync } from 'node:fs';
 import {
   authenticationModeOf,
@@ -27,15 +27,15 @@ import { tlsKeys } from './tls-keys.js';
 
 export interface ConfiguredGateway {
   readonly settings?: Partial<GatewaySettings>;
-  /** Encrypted connections only, with these keys. */
+  /** The TLS keys. If they are set, the gateway accepts only encrypted connections. */
   readonly tls?: TlsKeys;
-  /** The files that `tls` was read from: they are followed, so that renewed certificates need no restart. */
+  /** The files from which `tls` was read. They are watched, so that renewed certificates need no restart. */
   readonly tlsFiles?: TlsSettings;
-  /** Gateways that share the port, each in a process of its own; 1, the default, for one in the server's. */
+  /** The number of gateway processes that share the port. With the default of 1, the gateway runs in the server's own process. */
   readonly processes?: number;
 }
 
-/** @throws ConfigurationError when the files of TLS are missing or are not what they should be */
+/** @throws ConfigurationError if the TLS files are missing or invalid */
 export function gatewayOptions(configuration: Configuration): ConfiguredGateway {
   const { gateway, tls: tlsFiles } = sectionsOf(configuration);
   const tls = tlsKeys(tlsFiles);
@@ -76,7 +76,10 @@ export function authenticationNotices(configuration: Configuration): readonly st
   return [...warningsOfOidc(settings.oidc, initialData?.mappingRules ?? [])];
 }
 
-/** A mistyped path would otherwise show only as an incident for every job with a secret. */
+/**
+ * Checks the directory of secrets at the start, because a mistyped path would otherwise show only as an incident for every job
+ * with a secret.
+ */
 function checkSecretDirectory(directory: string | undefined): void {
   if (directory === undefined || statSync(directory, { throwIfNoEntry: false })?.isDirectory() === true)
     return;

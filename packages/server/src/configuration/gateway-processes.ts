@@ -3,8 +3,8 @@ import { SETTINGS, type Configuration } from '@grevy/configuration';
 import { CORES_PER_GATEWAY, MAX_GATEWAYS_BY_DEFAULT } from '../limits.js';
 
 /**
- * One partition and one gateway keep each other busy, so a gateway for each partition is enough; and where there are few
- * cores, more processes only take memory.
+ * Returns the number of gateway processes. By default it is at most one for each partition, which is enough to keep the partition
+ * busy. With few cores it is lower, because more processes would only use memory.
  */
 export function gatewayProcesses(configuration: Configuration, cores: number): number {
   const given = configuration.value(SETTINGS['grevy.gateway.processes']);

@@ -31,7 +31,10 @@ export function configuredGlobalListeners(configuration: Configuration): {
   return { listeners, notices };
 }
 
-/** An environment variable splits `event-types` into two names, and numbers its items. */
+/**
+ * Collects the values of an entry by field. It undoes the spelling of environment variables, which split `event-types` into two
+ * names and number its items.
+ */
 function valuesOf(entry: SettingTree): ReadonlyMap<string, readonly string[]> {
   const values = new Map<string, readonly string[]>();
   for (const [path, raw] of leavesOf(entry)) {

@@ -136,7 +136,7 @@ function authorizationOf(entry: Entry): RequestedAuthorization {
   };
 }
 
-/** Spring takes `process-definition` for `PROCESS_DEFINITION`. */
+/** Converts a text such as `process-definition` to the constant `PROCESS_DEFINITION`, as Spring does. */
 function constantOf(text: string): string {
   return text.toUpperCase().replaceAll('-', '_');
 }

@@ -35,10 +35,10 @@ export const MEMBER_FIELDS: Readonly<Record<OwnerType, Field>> = {
   ROLE: 'roles',
 };
 
-// The keys of that table are the lists.
+// The keys of `FIELDS` are the names of the lists.
 const LISTS = Object.keys(FIELDS) as readonly List[];
 
-/** The documentation has these beside the names that the Helm chart writes. */
+/** The names from Camunda's documentation, mapped to the names that the Helm chart writes. */
 const SYNONYMS: ReadonlyMap<string, string> = new Map([
   ['mappings', 'mappingrules'],
   ['mappingid', 'mappingruleid'],
@@ -47,10 +47,10 @@ const SYNONYMS: ReadonlyMap<string, string> = new Map([
 export class Entry {
   readonly #fields = new Map<Field, { readonly source: string; readonly texts: readonly string[] }>();
 
-  /** @param label its index, or for a default role the id as it is written */
+  /** @param label the index of the entry or, for a default role, its ID as written */
   constructor(readonly label: string) {}
 
-  /** A later source replaces the field; the items of one source add up. */
+  /** Adds values to a field. A later source replaces the field, whereas the items of the same source accumulate. */
   add(field: Field, source: string, texts: readonly string[]): void {
     const earlier = this.#fields.get(field);
     this.#fields.set(field, {
@@ -63,7 +63,7 @@ export class Entry {
     return this.#fields.has(field);
   }
 
-  /** As it is written, since spaces may be part of a password. */
+  /** Returns the field's text untrimmed, because spaces may be part of a password. */
   exactText(field: Field): string {
     return this.#fields.get(field)?.texts.at(-1) ?? '';
   }
@@ -107,20 +107,24 @@ function entriesOf(
     const place = placeOf(prefix + name);
     const entries = place && lists.get(place.list);
     if (place === undefined || entries === undefined) {
-      // A misspelled `processes` would grant a ready role for all of them, even if it is empty.
+      // For ready roles even an empty unknown setting is reported, because a misspelled `processes` would grant the role for all
+      // processes.
       if (raw !== '' || prefix !== '') unknownNames.push(name);
       continue;
     }
     const entry = entries.get(relaxed(place.label)) ?? new Entry(place.label);
     entries.set(relaxed(place.label), entry);
-    // One text for a whole list has commas between its items. An item by itself keeps them, as an LDAP name must.
+    // A text for a whole list is split at commas. A single item is not, because an LDAP name contains commas.
     const isJoined = typeof raw === 'string' && place.field.endsWith('s') && !place.isItem;
     entry.add(place.field, origin.kind, isJoined ? raw.split(',') : [raw].flat());
   }
   return { of: (list) => [...(lists.get(list)?.values() ?? [])], unknownNames };
 }
 
-/** A variable does not say which of its underscores separate names: `…_DEFAULT_ROLES_READONLY_ADMIN_MAPPING_RULES_0`. */
+/**
+ * Parses a setting's name into list, label and field. It tries each split, because an environment variable does not show which
+ * underscores separate names: `…_DEFAULT_ROLES_READONLY_ADMIN_MAPPING_RULES_0`.
+ */
 function placeOf(name: string) {
   const words = name.split(/[.[\]]+/).filter((word) => word !== '');
   const isItem = /^\d+$/.test(words.at(-1) ?? '');

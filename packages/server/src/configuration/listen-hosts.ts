@@ -3,28 +3,34 @@ import { SETTINGS, type Configuration } from '@grevy/configuration';
 
 export const ALL_ADDRESSES: readonly string[] = ['0.0.0.0', '::'];
 
-/** The value of `--host`. From a file or a variable, the same setting is that of the gateway's port alone. */
+/**
+ * Returns the value of `--host`. If the same setting comes from a file or a variable, it applies only to the gateway's port, and
+ * is not returned.
+ */
 export function hostFlag(configuration: Configuration): string | undefined {
   const setting = SETTINGS['zeebe.broker.gateway.network.host'];
   return configuration.given(setting)?.origin.kind === 'flag' ? configuration.value(setting) : undefined;
 }
 
 /**
- * For the port between brokers, when it has no address of its own. A `network.host` that names one address wins, so that
- * `--host 0.0.0.0` never opens this port further than the settings do.
+ * Returns the default host of the port between brokers. A `network.host` with a specific address wins, so that `--host 0.0.0.0`
+ * never exposes this port more widely than the settings do.
  */
 export function clusterHost(configuration: Configuration): string {
   const networkHost = configuration.value(SETTINGS['zeebe.broker.network.host']);
   return ALL_ADDRESSES.includes(networkHost) ? (hostFlag(configuration) ?? networkHost) : networkHost;
 }
 
-/** What decides whether a container serves the REST API to others without being told an address. */
+/** The facts that decide whether a container exposes the REST API if no address is configured. */
 export interface RestExposure {
   readonly isContainer: boolean;
   readonly hasSignIn: boolean;
 }
 
-/** Loopback, unless the owner has named an address, has declared the API open, or protects it (spec 33 §9). */
+/**
+ * Returns the host of the REST API. It is loopback unless the operator has named an address, has declared the API open, or
+ * protects it (spec 33 §9).
+ */
 export function restHost(configuration: Configuration, { isContainer, hasSignIn }: RestExposure): string {
   const named = configuration.value(SETTINGS['grevy.rest.host']) ?? hostFlag(configuration);
   if (named !== undefined) return named;

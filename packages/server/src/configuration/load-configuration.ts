@@ -1,4 +1,4 @@
-/** From file, environment and flags to what the server is started with. */
+/** Builds the server's options from the configuration file, the environment and the flags. */
 import {
   effectiveSettings,
   jobDurationNotices,
@@ -41,12 +41,12 @@ import { withTracing } from './tracing-options.js';
 
 export interface LoadedConfiguration {
   readonly server: Omit<ServerOptions, 'logger'>;
-  /** Of a gateway that runs without a broker; undefined for a server with one. */
+  /** The settings of a standalone gateway, or undefined for a server with a broker. */
   readonly standaloneGateway: StandaloneGatewaySettings | undefined;
   readonly log: LogSettings;
   /** The value of `grevy.compatibility`, and where it comes from. */
   readonly compatibility: { readonly version: string; readonly origin: string };
-  /** What the user should know about settings that do nothing. */
+  /** Warnings for the user about settings that have no effect. */
   readonly notices: readonly string[];
   /** Every setting with its value and origin, secrets masked. */
   readonly effective: readonly EffectiveSetting[];
@@ -94,7 +94,7 @@ function compatibilityOf(configuration: Configuration): LoadedConfiguration['com
   };
 }
 
-/** The table takes any name below these prefixes, but only some of them mean something. */
+/** The known settings below prefixes for which the table of settings accepts any name. */
 const KNOWN_LEAVES = [
   ['zeebe.broker.exporters', /^[^.]+\.(classname|jarpath|recordformat|args\..+)$/],
   ['document.store', /^[^.]+\.(class|path|bucket|bucketpath|bucketttl|endpoint|forcepathstyle)$/],
@@ -156,7 +156,8 @@ function serverOptions(
     backups: backupOptions(configuration),
     notifications: notificationOptions(configuration),
     isEndpointEnabled: isEndpointEnabled(configuration),
-    // The variables have been judged, together with the file and the flags that may override them.
+    // The server need not check the environment again, because it was validated together with the file and the flags that may
+    // override it.
     environment: {},
   };
 }

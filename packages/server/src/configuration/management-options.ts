@@ -1,4 +1,4 @@
-/** Which management endpoints answer: those that only tell, and what settings switch on (spec 01 §8.7). */
+/** Decides which management endpoints are enabled: the read-only ones, and those that settings switch on (spec 01 §8.7). */
 import {
   ConfigurationError,
   leavesOf,
@@ -10,10 +10,13 @@ import {
 import { CLUSTER_CHANGES_IDS } from '@grevy/management';
 import { MIN_MANAGEMENT_TOKEN_LENGTH } from '../limits.js';
 
-/** Endpoints that answer unless a setting switches them off one by one. A purge has its own setting, which its refusal names. */
+/**
+ * The endpoints that are enabled unless their own setting disables them. A purge has a separate setting, which its rejection
+ * names.
+ */
 const ALWAYS: ReadonlySet<string> = new Set(['health', 'prometheus', 'loggers', 'cluster']);
 
-/** Whether the endpoint with this id answers. */
+/** Returns a function that says whether the endpoint with a given ID is enabled. */
 export function isEndpointEnabled(configuration: Configuration): (id: string) => boolean {
   const all = configuration.value(SETTINGS['management.endpoints.enabledByDefault']);
   const isClockControlled = configuration.value(SETTINGS['zeebe.clock.controlled']);
@@ -28,21 +31,22 @@ export function isEndpointEnabled(configuration: Configuration): (id: string) =>
   const names = (ids: readonly string[], id: string): boolean =>
     ids.includes('*') || ids.includes(relaxed(id));
   return (asked) => {
-    // Changes have the settings of their endpoint, but other defaults.
+    // Cluster changes use the settings of the endpoint `cluster`, but have other defaults.
     const id = Object.values<string>(CLUSTER_CHANGES_IDS).includes(asked) ? 'cluster' : asked;
     const isExposed = (included.length === 0 || names(included, id)) && !names(excluded, id);
-    // Probes need health, and it tells nothing about processes.
+    // `health` is always exposed, because probes need it and it reveals nothing about processes.
     if (!isExposed && id !== 'health') return false;
     const given = single.get(`${id}.enabled`);
     if (given !== undefined) return given.toString().toLowerCase() === 'true';
-    // Who is on this machine can delete everything through an open API anyway.
+    // Local callers may change the cluster if the API needs no credentials, because they could delete everything through it
+    // anyway.
     if (asked === CLUSTER_CHANGES_IDS.local && !requiresCredentials(configuration)) return true;
-    // A clock that is to be controlled needs its endpoint; nobody would say so twice.
+    // A controlled clock implies its endpoint, so that users need not enable both.
     return all || ALWAYS.has(asked) || (id === 'clock' && isClockControlled);
   };
 }
 
-/** With one slash in front and none behind; undefined for none. */
+/** Returns the base path with one leading slash and no trailing slash, or undefined if there is none. */
 export function managementBasePath(configuration: Configuration): string | undefined {
   const names = (configuration.value(SETTINGS['management.server.basePath']) ?? '')
     .split('/')
@@ -50,7 +54,7 @@ export function managementBasePath(configuration: Configuration): string | undef
   return names.length === 0 ? undefined : `/${names.join('/')}`;
 }
 
-/** A token that comes from a file often ends with a line break, which no header can carry. */
+/** Returns the trimmed management token. A token from a file often ends with a line break, which no header can carry. */
 export function managementToken(configuration: Configuration): string | undefined {
   const token = configuration.value(SETTINGS['grevy.management.token'])?.trim();
   if (token !== undefined) checkManagementToken(token);

@@ -25,8 +25,8 @@ type OAuthClient = Omit<MailOAuth, 'username'>;
 const DEFAULT_PORTS: Readonly<Record<string, number>> = { 'smtp:': 587, 'smtps:': 465 };
 
 /**
- * Undefined unless the URL of a channel is set.
- * @throws ConfigurationError
+ * Returns the notification settings, or undefined unless the URL of a channel is set.
+ * @throws ConfigurationError if they are invalid
  */
 export function notificationOptions(configuration: Configuration): NotificationSettings | undefined {
   const channels = [...emailChannel(configuration), ...webhookChannel(configuration)];
@@ -47,7 +47,7 @@ export function notificationOptions(configuration: Configuration): NotificationS
   };
 }
 
-/** Settings that could not lead to any alert are rejected, because silence would pass for good news. */
+/** Reads the alert settings. It rejects settings that could never send an alert, because silence would be mistaken for health. */
 function alertOptions(
   configuration: Configuration,
   channels: readonly ChannelSettings[],
@@ -76,7 +76,10 @@ function alertOptions(
   };
 }
 
-/** An address may contain an equals sign, but a mistyped tenant must not turn into a recipient for all tenants. */
+/**
+ * Parses `address` or `tenantId=address`. The address must have no equals sign, so that a mistyped tenant cannot create a
+ * recipient for all tenants.
+ */
 function alertRecipient(entry: string): AlertRecipient {
   const [, tenantId, address = ''] = /^(?:([\w.-]+|<default>)\s*=\s*)?([^=]*)$/.exec(entry) ?? [];
   if (isEmailAddress(address)) return { tenantId, address };
@@ -196,7 +199,7 @@ function webhookChannel(configuration: Configuration): readonly ChannelSettings[
   return [{ kind: 'webhook', url, format, secret, authorization }];
 }
 
-/** Undefined also for a URL whose credentials are not properly percent-encoded. */
+/** Parses a URL. Returns undefined if it is invalid, or if its credentials are not properly percent-encoded. */
 function parseUrl(text: string): URL | undefined {
   try {
     const url = new URL(text);

@@ -9,8 +9,8 @@ import {
 import { maskedVariablesOf } from './mask-options.js';
 
 /**
- * Undefined for no export.
- * @throws ConfigurationError when the export cannot work with these settings
+ * Returns the export's options, or undefined if there is no export.
+ * @throws ConfigurationError if the export cannot work with these settings
  */
 export function postgresqlOptions(configuration: Configuration): PostgresqlOptions | undefined {
   const url = configuration.value(SETTINGS['grevy.postgresql.url']);
@@ -30,7 +30,10 @@ export function postgresqlOptions(configuration: Configuration): PostgresqlOptio
   return options;
 }
 
-/** @throws ConfigurationError */
+/**
+ * Validates the options of the export.
+ * @throws ConfigurationError if they are invalid
+ */
 export function checkedExportSettings(options: PostgresqlOptions, hasReadModel: boolean): ExportSettings {
   if (!hasReadModel) {
     throw new ConfigurationError([

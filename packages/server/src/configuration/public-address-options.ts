@@ -3,7 +3,7 @@ import { type Configuration, ConfigurationError, SETTINGS } from '@grevy/configu
 import type { PublicAddressSettings } from '@grevy/rest';
 import { isPathPrefix } from '@grevy/runtime';
 
-/** @throws ConfigurationError for a URL or a path that is none */
+/** @throws ConfigurationError if the URL or the path is invalid */
 export function publicAddressOptions(configuration: Configuration): PublicAddressSettings {
   return { serverAddress: serverAddress(configuration), contextPath: contextPath(configuration) };
 }

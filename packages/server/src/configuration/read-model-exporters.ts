@@ -6,7 +6,7 @@ const CLASSES: readonly string[] = [
   'io.camunda.exporter.rdbms.RdbmsExporter',
 ];
 
-/** Camunda adds these by itself, so their entries may have nothing but arguments. */
+/** The IDs of the exporters that Camunda adds by itself, whose entries may therefore consist only of arguments. */
 const IDS: readonly string[] = ['camundaexporter', 'rdbms'];
 
 export function isReplacedByReadModel(

@@ -1,4 +1,4 @@
-/** Whether the server remembers what happens, and for how long. */
+/** Reads whether the server has a read model, and how long it retains history. */
 import { longerRetention, retentionByProcess } from '@grevy/api/process-retention';
 import {
   ConfigurationError,
@@ -13,13 +13,13 @@ import type { Retention } from '@grevy/read-model';
 const OF_PROCESS = 'grevy.readModel.retentionOfProcess';
 
 export interface ReadModelSettings {
-  /** How long what has ended is remembered; 30 days by default. */
+  /** How long ended instances are retained. The default is 30 days. */
   readonly retention?: Retention;
 }
 
 /**
- * Undefined for no read model.
- * @throws ConfigurationError when the retention of a process is no duration
+ * Returns the read model's settings, or undefined if it is disabled.
+ * @throws ConfigurationError if the retention of a process is not a duration
  */
 export function readModelOptions(configuration: Configuration): ReadModelSettings | undefined {
   if (!configuration.value(SETTINGS['grevy.readModel.enabled'])) return undefined;
@@ -37,7 +37,7 @@ export function readModelOptions(configuration: Configuration): ReadModelSetting
   };
 }
 
-/** What the operator should know about periods that delete later than they say. */
+/** Returns warnings about retention periods that delete data later than they suggest. */
 export function retentionWarnings(configuration: Configuration): readonly string[] {
   const periods = readModelOptions(configuration)?.retention;
   const retentionOf = retentionByProcess(
@@ -54,8 +54,8 @@ export function retentionWarnings(configuration: Configuration): readonly string
 }
 
 /**
- * Among settings, `order` gives way to `Order` or to `order.v2`, but these may be the IDs of different processes. Earlier releases
- * have ignored an entry that gave way, so it can only lengthen the retention.
+ * Returns the retention of each process. As a setting, `order` is overridden by `Order` or `order.v2`, although these may be
+ * different processes. Earlier releases ignored an overridden entry, so it may only lengthen the retention.
  */
 function retentionOfProcesses(configuration: Configuration, afterEndMs: number | null) {
   const leaves = configuration.givenLeaves(SETTINGS[OF_PROCESS]);
@@ -66,7 +66,7 @@ function retentionOfProcesses(configuration: Configuration, afterEndMs: number |
   }, new Map(applied));
 }
 
-/** An entry that gave way has never prevented the start, so it means for ever if it is no duration. */
+/** Parses an overridden entry. Such an entry has never prevented a start, so an invalid duration means "for ever". */
 function writtenPeriod(raw: GivenValue['raw']): number | null {
   try {
     return periodOf('', raw);

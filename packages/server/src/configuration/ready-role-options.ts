@@ -10,7 +10,10 @@ import {
   readyRoleEntries,
 } from './initialization-entries.js';
 
-/** One for each owner that an entry names. @throws ConfigurationError */
+/**
+ * Returns one ready role for each owner that an entry names.
+ * @throws ConfigurationError if an entry is invalid
+ */
 export function readyRolesOf(configuration: Configuration): readonly RequestedReadyRole[] {
   const entries = readyRoleEntries(configuration);
   const problems = new Set([

@@ -17,8 +17,8 @@ import { browserSignIn, sessionSecret } from './sign-in-options.js';
 import { maskedVariablesOf } from './mask-options.js';
 
 /**
- * Undefined when it is not served.
- * @throws ConfigurationError when the files of TLS are missing or are not what they should be, or an origin is none
+ * Returns the settings of the REST API, or undefined if it is not served.
+ * @throws ConfigurationError if the TLS files are missing or invalid, or an origin is invalid
  */
 export function restOptions(
   configuration: Configuration,
@@ -45,14 +45,20 @@ export function restOptions(
   };
 }
 
-/** The REST API is the same with every compatibility, so only one that the user has named holds its version back (ADR 11). */
+/**
+ * Returns the API version to report. The REST API is the same for every compatibility setting, so only an explicit older setting
+ * lowers the version (ADR 11).
+ */
 function apiVersion(configuration: Configuration): string {
   const compatibility = SETTINGS['grevy.compatibility'];
   const origin = configuration.given(compatibility)?.origin.kind ?? 'derived';
   return origin !== 'derived' && configuration.value(compatibility) !== '8.10' ? VERSION_8_9 : VERSION_8_10;
 }
 
-/** The origins become part of the content security policy, where any other text could change its meaning. */
+/**
+ * Validates the origins for forms. They become part of the content security policy, where any other text could change its
+ * meaning.
+ */
 function formOrigins(configuration: Configuration): readonly string[] {
   const origins = configuration.value(SETTINGS['grevy.tasklist.formOrigins']);
   const wrong = origins.find((origin) => !/^https?:\/\/(\*\.)?[a-z\d.-]+(:\d+)?\/?$/i.test(origin));

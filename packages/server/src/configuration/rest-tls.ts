@@ -4,11 +4,14 @@ import type { TlsSettings } from '@grevy/gateway';
 import type { RestServerSettings } from '@grevy/rest';
 import { tlsKeys } from './tls-keys.js';
 
-/** @throws ConfigurationError when the files are missing or are not what they should be */
+/**
+ * Returns the TLS settings of the REST port.
+ * @throws ConfigurationError if the files are missing or invalid
+ */
 export function restTls(configuration: Configuration): RestServerSettings['tls'] {
   const enabled = SETTINGS['server.ssl.enabled'];
   const certificateChainPath = pathOf(configuration, 'server.ssl.certificate');
-  // Named or wished for: who asks for TLS must not get a port without it.
+  // Either a certificate or an explicit `enabled` requests TLS, so that a user who asks for it never gets a plain port.
   const isWanted = certificateChainPath !== undefined || configuration.given(enabled) !== undefined;
   if (!configuration.value(enabled) || !isWanted) return undefined;
   const files: TlsSettings = {
@@ -29,11 +32,14 @@ export function restTls(configuration: Configuration): RestServerSettings['tls']
 type FileSetting =
   'server.ssl.certificate' | 'server.ssl.certificatePrivateKey' | 'server.ssl.trustCertificate';
 
-/** Spring writes files as `file:/path` too, and takes the text of a file instead of its name. */
+/**
+ * Returns the path in a file setting. As in Spring it may be written as `file:/path`, but inline PEM text, which Spring also
+ * accepts, is rejected.
+ */
 function pathOf(configuration: Configuration, name: FileSetting): string | undefined {
   const value = configuration.value(SETTINGS[name]);
   if (value?.includes('-----BEGIN') === true) {
-    // The text may be a private key, so it is not repeated.
+    // The message does not quote the text, which may be a private key.
     throw new ConfigurationError([`${name}: expected the name of a PEM file, but got the text of one.`]);
   }
   return value?.replace(/^file:(\/\/(?=\/))?/, '');

@@ -1,8 +1,8 @@
-/** What callers may do by their tokens, over gRPC and over `/v2`. */
+/** Reads the settings that map tokens to roles, for gRPC and for the REST API. */
 import { SETTINGS, type Configuration } from '@grevy/configuration';
 import type { Role, RoleSettings } from '@grevy/gateway';
 
-/** Undefined when every token may do everything. */
+/** Returns the role settings, or undefined if every token may do everything. */
 export function roleSettings(configuration: Configuration): RoleSettings | undefined {
   const claim = configuration.value(SETTINGS['grevy.rest.roles.claim']);
   const named = (role: Role): readonly string[] => {

@@ -9,8 +9,9 @@ const SIGN_IN = 'grevy.monitor.signIn';
 const OIDC = 'camunda.security.authentication.oidc';
 
 /**
- * With the issuer whose tokens the API takes; undefined when there is none, or it does not know the web pages.
- * @throws ConfigurationError for an address that is none
+ * Returns the settings for a browser sign-in at the API's token issuer. Returns undefined if there is no issuer, or it has no
+ * client for the web pages.
+ * @throws ConfigurationError if an address is invalid
  */
 export function browserSignIn(configuration: Configuration): BrowserSignInSettings | undefined {
   const mode = authenticationModeOf(configuration);
@@ -28,8 +29,9 @@ export function signInNotices(configuration: Configuration): readonly string[] {
 }
 
 /**
- * Undefined if the secret of the installation is to be used.
- * @throws ConfigurationError for a secret that is too short
+ * Returns the configured session secret, or else a long enough cluster secret. Returns undefined to use the secret of the
+ * installation.
+ * @throws ConfigurationError if the session secret is too short
  */
 export function sessionSecret(configuration: Configuration): string | undefined {
   const given = configuration.value(SETTINGS[`${SIGN_IN}.sessionSecret`]);

@@ -3,7 +3,10 @@ import { ConfigurationError } from '@grevy/configuration';
 import { readTlsKeys, type TlsKeys, type TlsSettings } from '@grevy/gateway';
 import { messageOf } from '@grevy/protocol/message-of';
 
-/** @throws ConfigurationError when the files are missing or are not what they should be */
+/**
+ * Reads the TLS keys from their files.
+ * @throws ConfigurationError if the files are missing or invalid
+ */
 export function tlsKeys(files: TlsSettings): TlsKeys | undefined {
   try {
     return readTlsKeys(files);

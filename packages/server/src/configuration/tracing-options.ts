@@ -1,4 +1,4 @@
-/** What the exporter of traces and the gateways have to agree on: which instances are traced, and under which ids (ADR 210). */
+/** Gives the trace exporter and the gateways the same settings for which instances are traced, and under which IDs (ADR 210). */
 import type { ExporterSpec } from '@grevy/broker';
 import { ConfigurationError, relaxed } from '@grevy/configuration';
 import type { TracingSettings } from '@grevy/protocol';
@@ -9,8 +9,8 @@ type Environment = Readonly<Record<string, string | undefined>>;
 type TracedOptions = Pick<ServerOptions, 'exporters' | 'gateway' | 'dataDirectory'>;
 
 /**
- * The options with the same tracing settings for the exporter and the gateway; unchanged without that exporter.
- * @throws ConfigurationError
+ * Returns the options with the same tracing settings for the exporter and the gateway, or unchanged without that exporter.
+ * @throws ConfigurationError if the settings are invalid
  */
 export function withTracing<Options extends TracedOptions>(
   options: Options,
@@ -25,7 +25,7 @@ export function withTracing<Options extends TracedOptions>(
   ) {
     return { ...options, exporters: exporters.filter((spec) => !isExporterOfTraces(spec)) };
   }
-  // A server that stores nothing begins with the same keys at each start.
+  // A server without a data directory reuses the same keys after each start, so its namespace gets a random suffix.
   const run = dataDirectory === undefined ? `-${crypto.randomUUID()}` : '';
   const settingsOf = (spec: ExporterSpec): TracingSettings => ({
     namespace: argument(first, 'namespace') ?? `${gateway?.settings?.clusterId ?? ''}${run}`,
@@ -55,7 +55,7 @@ function sampleRatioOf(spec: ExporterSpec, environment: Environment): number {
 
 function ratioOfSampler(environment: Environment): string {
   const sampler = variable(environment, 'TRACES_SAMPLER') ?? 'always_on';
-  // The span of a process instance has no parent.
+  // The prefix `parentbased_` is ignored, because the span of a process instance has no parent.
   switch (sampler.replace(/^parentbased_/, '')) {
     case 'always_on':
       return '1';

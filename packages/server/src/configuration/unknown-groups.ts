@@ -8,7 +8,7 @@ import {
 } from './initialization-entries.js';
 
 export function unknownGroupNotices(configuration: Configuration): readonly string[] {
-  // The groups of tokens exist only at their issuer.
+  // With a groups claim, groups exist only at the token issuer, so they cannot be checked here.
   if (configuration.value(SETTINGS['camunda.security.authentication.oidc.groupsClaim']) !== undefined)
     return [];
   const initial = initializationEntries(configuration);

@@ -1,4 +1,4 @@
-/** What the parts of a conversion from a single broker to a cluster share. */
+/** The options that all parts of a conversion from a single broker to a cluster share. */
 import type { BrokerLogger } from '@grevy/broker';
 import type { ClusterSettings } from '@grevy/cluster';
 import type { DocumentSettings } from '../documents/document-settings.js';
@@ -10,6 +10,6 @@ export interface ConversionOptions {
   /** Disk space that must stay free. */
   readonly reservedBytes: number;
   readonly logger: BrokerLogger;
-  /** Aborts when the server stops before it has started. */
+  /** A signal that aborts if the server is stopped before its start has finished. */
   readonly stopped: AbortSignal | undefined;
 }

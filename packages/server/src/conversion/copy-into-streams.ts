@@ -1,4 +1,7 @@
-/** Copies what a single broker has into the empty streams of a cluster: checkpoints, logs, exporter positions, history and documents. */
+/**
+ * Copies a single broker's data into the empty streams of a cluster: checkpoints, logs, exporter positions, history and
+ * documents.
+ */
 import {
   encodeLog,
   FilePositionStore,
@@ -18,7 +21,9 @@ import { documentsDirectory, FileStorage } from '../documents/file-storage.js';
 import type { ConversionOptions } from './conversion-options.js';
 import { storeImportedHistory } from './imported-history.js';
 
-/** The copies of a read model have ids and positions of their own. */
+/**
+ * Matches the read model's exporter. Its position is not copied, because each replica's read model has its own ID and position.
+ */
 const READ_MODEL_EXPORTER = /^read-model-/;
 
 export async function copyIntoStreams(
@@ -29,7 +34,8 @@ export async function copyIntoStreams(
   const transfers = new Transfers(SYSTEM_RUNTIME, logger);
   for (let partitionId = 1; partitionId <= settings.partitionsCount; partitionId++) {
     logger.info({ partitionId }, `Partition ${partitionId} is being copied into the cluster`);
-    // The stream of the snapshots comes first, and in it the positions: they mark an import (cluster/src/cluster-bootstrap.ts).
+    // The snapshot stream and its exporter positions are written first, because they mark an import
+    // (cluster/src/cluster-bootstrap.ts).
     const metadata = await cluster.metadata(partitionId);
     const positions = await new FilePositionStore(
       join(directory.rootOf(partitionId), 'exporters.json'),
@@ -55,7 +61,7 @@ async function copyStateAndLog(
 ): Promise<void> {
   const directories = await directory.partition(partitionId);
   const log = await cluster.log(partitionId);
-  // Appends wait for their majority until the log is closed.
+  // An append waits indefinitely for a majority, and only closing the log ends that wait.
   const closeLog = () => void log.close();
   stopped?.addEventListener('abort', closeLog);
   let disk: CheckpointFiles | undefined;
@@ -76,7 +82,10 @@ async function copyStateAndLog(
   }
 }
 
-/** Opening the log cuts off what a kill has left of its last write. @throws when log and checkpoint give no state */
+/**
+ * Returns the first and last position of a log. Opening the log truncates a write that a crash has left incomplete.
+ * @throws if the log and the checkpoint do not form a complete state
+ */
 async function extentOf(
   directory: string,
   partitionId: number,

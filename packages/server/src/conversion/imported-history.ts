@@ -1,6 +1,6 @@
 /**
- * The read model of a single broker, split by partition, on its way to the replicas. It goes through the streams, because the
- * broker that had it may hold no replica of a partition.
+ * Splits a single broker's read model by partition, and sends it to the replicas. It goes through the streams, because the
+ * original broker may hold no replica of a partition.
  */
 import { type ReportProgress, Transfers } from '@grevy/broker';
 import { untilAnswered, type Cluster } from '@grevy/cluster';

@@ -1,8 +1,8 @@
 /**
- * Takes a broker into its cluster with whatever its directory has. If that is the data of a single broker, it converts it (ADR 163):
+ * Joins a broker to its cluster. If its directory has the data of a single broker, the broker converts that data (ADR 163):
  *
- *  1. It copies the data into new streams. The files still count, and the next start begins again.
- *  2. It writes the switch: format 3 of the directory. From here on the streams count, and the next start goes on with step 3.
+ *  1. It copies the data into new streams. The files are still authoritative, so a restart begins this step again.
+ *  2. It marks the directory as format 3. From here on the streams are authoritative, and a restart continues with step 3.
  *  3. It bootstraps the cluster, for which the other brokers have waited.
  *  4. It removes the files.
  */
@@ -24,7 +24,10 @@ import { copyIntoStreams } from './copy-into-streams.js';
 import { fetchImportedHistory } from './imported-history.js';
 import { SingleBrokerData } from './single-broker-data.js';
 
-/** @throws as `joinCluster` and `SingleBrokerData.open`, and when the data cannot be copied */
+/**
+ * Joins the cluster, after converting a single broker's data if the directory has any.
+ * @throws the errors of `joinCluster` and `SingleBrokerData.open`, and if the data cannot be copied
+ */
 export async function joinWithData(
   options: ConversionOptions,
   broker: JoiningBroker,
@@ -73,7 +76,7 @@ async function convert(cluster: Cluster, data: SingleBrokerData, options: Conver
   report('The data of the single broker has moved into the cluster, and its own files have been removed');
 }
 
-/** An attempt may fail because another broker restarts. */
+/** Copies the data into the streams, and retries because an attempt may fail while another broker restarts. */
 async function copyWithRetries(
   cluster: Cluster,
   data: SingleBrokerData,

@@ -1,4 +1,4 @@
-/** The files of a single broker that is started as one of a cluster: whether they can move, and their removal afterwards. */
+/** Checks whether the files of a single broker can be moved into a cluster, and removes them afterwards. */
 import { ConfigurationFile, DataDirectory, partitionIdsIn, partitionRoot } from '@grevy/broker';
 import { ClusterError, BOOTSTRAP_NODE_ID } from '@grevy/cluster';
 import { isAddingPartitions, replicaOf, type ClusterConfiguration } from '@grevy/scaling';
@@ -10,21 +10,21 @@ import { documentsDirectory } from '../documents/file-storage.js';
 import { readModelDirectory } from '../read-model/start-read-model.js';
 import type { ConversionOptions } from './conversion-options.js';
 
-/** Only a replica over a stream writes these. */
+/** The files that only a replica of a cluster writes, and a single broker never has. */
 const FILES_OF_REPLICA = ['seen.json', 'owner.json'];
 
 export class SingleBrokerData {
   private constructor(
-    /** It is locked; whoever has opened this closes it. */
+    /** The locked data directory. The caller of `open` must close it. */
     readonly directory: DataDirectory,
     readonly carried: CarriedConfiguration,
     private readonly options: ConversionOptions,
   ) {}
 
   /**
-   * Undefined when the directory has no such files.
-   * @throws {ClusterError} SETTINGS when they do not fit the settings
-   * @throws {DataDirectoryError} as `DataDirectory.open`
+   * Opens a single broker's files, or returns undefined if the directory has none.
+   * @throws {ClusterError} SETTINGS if they do not fit the settings
+   * @throws {DataDirectoryError} in the same cases as `DataDirectory.open`
    */
   static async open(options: ConversionOptions): Promise<SingleBrokerData | undefined> {
     const { dataDirectory } = options;
@@ -50,7 +50,7 @@ export class SingleBrokerData {
     return remove(readModelDirectory(this.directory.path));
   }
 
-  /** The checkpoints of this broker's replicas stay, and so do refused records. */
+  /** Removes the single broker's files. The checkpoints of this broker's replicas and the refused records are kept. */
   async remove(configuration: ClusterConfiguration): Promise<void> {
     const { path } = this.directory;
     if (!this.#isDocumentsDirectoryConfigured()) await remove(documentsDirectory(path));
@@ -61,12 +61,12 @@ export class SingleBrokerData {
       if (replicaOf(configuration, partitionId, BOOTSTRAP_NODE_ID) === undefined)
         await remove(join(root, 'state'));
     }
-    // As long as there is a log, the next start completes the removal, and needs the configuration for that.
+    // The configuration is removed last, because while a log remains, the next start needs it to complete the removal.
     for (const partitionId of partitionIds) await remove(join(this.directory.rootOf(partitionId), 'log'));
     await ConfigurationFile.remove(path);
   }
 
-  /** A store of its own may use the directory of the built-in one, and goes on doing so. */
+  /** Returns whether a configured store uses the built-in store's directory, which must then be kept. */
   #isDocumentsDirectoryConfigured(): boolean {
     const builtIn = resolve(documentsDirectory(this.directory.path)) + sep;
     return Object.values(this.options.documents?.stores ?? {}).some(

@@ -3,7 +3,7 @@ import { BackupRefusal, type Backups } from '@grevy/management';
 
 const REASON = 'This is a restored copy, which does not use the backup store of its original.';
 
-/** The status is that of a server without a store. */
+/** The status 400 is the same as for a server without a backup store. */
 const refuse = () => Promise.reject(new BackupRefusal(400, REASON));
 
 export const BACKUPS_OF_COPY: Backups = { schedule: refuse, all: refuse, remove: refuse };

@@ -1,6 +1,6 @@
 /**
- * What each part of a server does in a restored copy, which changes nothing outside its data directories (ADR 76). A part gets its
- * targets from an option, so the compiler asks for a row for each new option.
+ * Declares how each part of a server behaves in a restored copy, which changes nothing outside its data directories (ADR 76).
+ * Each part gets its targets from an option, so the compiler demands a row for each new option.
  */
 import { ConfigurationFile } from '@grevy/broker';
 import { type ConfigurationSource, isCopy } from '@grevy/scaling';
@@ -15,21 +15,24 @@ import type { ServerOptions } from '../server-options.js';
 type InCopy = 'kept' | 'off' | 'guarded';
 
 const IN_COPY: Readonly<Record<keyof ServerOptions | keyof EmbeddedOptions, InCopy>> = {
-  /** They include traces, and the webhooks of alarms. */
+  /** The exporters include the ones for traces and for the webhooks of alarms. */
   exporters: 'off',
   recordsFile: 'off',
   postgresql: 'off',
-  /** They include alerts. */
+  /** The notifications include alerts. */
   notifications: 'off',
-  /** Also their schedule and retention. Even a listing marks the running backups of the same node ID as failed. */
+  /**
+   * This includes the schedule and the retention. Even a listing would mark the original's running backups with the same node ID
+   * as failed.
+   */
   backups: 'off',
-  /** See `documents/shared-storage.ts`. */
+  /** A copy only reads shared document stores: see `documents/shared-storage.ts`. */
   documents: 'guarded',
-  /** It gives connectors no jobs, and its topology stops their listeners: see `gateway/src/restored-copy.ts`. */
+  /** The gateway gives connectors no jobs, and its topology stops their listeners: see `gateway/src/restored-copy.ts`. */
   gateway: 'guarded',
-  /** Its only calls are those of a sign-in, for sessions that began in the copy. */
+  /** The REST API makes outgoing calls only for sign-ins, and only for sessions that began in the copy. */
   rest: 'kept',
-  /** The brokers of the copy are its own. A restore refuses streams that have other records. */
+  /** A copy has its own brokers, because a restore rejects streams that hold other records. */
   cluster: 'kept',
   broker: 'kept',
   readModel: 'kept',

@@ -4,7 +4,10 @@ import { ReadModelUnavailableError } from '@grevy/read-model';
 import type { ConfigurationStore } from '@grevy/scaling';
 import { callBroker } from '../cluster/call-broker.js';
 
-/** A repeated release changes nothing. @throws when the store cannot be reached */
+/**
+ * Releases a restored copy. A repeated release changes nothing.
+ * @throws if the configuration store is unreachable
+ */
 export async function releaseCopy(store: ConfigurationStore | undefined): Promise<void> {
   if (store === undefined) throw new Error('This broker cannot store the cluster configuration.');
   for (;;) {
@@ -15,7 +18,7 @@ export async function releaseCopy(store: ConfigurationStore | undefined): Promis
   }
 }
 
-/** For a standalone gateway. Any broker can write the configuration. */
+/** Releases a restored copy from a standalone gateway, through any broker that can write the configuration. */
 export async function releaseCopyOfCluster(requests: BrokerRequests): Promise<void> {
   const nodeId = requests.partitions?.flatMap(({ nodeIds }) => nodeIds)[0];
   if (nodeId === undefined) throw new ReadModelUnavailableError('No broker is reachable.');

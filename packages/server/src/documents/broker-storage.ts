@@ -6,7 +6,7 @@ import { documentsDirectory, FileStorage } from './file-storage.js';
 
 export interface BrokerStorageOptions {
   readonly broker: Pick<Broker, 'freeDiskBytes'>;
-  /** The stream of a cluster; undefined for a single broker. */
+  /** The replicated storage of a cluster, or undefined for a single broker. */
   readonly replicated: ObjectStorage | undefined;
   readonly dataDirectory: string | undefined;
   /** Below this free space, the broker rejects commands. Uploads stop earlier, so that they never cause that. */

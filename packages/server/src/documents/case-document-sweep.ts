@@ -18,7 +18,7 @@ import { CASE_SWEEP_OVERLAP_MS, DOCUMENT_SWEEP_PERIOD_MS, MISSING_INSTANCE_GRACE
 
 export interface CaseHistory {
   readonly readModel: ReadModel;
-  /** Whether this broker leads partition 1, and no import or export holds it. */
+  /** Returns whether this broker leads partition 1, and that partition is not on hold for an import or export. */
   isResponsible(): boolean;
   logEnds(): Promise<LogEnds>;
 }
@@ -27,11 +27,14 @@ export class CaseDocumentSweep {
   #releasedSinceMs = 1;
   #hasSeenDocuments = false;
   /**
-   * When to examine a reference again that the next sweep will read again. A controlled clock dates references days ahead, and
-   * each sweep reads them until the machine's clock has caught up.
+   * The next examination time of each reference that the next sweep will read again. A controlled clock may date references days
+   * ahead, and each sweep reads them until the system clock has caught up.
    */
   #dueTimes = new Map<string, number>();
-  /** Of those references, by partition. While they stay the same, the frequent sweeps of a controlled clock read them once a period. */
+  /**
+   * The checksum of the reread references of each partition. While it is unchanged, the frequent sweeps under a controlled clock
+   * read them only once a period.
+   */
   #checksums = new Map<number, number>();
   #nextReadMs = 0;
 
@@ -79,7 +82,7 @@ export class CaseDocumentSweep {
     this.#checksums = checksums;
     this.#nextReadMs = SYSTEM_RUNTIME.monotonicMs() + DOCUMENT_SWEEP_PERIOD_MS;
     if (isOnlyErased || !isFullSweep) return;
-    // No variable needs to refer to a document that was uploaded for an instance.
+    // Uploads are checked separately, because a document can belong to an instance without any variable referring to it.
     const owners = [...(await documents.uploads()).keys()];
     const existing = await existingInstances(readModel, owners);
     const missing = owners.filter((key) => !existing.has(key));
@@ -112,7 +115,7 @@ export class CaseDocumentSweep {
     const dueTimes = new Map(references.map((each) => [each, this.#dueTimes.get(idOf(each)) ?? nowMs]));
     const due = [...dueTimes].filter(([, dueMs]) => dueMs <= nowMs).map(([reference]) => reference);
     const holders = await this.#delete(documents, due);
-    // A document that was found may have been kept for a holder that only the queried replica still had.
+    // Found documents are examined again later, because a lagging replica may still have listed a holder that kept them.
     for (const each of due)
       dueTimes.set(each, holders.has(each.holder) ? nowMs + DOCUMENT_SWEEP_PERIOD_MS : Infinity);
     return dueTimes;
@@ -138,7 +141,7 @@ export class CaseDocumentSweep {
     return logEnds;
   }
 
-  /** A server without documents is spared the threads that queries start. */
+  /** Returns whether any store has had a document. It spares a server without documents the threads that queries would start. */
   async #hasDocuments(): Promise<boolean> {
     for (const { storage } of distinctStores(this.stores))
       this.#hasSeenDocuments ||= (await storage.list('entries')).length > 0;

@@ -8,7 +8,7 @@ import { DOCUMENT_FAILOVER_TIMEOUT_MS, DOCUMENT_RETRY_DELAY_MS, DOCUMENT_SPACE_C
 import { fromBase64, type StorageRequest, type StorageResponse, toBase64 } from './storage-requests.js';
 
 export class ClusterStorage implements ObjectStorage {
-  /** Why a broker has no space, by its node id, as it said last. */
+  /** For each broker's node ID, the reason that it last gave for having no space. */
   readonly #full = new Map<number, string | undefined>();
   #spaceCheck: { readonly atMs: number; readonly done: Promise<unknown> } | undefined;
 
@@ -54,7 +54,7 @@ export class ClusterStorage implements ObjectStorage {
     }
   }
 
-  /** A broker that is down does not stop uploads. */
+  /** Asks one broker whether it has space. A broker that is down does not stop uploads. */
   async #askForSpace(nodeId: number): Promise<void> {
     const request = { method: 'check-space', folder: 'chunks' } as const;
     const response = await callBroker(this.requests, nodeId, { kind: 'documents', request }).catch(
@@ -63,7 +63,7 @@ export class ClusterStorage implements ObjectStorage {
     this.#full.set(nodeId, (response as StorageResponse | undefined)?.full);
   }
 
-  /** Every request may be repeated, so it is retried for as long as a failover takes. */
+  /** Sends a storage request. All requests are safe to repeat, so it retries for as long as a failover takes. */
   async #ask(request: StorageRequest): Promise<StorageResponse> {
     const { requests, runtime, stopped } = this;
     const deadlineMs = runtime.monotonicMs() + DOCUMENT_FAILOVER_TIMEOUT_MS;
@@ -88,7 +88,10 @@ export class ClusterStorage implements ObjectStorage {
     throw new StorageError('unavailable', `The document store is unavailable. ${reason}`);
   }
 
-  /** The broker in this process comes first, because it is asked without a message. */
+  /**
+   * Returns the brokers that hold the storage. The broker in this process comes first, because reaching it needs no network
+   * message.
+   */
   #holders(): readonly number[] {
     const { partitions, nodeId } = this.requests;
     const isOwn = (each: number) => Number(each === nodeId);

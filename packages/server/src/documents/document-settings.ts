@@ -5,19 +5,21 @@ import type { S3Settings } from '../backup/s3-backup-store.js';
 export type DocumentStoreSettings =
   /** The data directory of a single broker, or the replicated stream of a cluster. Backups have its documents. */
   | { readonly kind: 'built-in' }
-  /** All gateways of a cluster must share it. */
+  /** A directory, which all gateways of a cluster must share. */
   | { readonly kind: 'directory'; readonly directory: string }
   | { readonly kind: 's3'; readonly s3: S3Settings; readonly defaultLifetimeMs?: number | undefined };
 
 export interface DocumentSettings extends DocumentLimits {
-  /** By id, in lower case. */
+  /** The stores by their lower-case IDs. */
   readonly stores: Readonly<Record<string, DocumentStoreSettings>>;
   readonly defaultStoreId: string;
   /** Whether a document without an expiry is deleted with the history of the last case that refers to it. */
   readonly deletesWithHistory?: boolean | undefined;
 }
 
-/** These ids stay valid when other stores are added, because references in variables name them. */
+/**
+ * The built-in stores. Their IDs stay valid when other stores are added, because document references in variables contain them.
+ */
 export const BUILT_IN_STORES: DocumentSettings['stores'] = {
   local: { kind: 'built-in' },
   inmemory: { kind: 'built-in' },

@@ -7,7 +7,7 @@ import { createDirectory, syncDirectory, systemErrorCode } from '@grevy/log';
 import { OBJECT_NAME, type ObjectFolder, type ObjectStorage, StorageError } from '@grevy/rest';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 
-/** Holds files while they are written. Their names begin with the time. */
+/** The folder for files that are still being written. Their names begin with a timestamp. */
 const UNFINISHED = 'unfinished';
 
 export function documentsDirectory(dataDirectory: string): string {
@@ -22,7 +22,7 @@ export interface LogDisk extends Pick<ObjectStorage, 'checkSpace'> {
 export class FileStorage implements ObjectStorage {
   #creating: Promise<void> = Promise.resolve();
 
-  /** @param logDisk counts only if the two directories are on one file system */
+  /** @param logDisk its space check applies only if both directories are on the same file system */
   constructor(
     private readonly directory: string,
     private readonly logDisk?: LogDisk,
@@ -54,14 +54,14 @@ export class FileStorage implements ObjectStorage {
   async remove(folder: ObjectFolder, name: string, expected?: Uint8Array): Promise<void> {
     const path = join(this.directory, folder, name);
     try {
-      // Synchronous, so that no other request replaces the file between the comparison and the removal.
+      // The calls are synchronous, so that no other request replaces the file between the comparison and the removal.
       if (expected !== undefined && !readFileSync(path).equals(expected)) return;
       rmSync(path);
     } catch (error) {
       ignoreMissing(error);
       return;
     }
-    // The sweep removes the other objects again if a power failure brings them back.
+    // Only the removal of an entry is synced. If a power failure brings other objects back, the sweep removes them again.
     if (folder === 'entries') await syncDirectory(join(this.directory, folder));
   }
 
@@ -77,7 +77,7 @@ export class FileStorage implements ObjectStorage {
     }
   }
 
-  /** One call at a time: a folder that a concurrent upload has just created is not durable yet. */
+  /** Creates the folders. Calls are serialized, because a folder that a concurrent upload has just created is not durable yet. */
   #createFolders(folders: readonly string[]): Promise<void> {
     const create = async (): Promise<void> => {
       for (const path of folders.map((folder) => join(this.directory, folder))) {
@@ -89,7 +89,10 @@ export class FileStorage implements ObjectStorage {
   }
 }
 
-/** A hard link never replaces a file, even one of another machine. @returns false if the path is taken */
+/**
+ * Gives a file its final name with a hard link, which never replaces a file, even one from another machine.
+ * @returns false if the path is taken
+ */
 async function publish(unfinished: string, path: string): Promise<boolean> {
   try {
     await link(unfinished, path);

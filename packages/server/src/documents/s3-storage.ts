@@ -21,7 +21,7 @@ export class S3Storage implements ObjectStorage {
   read(folder: ObjectFolder, name: string): Promise<Uint8Array | undefined> {
     const tooLarge = () => new Error(`${folder}/${name} is no object of a document store`);
     return readAll(this.#bucket.read(`${folder}/${name}`), MAX_S3_RESPONSE_BYTES, tooLarge).catch(
-      // A bucket that is missing has the same status, but does not mean that the document was deleted.
+      // The error code is checked, because a missing bucket has the same status but does not mean that the document was deleted.
       (error: unknown) => (hasS3Code(error, 'NoSuchKey') ? undefined : unavailable(error)),
     );
   }

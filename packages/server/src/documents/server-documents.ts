@@ -38,13 +38,13 @@ const DEFAULT_SETTINGS: DocumentSettings = {
 
 export interface ServerDocumentsOptions {
   readonly settings: DocumentSettings | undefined;
-  /** The built-in storage of a server that is alone, or the way to that of its cluster. */
+  /** The built-in storage of a single server, or the requests through which a cluster's storage is reached. */
   readonly builtIn: { readonly own: ObjectStorage } | { readonly cluster: BrokerRequests };
   readonly logDisk?: LogDisk | undefined;
-  /** Decides when documents and links expire. */
+  /** The clock by which documents and links expire. */
   readonly clock: Pick<Runtime, 'now'>;
   readonly logger: Logger;
-  /** Only a broker with a read model has this. */
+  /** The history of cases, which only a broker with a read model has. */
   readonly history?: CaseHistory | undefined;
   readonly isCopy: IsCopy;
 }
@@ -72,7 +72,7 @@ export class ServerDocuments {
     this.stores = { ...settings, stores };
     this.#caseSweep =
       history && new CaseDocumentSweep(this.stores, history, clock, settings.deletesWithHistory === true);
-    // A cluster may still be starting.
+    // In a cluster the first sweep is delayed, because the cluster may still be starting.
     this.#timer = this.#sweepAfter(isAlone ? 0 : DOCUMENT_SWEEP_PERIOD_MS);
   }
 
@@ -124,7 +124,10 @@ export class ServerDocuments {
     if (!signal.aborted) this.#timer = this.#sweepAfter(periodMs);
   }
 
-  /** Where nobody else writes, no upload from before the start is still running. */
+  /**
+   * Returns the time before which unfinished uploads count as abandoned. If this process is the only writer, that includes all
+   * uploads from before its start.
+   */
   #abandonedBeforeMs({ storage }: DocumentStore): number {
     const isOnlyWriter = 'own' in this.options.builtIn && storage === this.builtIn;
     return Math.max(SYSTEM_RUNTIME.now() - ABANDONED_UPLOAD_MS, isOnlyWriter ? this.#startedAtMs : 0);

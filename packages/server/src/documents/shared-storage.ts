@@ -1,7 +1,7 @@
 /** A storage outside the installation's own data. A restored copy only reads it, because the documents belong to the original (ADR 76). */
 import { type ObjectFolder, type ObjectStorage, StorageError } from '@grevy/rest';
 
-/** Undefined in a standalone gateway that has not heard from a broker yet. */
+/** Returns whether the server is a restored copy, or undefined in a standalone gateway that has not heard from a broker yet. */
 export type IsCopy = () => boolean | undefined;
 
 export class SharedStorage implements Required<ObjectStorage> {

@@ -1,4 +1,4 @@
-/** What a gateway asks of the built-in storage of a broker. Requests travel as JSON, so bytes are in base64. */
+/** The requests that a gateway sends to a broker's built-in storage. They are sent as JSON, so bytes are in base64. */
 import {
   OBJECT_FOLDERS,
   OBJECT_NAME,
@@ -19,7 +19,7 @@ export interface StorageResponse {
   readonly isCreated?: boolean;
   readonly bytes?: string | undefined;
   readonly names?: readonly string[];
-  /** Why the broker has no space for it. */
+  /** The reason why the broker has no space for documents. */
   readonly full?: string;
 }
 

@@ -1,4 +1,6 @@
-/** The stores of a broker from which deleted values have to be erased, and the metrics that show how far that is (ADR 278). */
+/**
+ * Lists the stores of a broker from which deleted values have to be erased, and provides the metrics of that erasure (ADR 278).
+ */
 import type { Broker, PartitionPort } from '@grevy/broker';
 import { ERASURE_DEADLINE_MS } from '@grevy/broker/default-settings';
 import type { JoinedCluster } from '@grevy/cluster';
@@ -74,7 +76,7 @@ export function storeGroups(erased: ErasedBroker): ErasureScheduleOptions['group
   ];
 }
 
-/** The leader erases the log for all replicas. */
+/** Returns the stores of one replica. Only the leader's include the log, because it erases the log for all replicas. */
 function replicaStores(partition: PartitionPort, reservedBytes: number): readonly ErasedStore[] {
   const { partitionId, status } = partition;
   const storeOf = (name: 'log' | 'checkpoint'): ErasedStore => ({
@@ -88,7 +90,7 @@ function replicaStores(partition: PartitionPort, reservedBytes: number): readonl
   return status.isFollower === true ? [storeOf('checkpoint')] : [storeOf('log'), storeOf('checkpoint')];
 }
 
-/** A pass waits until the deletions that are on the log have reached the file. */
+/** Returns the store of the read model. Its pass first waits until the deletions in the log have reached the file. */
 function historyStore(broker: Broker, history: ServerReadModel): ErasedStore {
   const logEnds = async (): Promise<ReadonlyMap<number, number>> => {
     for (const partition of broker.partitions) await partition.refreshStatus?.();
@@ -112,7 +114,10 @@ function historyStore(broker: Broker, history: ServerReadModel): ErasedStore {
   };
 }
 
-/** The leader of partition 1 erases the stream of a cluster. In the other stores, each document has files of its own. */
+/**
+ * Returns the cluster's document stream if this broker leads partition 1. Other document stores need no pass, because each
+ * document has its own files.
+ */
 function documentStores(broker: Broker, cluster: JoinedCluster | undefined): readonly ErasedStore[] {
   const erasure = cluster?.documents?.erasure;
   const partition = broker.partitions.find(({ partitionId }) => partitionId === 1);

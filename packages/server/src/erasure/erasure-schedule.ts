@@ -9,18 +9,24 @@ import { Housekeeping, type Pace, sleep, staggerMs } from '@grevy/runtime';
 import { ERASURE } from '../limits.js';
 import { type ClockReading, elapsedMs, type ErasureTimes } from './erasure-times.js';
 
-/** @throws with the reason while the pass is held up */
+/**
+ * One attempt at an erasure pass.
+ * @throws the reason if the pass is blocked
+ */
 type Attempt = (pace: Pace) => Promise<void>;
 
 export interface ErasedStore {
   readonly name: 'log' | 'checkpoint' | 'history' | 'documents' | 'leftovers' | 'kept-files';
   readonly partitionId?: number;
-  /** @param previousMs the system's time when the last complete pass began */
+  /** @param previousMs the system time at which the last complete pass began */
   beginPass(previousMs: number): Attempt;
 }
 
 export interface ErasureScheduleOptions {
-  /** The stores of a group take turns, and the groups run side by side. A group lists the stores that the broker has now. */
+  /**
+   * The groups of stores, each as a function that lists the broker's current stores. Groups run in parallel, and the stores of a
+   * group take turns.
+   */
   readonly groups: readonly (() => readonly ErasedStore[])[];
   readonly nodeId: number | undefined;
   readonly deadlineMs: number;
@@ -34,7 +40,7 @@ export interface ErasureScheduleOptions {
 interface Pass {
   readonly began: ClockReading;
   readonly attempt: Attempt;
-  /** Monotonic times. */
+  /** The start of the pass. This time and `retryAtMs` are monotonic. */
   readonly beganMs: number;
   retryAtMs: number;
   failures: number;
@@ -51,12 +57,12 @@ export class ErasureSchedule {
     for (const group of options.groups) void this.#run(group);
   }
 
-  /** A store may still have the values that were deleted within this time. */
+  /** Returns the time since the store's last complete pass began. Values deleted within that time may still be on disk. */
   lagMs(store: ErasedStore): number {
     return elapsedMs(this.options.times.get(idOf(store)), this.options.now());
   }
 
-  /** A running attempt ends at its next step, or when its store closes. */
+  /** Stops the schedule. A running attempt ends at its next step, or when its store closes. */
   close(): Promise<void> {
     this.#closed.abort();
     return this.options.times.close();
@@ -87,7 +93,7 @@ export class ErasureSchedule {
     const { runtime, times, now, deadlineMs } = this.options;
     const [id, lagMs, beganMs] = [idOf(store), this.lagMs(store), runtime.monotonicMs()];
     if (lagMs < this.#periodMs && beganMs < (this.#repeatAtMs.get(id) ?? Infinity)) return undefined;
-    // After a long stop or a jump of the clock, values that expired long ago are only now being deleted.
+    // After a long stop or a clock jump, long-expired values are only now being deleted, so another pass follows soon.
     this.#repeatAtMs.set(id, lagMs < deadlineMs ? Infinity : beganMs + ERASURE.repeatAfterJumpMs);
     return {
       began: now(),

@@ -6,12 +6,12 @@ import { systemErrorCode } from '@grevy/log';
 
 export interface ClockReading {
   readonly systemMs: number;
-  /** Differs from the system's time while the clock API has moved it. */
+  /** The engine's time, which differs from the system time while the clock API has moved it. */
   readonly engineMs: number;
 }
 
 const NEVER: ClockReading = { systemMs: 0, engineMs: 0 };
-/** Applies to the stores that have had no pass yet. */
+/** The key of the time that applies to stores which have had no pass yet. */
 const FIRST_START = 'firstStart';
 
 export class ErasureTimes {
@@ -52,7 +52,10 @@ export class ErasureTimes {
   }
 }
 
-/** Either clock counts, and in either direction, so a clock that is pinned or set back postpones nothing. */
+/**
+ * Returns the largest distance between two readings on either clock, in either direction, so that a pinned or rewound clock
+ * postpones no pass.
+ */
 export function elapsedMs(from: ClockReading, to: ClockReading): number {
   return Math.max(Math.abs(to.systemMs - from.systemMs), Math.abs(to.engineMs - from.engineMs));
 }

@@ -1,4 +1,7 @@
-/** Copies of data that repairs, restores and interrupted transfers leave in the data directory. No deletion reaches them. */
+/**
+ * Removes the copies of data that repairs, restores and interrupted transfers leave in the data directory, which no deletion
+ * reaches.
+ */
 import { existsSync } from 'node:fs';
 import { lstat, readdir, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
@@ -18,7 +21,7 @@ const TEMPORARY = [
   /\.jsonl\.retrying\.tmp$/,
 ];
 
-/** A repair has replaced these, or an operator has discarded them. */
+/** The files that a repair has replaced, or that an operator has discarded. */
 const SUPERSEDED = [
   /\/state\.damaged$/,
   /\/read-model\.db\.damaged-/,
@@ -26,10 +29,13 @@ const SUPERSEDED = [
   /\.jsonl(\.retrying)?\.discarded-\d+$/,
 ];
 
-/** The position of a scrub that has stopped advancing may have the beginning of a value. */
+/**
+ * The progress file of a scrub. If the scrub has stopped advancing, its stored position may contain the beginning of a deleted
+ * value.
+ */
 const SCRUB_PROGRESS = [/^scrub-history\.json(\.tmp)?$/];
 
-/** These may be the only copy of data that nobody has deleted, so an operator has to decide. */
+/** The files that are never removed automatically, because they may be the only copy of data that nobody has deleted. */
 const KEPT = [
   /^(before-loss|read-model-before-restore)-/,
   /\/read-model\.db\.replaced-/,
@@ -52,7 +58,7 @@ export function leftoverStores(options: LeftoverOptions): readonly ErasedStore[]
   ];
 }
 
-/** A superseded file outlasts one pass, so that an operator has time to examine it. */
+/** Removes leftover files. A superseded file is kept for one pass, so that an operator has time to examine it. */
 async function removeLeftovers(
   { dataDirectory, startedMs, isRepairing }: LeftoverOptions,
   previousMs: number,

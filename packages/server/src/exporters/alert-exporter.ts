@@ -1,2 +1,2 @@
-/** The exporter of alerts, at a place where threads can load it from (built-in-exporters.ts). */
+/** Re-exports the exporter of alerts as a module that threads can load (built-in-exporters.ts). */
 export { default } from '@grevy/notifications/alert-exporter';

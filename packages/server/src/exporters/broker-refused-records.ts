@@ -1,6 +1,6 @@
 /**
- * One broker's part in dealing with refused records. They lie with the broker that led their partition at the time, and
- * only the present leader has a running exporter, so the leader fetches them from that broker piece by piece.
+ * One broker's part in handling refused records. Their files stay on the broker that led the partition at the time. Only the
+ * current leader has a running exporter, so it fetches them from that broker in pieces.
  */
 import { type Broker, RefusedBacklog } from '@grevy/broker';
 import type { RefusedRecordsFile } from '@grevy/management';
@@ -22,9 +22,12 @@ type OpenPartition = Pick<
 
 export interface BrokerRefusedRecordsOptions {
   readonly brokerId: number;
-  /** Those that are open. */
+  /** Returns the partitions that are open on this broker. */
   readonly partitions: () => readonly OpenPartition[];
-  /** Of the whole cluster: refused records are still here for a moment after their replica has left. */
+  /**
+   * Returns the partition IDs of the whole cluster, because refused records stay on this broker briefly after their replica has
+   * left.
+   */
   readonly partitionIds: () => readonly number[];
   readonly exporterIds: readonly string[];
   readonly directoryOf: (partitionId: number) => string;
@@ -53,7 +56,7 @@ export class BrokerRefusedRecords {
     return [...this.#byPartition.values()].flat();
   }
 
-  /** The files that hold records. */
+  /** Lists the files that contain refused records. */
   async list(): Promise<readonly RefusedRecordsFile[]> {
     const files = await Promise.all(
       this.#backlogs.map(async ({ file, backlog }) => ({

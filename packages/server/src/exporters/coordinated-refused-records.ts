@@ -6,7 +6,7 @@ import { callBroker } from '../cluster/call-broker.js';
 import { type FileId, type SendStep, sendStep, type UnresolvedRecords } from './refused-records-steps.js';
 
 export interface RefusingBrokers {
-  /** Undefined while none is known. */
+  /** Returns the IDs of the brokers, or undefined while none is known. */
   ids(): readonly number[] | undefined;
   leaderOf(partitionId: number): number | undefined;
   readonly send: SendStep;
@@ -54,7 +54,10 @@ export class CoordinatedRefusedRecords implements RefusedRecordsControl {
     return { ...report, problems };
   }
 
-  /** A broker that does not respond is reported by the listing of the files. */
+  /**
+   * Collects the leaders' counts of unresolved records. A broker that does not respond is skipped, because the listing of files
+   * reports it.
+   */
   async #unresolved(exporterId: string | undefined): Promise<readonly UnresolvedRecords[]> {
     const counts = await Promise.all(
       (this.brokers.ids() ?? []).map((brokerId) =>
@@ -91,7 +94,7 @@ export class CoordinatedRefusedRecords implements RefusedRecordsControl {
       });
     }
     const after = await this.#listFiles(exporterId);
-    // A broker that has stopped answering still has its records.
+    // The totals are not comparable if a broker has stopped responding, because its records would look resolved.
     const isComparable = after.problems.length <= before.problems.length;
     return {
       resolved: isComparable ? Math.max(recordsIn(before.files) - recordsIn(after.files), 0) : 0,
@@ -100,7 +103,10 @@ export class CoordinatedRefusedRecords implements RefusedRecordsControl {
     };
   }
 
-  /** @returns whether it was the rest of an earlier retry, behind which more records may wait */
+  /**
+   * Claims a file's records and retries them.
+   * @returns whether the claim was the remainder of an earlier retry, so that more records may be waiting
+   */
   async #retryClaimed(file: FileId): Promise<boolean> {
     const { send } = this.brokers;
     const leader = this.brokers.leaderOf(file.partitionId);

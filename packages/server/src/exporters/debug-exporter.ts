@@ -1,2 +1,2 @@
-/** The exporter into the server's log, at a place where threads can load it from (built-in-exporters.ts). */
+/** Re-exports the exporter into the server's log as a module that threads can load (built-in-exporters.ts). */
 export { default } from '@grevy/exporter-debug';

@@ -1,2 +1,2 @@
-/** The exporter of JSON lines, at a place where threads can load it from (built-in-exporters.ts). */
+/** Re-exports the exporter of JSON lines as a module that threads can load (built-in-exporters.ts). */
 export { default } from '@grevy/exporter-jsonl';

@@ -1,2 +1,2 @@
-/** The exporter into OpenSearch, at a place where threads can load it from (built-in-exporters.ts). */
+/** Re-exports the OpenSearch exporter as a module that threads can load (built-in-exporters.ts). */
 export { default } from '@grevy/exporter-opensearch';

@@ -4,7 +4,10 @@ import { DEFAULT_RECORD_FORMAT } from '@grevy/protocol';
 import type { ServerOptions } from '../server-options.js';
 import { builtInExporter } from './built-in-exporters.js';
 
-/** `grevy replay` reads the file, and completes jobs with the variables of `JOB COMPLETED`. */
+/**
+ * Returns the exporter for `--records`. It includes job variables, because `grevy replay` completes jobs with those of `JOB
+ * COMPLETED`.
+ */
 export function recordsExporter(
   file: string,
   options: Pick<ServerOptions, 'recordsFileFormat' | 'isRecordsFileFormatImplied'>,

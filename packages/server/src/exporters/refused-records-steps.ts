@@ -1,4 +1,4 @@
-/** The steps that a broker carries out for whoever coordinates the work on refused records, which may be a standalone gateway. */
+/** The steps that a broker carries out for the coordinator of the work on refused records, which may be a standalone gateway. */
 import type { RefusedClaim, RefusedLines } from '@grevy/broker';
 import type { RefusedRecordsFile } from '@grevy/management';
 
@@ -16,13 +16,13 @@ export type UnresolvedRecords = Omit<RefusedRecordsFile, 'path'>;
 /** The argument and the result of each step. They travel between brokers as JSON. */
 export interface Steps {
   list: { given: object; result: readonly RefusedRecordsFile[] };
-  /** The counts of the partitions that the broker leads. */
+  /** Returns the unresolved counts of the partitions that the broker leads. */
   count: { given: object; result: readonly UnresolvedRecords[] };
-  /** Has the leader reset its count. */
+  /** Makes the leader reset its count of unresolved records. */
   forget: { given: { readonly file: FileId }; result: unknown };
   claim: { given: { readonly file: FileId }; result: RefusedClaim };
   read: { given: FilePosition; result: RefusedLines };
-  /** Has the leader export the lines at the position. */
+  /** Makes the leader export the lines at the given position of the file. */
   export: { given: FilePosition; result: { readonly records: number; readonly offset: number } };
   release: { given: FilePosition; result: unknown };
   /** Stores lines that come from a broker whose replica has left. */
@@ -34,7 +34,7 @@ export type RefusedRecordsStep = {
   [Name in keyof Steps]: { readonly name: Name } & Steps[Name]['given'];
 }[keyof Steps];
 
-/** Has a broker carry out a step, which may be this one. */
+/** Makes a broker, which may be this one, carry out a step. */
 export type SendStep = (brokerId: number, step: RefusedRecordsStep) => Promise<unknown>;
 
 export function sendStep<Step extends RefusedRecordsStep>(
@@ -42,6 +42,6 @@ export function sendStep<Step extends RefusedRecordsStep>(
   brokerId: number,
   step: Step,
 ): Promise<Steps[Step['name']]['result']> {
-  // `carryOut` gives it.
+  // The broker's `carryOut` returns the result type of this step.
   return send(brokerId, step);
 }

@@ -1,6 +1,6 @@
 /**
- * Passes the refused records of a replica that has left this broker to one that stays: this broker may be removed next, and its
- * disk with it. A line is removed here only after the other broker has stored it, so after a crash it may be there twice.
+ * Moves the refused records of a replica that has left this broker to a remaining broker, because this one may be removed next. A
+ * line is deleted here only after the other broker has stored it, so a crash may duplicate it.
  */
 import type { BrokerLogger } from '@grevy/broker';
 import type { Runtime, Timer } from '@grevy/protocol';
@@ -36,7 +36,7 @@ export class RefusedRecordsTransfer {
     await this.#running;
   }
 
-  /** Hands over what there is, after the transfer that is under way. */
+  /** Transfers all pending refused records, after any transfer that is already running. */
   #check(): void {
     const { runtime, logger } = this.options;
     this.#running = this.#running
@@ -69,7 +69,10 @@ export class RefusedRecordsTransfer {
     }
   }
 
-  /** @returns whether it was the rest of an earlier claim, behind which more records may wait */
+  /**
+   * Claims a file's records and transfers them.
+   * @returns whether the claim was the remainder of an earlier one, so that more records may be waiting
+   */
   async #transferClaimed(file: FileId, receiver: number): Promise<boolean> {
     const { send, own, brokerId } = this.options;
     const here: SendStep = (_, step) => own.carryOut(step);

@@ -16,9 +16,9 @@ import {
 import { RefusedRecordsTransfer } from './refused-records-transfer.js';
 
 export class ServerRefusedRecords {
-  /** This broker's part; undefined until it has started. */
+  /** This broker's handling of its own refused records, or undefined until the broker has started. */
   own: BrokerRefusedRecords | undefined;
-  /** For all brokers; undefined until this one has started. */
+  /** The control of the refused records of all brokers, or undefined until this broker has started. */
   control: RefusedRecordsControl | undefined;
   readonly #directory: string;
   readonly #isTemporary: boolean;
@@ -31,7 +31,7 @@ export class ServerRefusedRecords {
     this.#directory = dataDirectory ?? join(tmpdir(), `grevy-refused-${randomUUID()}`);
   }
 
-  /** @returns the exporters as the broker is to start them */
+  /** Registers the exporters, and returns the specs with which the broker should start them. */
   register(exporters: readonly ExporterSpec[]): readonly ExporterSpec[] {
     this.#exporterIds = exporters.map(({ id }) => id);
     if (!this.#isTemporary) return exporters;
@@ -68,7 +68,10 @@ export class ServerRefusedRecords {
     return own;
   }
 
-  /** Close the partitions first. A temporary directory stays while it holds records: the log has named their files. */
+  /**
+   * Closes the refused records, after the partitions have been closed. A temporary directory is kept if it has records, because
+   * the log has named its files.
+   */
   async close(): Promise<void> {
     await this.#transfer?.close();
     if (!this.#isTemporary || (await this.own?.list())?.length !== 0) return;

@@ -1,14 +1,14 @@
-/** What a server and the processes of its gateways tell each other, besides the packets of the bus. */
+/** The messages that a server and its gateway processes exchange besides the packets of the bus. */
 import type { GatewaySettings, SeenWorker, TlsKeys, TlsSettings } from '@grevy/gateway';
 import type { ResourceHistory } from '@grevy/protocol';
 
-/** From the most to the least talkative. */
+/** The log levels, from the most to the least verbose. */
 export const LOG_LEVELS = ['trace', 'debug', 'info', 'warn', 'error'] as const;
 export type LogLevel = (typeof LOG_LEVELS)[number];
 
 /** What a gateway needs to know before it serves. */
 export interface GatewayStart {
-  /** Where clients find it. */
+  /** The host at which clients reach the gateway. */
   readonly host: string;
   readonly port: number;
   readonly settings: Partial<GatewaySettings>;
@@ -34,21 +34,21 @@ export interface HistoryResponse {
 export type ToGateway =
   | HistoryResponse
   | { readonly kind: 'start'; readonly start: GatewayStart }
-  /** All ports of the server serve. */
+  /** Announces that all ports of the server are serving. */
   | { readonly kind: 'server-ready' }
-  /** Comes with a connection, unless that has ended on the way. */
+  /** Passes a connection to the gateway. The socket is missing if it has closed in transit. */
   | { readonly kind: 'connection' }
-  /** What is below the level is not sent; undefined: nothing is. */
+  /** Sets the lowest level of the log lines that the gateway sends. If it is undefined, no lines are sent. */
   | { readonly kind: 'log-level'; readonly level: LogLevel | undefined }
-  /** Is answered with the same id. */
+  /** Requests the gateway's metrics. The response has the same ID. */
   | { readonly kind: 'metrics'; readonly id: number }
-  /** Is answered by the end of the process. */
+  /** Asks the gateway to close, after which its process exits. */
   | { readonly kind: 'close'; readonly graceMs: number };
 
 export type FromGateway =
   | HistoryRequest
   | { readonly kind: 'serving' }
-  /** The last one. */
+  /** The last message that a gateway process sends. */
   | { readonly kind: 'closed' }
   | { readonly kind: 'start-failed'; readonly message: string }
   | { readonly kind: 'connection-ended' }
@@ -59,7 +59,7 @@ export type FromGateway =
       readonly message: string;
     }
   | { readonly kind: 'metrics'; readonly id: number; readonly metrics: object[] }
-  /** Who has asked for jobs since the last time. */
+  /** Reports the workers that have polled for jobs since the last report. */
   | { readonly kind: 'workers'; readonly seen: readonly SeenWorker[] };
 
 /** The pipe of the bus, as a file descriptor of the gateway's process. */

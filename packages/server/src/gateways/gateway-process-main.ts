@@ -88,7 +88,7 @@ class GatewayProcessMain {
     }
   }
 
-  /** @param connection undefined if it has ended on its way */
+  /** @param connection the socket, or undefined if it has closed in transit */
   #serve(connection: Socket | undefined): void {
     if (connection === undefined) {
       tell({ kind: 'connection-ended' });
@@ -112,7 +112,7 @@ class GatewayProcessMain {
 
   async #close(graceMs: number): Promise<void> {
     await this.#gateway?.close(graceMs);
-    // When it has left, all that was told before has, too.
+    // Exit only once this message has been sent, because all earlier messages have then been sent too.
     process.send?.({ kind: 'closed' } satisfies FromGateway, () => process.exit(0));
   }
 
@@ -133,7 +133,7 @@ class GatewayProcessMain {
 }
 
 function tell(message: FromGateway): void {
-  // A server that has just been killed is no error: `disconnect` follows.
+  // A failed send is ignored, because it means that the server has just been killed, and `disconnect` follows.
   if (process.connected) process.send?.(message, () => undefined);
 }
 
@@ -141,7 +141,8 @@ const main = new GatewayProcessMain();
 process.on('message', (message: ToGateway, connection: Socket | undefined) =>
   main.receive(message, connection),
 );
-// A terminal or a supervisor signals all processes at once. The server says when to stop, after its last answers.
+// Signals are ignored, because a terminal or a supervisor sends them to all processes at once. The server stops this process
+// after its last responses.
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGBREAK'] as const)
   process.on(signal, () => undefined);
 process.once('disconnect', () => process.exit(0));

@@ -1,7 +1,7 @@
 /**
- * A gateway in a process of its own, as the server sees it.
+ * The server's handle on a gateway that runs in its own process.
  *
- * Invariant: whatever becomes of the process, every request is answered.
+ * Invariant: every request gets a response, whatever happens to the process.
  */
 import { fork, type ChildProcess } from 'node:child_process';
 import type { Socket } from 'node:net';
@@ -29,7 +29,7 @@ export interface GatewayProcessOptions {
   readonly start: GatewayStart;
   readonly logLevel: LogLevel | undefined;
   readonly logger: Logger;
-  /** Workers have asked it for jobs. */
+  /** Receives the workers that have polled this gateway for jobs. */
   workersSeen(seen: readonly SeenWorker[]): void;
 }
 
@@ -60,7 +60,7 @@ export class GatewayProcess implements ConnectionTaker {
 
   private constructor(private readonly options: GatewayProcessOptions) {
     const child = (this.#process = fork(MAIN, {
-      // Those of an application around this server, such as a script or the port of a debugger, are not for it.
+      // The child gets none of this process's Node.js options, such as an embedding application's script or debugger port.
       execArgv: [],
       // On Windows, a plain pipe cannot be written while a read waits. Elsewhere, `overlapped` is the same as `pipe`.
       stdio: ['ignore', 'inherit', 'inherit', 'ipc', 'overlapped'],
@@ -69,7 +69,7 @@ export class GatewayProcess implements ConnectionTaker {
     const pipe = child.stdio[BUS_DESCRIPTOR];
     if (!(pipe instanceof Duplex)) throw new Error('The gateway process has no pipe to the server.');
     serveBus(options.bus, pipeChannel(pipe), SYSTEM_RUNTIME);
-    // A gateway that cannot reach the partitions any more is of no use.
+    // The process is killed when its pipe closes, because it can no longer reach the partitions.
     pipe.once('close', () => child.kill('SIGKILL'));
     child.on('message', (message: FromGateway) => this.#receive(message));
     this.ended = new Promise((resolve) => {
@@ -94,7 +94,7 @@ export class GatewayProcess implements ConnectionTaker {
     this.#tell({ kind: 'connection' }, connection);
   }
 
-  /** Connections that it takes afterwards find it SERVING, because messages arrive in order. */
+  /** Tells the gateway that the server is ready. Messages arrive in order, so every later connection sees the status SERVING. */
   reportServing(): void {
     this.#tell({ kind: 'server-ready' });
   }
@@ -103,7 +103,7 @@ export class GatewayProcess implements ConnectionTaker {
     this.#tell({ kind: 'log-level', level });
   }
 
-  /** What it has counted; nothing when it is gone. */
+  /** Returns the gateway's metrics, or none if its process has ended. */
   metrics(): Promise<object[]> {
     if (!this.#isRunning) return Promise.resolve([]);
     const id = (this.#lastRequestId += 1);
@@ -164,7 +164,10 @@ export class GatewayProcess implements ConnectionTaker {
     }
   }
 
-  /** What cannot be told any more is for a process that has ended, which is noticed elsewhere. */
+  /**
+   * Sends a message to the process. A failure is ignored, because it means that the process has ended, which is handled
+   * elsewhere.
+   */
   #tell(message: ToGateway, connection?: Socket): void {
     if (this.#process.connected) this.#process.send(message, connection, () => undefined);
     else connection?.destroy();

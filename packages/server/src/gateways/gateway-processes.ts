@@ -1,6 +1,6 @@
 /**
- * Several gateways on one port, one in this process and each further one in a process of its own: one thread can only
- * use one core (ADR 26). Calls from this process, and those of `/v2`, need no connection and stay here.
+ * Runs several gateways on one port, because one thread can use only one core (ADR 26). The first runs in this process, and each
+ * further one in its own. In-process calls and those of the REST API always use the first.
  */
 import {
   type ConnectionSpreader,
@@ -45,7 +45,8 @@ export async function startGatewayProcesses(
     const gateway = await GatewayProcess.start({
       bus,
       resourceHistory: own.services.resourceHistory,
-      // The certificate with which the server started may have expired by the time that a process is restarted.
+      // The current TLS keys are passed, because the server's original certificate may have expired by the time a process is
+      // restarted.
       start: { host, port, settings, tls: own.tlsKeys(), tlsFiles },
       logLevel: lowestLevel(logger),
       logger,
@@ -112,7 +113,7 @@ export async function startGatewayProcesses(
   }
 }
 
-/** Undefined when nothing is logged; everything where the logger does not say. */
+/** Returns the lowest enabled level, or undefined if nothing is logged. A logger without `isLevelEnabled` gets all levels. */
 function lowestLevel(logger: Logger): LogLevel | undefined {
   return LOG_LEVELS.find((level) => logger.isLevelEnabled?.(level) ?? true);
 }

@@ -6,7 +6,7 @@ export class OwnConnections implements ConnectionTaker {
   #serve: (connection: Socket) => void = (connection) => connection.destroy();
   #connections = 0;
 
-  /** For the option of the gateway. */
+  /** The gateway's option `accepted`, through which it registers the function that serves a connection. */
   readonly accepted = (serve: (connection: Socket) => void): void => {
     this.#serve = serve;
   };
@@ -18,7 +18,7 @@ export class OwnConnections implements ConnectionTaker {
   take(connection: Socket): void {
     this.#connections += 1;
     connection.once('close', () => (this.#connections -= 1));
-    // It was accepted paused, in case another process would read it.
+    // The connection was accepted in paused mode, in case another process would read it.
     this.#serve(connection.resume());
   }
 }

@@ -1,4 +1,4 @@
-/** The bus between two processes: on a pipe, each packet behind its length in bytes (`u32`, little-endian). */
+/** Carries the bus between two processes over a pipe. Each packet is preceded by its length in bytes (`u32`, little-endian). */
 import type { Duplex } from 'node:stream';
 import type { Channel } from '@grevy/protocol';
 import { type FrameFormat, FrameSplitter } from '@grevy/runtime/memory';
@@ -10,14 +10,14 @@ const PACKET: FrameFormat = {
 };
 
 export function pipeChannel(pipe: Duplex): Channel {
-  // Whatever breaks a pipe closes it.
+  // Errors can be ignored, because every error also closes the pipe.
   pipe.on('error', () => undefined);
   return {
     send(bytes) {
       if (!pipe.writable) return;
       const length = Buffer.allocUnsafe(LENGTH_BYTES);
       length.writeUInt32LE(bytes.length);
-      // The packets of one turn leave in one write, and wake the other process once.
+      // The packets of one event loop turn are sent in one write, so they wake the other process only once.
       if (pipe.writableCorked === 0) {
         pipe.cork();
         process.nextTick(() => pipe.uncork());

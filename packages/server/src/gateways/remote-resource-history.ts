@@ -1,4 +1,4 @@
-/** The process of a gateway has no read model, so it asks the server what a resource has left in the history. */
+/** Forwards a gateway process's queries about the history of a resource to the server, because that process has no read model. */
 import type { ResourceHistory } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
 import type { HistoryRequest, HistoryResponse } from './gateway-messages.js';
@@ -6,7 +6,7 @@ import type { HistoryRequest, HistoryResponse } from './gateway-messages.js';
 type Arguments<Method extends keyof ResourceHistory> = Parameters<ResourceHistory[Method]>;
 type Result<Method extends keyof ResourceHistory> = ReturnType<ResourceHistory[Method]>;
 
-/** In the process of the gateway. That ends with the server, so no request is left waiting. */
+/** The client side, in a gateway's process. That process ends with the server, so no request is left waiting. */
 export class RemoteResourceHistory implements ResourceHistory {
   readonly #waiting = new Map<number, (response: HistoryResponse) => void>();
   #lastId = 0;
@@ -45,7 +45,7 @@ export class RemoteResourceHistory implements ResourceHistory {
   }
 }
 
-/** In the server. */
+/** Handles a gateway process's request on the server side. */
 export async function respondTo(
   { id, method, parameters }: HistoryRequest,
   history: ResourceHistory,

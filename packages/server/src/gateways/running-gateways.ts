@@ -1,4 +1,4 @@
-/** What the gateways of a server are started with, and what they offer, however many they are. */
+/** The options and the interface of a server's gateways, however many there are. */
 import type { GatewayHandle, GatewayOptions } from '@grevy/gateway';
 import type { Bus, CommandTarget } from '@grevy/protocol';
 
@@ -19,8 +19,8 @@ export interface GatewaysOptions extends Pick<
 }
 
 export interface RunningGateways extends Omit<GatewayHandle, 'replaceTlsKeys'> {
-  /** What gateways in other processes have counted. */
+  /** Returns the metrics of the gateways in other processes. */
   metrics(): Promise<object[][]>;
-  /** The logger may now let others of its lines pass. */
+  /** Notifies the gateways that the logger's levels may have changed. */
   logLevelsChanged(): void;
 }

@@ -1,7 +1,7 @@
-/** The limits of memory are for all gateways of a server together: each gets its share. */
+/** Divides the server's memory limits among its gateways. */
 import type { ConnectionSettings, GatewaySettings } from '@grevy/gateway';
 
-/** @param gateways how many share */
+/** @param gateways the number of gateways that share the limits */
 export function shareOf(
   { connections, maxMessageSizeBytes }: Pick<GatewaySettings, 'connections' | 'maxMessageSizeBytes'>,
   gateways: number,

@@ -4,7 +4,7 @@ import { createReaderThread } from '@grevy/gateway/reader-thread';
 import type { GatewaysOptions, RunningGateways } from './running-gateways.js';
 
 /**
- * @param processes 1 for none besides this one
+ * @param processes the total number of gateway processes, including this one
  * @throws Error if the address cannot be bound
  */
 export async function startGateways(options: GatewaysOptions, processes: number): Promise<RunningGateways> {

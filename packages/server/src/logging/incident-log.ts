@@ -22,10 +22,10 @@ export class IncidentLog {
     private readonly maskedVariables: readonly string[] = [],
   ) {}
 
-  /** @param readModel has the incidents already */
+  /** @param readModel a read model that already contains the incidents */
   report({ named, count }: NewIncidents, readModel: ReadModel): void {
     const nowMs = this.now();
-    // A read model that is rebuilt reports old incidents again.
+    // Old incidents are skipped, because a read model that is rebuilt reports them again.
     const recent = named.filter(({ createdMs }) => createdMs > nowMs - INCIDENT_LOG_PERIOD_MS);
     if (recent.length === 0) return;
     for (const incident of recent) {
@@ -43,7 +43,10 @@ export class IncidentLog {
       this.logger.warn({ incidents }, 'Further incidents were raised and are not logged individually');
   }
 
-  /** Only the read model knows the masked values of the instance. If it does not answer, the whole message is hidden. */
+  /**
+   * Logs an incident with its message masked by the read model, which alone knows the masked values. If the query fails, the
+   * whole message is hidden.
+   */
   async #writeMasked(incident: NewIncident, readModel: ReadModel): Promise<void> {
     const access = { ...FULL_ACCESS, maskedVariables: this.maskedVariables };
     const masked = await readModel.find('incidents', incident.incidentKey, access).catch(() => undefined);
@@ -56,7 +59,7 @@ export class IncidentLog {
   #write(incident: NewIncident): void {
     const { incidentKey, processInstanceKey, processDefinitionId, elementId, errorType, errorMessage } =
       incident;
-    // Line breaks in a message would look like lines of their own.
+    // The message is quoted as JSON, because its line breaks would look like separate log lines.
     const message = JSON.stringify(incidentInPlainWords(errorType, withoutResponse(errorMessage)));
     this.logger.warn(
       { incidentKey, processInstanceKey },

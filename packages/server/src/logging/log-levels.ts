@@ -1,6 +1,6 @@
 /**
- * The loggers of the server and their levels. Names have parts joined by dots; a logger without a level of its own has
- * that of the nearest one above, in the end that of ROOT.
+ * Manages the server's loggers and their levels. Names are hierarchical and joined by dots. A logger without its own level
+ * inherits that of its nearest ancestor, and finally that of ROOT.
  */
 import type { LoggerLevel, Loggers } from '@grevy/management';
 import type { Logger } from 'pino';
@@ -8,7 +8,7 @@ import { MAX_CONFIGURED_LOGGERS } from '../limits.js';
 import type { LogSettings } from './log-settings.js';
 
 const ROOT = 'ROOT';
-/** Above all loggers of the server. */
+/** The name of the parent of all the server's loggers. */
 const PRODUCT = 'grevy';
 
 export class LogLevels implements Loggers {
@@ -20,7 +20,7 @@ export class LogLevels implements Loggers {
     { level, levels }: Pick<LogSettings, 'level' | 'levels'>,
     private readonly create: (name: string) => Logger,
   ) {
-    // As in the reference, whose own loggers have a level besides that of the root.
+    // The product's logger gets its own level besides that of the root, as in Zeebe.
     this.#configured.set(PRODUCT, level);
     for (const [name, each] of levels) this.#configured.set(canonical(name), each);
     this.#configured.set(ROOT, level);
@@ -75,7 +75,7 @@ export class LogLevels implements Loggers {
   }
 }
 
-/** The reference's names mean the same parts of the server. */
+/** Normalizes a logger name, and maps Zeebe's names to the corresponding loggers of Grevy. */
 function canonical(name: string): string {
   if (name.toUpperCase() === ROOT) return ROOT;
   return name.replace(/^io\.camunda\.zeebe(?=\.|$)/, PRODUCT);

@@ -2,12 +2,12 @@
 import type { LoggerLevel } from '@grevy/management';
 
 export interface LogSettings {
-  /** Readable lines, lines of JSON, or lines of JSON as Google's Stackdriver wants them. */
+  /** The format of the log: readable lines, JSON lines, or JSON lines for Google's Stackdriver. */
   readonly format: 'text' | 'json' | 'stackdriver';
   /** Level of all loggers that have none of their own. */
   readonly level: LoggerLevel;
   /** Levels of single loggers, by name. */
   readonly levels: ReadonlyMap<string, LoggerLevel>;
-  /** For Stackdriver. */
+  /** The service name and version that Stackdriver's lines contain. */
   readonly service: { readonly name: string; readonly version: string };
 }

@@ -14,10 +14,10 @@ interface Loggers {
   readonly gatewayLogger?: Logger;
 }
 
-/** Fields that make two lines with the same message different. */
+/** The fields that distinguish two lines with the same message. */
 const TELLING_FIELDS = ['actor', 'cause', 'error', 'exporter'];
 
-/** Starts a server with limited loggers. Its stop reports the lines that are still uncounted. */
+/** Starts a server with rate-limited loggers. Stopping it reports the suppressed lines that have not been reported yet. */
 export async function withRateLimitedLogs<Handle extends { stop(): Promise<void> }>(
   { logger, gatewayLogger = logger }: Loggers,
   start: (loggers: Required<Loggers>) => Promise<Handle>,
@@ -34,7 +34,7 @@ export async function withRateLimitedLogs<Handle extends { stop(): Promise<void>
 
 export function rateLimited(logger: Logger, lines: SimilarLines): FullLogger {
   const limit = (level: 'warn' | 'error') => (fields: object, message: string) => {
-    // Without a data directory, the log is the only place that keeps a refused record.
+    // Lines with a refused record are never suppressed, because without a data directory the log is their only copy.
     if (message.includes(REFUSED_RECORD_PREFIX)) return logger[level](fields, message);
     const telling = TELLING_FIELDS.map((name) => textOf(Reflect.get(fields, name)));
     lines.offer([level, message, ...telling].join(' '), (note) => logger[level](fields, message + note));
@@ -49,7 +49,10 @@ export function rateLimited(logger: Logger, lines: SimilarLines): FullLogger {
   };
 }
 
-/** An error from another process is a plain object. */
+/**
+ * Returns the text of a field. It checks for `message` instead of the class, because an error from another process is a plain
+ * object.
+ */
 function textOf(field: unknown): string {
   const text = typeof field === 'object' && field !== null && 'message' in field ? field.message : field;
   return typeof text === 'string' ? text : '';

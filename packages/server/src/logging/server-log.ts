@@ -18,7 +18,7 @@ export interface ServerLog {
 
 /** @param destination standard output by default */
 export function serverLog(settings: LogSettings, destination?: DestinationStream): ServerLog {
-  // Each logger has a level of its own, so the one above them lets everything pass.
+  // Each child logger has its own level, so the root logger lets everything pass.
   const options: LoggerOptions = {
     level: 'trace',
     serializers: { error: stdSerializers.err },

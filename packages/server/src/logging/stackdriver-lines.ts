@@ -1,4 +1,4 @@
-/** Lines of JSON as Google's Stackdriver wants them (spec 15 §16). */
+/** Formats log lines as the JSON that Google's Stackdriver expects (spec 15 §16). */
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { stdSerializers, type LoggerOptions } from 'pino';
 

@@ -1,4 +1,4 @@
-/** How backups are doing. The broker that leads partition 1 reports it for the cluster. */
+/** The metrics of backups. The broker that leads partition 1 reports them for the whole cluster. */
 import type { Registry } from 'prom-client';
 import type { BackupScheduler, BackupStatus } from '../backup/backup-scheduler.js';
 import { registerScrapedMetrics, resultInTime, type ScrapedMetric } from './scraped-metrics.js';

@@ -102,7 +102,7 @@ export function registerClusterMetrics(broker: Broker, cluster: JoinedCluster | 
   const logReplicas = async () => {
     const led = broker.partitions.filter(({ status }) => status.isFollower !== true);
     const found = led.map(async ({ partitionId: partition }) => {
-      // A log that does not respond shows in the health of its partition.
+      // A log that does not respond is skipped here, because the health of its partition already shows that.
       const followers = await resultInTime(logFollowers(partition).catch(() => undefined));
       return (followers ?? []).map((follower) => ({ ...follower, partition }));
     });

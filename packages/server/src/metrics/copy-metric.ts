@@ -1,4 +1,7 @@
-/** A restored copy is healthy and has no metrics of backups, so only this one shows that it takes none. */
+/**
+ * The metric that marks a restored copy. A copy is healthy and has no backup metrics, so nothing else shows that it takes no
+ * backups.
+ */
 import type { Registry } from 'prom-client';
 import { registerScrapedMetrics } from './scraped-metrics.js';
 

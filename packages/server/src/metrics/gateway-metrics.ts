@@ -1,4 +1,4 @@
-/** What the gateway counts, under the names that a Zeebe dashboard reads (spec 15 §12.4). */
+/** The gateway's metrics, under the names that a Zeebe dashboard reads (spec 15 §12.4). */
 import {
   statusName,
   type GatewayLoad,
@@ -17,7 +17,7 @@ const CALL_LABELS = ['grpc_type', 'grpc_service', 'grpc_method'] as const;
 
 type Failure = Parameters<GatewayObserver['commandEnded']>[3];
 
-/** What every call of a method counts; series that it has not counted in yet are not shown. */
+/** The counters that every call of one method updates. A series is not shown until it has been incremented. */
 interface TalliesOfMethod {
   readonly labelValues: readonly string[];
   readonly started: Tally;
@@ -165,7 +165,7 @@ export class GatewayMetrics implements GatewayObserver {
   }
 }
 
-/** Adds what is read when the metrics are: waiting polls and job streams. */
+/** Registers the gauges of waiting polls and job streams, which are read at each scrape. */
 export function registerGatewayLoad(registry: Registry, load: GatewayLoad): void {
   const registers = [registry];
   new Gauge({
@@ -196,7 +196,7 @@ export function registerGatewayLoad(registry: Registry, load: GatewayLoad): void
   );
 }
 
-/** Adds the brokers and leaders that the gateways know; they know the same ones. */
+/** Registers the metrics of the known brokers and leaders. All gateways of a server know the same topology. */
 export function registerTopology(registry: Registry, bus: Bus): void {
   const registers = [registry];
   new Gauge({

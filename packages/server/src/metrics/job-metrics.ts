@@ -1,4 +1,7 @@
-/** The number and the age of waiting jobs, for autoscalers. A limit spans all partitions, so one broker reports the whole cluster. */
+/**
+ * The number and the age of waiting jobs, for autoscalers. A job limit spans all partitions, so one broker reports the whole
+ * cluster.
+ */
 import type { JobBacklog } from '@grevy/api';
 import { FULL_ACCESS } from '@grevy/protocol';
 import { type JobsWithBacklog, jobTypesWithBacklog, type ReadModel } from '@grevy/read-model';
@@ -6,7 +9,10 @@ import type { Registry } from 'prom-client';
 import { MAX_MEASURED_JOB_TYPES } from '../limits.js';
 import { registerScrapedMetrics, resultInTime, type Sample, type ScrapedMetric } from './scraped-metrics.js';
 
-/** These series are always present, so that a query can tell a type without jobs from a scrape without a result. */
+/**
+ * The label of the summed remaining job types. Its series always exist, so that a query can distinguish a type without jobs from
+ * a failed scrape.
+ */
 const OTHER_TYPES = '(other)';
 
 interface Source {

@@ -1,4 +1,4 @@
-/** The list of problems as metrics. One broker reports the whole cluster, and each its own disk. */
+/** The list of problems as metrics. One broker reports the whole cluster, and each broker reports its own disk. */
 import { PROBLEM_KINDS } from '@grevy/protocol';
 import type { Registry } from 'prom-client';
 import { type CheckedKind, checkProblems, withoutDoubts } from '../problems/check-problems.js';

@@ -1,4 +1,7 @@
-/** Damaged files that were moved aside. A repair may be over before the next scrape, and the operator still has to hear of the disk. */
+/**
+ * Counts the damaged files that were moved aside. A repair may end before the next scrape, but the operator still has to learn of
+ * the faulty disk.
+ */
 import { partitionRoot, type Broker } from '@grevy/broker';
 import { readdir } from 'node:fs/promises';
 import { readModelDirectory } from '../read-model/start-read-model.js';

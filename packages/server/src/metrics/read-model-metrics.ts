@@ -3,7 +3,7 @@ import type { Broker } from '@grevy/broker';
 import type { Progress } from '@grevy/read-model';
 import { Gauge } from 'prom-client';
 
-/** How far the read models of this broker are. */
+/** Provides the progress of this broker's read models. */
 interface ShownHistory {
   progress(): Promise<readonly Progress[]>;
 }
@@ -22,7 +22,7 @@ export function registerReadModelMetrics(broker: Broker, readModel: ShownHistory
       labelNames: ['partition'],
       registers: [broker.metrics.registry],
       async collect() {
-        // A read model that fails must not take the other metrics with it.
+        // A failing read model must not fail the other metrics.
         const all = await readModel.progress().catch(() => undefined);
         if (all === undefined) return;
         this.reset();
@@ -38,7 +38,8 @@ export function registerReadModelMetrics(broker: Broker, readModel: ShownHistory
     'Number of confirmed records that searches do not show yet',
     recordsBehind,
   );
-  // The age of the newest record that searches show would also count the time in which the partition was idle.
+  // The lag is measured from the time when each partition was last up to date, because the age of its newest record would include
+  // idle time.
   const upToDateAtMs = new Map<number, number>();
   gauge(
     'grevy_read_model_lag_seconds',

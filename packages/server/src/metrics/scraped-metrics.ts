@@ -7,11 +7,11 @@ import { MAX_SCRAPE_WAIT_MS } from '../limits.js';
 export type Sample = readonly [labels: Readonly<Record<string, string | number>>, value: number | boolean];
 
 export interface ScrapedMetric<Source> {
-  /** That of a counter ends with `_total`. */
+  /** The name of the metric. A name that ends with `_total` makes it a counter. */
   readonly name: string;
   readonly help: string;
   readonly labelNames?: readonly string[];
-  /** Undefined leaves the metric out. */
+  /** Reads the value of the metric. If it returns undefined, the metric is omitted. */
   readonly read: (source: Source) => number | boolean | readonly Sample[] | undefined;
 }
 
@@ -28,7 +28,7 @@ export function registerScrapedMetrics<Source>(
       const found = (source === undefined ? undefined : read(source)) ?? [];
       const samples: readonly Sample[] = typeof found === 'object' ? found : [[{}, found]];
       metric.reset();
-      // A reset leaves a 0 in a metric without labels.
+      // A reset leaves a sample of 0 in a metric without labels, so that sample is removed.
       if (labelNames.length === 0) metric.remove({});
       for (const [labels, value] of samples) metric.inc(labels, Number(value));
     };
@@ -37,7 +37,10 @@ export function registerScrapedMetrics<Source>(
   }
 }
 
-/** What does not respond must not hold up the metrics that would show it. */
+/**
+ * Returns the result of the work, or undefined if it takes too long. A hanging component must not delay the metrics that would
+ * reveal it.
+ */
 export async function resultInTime<T>(work: Promise<T>): Promise<T | undefined> {
   return (await isDoneInTime(work, SYSTEM_RUNTIME, MAX_SCRAPE_WAIT_MS)) ? work : undefined;
 }

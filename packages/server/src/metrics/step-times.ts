@@ -1,4 +1,4 @@
-/** How long the parts of the server take to start and to stop (spec 15 §12.2). One that takes long says so in the log. */
+/** Measures how long each part of the server takes to start and to stop (spec 15 §12.2), and logs the slow ones. */
 import type { BrokerLogger } from '@grevy/broker';
 import { SYSTEM_RUNTIME, whileWaiting } from '@grevy/runtime';
 import { Gauge, type Registry } from 'prom-client';

@@ -18,7 +18,9 @@ const METRICS: readonly ScrapedMetric<readonly StoreReport[]>[] = [
   },
 ];
 
-/** A store that nobody checks is left out, such as the streams of an external NATS. */
+/**
+ * Returns the metrics of the cluster's stores. It omits a store that is never checked, such as the streams of an external NATS.
+ */
 export function storageMetrics(cluster: JoinedCluster | undefined): Registry {
   const load = () => Promise.resolve(cluster?.storeReports?.() ?? []);
   // A registry of its own lets other parts of the broker report their stores under the same names.

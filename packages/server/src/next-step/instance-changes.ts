@@ -1,6 +1,6 @@
 /**
- * Wakes the waits of one partition when their instances change. A notification may name only some instances, and one can get lost
- * in a failover. One query for the fingerprints of all awaited instances finds those changes, so a resting wait never reads.
+ * Wakes the waits of one partition when their instances change. Notifications may be incomplete, or get lost in a failover. A
+ * periodic query for the fingerprints of all awaited instances finds those changes, so an idle wait needs no reads of its own.
  */
 import { FULL_ACCESS, type Runtime, type Timer } from '@grevy/protocol';
 import type { Change, ReadModel } from '@grevy/read-model';
@@ -9,7 +9,7 @@ import { MAX_INSTANCE_CHECK_PAUSE_MS, MIN_INSTANCE_CHECK_PAUSE_MS } from '../lim
 type Wake = () => void;
 
 export class InstanceChanges {
-  /** By the key of an instance, its waits with the fingerprint that each has read. */
+  /** The waits of each instance key, each with the fingerprint that it has last read. */
   readonly #waits = new Map<string, Map<Wake, string | undefined>>();
   #stopListening: (() => void) | undefined;
   #timer: Timer | undefined;
@@ -22,7 +22,7 @@ export class InstanceChanges {
     private readonly runtime: Runtime,
   ) {}
 
-  /** Adds the wait, or replaces its fingerprint. Without one, only a notification wakes it. */
+  /** Adds a wait, or replaces its fingerprint. A wait without a fingerprint is woken only by a notification. */
   subscribe(key: string, wake: Wake, fingerprint?: string): void {
     if (this.#waits.size === 0) {
       this.#stopListening = this.readModel.onChange((change) => this.#notify(change));
@@ -67,7 +67,7 @@ export class InstanceChanges {
           if (known !== undefined && known !== current[index]) wake();
       });
     } catch {
-      // Each wait reads at its timeout, and reports a failure that lasts until then.
+      // The error is ignored, because each wait reads again at its timeout and reports a failure that lasts until then.
       this.#checkDueMs = 0;
     } finally {
       this.#isChecking = false;

@@ -25,7 +25,10 @@ export class PartitionSteps {
   readonly #changes: InstanceChanges;
   readonly #queued: (() => void)[] = [];
   #readsInFlight = 0;
-  /** The leader's last response, and how many waits had begun before it was asked. All of those can use the response. */
+  /**
+   * The position that the leader has last reported, and the number of waits that had begun before that request. Those waits can
+   * all use it.
+   */
   #confirmed = { position: 0, waits: 0 };
   #waits = 0;
 
@@ -73,7 +76,8 @@ export class PartitionSteps {
           keys = new Set([request.processInstanceKey, ...Object.keys(result.fingerprints)]);
           for (const key of known) if (!keys.has(key)) this.#changes.unsubscribe(key, wake);
           for (const key of keys) this.#changes.subscribe(key, wake, result.fingerprints[key]);
-          // A called instance may have changed between the read and its subscription.
+          // Sleep only if no new instance was subscribed, because a called instance may have changed between the read and its
+          // subscription.
           if ([...keys].every((key) => known.has(key)))
             await sleep(runtime, Math.ceil(timeLeftMs()), woken.signal);
         } catch (error) {
@@ -99,7 +103,10 @@ export class PartitionSteps {
     return position;
   }
 
-  /** A signal or a common timeout wakes thousands of waits at once, which must not crowd out other queries. */
+  /**
+   * Runs a read with limited concurrency. A signal or a common timeout wakes thousands of waits at once, which must not crowd out
+   * other queries.
+   */
   async #inTurn<Result>(read: () => Promise<Result>): Promise<Result> {
     if (this.#readsInFlight < STEP_READS_IN_FLIGHT) this.#readsInFlight += 1;
     else await new Promise<void>((resolve) => this.#queued.push(resolve));

@@ -1,6 +1,6 @@
-/** Which texts are single e-mail addresses. A text that could name a second recipient or another header is none. */
+/** Checks that a text is a single e-mail address. A text that could add a second recipient or another header is rejected. */
 
-/** RFC 5321 §4.5.3.1.3, without the angle brackets. */
+/** The maximum length of an address by RFC 5321 §4.5.3.1.3, without the angle brackets. */
 const MAX_ADDRESS_LENGTH = 254;
 
 const ADDRESS = /^[^\s\p{C}@<>()[\]\\",;:]+@[\p{L}\p{N}-]+(\.[\p{L}\p{N}-]+)*$/u;

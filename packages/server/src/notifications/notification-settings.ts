@@ -1,4 +1,4 @@
-/** What a server that sends notifications of user tasks or alerts is started with. */
+/** The settings of a server that sends alerts or notifications of user tasks. */
 import type { AlertSettings, ChannelSettings, MessageSettings, NotificationKind } from '@grevy/notifications';
 
 /** Addresses that the settings give to a user or a group. A name may occur several times. */
@@ -6,9 +6,9 @@ export type ConfiguredAddresses = readonly { readonly name: string; readonly add
 
 export interface NotificationSettings extends MessageSettings {
   readonly events: readonly NotificationKind[];
-  /** Undefined for none. */
+  /** The settings of alerts, or undefined if none are sent. */
   readonly alerts?: AlertSettings | undefined;
-  /** At most one of each kind. */
+  /** The channels, with at most one of each kind. */
   readonly channels: readonly ChannelSettings[];
   readonly userAddresses: ConfiguredAddresses;
   readonly groupAddresses: ConfiguredAddresses;

@@ -16,7 +16,7 @@ type AddressedTask = Pick<UserTask, 'assignee' | 'candidateUsers' | 'candidateGr
 
 /**
  * @param actor the user who has caused the event, and is not notified of it
- * @param shown the task after masking. The reasons are logged, so they must not name anybody whom it hides.
+ * @param shown the masked task. The logged reasons use it, so that they name nobody whom the masks hide.
  */
 export function recipientsOf(
   task: AddressedTask,
@@ -36,7 +36,7 @@ export function recipientsOf(
   return list.recipients;
 }
 
-/** The assignee, or else the candidates, by the names that somebody with the task's tenant would see. */
+/** Returns the names of the assignee, or else of the candidates, as a user of the task's tenant would see them. */
 export function addresseeNamesOf(
   task: AddressedTask,
   directory: PeopleDirectory | undefined,
@@ -55,7 +55,7 @@ function namesIn({ assignee, candidateUsers, candidateGroups }: AddressedTask): 
 }
 
 class RecipientList {
-  /** By the address in lower case. */
+  /** The mailboxes by their lower-case address. */
   readonly #mailboxes = new Map<string, Mailbox>();
   readonly #reasons: string[] = [];
   readonly #seenUsernames: Set<string | undefined>;
@@ -84,7 +84,7 @@ class RecipientList {
     };
   }
 
-  /** @param isNamed whether the task names the user. It is no fault that a mere member of a group lacks the tenant. */
+  /** @param isNamed whether the task names the user directly; a missing tenant is not reported for a mere member of a group */
   addUser(username: string, isNamed = true): void {
     if (this.#seenUsernames.has(username)) return;
     this.#seenUsernames.add(username);

@@ -19,7 +19,10 @@ interface Dependencies extends TaskSourceDependencies {
   readonly problems: ProblemSources;
 }
 
-/** The settings of other exporters do not apply: these must never stop commands, and they set no records aside. */
+/**
+ * The fixed policies of these exporters. The general settings do not apply, because notifications must never stop commands or set
+ * records aside.
+ */
 const POLICIES = {
   lag: { maxRecords: MAX_NOTIFICATION_EXPORTER_LAG, then: 'give-up-exporter', onlyAfterFailure: true },
   refusal: { then: 'wait', tries: 1 },
@@ -27,7 +30,7 @@ const POLICIES = {
 } as const;
 
 export class ServerNotifications {
-  /** One process may have several servers. */
+  /** The name is unique, because one process may run several servers. */
   readonly #taskSourceName = `grevy-tasks/${randomUUID()}`;
   readonly #alertSourceName = `grevy-alerts/${randomUUID()}`;
   readonly #stopServing: (() => void)[] = [];
@@ -48,12 +51,12 @@ export class ServerNotifications {
     return [...this.#taskExporters, ...this.#alertExporters];
   }
 
-  /** The exporters wait for this call. */
+  /** Provides the dependencies for which the exporters are waiting. */
   start(dependencies: Dependencies): void {
     this.#provide(dependencies);
   }
 
-  /** Close the partitions first. */
+  /** Stops serving the exporters. The partitions must be closed first. */
   close(): void {
     for (const stop of this.#stopServing) stop();
   }

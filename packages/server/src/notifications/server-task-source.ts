@@ -1,4 +1,7 @@
-/** Answers the exporters of notifications from the broker's partitions, its read model and the gateway's directory of people. */
+/**
+ * Serves the queries of the notification exporters from the broker's partitions, its read model and the gateway's directory of
+ * people.
+ */
 import type { UserTask } from '@grevy/api';
 import type { Broker } from '@grevy/broker';
 import type { GatewayServices } from '@grevy/gateway';
@@ -69,7 +72,8 @@ export class ServerTaskSource implements TaskSource {
     const task = await readModel.find('user-tasks', event.taskKey, access);
     if (task === undefined) return undefined;
     const { people, settings } = this.dependencies.gateway;
-    // A chat message goes out with IDs while partition 1 is down, whereas an e-mail waits for its addresses.
+    // While partition 1 is down, a chat message is sent with IDs instead of names, whereas an e-mail has to wait for its
+    // addresses.
     const directory = await (needsRecipients ? people.current() : people.ifAvailable());
     const actor = event.kind === 'overdue' ? undefined : event.actor;
     return {
@@ -84,12 +88,13 @@ export class ServerTaskSource implements TaskSource {
   }
 
   /**
-   * The read model of this broker, so that the notifications of a partition do not depend on other partitions.
+   * Returns this broker's own read model once it has reached the position, so that a partition's notifications do not depend on
+   * other partitions.
    * @throws {ReadModelUnavailableError}
    */
   async #readModelAt({ partitionId, position }: DueTasksQuery | TaskDetailsQuery): Promise<ReadModel> {
     const readModel = await this.dependencies.history.ownReadModel(partitionId);
-    // The log of a new partition is empty.
+    // A position below 1 needs no wait, because the log of a new partition is empty.
     if (position < 1 || (await readModel.reached(partitionId, position, NOTIFICATION_CATCH_UP_MS)))
       return readModel;
     throw new ReadModelUnavailableError(`The read model of partition ${partitionId} is behind its log.`);
@@ -101,7 +106,7 @@ function isCurrent(event: TaskEvent, task: UserTask): boolean {
   return event.kind === 'overdue' ? dueMsOf(task) === event.dueMs : (task.assignee ?? '') === event.assignee;
 }
 
-/** NaN for a task without a due date. */
+/** Returns the task's due date in epoch milliseconds, or NaN if it has none. */
 function dueMsOf({ dueDate }: UserTask): number {
   return Date.parse(dueDate ?? '');
 }

@@ -1,3 +1,3 @@
-/** What `grevy notifications test` needs, without the server itself. */
+/** Exports the code that `grevy notifications test` needs, without loading the server. */
 export { sendTestNotification } from '@grevy/notifications/test-notification';
 export { isEmailAddress } from './email-address.js';

@@ -1,4 +1,4 @@
-/** The export of a server's history to PostgreSQL: which partitions and files it gets, and what the server shows of it (ADR 239). */
+/** Connects the PostgreSQL export to a server's partitions and read model files, and reports its state (ADR 239). */
 import type { Broker, BrokerLogger } from '@grevy/broker';
 import { type HostedPartition, PostgresqlExport } from '@grevy/exporter-postgresql';
 import type { ExportSettings } from '@grevy/exporter-postgresql/settings';
@@ -14,7 +14,7 @@ const EXPORTER_ID = 'postgresql';
 
 export class ServerExport {
   readonly #export: PostgresqlExport;
-  /** Undefined until the broker has started. */
+  /** The running broker and its read model, or undefined until the broker has started. */
   #running: { readonly broker: Broker; readonly readModel: ReadModel } | undefined;
 
   constructor(settings: ExportSettings, logger: BrokerLogger) {
@@ -26,7 +26,10 @@ export class ServerExport {
     });
   }
 
-  /** The export reads the file until the returned read model is closed. @param partitionId undefined for a file with all partitions */
+  /**
+   * Lets the export read a read model's file until the returned read model is closed.
+   * @param partitionId undefined for a file with all partitions
+   */
   follow(started: StartedReadModel, partitionId: number | undefined): StartedReadModel {
     const { file } = started;
     this.#export.attach({ file, partitionId });
@@ -49,7 +52,7 @@ export class ServerExport {
     });
   }
 
-  /** As the Cluster page lists exporters. Only a leader exports. */
+  /** Reports the export like an exporter, for the Cluster page. A follower reports nothing, because only a leader exports. */
   reportsOf(partition: Partition): readonly ExporterReport[] {
     if (partition.status.isFollower === true) return [];
     const isBlocked = this.#export.reportOf(partition.partitionId)?.problem !== undefined;
@@ -58,7 +61,7 @@ export class ServerExport {
     ];
   }
 
-  /** Close the partitions first, so that their last changes are exported. */
+  /** Closes the export. The partitions must be closed first, so that their last changes are exported. */
   close(): Promise<void> {
     return this.#export.close();
   }
@@ -102,7 +105,10 @@ export class ServerExport {
   }
 }
 
-/** A partition that is recovering does not know the end of its log yet. */
+/**
+ * Describes the broker's partitions for the export. A recovering partition does not count as a leader, because it does not know
+ * the end of its log yet.
+ */
 function hostedPartitions({ partitions, configuration }: Broker): readonly HostedPartition[] {
   return partitions.map(({ partitionId, status: { isFollower, health, confirmedPosition } }) => ({
     partitionId,

@@ -13,9 +13,11 @@ import type { RetentionProblems } from './retention-problems.js';
 
 const MINUTE_MS = 60_000;
 const SHED_MS = MINUTE_MS;
-/** An exporter that hangs, or never acknowledges, reports no error. */
+/**
+ * The minutes without progress after which an exporter counts as stuck. One that hangs or never acknowledges reports no error.
+ */
 const EXPORTER_IDLE_MINUTES = 10;
-/** As in the alert rules of the chart. */
+/** The delay after which a backup counts as late. It equals the threshold in the chart's alert rules. */
 const BACKUP_LATE_MS = 120 * MINUTE_MS;
 
 interface BrokerProblemsOptions {
@@ -26,7 +28,7 @@ interface BrokerProblemsOptions {
   readonly history: HistoryProblems | undefined;
   readonly disk: DiskProblems | undefined;
   readonly retention: RetentionProblems | undefined;
-  /** Undefined unless the broker has started as a restored copy. */
+  /** The check for a long-lived copy, or undefined unless the broker has started as a restored copy. */
   readonly copy: CopyProblem | undefined;
   readonly runtime: Runtime;
 }
@@ -54,7 +56,7 @@ export class BrokerProblems {
     ];
   }
 
-  /** Logs the entries of the retention that have newly missed their process. */
+  /** Logs the retention entries that have newly been found to match no process. */
   checkRetention(): void {
     void this.options.retention?.check();
   }
@@ -73,7 +75,7 @@ export class BrokerProblems {
     for (const stall of broker.stalls)
       yield { reason, subject, message: `Broker ${nodeId} is stalled. ${stall}.` };
     for (const { status } of this.#led) {
-      // A full disk pauses a partition too, and makes it unhealthy.
+      // Only a healthy partition counts here, because a full disk also pauses a partition but makes it unhealthy.
       if (status.phase === 'PAUSED' && status.health === 'HEALTHY')
         yield { reason, subject, message: `Processing is paused on ${subject} until it is resumed.` };
       if (status.hold !== undefined)
@@ -133,7 +135,10 @@ export class BrokerProblems {
   }
 }
 
-/** A bulk that waits for the history is healthy, as long as its starts are only delayed. */
+/**
+ * Returns an overload problem if starts have been shed for long. A bulk load that waits for the read model is healthy as long as
+ * its starts are only delayed.
+ */
 function overloadOf({ reason, forMs, rejectedForMs }: ShedStartsStatus): ServerProblem | undefined {
   if ((reason === 'history' ? rejectedForMs : forMs) < SHED_MS) return undefined;
   const message =
@@ -143,7 +148,7 @@ function overloadOf({ reason, forMs, rejectedForMs }: ShedStartsStatus): ServerP
   return { reason: 'OVERLOADED', subject: '', message };
 }
 
-/** Ports and brokers that share a certificate share its problem. */
+/** Returns the problems of expiring certificates. Ports and brokers that share a certificate get one problem together. */
 export async function certificateProblems(
   certificates: BrokerProblemsOptions['certificates'],
   owner: string,

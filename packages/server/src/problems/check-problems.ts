@@ -42,8 +42,8 @@ export interface CheckedKind {
 }
 
 /**
- * Never rejects: a kind whose check fails is unchecked.
- * @param sender the caller whose turn the queries take, unless their results are cached for everybody
+ * Checks the kinds of problems. It never rejects: a kind whose check fails is reported as unchecked.
+ * @param sender the caller on whose behalf the queries are scheduled, unless their results are cached for everybody
  */
 export async function checkProblems(
   sources: ProblemSources,
@@ -87,7 +87,7 @@ export async function checkProblems(
   return Promise.all(checks.values());
 }
 
-/** Says why the read model does not show the present state. */
+/** Returns the reason why the read model does not show the current state, or undefined if it does. */
 async function lagOf({ readModel, bus, state }: ProblemSources): Promise<string | undefined> {
   const topology = bus.topology();
   if (topology === undefined) return 'No broker is reachable.';
@@ -100,7 +100,7 @@ async function lagOf({ readModel, bus, state }: ProblemSources): Promise<string 
   return reached.every(Boolean) ? undefined : 'The read model has not caught up in time.';
 }
 
-/** For lists and metrics, a doubtful finding is not a problem, but it leaves its kind unchecked. */
+/** Removes the doubtful findings for lists and metrics, and marks their kind as unchecked. */
 export function withoutDoubts({ kind, findings, unchecked }: CheckedKind): CheckedKind {
   return {
     kind,

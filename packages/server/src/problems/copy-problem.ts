@@ -1,4 +1,4 @@
-/** A restored copy that outlasts a drill may be doing the work of production, without backups (ADR 76). */
+/** Reports a restored copy that has outlasted a drill, because it may be doing production work without backups (ADR 76). */
 import type { Runtime } from '@grevy/protocol';
 import type { ServerProblem } from '@grevy/rest';
 import { type ConfigurationSource, isCopy } from '@grevy/scaling';
@@ -12,7 +12,7 @@ export class CopyProblem {
     private readonly configuration: ConfigurationSource,
     private readonly clock: Pick<Runtime, 'now'>,
   ) {
-    // 1.5.0 has not stored the time of its restores.
+    // Version 1.5.0 did not store the time of a restore, so the current time is the fallback.
     this.#sinceMs = configuration.current.restore?.restoredAt ?? clock.now();
   }
 

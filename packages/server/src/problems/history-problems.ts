@@ -13,12 +13,12 @@ interface Lag {
   /** The end of the log at the last check, and at the one before. */
   readonly position: number;
   readonly duePosition: number;
-  /** For how many checks in a row the history has lacked a record that was over a minute old. */
+  /** The number of consecutive checks at which the history has lacked a record that was over a minute old. */
   readonly minutes: number;
 }
 
 export class HistoryProblems {
-  /** By partition. */
+  /** The lag of the history, by partition ID. */
   #lags: ReadonlyMap<number, Lag> = new Map();
   #failedMinutes = 0;
 
@@ -28,7 +28,10 @@ export class HistoryProblems {
     private readonly nodeId: number,
   ) {}
 
-  /** To be called once a minute. The times of records cannot tell their age, because the engine's clock may be controlled. */
+  /**
+   * Updates the lags, and must be called once a minute. It counts calls instead of using record timestamps, because the engine's
+   * clock may be controlled.
+   */
   check(): void {
     this.#failedMinutes = this.history.failure() === undefined ? 0 : this.#failedMinutes + 1;
     this.#lags = new Map(
@@ -48,7 +51,7 @@ export class HistoryProblems {
     return [this.#outage(subject), this.#gap(subject)].filter((problem) => problem !== undefined);
   }
 
-  /** Each of these causes the next, so only the first is listed. */
+  /** Returns the first of the history's possible outages, because each one causes those that are checked after it. */
   #outage(subject: string): ServerProblem | undefined {
     const { partitions } = this.broker;
     if (partitions.some(({ status }) => cannotBeWritten(status))) {
@@ -87,7 +90,9 @@ function cannotBeWritten(status: PartitionStatus): boolean {
   return writer !== undefined && exporterProblem(writer, status.exporting) !== undefined;
 }
 
-/** A pause of exporting is a problem of its own. */
+/**
+ * Returns whether the history has not reached the position. Paused exporting does not count, because it is a separate problem.
+ */
 function lacks(status: PartitionStatus, position: number): boolean {
   const written = Math.max(0, writerOf(status)?.acknowledgedPosition ?? Infinity);
   return status.exporting.phase === 'EXPORTING' && written < position;

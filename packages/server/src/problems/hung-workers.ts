@@ -4,9 +4,15 @@ import type { JobQueue } from '@grevy/read-model';
 import type { CheckContext } from './problem-check.js';
 import { maxBy, sumOf } from './summed-groups.js';
 
-/** A job may take this long, or twice as long as the worker's last one. Extending its timeout shows that the worker is alive. */
+/**
+ * The time that a job may take, or twice as long as the worker's last job. Extending the job's timeout shows that the worker is
+ * alive.
+ */
 const LONG_JOB_MS = 12 * 3_600_000;
-/** Jobs that were taken together may be one round of long jobs. */
+/**
+ * The thresholds for a worker that keeps taking jobs. A time span is required, because jobs taken together may be one round of
+ * long jobs.
+ */
 const KEEPS_TAKING = { minJobs: 3, minSpanMs: 60_000 };
 
 export async function jobsOfHungWorkers(

@@ -31,7 +31,7 @@ export async function listProblems(sources: ProblemSources, access: Access): Pro
     items: items.flat(),
     totals: kinds.map(({ kind, findings }, index) => ({
       kind,
-      // Some of the listed findings may have been joined.
+      // The listed items are counted instead of the findings, because some findings may have been merged.
       problems: (items[index]?.length ?? 0) + Math.max(0, findings.length - MAX_LISTED_PROBLEMS),
       count: sumOf(findings, ({ count }) => count),
     })),
@@ -69,7 +69,10 @@ async function visibleServerKind(sources: ProblemSources, access: Access): Promi
   );
 }
 
-/** For a caller who sees no incident. */
+/**
+ * Returns a note for a caller who sees no incident, if one of their instances is blocked in a called process that they may not
+ * read.
+ */
 async function hiddenIncidents(readModel: ReadModel, access: Access): Promise<string | undefined> {
   const filter: Filter = {
     kind: 'field',
@@ -104,7 +107,7 @@ async function itemsOf(
       field,
       comparison: { operator: '$in', value: values },
     });
-    // A problem without its error message is better than no list.
+    // A failed search is ignored, because a problem without its error message is better than no list.
     return (await readModel.search(entity, query, reader).catch(() => undefined))?.items ?? [];
   };
   const [incidents, jobs] = await Promise.all([rowsOf('incidents', 'incidentKey'), rowsOf('jobs', 'jobKey')]);
@@ -112,7 +115,8 @@ async function itemsOf(
     access.maskedVariables.length === 0
       ? incidents
       : await rowsOf('incidents', 'incidentKey', withoutMasks(access));
-  // Waiting reasons show whom a task names to every reader of its instance, too.
+  // Tasks are read without permission checks, because the waiting reasons already show a task's addressees to every reader of its
+  // instance.
   const tasks = await rowsOf('user-tasks', 'userTaskKey', {
     ...access,
     permissions: FULL_ACCESS.permissions,
@@ -142,7 +146,7 @@ async function itemsOf(
           errorMessage: audience?.explain(task, access),
         };
       }
-      // The error of a connector may quote its settings in the model.
+      // The permission to read the definition is required, because a connector's error may quote its settings in the model.
       if (
         kind === 'inbound-connectors' &&
         !isPermitted(access.permissions, READ_DEFINITION, finding.processDefinitionId)
@@ -157,7 +161,8 @@ async function itemsOf(
       if (causeId === undefined || errorMessage === undefined || whole === undefined) return problem;
       const withCause = { ...problem, causeId, search: `${finding.search} cause:${causeId}` };
       if (errorMessage === whole) return { ...withCause, hasOneMessage };
-      // Whether the messages are equal would tell whether their masked values are, so several always count as different.
+      // Several masked messages always count as different, because their equality would reveal whether the masked values are
+      // equal.
       const masked = isCauseMasked(causeOf(whole), errorMessage) ? problem : withCause;
       return { ...masked, hasOneMessage: finding.count === 1 };
     },
@@ -165,7 +170,7 @@ async function itemsOf(
   return kind === 'incidents' ? withMaskedCausesJoined(problems) : problems;
 }
 
-/** Causes that differ only in masked values are one. The ID of each is withheld, so their searches are equal already. */
+/** Merges the causes that differ only in masked values. Their cause IDs are withheld, so their searches are already equal. */
 function withMaskedCausesJoined(problems: readonly ListedProblem[]): readonly ListedProblem[] {
   const joined = new Map<unknown, ListedProblem>();
   for (const problem of problems) {

@@ -1,4 +1,4 @@
-/** What the check of one kind of problem gets, and what it returns. */
+/** The input and the result of the check for one kind of problem. */
 import type { ListedProblem } from '@grevy/api';
 import type { GatewayServices } from '@grevy/gateway';
 import type { Bus, ProblemKind, ProblemReason, Runtime } from '@grevy/protocol';
@@ -16,19 +16,22 @@ export interface ProblemSources {
   readonly clock: Pick<Runtime, 'now'>;
 }
 
-/** A problem without the texts that may quote variables. These are read later, and masked for their reader. */
+/** A problem without the texts that may quote variables. Those texts are read later, and masked for each reader. */
 export interface Finding extends Omit<ListedProblem, 'kind' | 'processInstanceKey'> {
-  /** Identifies the problem within its kind. Alerts store its hash. It may have a masked value, so it is never sent. */
+  /**
+   * Identifies the problem within its kind. Alerts store only its hash, and it is never sent, because it may contain a masked
+   * value.
+   */
   readonly key: string;
   readonly reason?: ProblemReason;
-  /** The incident or the job whose error message stands for all. */
+  /** The key of the incident whose error message represents the whole problem. For failing jobs, `jobKey` has this role. */
   readonly incidentKey?: string | undefined;
   readonly jobKey?: string | undefined;
-  /** The task whose assignee and candidates stand for all. */
+  /** The key of the task whose assignee and candidates represent all tasks of the problem. */
   readonly userTaskKey?: string | undefined;
-  /** A restart or routine maintenance causes the same, so an alert waits. */
+  /** Whether a restart or routine maintenance can cause the same finding, in which case its alert is delayed. */
   readonly mayBeTransient?: boolean;
-  /** Why it is unknown whether this is a problem. */
+  /** The reason why it is uncertain whether this finding is a problem. */
   readonly doubt?: string | undefined;
 }
 
@@ -61,9 +64,14 @@ export interface CheckContext extends Omit<ProblemSources, 'readModel' | 'clock'
 }
 
 export interface ProblemCheck {
-  /** An older broker does not know the queries of a newer kind. */
+  /**
+   * The feature level that all brokers need for this check, because an older broker does not know the queries of a newer kind.
+   */
   readonly featureLevel?: number;
-  /** The incidents in a lagging read model have happened, whereas its jobs and instances may have ended in time. */
+  /**
+   * Whether the check is valid on a lagging read model. Its incidents have really happened, whereas its jobs and instances may
+   * have ended since.
+   */
   readonly toleratesLag?: true;
   readonly needsNoReadModel?: true;
   readonly find: (context: CheckContext) => Promise<readonly Finding[]>;

@@ -1,4 +1,4 @@
-/** The settings of retention that do not do what they seem to say. */
+/** Reports retention settings that do not have the effect that they suggest. */
 import { looseProcessId, retentionByProcess } from '@grevy/api/process-retention';
 import type { BrokerLogger } from '@grevy/broker';
 import { FULL_ACCESS, type Runtime } from '@grevy/protocol';
@@ -8,7 +8,7 @@ import { sleep } from '@grevy/runtime';
 import { RETENTION_CHECK_WAIT_MS } from '../limits.js';
 
 interface RetentionProblemsOptions {
-  /** What reading the configuration has found, and has logged. */
+  /** The warnings that were found and logged when the configuration was read. */
   readonly warnings: readonly string[];
   readonly retention: Retention;
   readonly readModel: ReadModel | undefined;
@@ -19,13 +19,16 @@ interface RetentionProblemsOptions {
 const SETTING = 'grevy.readModel.retentionOfProcess';
 
 export class RetentionProblems {
-  /** Undefined until the processes have been read. */
+  /** The messages about entries that match no process, or undefined until the processes have been read. */
   #mismatches: readonly string[] | undefined;
   #checking: Promise<void> | undefined;
 
   constructor(private readonly options: RetentionProblemsOptions) {}
 
-  /** A deployment may have ended a mismatch, but a broker's report must not wait long for a query. */
+  /**
+   * Returns the problems. It first checks again, because a deployment may have fixed a mismatch, but waits only briefly so that
+   * the broker's report is not delayed.
+   */
   async list(): Promise<readonly ServerProblem[]> {
     if (this.#mismatches?.length !== 0) {
       const checked = new AbortController();
@@ -42,7 +45,10 @@ export class RetentionProblems {
     }));
   }
 
-  /** Never rejects. A history that cannot be read is a problem of its own, and the last findings stay. */
+  /**
+   * Compares the settings with the deployed processes, and never rejects. If the history cannot be read, which is a separate
+   * problem, the last findings stay.
+   */
   check(): Promise<void> {
     return (this.#checking ??= this.#compare()
       .catch(() => undefined)

@@ -4,7 +4,7 @@ import { groupBy } from '@grevy/protocol/group-by';
 import type { IncidentCause, JobGroup, ProblemGroup } from '@grevy/read-model';
 import type { Finding } from './problem-check.js';
 
-/** For the term `state` of a search. */
+/** The value of the search term `state` that selects running instances. */
 export const RUNNING = 'active,suspended';
 
 /** Where no search term finds the instances of a problem, the search names this many of them. */
@@ -18,7 +18,7 @@ interface Summed<Group> {
   readonly oldestMs: number;
 }
 
-/** @param identityOf tells apart the problems of one process */
+/** @param identityOf returns the values that distinguish the problems of one process */
 export function summed<Group extends ProblemGroup>(
   all: readonly Group[],
   identityOf: (group: Group) => readonly unknown[],
@@ -76,7 +76,7 @@ export function sumOf<Item>(items: readonly Item[], valueOf: (item: Item) => num
   return items.reduce((sum, item) => sum + valueOf(item), 0);
 }
 
-/** @param items at least one */
+/** @param items must not be empty */
 export function maxBy<Item>(items: readonly Item[], valueOf: (item: Item) => number): Item {
   return items.reduce((max, item) => (valueOf(item) > valueOf(max) ? item : max));
 }

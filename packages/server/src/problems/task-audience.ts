@@ -8,10 +8,10 @@ import type { ProblemSources } from './problem-check.js';
 
 type Addressee = readonly [type: PersonType, id: string];
 
-/** A list of candidates may be long. */
+/** The maximum number of addressees that an explanation covers, because a list of candidates may be long. */
 const EXPLAINED_ADDRESSEES = 3;
 
-/** An assigned task has left the inboxes of its candidates. */
+/** Returns the assignee, or else the candidates, because an assigned task has left the inboxes of its candidates. */
 export function addresseesOf({
   assignee,
   candidateGroups,
@@ -28,9 +28,14 @@ export class TaskAudience {
   static readonly #byDirectory = new WeakMap<PeopleDirectory, TaskAudience>();
 
   readonly #readers: TaskReaders;
-  /** With a provider, a user who only has a role is not known: the role may have been given to a wrong name too. */
+  /**
+   * The IDs of the known users and groups. With an identity provider, having a role does not make a user known, because the role
+   * may have gone to a wrong name too.
+   */
   readonly #known: Readonly<Record<PersonType, ReadonlySet<string>>>;
-  /** By what a model may have instead of the ID, in lower case: a name, an address or its local part. */
+  /**
+   * Maps the lower-case aliases that a model may use instead of an ID to that ID: a name, an e-mail address or its local part.
+   */
   readonly #idsByAlias = { USER: new Map<string, string>(), GROUP: new Map<string, string>() };
 
   static async of({ people, settings }: ProblemSources['gateway']): Promise<TaskAudience> {
@@ -60,7 +65,9 @@ export class TaskAudience {
     }
   }
 
-  /** False if only applications have ever signed in at the provider. These have their own users. */
+  /**
+   * Whether any people are known. It is false if only applications, which have their own users, have signed in at the provider.
+   */
   get hasPeople(): boolean {
     return this.directory.isComplete || this.directory.remembered.size > 0;
   }
@@ -73,7 +80,10 @@ export class TaskAudience {
     });
   }
 
-  /** Whether the task may be for somebody who has yet to sign in. Similar usernames are common, so they prove no mistake. */
+  /**
+   * Returns whether the task may be for somebody who has yet to sign in. A similar existing username does not prove a typo,
+   * because such names are common.
+   */
   mayReachNewcomer(task: AddressedTask): boolean {
     if (this.directory.isComplete) return false;
     return addresseesOf(task).some(([type, id]) => {
@@ -88,8 +98,8 @@ export class TaskAudience {
   }
 
   /**
-   * Undefined if the task has been repaired meanwhile.
-   * @param task after masking, so that no suggestion gives away a masked name
+   * Explains why nobody gets the task, or returns undefined if it has been fixed meanwhile.
+   * @param task the masked task, so that no suggestion reveals a masked name
    */
   explain(task: AddressedTask, reader: Access): string | undefined {
     const addressees = addresseesOf(task).filter(([, id]) => !id.includes(HIDDEN_TEXT));
@@ -105,7 +115,7 @@ export class TaskAudience {
     return sentences.join(' ');
   }
 
-  /** The words do not give away who exists in other tenants. */
+  /** Describes why one addressee does not get the task, without revealing who exists in other tenants. */
   #faultOf([type, id]: Addressee, { tenantId }: AddressedTask): string {
     const hasTenant = (username: string) => this.directory.hasTenant(['USER', username], tenantId);
     const isKnown = (username: string) => this.#known.USER.has(username) && hasTenant(username);
@@ -121,7 +131,7 @@ export class TaskAudience {
       : `No known user has the username ‘${id}’.`;
   }
 
-  /** Only those who would see the task. */
+  /** Returns the known users or groups with a similar name who would see the task. */
   #nearMatches([type, id]: Addressee, task: AddressedTask): readonly string[] {
     const similar = similarNames(id, this.#known[type]).map(({ name }) => name);
     return [this.#idsByAlias[type].get(id.toLowerCase()) ?? [], similar]

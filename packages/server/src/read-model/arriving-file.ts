@@ -1,6 +1,6 @@
 /**
- * The file into which a replica fetches a read model. A note beside it names the image and the bytes that are durable, so that the
- * transfer continues after a restart of this broker.
+ * The file into which a replica fetches a read model. A metadata file beside it records the source image and the durable length,
+ * so that the transfer resumes after a restart of this broker.
  */
 import { appendFile, readFile, rm, truncate, writeFile } from 'node:fs/promises';
 import { writeFileAtomically } from '@grevy/broker';
@@ -26,7 +26,7 @@ export class ArrivingFile {
     return new ArrivingFile(path, image, 0);
   }
 
-  /** Undefined unless a transfer from that broker was interrupted. */
+  /** Reopens the file of an interrupted transfer from the given broker, or returns undefined if there is none. */
   static async resume(path: string, nodeId: number): Promise<ArrivingFile | undefined> {
     const note = await readFile(noteOf(path), 'utf8')
       .then((text) => JSON.parse(text) as Note)
@@ -52,14 +52,14 @@ export class ArrivingFile {
     return this.#length;
   }
 
-  /** The file is durable after its last piece. */
+  /** Appends a piece to the file, which is durable once its last piece has been appended. */
   async append(piece: Buffer, totalBytes: number): Promise<void> {
     const length = this.#length + piece.length;
     const isLast = length >= totalBytes;
     const isNoteDue = length % READ_MODEL_SYNC_BYTES < piece.length;
     await appendFile(this.path, piece, { flush: isLast || isNoteDue });
     this.#length = length;
-    // A full disk or a deletion must not leave a file whose pages are shifted.
+    // Check the length, because a full disk or a deleted file would otherwise leave a database with shifted pages.
     if (fileBytes(this.path) !== length) throw new Error(`${this.path} was changed during the transfer.`);
     const note: Note = { ...this.image, length };
     if (isLast) await rm(noteOf(this.path), { force: true });

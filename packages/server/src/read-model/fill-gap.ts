@@ -1,6 +1,6 @@
 /**
- * Restores what the read model has missed: its file was lost, or it was switched off while the log went on. What the log
- * still has becomes history; what ran at the newest checkpoint comes from the engine's state. Then the readable history of a
+ * Fills the gap in a read model whose file was lost, or which was switched off while the log continued. The remaining log is
+ * projected, and the instances running at the newest checkpoint come from the engine's state. Then the readable history of a
  * damaged file is added.
  */
 import { join } from 'node:path';
@@ -86,7 +86,8 @@ export function fillReplicaReadModel(
 }
 
 /**
- * None of the partitions may be open. One whose log does not go back to its checkpoint is refused when it opens.
+ * Fills the gaps from the local logs, while none of the partitions is open. A partition whose log does not reach back to its
+ * checkpoint fails later, when it opens.
  * @throws {InsufficientSpaceError}
  */
 export async function fillGapsFromLocalLogs(
@@ -109,7 +110,7 @@ export async function fillGapsFromLocalLogs(
   if (hasChanged || isSalvaged) await readModel.refreshProgress();
 }
 
-/** As `catchUp`, for each of the partitions. */
+/** Runs `catchUp` for each of the partitions. */
 export async function catchUpFromLocalLogs(
   readModel: Gaps,
   partitions: LocalPartitions,
@@ -122,7 +123,10 @@ export async function catchUpFromLocalLogs(
   return deletions.flat();
 }
 
-/** A failure does not stop the start: the gap is reported like any other. @returns whether there was a damaged file */
+/**
+ * Merges the readable rows of a damaged file. A failure does not stop the start, and the gap is reported like any other.
+ * @returns whether there was a damaged file
+ */
 async function salvage(
   file: string,
   logger: BrokerLogger,
@@ -132,7 +136,7 @@ async function salvage(
   const damagedFile = fileToSalvage(file);
   if (damagedFile === undefined) return false;
   try {
-    // Without the space, the file stays noted, and the next start tries again.
+    // If the space is lacking, the file stays marked for salvage, and the next start tries again.
     await requireSpace?.(HISTORY_MERGE_SPACE_FACTOR * fileBytes(damagedFile), 'the damaged history');
     const result = await mergeDamagedFile(file, damagedFile, { ...options, nowMs: SYSTEM_RUNTIME.now() });
     if (result === undefined) return true;

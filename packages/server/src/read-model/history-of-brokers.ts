@@ -8,7 +8,10 @@ import type { ServerReadModel } from './server-read-model.js';
 
 export type OwnHistory = Pick<ServerReadModel, 'missingHistory' | 'acceptLoss'>;
 
-/** A broker's part. @returns what it lacks, or lacked until the loss was accepted */
+/**
+ * Reports this broker's missing history, and accepts its loss if requested.
+ * @returns what the broker lacks, or lacked until the loss was accepted
+ */
 export async function missingHistoryHere(
   own: OwnHistory | undefined,
   acceptsLoss: boolean,

@@ -1,4 +1,4 @@
-/** What a broker's checkpoint and log still say about the past of a partition. */
+/** Reads the past of a partition from the broker's checkpoint and log. */
 import { loadCheckpoint, type PartitionDirectories } from '@grevy/broker';
 import type { KnownPast } from '@grevy/cluster';
 import { EngineState } from '@grevy/engine';
@@ -12,7 +12,7 @@ import { GAP_STATE_BUDGET_BYTES } from '../limits.js';
 
 type Checkpoint = Pick<KnownPast, 'partitionId' | 'checkpoints'>;
 
-/** The state reads its entities on demand from the checkpoint that is the newest at this call. */
+/** Provides the engine's state, which loads its entities on demand from the checkpoint that is newest at the time of the call. */
 export async function withEngineState<Result>(
   { partitionId, checkpoints }: Checkpoint,
   work: (state: EngineState) => Result | Promise<Result>,
@@ -56,7 +56,7 @@ export async function catchUp(
   return deletions;
 }
 
-/** For a partition whose log is on this disk, and which is not open. */
+/** Provides the known past of a partition whose log is on this disk. The partition must not be open. */
 export async function withLocalPast<Result>(
   partitionId: number,
   directories: PartitionDirectories,
@@ -72,7 +72,7 @@ export async function withLocalPast<Result>(
   }
 }
 
-/** Where the log begins; undefined for a new partition, and for a log that the partition will refuse. */
+/** Returns the first position of the log, or undefined for a new partition and for a log that the partition will reject. */
 export async function firstPositionOf(directories: PartitionDirectories): Promise<number | undefined> {
   let cursor: LocalLogReader | undefined;
   try {
@@ -86,7 +86,7 @@ export async function firstPositionOf(directories: PartitionDirectories): Promis
   }
 }
 
-/** A log without records begins there. */
+/** Returns the position after the checkpoint, at which a log without records begins. */
 async function positionAfterCheckpoint(directory: string): Promise<number | undefined> {
   if (!existsSync(join(directory, DATA_FILE))) return undefined;
   const checkpoints = CheckpointStore.open(directory);

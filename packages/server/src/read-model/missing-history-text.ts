@@ -1,4 +1,4 @@
-/** What the log and the command line say about history that is missing. */
+/** Formats the messages about missing history for the log and the command line. */
 import type { MissingHistory } from '@grevy/read-model';
 
 export const MISSING_HISTORY_ADVICE =

@@ -23,23 +23,23 @@ import { ArrivingFile } from './arriving-file.js';
 export interface Completeness {
   /** Epoch milliseconds since which its history has no gap; 0 if it never had one. */
   readonly completeSinceMs: number;
-  /** The records in its gaps. */
+  /** The number of records in the read model's gaps. */
   readonly missingRecords: number;
 }
 
 /** A read model that can be fetched. */
 export interface Offer extends Completeness {
   readonly nodeId: number;
-  /** 0 if the broker does not say it. */
+  /** The size of the read model's file, or 0 if the broker does not report it. */
   readonly byteLength: number;
 }
 
 export interface Offers {
-  /** The most complete one first. */
+  /** The offers, with the most complete read model first. */
   readonly offers: readonly Offer[];
-  /** False if a replica is down, or is still starting. */
+  /** Whether all replicas have responded. It is false if one is down or still starting. */
   readonly haveAllAnswered: boolean;
-  /** False as well if one is repairing its read model, so that it may have a better one later. */
+  /** Whether no better offer can come later. It is false if a replica has not responded, or is still repairing its read model. */
   readonly isFinal: boolean;
 }
 
@@ -48,7 +48,10 @@ export function completenessOf({ completeSinceMs = 0, gaps = [] }: Progress): Co
   return { completeSinceMs, missingRecords };
 }
 
-/** Negative if the first is more complete. A backup narrows a gap without moving its end, so the missing records count first. */
+/**
+ * Returns a negative number if the first read model is more complete. Missing records are compared first, because a backup
+ * narrows a gap without moving its end.
+ */
 export function compareCompleteness(one: Completeness, other: Completeness): number {
   return one.missingRecords - other.missingRecords || one.completeSinceMs - other.completeSinceMs;
 }
@@ -76,9 +79,9 @@ export class OtherReplicas {
   }
 
   /**
-   * Writes an image of that replica's read model to a file.
-   * @param stopped leaves the incomplete file for the next start
-   * @throws when the image does not arrive whole, and {InsufficientSpaceError} when the disk has no space for it
+   * Writes an image of the offered read model to a file.
+   * @param stopped aborts the transfer, and leaves the incomplete file for the next start
+   * @throws if the image does not arrive completely, and {InsufficientSpaceError} if the disk has no space for it
    */
   async fetch(offer: Offer, target: string, stopped: AbortSignal): Promise<void> {
     const { partitionId, transfers } = this.options;
@@ -131,7 +134,7 @@ export class OtherReplicas {
       const bytes = Buffer.from(piece.bytes, 'base64');
       if (bytes.length === 0) throw new Error('The copy of the read model is incomplete.');
       totalBytes = piece.byteLength;
-      // Each piece is checked, because the log and the transfers of other partitions fill the same disk.
+      // The space is checked for each piece, because the log and the transfers of other partitions fill the same disk.
       await this.#requireSpace(totalBytes - file.length);
       await file.append(bytes, totalBytes);
       report(file.length, totalBytes);
@@ -143,7 +146,10 @@ export class OtherReplicas {
     await requireSpace?.(bytes, `the history of partition ${partitionId}`);
   }
 
-  /** A large copy takes minutes, and must not begin again whenever one of the two brokers is silent for a moment. */
+  /**
+   * Requests one piece with retries, because a large copy takes minutes and must not restart whenever either broker is briefly
+   * silent.
+   */
   async #piece(
     nodeId: number,
     request: ReadModelCopyRequest,

@@ -49,29 +49,31 @@ export interface ReplicaReadModelOptions {
   readonly isJoining: () => boolean;
   readonly runtime: Runtime;
   readonly logger: BrokerLogger;
-  /** Aborts when the server stops before it has started. */
+  /** A signal that aborts if the server is stopped before its start has finished. */
   readonly stopped: AbortSignal | undefined;
 }
 
 export class ReplicaReadModel {
-  /** It keeps its id when the file is replaced, because the partition was opened with it. */
+  /** The read model's exporter. It keeps its ID when the file is replaced, because the partition was opened with that ID. */
   readonly exporter: ExporterSpec;
   readonly #closed = new AbortController();
   readonly #ended: AbortSignal;
   #started: StartedReadModel;
   #partition: PartitionPort | undefined;
-  /** It began empty. The log may fill it, but lacks what older releases wrote to the read model alone. */
+  /**
+   * Whether the read model began empty. The log may fill it, but lacks the data that older releases wrote only to the read model.
+   */
   #isNew: boolean;
-  /** The `completeSinceMs` for which no replica had anything better. */
+  /** The `completeSinceMs` of the gap for which no other replica had a better read model. */
   #acceptedSinceMs = 0;
   #isSuspended = false;
-  /** While the replica joins: it has a copy since this start, and has followed the log from there. */
+  /** The phase of a joining replica: it copies a read model, then follows the log from that copy, and is finally caught up. */
   #joining: 'copying' | 'following' | 'caught-up' = 'copying';
   /** Whether the read model has reached the end of the log since this replica became the leader. */
   #isLevelLeader = false;
   #repairing: Promise<void> = Promise.resolve();
   #nextAttemptMs = 0;
-  /** Set if the disk had no space for the last fetch. */
+  /** The failure message if the disk had no space for the last fetch. */
   #spaceFailure: string | undefined;
   #timer: Timer | undefined;
 
@@ -86,7 +88,7 @@ export class ReplicaReadModel {
     this.exporter = { ...started.exporter, partitionId, runsOnEachReplica: true };
   }
 
-  /** A repair replaces it. */
+  /** The current file of the read model, which a repair replaces. */
   get file(): StartedReadModel {
     return this.#started;
   }
@@ -95,7 +97,7 @@ export class ReplicaReadModel {
     return this.#started.progressOf(this.options.partitionId);
   }
 
-  /** Why it does not answer at present; undefined while it does. */
+  /** The reason why the read model cannot serve queries at present, or undefined if it can. */
   get failure(): string | undefined {
     const name = `The read model of partition ${this.options.partitionId}`;
     if (this.#spaceFailure !== undefined && (this.#needsCopy || this.#mayBeIncomplete))
@@ -106,7 +108,7 @@ export class ReplicaReadModel {
     return this.#started.failure() ?? (this.#isExporterStopped ? `${name} is not being written.` : undefined);
   }
 
-  /** What it lacks, once the other replicas have been asked for it. */
+  /** The history that the read model lacks. It is reported only after the other replicas have been asked for it. */
   get missingHistory(): readonly MissingHistory[] {
     return this.#mayBeIncomplete || this.#needsCopy ? [] : missingHistoryOf([this.progress]);
   }
@@ -120,7 +122,7 @@ export class ReplicaReadModel {
     return this.failure === undefined && (this.#joining === 'caught-up' || !this.isJoining);
   }
 
-  /** Resolves after the first repair, if it needs one. */
+  /** Starts the monitoring of the read model. If it needs a repair, the promise resolves after the first one. */
   async start(partition: PartitionPort): Promise<void> {
     this.#partition = partition;
     this.#watchWriting();
@@ -142,7 +144,10 @@ export class ReplicaReadModel {
     throw this.#catchingUpError();
   }
 
-  /** For another replica that looks for a better read model. @throws {ReadModelUnavailableError} when this is none */
+  /**
+   * Describes this read model to a replica that looks for a better one.
+   * @throws {ReadModelUnavailableError} if this one needs a repair itself
+   */
   offer(): OfferedReadModel {
     const isUsable =
       !this.#isSuspended &&
@@ -154,7 +159,10 @@ export class ReplicaReadModel {
     throw new ReadModelUnavailableError('The read model is being repaired.');
   }
 
-  /** @throws {ReadModelUnavailableError} as `offer` does */
+  /**
+   * Opens an image for another replica.
+   * @throws {ReadModelUnavailableError} in the same cases as `offer`
+   */
   async openImage(): Promise<ReadModelImage> {
     this.offer();
     return this.#started.openImage();
@@ -166,14 +174,14 @@ export class ReplicaReadModel {
     await this.#started.acceptLoss(this.options.partitionId);
   }
 
-  /** A repair operates the partition, so it has to end before that closes. */
+  /** Stops the repairs. A repair sends operations to the partition, so this must be called before the partition closes. */
   async stopRepairs(): Promise<void> {
     this.#closed.abort();
     this.#timer?.cancel();
     await this.#repairing;
   }
 
-  /** Close the partition first. */
+  /** Closes the read model. The partition must be closed first. */
   close(): Promise<void> {
     return this.#started.close();
   }
@@ -187,7 +195,7 @@ export class ReplicaReadModel {
   }
 
   get #mayBeIncomplete(): boolean {
-    // A purge ends a gap.
+    // `completeSinceMs` may return to 0, because a purge ends a gap.
     return this.#isNew || (this.#completeSinceMs > 0 && this.#completeSinceMs !== this.#acceptedSinceMs);
   }
 
@@ -195,7 +203,10 @@ export class ReplicaReadModel {
     return this.#isSuspended || this.#isExporterStopped || this.#started.isDamaged();
   }
 
-  /** It has failed, was given up, or could not be opened. One that is blocked retries by itself. */
+  /**
+   * Whether the exporter has failed, was given up, or could not be opened. A blocked exporter does not count, because it retries
+   * by itself.
+   */
   get #isExporterStopped(): boolean {
     const status = this.#partition?.status.exporting.exporters.find(({ id }) => id === this.exporter.id);
     return status === undefined || status.failure !== undefined || status.isGivenUp === true;
@@ -211,7 +222,10 @@ export class ReplicaReadModel {
     this.#started.watchWriting(() => this.#partition && writeFailure([this.#partition], this.exporter.id));
   }
 
-  /** After a start or a repair, it may have much of the log to read. */
+  /**
+   * Resolves to whether the read model has reached the end of the log. After a start or a repair, it may have much of the log to
+   * read.
+   */
   async #hasCaughtUp(readModel: ReadModel): Promise<boolean> {
     const partition = this.#partition;
     if (partition === undefined) return true;
@@ -219,7 +233,7 @@ export class ReplicaReadModel {
     if (status.exporting.phase === 'PAUSED') return true;
     if (status.isFollower === true) await partition.operate({ kind: 'update-replica-exporters' });
     else if (this.#isLevelLeader) return true;
-    // The update has advanced a follower's position.
+    // The status is read again, because the update above has advanced a follower's position.
     const position = partition.status.confirmedPosition;
     const isLevel = await readModel.reached(
       this.options.partitionId,
@@ -232,9 +246,9 @@ export class ReplicaReadModel {
 
   async #check(): Promise<void> {
     const { runtime, logger, partitionId, isJoining } = this.options;
-    // A bulk load does not wait for the read model of a follower, which may be far behind when it leads again.
+    // Back-pressure ignores a follower's read model, so it may be far behind when the replica leads again.
     if (this.#partition?.status.isFollower === true) this.#isLevelLeader = false;
-    // A replica with a gap keeps asking, because one that was down may come back with everything.
+    // A replica with a gap keeps asking the others, because a replica that was down may return with the complete history.
     const isWhole = !this.#isNew && this.#completeSinceMs === 0;
     const needsRepair = !isWhole || this.#isBroken;
     if ((needsRepair || isJoining()) && runtime.monotonicMs() >= this.#nextAttemptMs) {
@@ -262,7 +276,10 @@ export class ReplicaReadModel {
     this.#joining = (await this.#hasCaughtUp(this.#started.readModel)) ? 'caught-up' : 'following';
   }
 
-  /** @throws when that has to be tried again */
+  /**
+   * Replaces the read model with the most complete one of the other replicas.
+   * @throws if the copy has to be retried
+   */
   async #copyMostComplete(): Promise<void> {
     const { offers, isFinal } = await this.options.others.offers();
     const [first] = offers;
@@ -306,7 +323,10 @@ export class ReplicaReadModel {
     this.#acceptedSinceMs = this.#completeSinceMs;
   }
 
-  /** Where history would be lost, unreachable replicas are awaited until the deadline. No transfer has a deadline. */
+  /**
+   * Returns the offers that are better than this read model. If history would be lost, it waits for unreachable replicas until
+   * the deadline, which does not limit the transfer.
+   */
   async #betterOffers(untilMs: number): Promise<readonly Offer[]> {
     const { others, runtime } = this.options;
     for (;;) {
@@ -327,8 +347,9 @@ export class ReplicaReadModel {
   }
 
   /**
-   * While the exporter is suspended, the log keeps the records that the fetched file will need.
-   * @returns the offer that has arrived
+   * Replaces the file with one of the offers. The exporter is suspended meanwhile, so the log keeps the records that the fetched
+   * file will need.
+   * @returns the offer that was fetched
    */
   async #replace(offers: readonly Offer[]): Promise<Offer | undefined> {
     const { startFile, runtime } = this.options;
@@ -339,7 +360,7 @@ export class ReplicaReadModel {
     const fetched = await this.#fetchFirst(offers, arriving);
     await this.#started.close();
     if (fetched !== undefined) {
-      // A read model with a gap of its own may lack something that the replaced one has.
+      // The replaced file is kept if the fetched one has a gap of its own, because it may hold the missing history.
       replaceReadModel(file, arriving, { keepsReplaced: fetched.completeSinceMs > 0, nowMs: runtime.now() });
     }
     this.#started = await startFile();
@@ -351,7 +372,7 @@ export class ReplicaReadModel {
     return fetched;
   }
 
-  /** @returns the offer that has arrived */
+  /** Tries the offers in order, and returns the first one that could be fetched. */
   async #fetchFirst(offers: readonly Offer[], target: string): Promise<Offer | undefined> {
     const { others, logger, partitionId } = this.options;
     for (const offer of offers) {

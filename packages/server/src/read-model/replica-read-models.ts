@@ -12,7 +12,7 @@ import { ReplicaReadModel } from './replica-read-model.js';
 import type { ServerReadModel } from './server-read-model.js';
 import { readModelDirectory, startReadModelFile, type ReadModelContext } from './start-read-model.js';
 
-/** @param stopped aborts when the server stops before it has started */
+/** @param stopped aborts if the server is stopped before its start has finished */
 export function startReplicaReadModels(
   context: ReadModelContext & { readonly dataDirectory: string; readonly transfers: Transfers },
   { requests, replicaSetOf }: JoinedCluster,
@@ -22,7 +22,7 @@ export function startReplicaReadModels(
   const runtime = SYSTEM_RUNTIME;
   const incidents = new IncidentLog(logger, () => runtime.now(), context.maskedVariables);
   const replicas = new Map<number, ReplicaReadModel>();
-  /** The partitions that have opened before `start`; undefined after it. */
+  /** The partitions that have opened before `start` is called. It is undefined afterwards. */
   let waiting: PartitionPort[] | undefined = [];
   const open = async (partitionId: number): Promise<ReplicaReadModel> => {
     const isLedHere = () => requests.partitions?.[partitionId - 1]?.nodeIds[0] === requests.nodeId;
@@ -95,7 +95,7 @@ export function startReplicaReadModels(
     },
     failure: () =>
       all()
-        // The cluster does not count on a replica that is still joining.
+        // A joining replica's failure is not reported, because the cluster does not rely on that replica yet.
         .filter((replica) => !replica.isJoining)
         .map((replica) => replica.failure)
         .find((failure) => failure !== undefined),

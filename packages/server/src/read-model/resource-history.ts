@@ -4,8 +4,8 @@ import { type LogEnds, type ReadModel, resourceHistoryOf } from '@grevy/read-mod
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 
 /**
- * Undefined without a read model.
- * @param ledPartitions asks the leaders how far their logs are
+ * Returns the gateway's access to the history of resources, or undefined without a read model.
+ * @param ledPartitions queries the leaders for their log positions
  */
 export function gatewayResourceHistory(
   readModel: ReadModel | undefined,

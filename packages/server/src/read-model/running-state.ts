@@ -11,7 +11,7 @@ const JOB_PHASES = {
   ERROR_THROWN: 'BLOCKED',
 } as const;
 
-/** @param position of the last record that the state has seen */
+/** @param position the position of the last record that the state has applied */
 export function runningState(state: EngineState, position: number): RunningState {
   const { purgedId, purgedKey, commandPosition } = state.purges.status;
   const each = tableReader(state);
@@ -67,7 +67,7 @@ function tableReader({ tables }: EngineState) {
   const evictIfFull = (): void => {
     if (tables.hotBytes < limitBytes) return;
     for (const _count of tables.evict());
-    // The indexes of a checkpoint of an older release cannot be evicted.
+    // The limit is raised above what remains in memory, because the indexes of an older release's checkpoint cannot be evicted.
     limitBytes = tables.hotBytes + tables.budgetBytes / 2;
   };
   return <Stored, Entry>(
@@ -109,7 +109,9 @@ function jobOf(state: EngineState, key: Key): RunningJob {
   };
 }
 
-/** Undefined for a variable whose scope does not exist yet, because no instance could show it. */
+/**
+ * Converts a variable for the read model. Returns undefined if its scope does not exist yet, because no instance could show it.
+ */
 function variableOf(
   state: EngineState,
   storedKey: Key,

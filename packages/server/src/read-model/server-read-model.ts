@@ -10,28 +10,34 @@ import type {
 import type { ReadModelCopies } from '../cluster/read-model-copies.js';
 
 export interface ServerReadModel extends PartitionCompanion {
-  /** Answers for every partition, wherever it is led. */
+  /** The read model that serves queries for every partition, whichever broker leads it. */
   readonly readModel: ReadModel;
   /** Whether one file has all partitions. Otherwise each partition has its own. */
   readonly isOneFile: boolean;
-  /** For other replicas of the same partitions; undefined where there are none. */
+  /** Supplies copies to other replicas of the same partitions. It is undefined for a single broker. */
   readonly copies?: ReadModelCopies;
-  /** Is called when other brokers can ask this one. Resolves when a replica has fetched what it lacks, if another one has it. */
+  /**
+   * Starts the repairs, once other brokers can reach this one. It resolves when each replica has fetched its missing history from
+   * any replica that has it.
+   */
   start(): Promise<void>;
   /**
-   * The one that answers for a partition of this broker.
-   * @throws {ReadModelUnavailableError} when another replica has to answer
+   * Returns this broker's read model of a partition.
+   * @throws {ReadModelUnavailableError} if another replica has to serve the query
    */
   ownReadModel(partitionId: number): Promise<ReadModel>;
-  /** Whether that of a replica has no gap and keeps up with the log; undefined where there are no replicas. */
+  /** Returns whether a replica's read model has no gap and keeps up with the log. A single broker lacks this method. */
   isCaughtUp?(partitionId: number): boolean;
-  /** How far those of this broker are. */
+  /** Returns the progress of this broker's read models. */
   progress(): Promise<readonly Progress[]>;
-  /** What they lack, unless the loss is accepted or another replica is being asked for it. */
+  /**
+   * Returns the history that this broker's read models lack, unless its loss is accepted or another replica is being asked for
+   * it.
+   */
   missingHistory(): readonly MissingHistory[];
-  /** Stops reporting what these partitions lack now. */
+  /** Accepts the loss of the history that these partitions currently lack, so that it is no longer reported. */
   acceptLoss(partitionIds: readonly number[]): Promise<void>;
-  /** Why one of them cannot be written or read at present; undefined while all work. */
+  /** Returns the reason why one of this broker's read models cannot be written or read, or undefined if all work. */
   failure(): string | undefined;
   /** The files that this broker has now. */
   files(): readonly Pick<
@@ -40,8 +46,8 @@ export interface ServerReadModel extends PartitionCompanion {
   >[];
   /** Opens an image of the file that has a partition. */
   openImage(partitionId: number): Promise<ReadModelImage>;
-  /** Is called before the partitions close; undefined where nothing is repaired while they run. */
+  /** Stops the repairs before the partitions close. It is missing if nothing is repaired while they run. */
   stopRepairs?(): Promise<void>;
-  /** Close the partitions first. */
+  /** Closes the read models. The partitions must be closed first. */
   close(): Promise<void>;
 }

@@ -22,7 +22,7 @@ import type { ServerReadModel } from './server-read-model.js';
 import { readModelDirectory, startReadModelFile, type ReadModelContext } from './start-read-model.js';
 import { writeFailure } from './write-failure.js';
 
-/** By partition id; the key of the file that has all partitions is undefined. */
+/** The files by partition ID. The file that has all partitions has the key `undefined`. */
 type Files = ReadonlyMap<number | undefined, StartedReadModel>;
 
 /** Each file restores what it has missed before its partitions open. Missing history and new incidents are logged. */
@@ -47,7 +47,7 @@ export async function startSingleBrokerReadModel(context: ReadModelContext): Pro
   const readModel = files.get(undefined)?.readModel ?? merged(files, listeners);
   const missingOf = (partitionId: number) =>
     missingHistoryOf([fileOf(files, partitionId).progressOf(partitionId)]);
-  // Its partitions never leave it.
+  // A no-op, because partitions never leave a single broker.
   const nothing = () => Promise.resolve();
   return {
     readModel,
@@ -88,7 +88,10 @@ export async function startSingleBrokerReadModel(context: ReadModelContext): Pro
   };
 }
 
-/** A lack of space does not stop the start, because the engine does not need the history. @returns why a gap remains */
+/**
+ * Fills the gaps of a file. A lack of space does not stop the start, because the engine does not need the history.
+ * @returns the reason if a gap remains
+ */
 async function fillGaps(
   started: StartedReadModel,
   partitions: LocalPartitions,

@@ -20,15 +20,15 @@ export interface ReadModelContext {
   readonly settings: ReadModelSettings;
   /** Whether operators may move the engine's clock. */
   readonly isClockAdjustable: boolean;
-  /** Undefined when everything is kept in memory. */
+  /** The data directory, or undefined if everything is kept in memory. */
   readonly dataDirectory: string | undefined;
   /** The partitions that this broker starts with, by their ids; they have no directories when everything is kept in memory. */
   readonly partitions: ReadonlyMap<number, PartitionDirectories | undefined>;
-  /** Undefined unless the history is exported to PostgreSQL. */
+  /** The export to PostgreSQL, or undefined if none is configured. */
   readonly postgresql?: ServerExport | undefined;
-  /** Undefined when everything is kept in memory. */
+  /** Checks the free disk space. It is undefined if everything is kept in memory. */
   readonly requireSpace: RequireSpace | undefined;
-  /** The log hides their values in the messages of incidents. */
+  /** The masked variables, whose values the server's log hides in the messages of incidents. */
   readonly maskedVariables?: readonly string[] | undefined;
   readonly queryThreads: QueryThreadPool;
   readonly logger: BrokerLogger;
@@ -59,17 +59,20 @@ export function readModelContext(
   };
 }
 
-/** @param reservedBytes have to stay free. A stopped broker has no threshold, so its commands may use the whole disk. */
+/**
+ * Returns a check of the free disk space.
+ * @param reservedBytes the bytes that must stay free; the commands for a stopped broker reserve none
+ */
 export function spaceCheck(directory: string, reservedBytes = 0): RequireSpace {
   return (bytes, purpose) => requireSpace({ directory, reservedBytes, bytes, purpose });
 }
 
-/** @param partitionId for the read model of one partition; undefined for the one that has all */
+/** @param partitionId the ID of the read model's partition, or undefined for the read model of all partitions */
 export function readModelDirectory(dataDirectory: string, partitionId?: number): string {
   return join(dataDirectory, 'read-model', String(partitionId ?? ''));
 }
 
-/** @param partitionId as for `readModelDirectory` */
+/** @param partitionId the ID of the file's partition, or undefined for the file that has all partitions */
 export async function startReadModelFile(
   {
     settings,
@@ -100,7 +103,7 @@ export async function startReadModelFile(
     requireSpace,
     runtime: SYSTEM_RUNTIME,
   });
-  // The file may be new, or a copy whose source is about to be deleted.
+  // Sync the directory, because the file may be new, or a copy whose source is about to be deleted.
   if (directory !== undefined) await syncDirectory(directory);
   if (started.damagedFile !== undefined) {
     logger.error(

@@ -5,8 +5,8 @@ import { USER_TASK_SEARCH_CATCH_UP_MS } from '../limits.js';
 import { gatewayErrorOf } from './gateway-error.js';
 
 /**
- * Undefined without a read model.
- * @param ledPartitions asks the leaders how far their logs are
+ * Returns the in-process search for user tasks, or undefined without a read model.
+ * @param ledPartitions queries the leaders for their log positions
  */
 export function userTaskSearch(
   readModel: ReadModel | undefined,

@@ -2,7 +2,7 @@
 import type { Broker } from '@grevy/broker';
 import { exporterProblem } from '@grevy/management';
 
-/** Undefined while they do. */
+/** Returns the reason why the read model is not being written, or undefined if its exporters make progress. */
 export function writeFailure(partitions: Broker['partitions'], exporterId: string): string | undefined {
   for (const { partitionId, status } of partitions) {
     const exporter = status.exporting.exporters.find(({ id }) => id === exporterId);

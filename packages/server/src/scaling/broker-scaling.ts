@@ -1,4 +1,4 @@
-/** A broker's part in changing its cluster. It loads the coordinator when there is a request, or a change to go on with. */
+/** A broker's part in changing its cluster. It loads the coordinator only if there is a request, or a change to resume. */
 import { BoundedMap } from '@grevy/runtime';
 import { type CompletedChange, isChanging, movedPartitions } from '@grevy/scaling';
 import type { Coordinator } from '@grevy/scaling/changes';

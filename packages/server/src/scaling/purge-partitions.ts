@@ -10,7 +10,7 @@ import {
 import { refusal, type Refusal } from '@grevy/scaling';
 import { PURGE_TIMEOUT_MS } from '../limits.js';
 
-/** @returns undefined when all partitions are purged */
+/** Purges all partitions. Returns undefined on success, or the reason for the failure. */
 export async function purgePartitions(bus: Bus): Promise<Refusal | undefined> {
   const outcome = await send(bus, 'PURGE');
   switch (outcome.kind) {
@@ -29,7 +29,10 @@ export async function purgePartitions(bus: Bus): Promise<Refusal | undefined> {
   }
 }
 
-/** A purge that has timed out, or that another coordinator has begun, goes on in the partitions. */
+/**
+ * Returns a conflict if a purge is still running. One that has timed out, or that another coordinator has begun, continues in the
+ * partitions.
+ */
 export async function runningPurge(bus: Bus): Promise<Refusal | undefined> {
   const outcome = await send(bus, 'QUERY');
   if (outcome.kind === 'failed') return refusal('unavailable', `${outcome.message}. Repeat the request.`);

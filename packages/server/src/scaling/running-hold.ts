@@ -10,7 +10,10 @@ import {
 import { refusal, type Refusal } from '@grevy/scaling';
 import { PURGE_TIMEOUT_MS } from '../limits.js';
 
-/** A partition that cannot be asked counts as running: the check for a purge has asked it just before. */
+/**
+ * Returns a conflict if the server is on hold. An unreachable partition counts as not on hold, because the check for a purge has
+ * just queried it.
+ */
 export async function runningHold(bus: Bus): Promise<Refusal | undefined> {
   const request = {
     partitionId: IMPORT_PARTITION_ID,

@@ -1,4 +1,4 @@
-/** Brings a request from any broker or gateway to the coordinator, which runs on the leader of the first partition. */
+/** Forwards a request from any broker or gateway to the coordinator, which runs on the leader of the first partition. */
 import type { BrokerRequests } from '@grevy/cluster';
 import type { ManagedScaling } from '@grevy/management';
 import type { Bus } from '@grevy/protocol';
@@ -13,9 +13,9 @@ import type { ScalingRequest, ScalingResponse } from './scaling-request.js';
 
 export interface ScalingClientOptions {
   readonly bus: Pick<Bus, 'topology'>;
-  /** Undefined without a cluster. */
+  /** The requests to the cluster's brokers, or undefined without a cluster. */
   readonly requests: BrokerRequests | undefined;
-  /** That of the broker in this process, if there is one. */
+  /** The scaling component of the broker in this process, if there is one. */
   readonly own: BrokerScaling | undefined;
 }
 
@@ -33,7 +33,7 @@ export class ScalingClient implements ManagedScaling {
     const status = await this.#query({ operation: 'status' });
     if (isRefusal(status)) return status;
     const topology = this.options.bus.topology();
-    // A broker that hears no heartbeat, not even its own, has lost NATS, so none of its partitions works.
+    // Without a topology, the broker receives no heartbeats, not even its own. It has lost NATS, so none of its partitions works.
     const outage = topology === undefined ? totalOutageOf(status) : outageOf(topology);
     return formatOutage(outage).length === 0 ? status : { ...status, outage };
   }
@@ -58,7 +58,10 @@ export class ScalingClient implements ManagedScaling {
     return this.#send(this.#brokerIds()[0], { operation: 'purge', isDryRun });
   }
 
-  /** Of the last change or purge that has ended, or -1. The topology has it, and must respond while brokers do not. */
+  /**
+   * Returns the ID of the last change or purge that has ended, or -1. The topology includes it, so this must return even if no
+   * broker responds.
+   */
   lastChangeId(): Promise<number> {
     const request = { operation: 'last-change' } as const;
     const response = this.options.own === undefined ? this.#query(request) : this.#send(undefined, request);
@@ -72,7 +75,7 @@ export class ScalingClient implements ManagedScaling {
     });
   }
 
-  /** The coordinator knows best, but every broker can respond. */
+  /** Sends a read-only request to the coordinator, and falls back to other brokers, which can also respond to it. */
   async #query<Request extends ScalingRequest>(request: Request): Promise<ScalingResponse<Request>> {
     const [first, ...others] = this.#brokerIds();
     let response = await this.#send(first, request);
@@ -82,7 +85,7 @@ export class ScalingClient implements ManagedScaling {
     return response;
   }
 
-  /** The leader of the first partition comes first, then its followers. */
+  /** Returns the brokers to try: the leader of the first partition, and then its followers. */
   #brokerIds(): readonly number[] {
     const { requests, bus } = this.options;
     const all = bus.topology()?.brokers.map(({ nodeId }) => nodeId) ?? [];
@@ -101,7 +104,7 @@ export class ScalingClient implements ManagedScaling {
       : callBroker(requests, nodeId, { kind: 'scaling', request }).catch((error: unknown) =>
           refusalOf(error, request),
         );
-    // Each operation has its response.
+    // The cast is safe, because each operation has a fixed response type.
     return (await response) as ScalingResponse<Request>;
   }
 }

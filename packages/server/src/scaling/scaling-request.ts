@@ -1,4 +1,4 @@
-/** What a broker or gateway asks the coordinator of changes. The requests travel as JSON. */
+/** The requests that a broker or gateway sends to the coordinator of changes. They are sent as JSON. */
 import type { ChangeRequest, ChangeResponse, ClusterResponse, Refusal } from '@grevy/scaling';
 
 export type ScalingRequest =
@@ -10,7 +10,7 @@ export type ScalingRequest =
 
 interface Responses {
   readonly status: ClusterResponse;
-  /** -1 before the first one. */
+  /** The ID of the last change, or -1 before the first one. */
   readonly 'last-change': { readonly changeId: number };
   readonly change: ChangeResponse;
   readonly cancel: ClusterResponse;

@@ -12,7 +12,7 @@ import { runningHold } from './running-hold.js';
 export interface ScalingBroker {
   readonly broker: Broker;
   readonly cluster: JoinedCluster | undefined;
-  /** Undefined when there is no store for them. */
+  /** The server's backups, or undefined if it has no backup store. */
   readonly backups: Backups | undefined;
   readonly logger: BrokerLogger;
 }
@@ -62,7 +62,8 @@ function observeSingleBroker({ bus, configuration }: Broker): ReturnType<Cluster
 }
 
 async function runningBackup(backups: Backups | undefined): Promise<Refusal | undefined> {
-  // A store that is unreachable takes no backup, and must not prevent the removal of a lost broker.
+  // A failed listing is ignored, because an unreachable store has no running backup and must not prevent the removal of a lost
+  // broker.
   const all = (await backups?.all().catch(() => undefined)) ?? [];
   const backupId = all.find(({ state }) => state === 'IN_PROGRESS')?.backupId;
   if (backupId === undefined) return undefined;

@@ -1,13 +1,14 @@
-/** Tells a file or a directory from its copies, which have other blocks of the disk and may be damaged in other places. */
+/** Distinguishes a file or a directory from its copies, which use other disk blocks and may be damaged in other places. */
 import { statSync } from 'node:fs';
 
 export function identityOnDisk(path: string): string {
   try {
     const { ino, birthtimeNs, ctimeNs } = statSync(path, { bigint: true });
-    // File systems reuse inodes. Where they store no time of creation, Node.js reports the time of the last change instead.
+    // The creation time is added, because file systems reuse inodes. It is ignored if it equals the change time, which Node.js
+    // reports where none is stored.
     return `${ino}@${birthtimeNs === ctimeNs ? 0 : birthtimeNs}`;
   } catch {
-    // A directory is created with its first document, and the scrub itself reports any other error.
+    // A document directory exists only after its first document, and the scrub itself reports any other error.
     return 'missing';
   }
 }

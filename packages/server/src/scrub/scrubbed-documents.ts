@@ -38,7 +38,10 @@ export function scrubbedDocuments(directories: readonly string[], place: Progres
   };
 }
 
-/** The position is the name of the last entry, and stays before the first damaged one, so that a restart finds that again. */
+/**
+ * Scrubs the documents. The stored position is the name of the last checked entry, and stays before the first damaged one, so
+ * that a restart finds the damage again.
+ */
 async function findDamage(
   directory: string,
   pace: Pace,
@@ -65,7 +68,7 @@ async function damageOf(store: DocumentStore, key: string, pace: Pace): Promise<
   } catch (error) {
     if (error instanceof DamagedDocumentError) return error.message;
     if (systemErrorCode(error) === 'EIO') return 'The disk cannot read a document.';
-    // An error that is not of the system means that the document was deleted meanwhile.
+    // An error other than a system error means that the document was deleted meanwhile.
     if (systemErrorCode(error) !== undefined) throw error;
   }
   return undefined;

@@ -19,7 +19,10 @@ export function scrubbedHistory(
   };
 }
 
-/** The exporter's ID changes when an older copy has overwritten the file, and a position holds only for one set of indexes. */
+/**
+ * Wraps a file for the scrubber. Its ID includes the exporter's ID, which changes if an older copy overwrites the file, and the
+ * schema revision, on which scrub positions depend.
+ */
 function partOf(started: HistoryFile): ScrubbedPart {
   return {
     id: `${started.exporter.id} ${started.schemaRevision} ${identityOnDisk(started.file)}`,

@@ -1,7 +1,8 @@
 /**
- * Remembers how far the scrub of each part of a store is, so that a restart neither repeats a pass nor postpones one (ADR 267).
+ * Remembers the scrub progress of each part of a store, so that a restart neither repeats nor postpones a pass (ADR 267).
  *
- * Invariant: the file never says more than was read. Whatever is unreadable, or belongs to another ID, makes a pass begin anew.
+ * Invariant: the file never claims more progress than was made. If it is unreadable, or belongs to another ID, the pass starts
+ * again.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -12,9 +13,12 @@ import type { Pace } from '@grevy/runtime';
 import { SCRUB_SAVE_PERIOD_MS } from '../limits.js';
 
 export interface ScrubbedPart {
-  /** Changes when the part is replaced. */
+  /** An ID that changes when the part is replaced. */
   readonly id: string;
-  /** Resolves to whether the part was read to its end. @throws at damage */
+  /**
+   * Scrubs the part, and resolves to whether it was read to its end.
+   * @throws if it finds damage
+   */
   scrub(pace: Pace, progress: ScrubProgress): Promise<boolean>;
 }
 
@@ -23,7 +27,7 @@ export interface ProgressPlace {
   readonly clock: Pick<Runtime, 'now' | 'monotonicMs'>;
 }
 
-/** This is stored, as docs/contributing/stored-formats.md describes. */
+/** The stored record of a part's passes. Its format is described in docs/contributing/stored-formats.md. */
 interface Passes {
   readonly last?: { readonly beganMs: number; readonly completedMs: number };
   readonly current?: { readonly beganMs: number; readonly position: string };
@@ -51,13 +55,16 @@ export class StoredPasses {
     return this.parts().some(({ id }) => this.#isDue(id));
   }
 
-  /** The oldest completion among the parts. A store without parts has nothing left to read. */
+  /** Returns the oldest completion time among the parts. A store without parts counts as completed now. */
   completedMs(): number | undefined {
     const times = this.parts().map(({ id }) => this.#lastOf(id)?.completedMs ?? 0);
     return Math.min(this.#clock.now(), ...times) || undefined;
   }
 
-  /** A damaged part does not keep the others from being read. @throws the first error */
+  /**
+   * Scrubs the parts that are due. A damaged part does not keep the others from being read.
+   * @throws the first error
+   */
   async runDue(pace: Pace): Promise<void> {
     const errors: unknown[] = [];
     for (const part of this.parts())
@@ -65,14 +72,17 @@ export class StoredPasses {
     if (errors.length > 0) throw errors[0];
   }
 
-  /** The period counts from the beginning of a pass, so one that a long stop has stretched is followed by another at once. */
+  /**
+   * Returns whether a part is due. The period counts from the start of a pass, so a pass that a long stop has stretched is
+   * followed by another at once.
+   */
   #isDue(id: string): boolean {
     const last = this.#lastOf(id);
     const isUnfinished = this.#passes.get(id)?.current !== undefined;
     return isUnfinished || last === undefined || this.#clock.now() - last.beganMs >= SCRUB_PERIOD_MS;
   }
 
-  /** After the clock was set back, the age of a pass is unknown. */
+  /** Returns a part's last pass, unless it lies in the future. After the clock was moved backwards, its age is unknown. */
   #lastOf(id: string): Passes['last'] {
     const last = this.#passes.get(id)?.last;
     return last && Math.max(last.beganMs, last.completedMs) <= this.#clock.now() ? last : undefined;
@@ -100,7 +110,7 @@ export class StoredPasses {
     this.#passes.set(id, passes);
     const parts = Object.fromEntries(this.parts().map((part) => [part.id, this.#passes.get(part.id) ?? {}]));
     const content = `${JSON.stringify(withChecksum({ format: FORMAT, parts }))}\n`;
-    // A full disk must not stop the scrub. The file then says less than was read.
+    // A full disk must not stop the scrub. The file then records less progress than was made.
     await writeFileAtomically(this.#file, content, 0o600).catch(() => undefined);
   }
 }

@@ -34,7 +34,7 @@ export async function openSecretFile(
       ),
     );
   };
-  // The time comes first, so that the oldest secret of a cluster sorts first.
+  // The secret begins with a timestamp, so that the oldest secret of a cluster sorts first.
   if (stored.length < MIN_SESSION_SECRET_LENGTH)
     await replace(`${nowMs}-${randomBytes(32).toString('base64url')}`);
   return { read: () => value, replace };

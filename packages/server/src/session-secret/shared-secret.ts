@@ -10,16 +10,16 @@ import { callBroker } from '../cluster/call-broker.js';
 import { isDoneInTime } from '../cluster/is-done-in-time.js';
 import { SESSION_SECRET_SYNC_MS, SESSION_SECRET_TIMEOUT_MS } from '../limits.js';
 
-/** The secret that a broker keeps, and tells the others. */
+/** The secret that a broker stores and shares with the other processes. */
 export interface OwnSecret {
   read(): string;
-  /** Never rejects. */
+  /** Replaces the stored secret. The promise never rejects. */
   replace(secret: string): Promise<void>;
 }
 
 export interface SharedSecretOptions {
   readonly requests: BrokerRequests;
-  /** Undefined in a standalone gateway, which stores nothing. */
+  /** The broker's own secret, or undefined in a standalone gateway, which stores nothing. */
   readonly own: OwnSecret | undefined;
   readonly runtime: Runtime;
   readonly logger: Logger;
@@ -27,9 +27,11 @@ export interface SharedSecretOptions {
 
 export class SharedSecret {
   #oldest: string | undefined;
-  /** For a standalone gateway to which no broker has told a secret. */
+  /** The secret that a standalone gateway uses while it has received none from a broker. */
   #fallback: string | undefined;
-  /** Until all brokers have told their secrets once, there may be an older one, so every use asks again. */
+  /**
+   * Whether all brokers have returned their secrets once. Until then an older secret may exist, so every use queries them again.
+   */
   #hasHeardAll = false;
   #pending: Promise<void> | undefined;
   #timer: Timer | undefined;
@@ -75,7 +77,7 @@ export class SharedSecret {
     await own?.replace(oldest);
   }
 
-  /** Without the brokers that are down or hang. */
+  /** Returns the secrets of the given brokers, and skips any broker that is down or hangs. */
   async #secretsOf(nodeIds: readonly number[]): Promise<string[]> {
     const { requests, runtime } = this.options;
     const told: string[] = [];

@@ -1,25 +1,27 @@
 /** Predicts from hourly samples when a disk is full. Only lasting growth counts, and only until retention ends it. */
 
-/** Bytes at an hour since the epoch; undefined before the first sample. */
+/** Returns the bytes at a given hour since the epoch, or undefined before the first sample. */
 export type Series = (hour: number) => number | undefined;
 
-/** Data of which retention removes as much as is added, once the oldest has expired. */
+/** Data under retention. It stops growing once its oldest part expires, because as much is then removed as added. */
 export interface RetainedData {
   readonly bytes: Series;
   readonly retentionHours: number;
 }
 
-/** The longer a growth has lasted, the further it is projected. */
+/** The trends that are examined. The longer a growth has lasted, the further it is projected. */
 const TRENDS = [
   { periodHours: 24, periods: 7, horizonHours: 7 * 24 },
   { periodHours: 6, periods: 3, horizonHours: 3 * 24 },
   { periodHours: 1, periods: 3, horizonHours: 6 },
 ] as const;
 
-/** A bulk that is shorter than a period shows in at most two. */
+/**
+ * The number of periods in which growth must occur to count as lasting. A bulk load shorter than a period shows in at most two.
+ */
 const LASTING_PERIODS = 3;
 
-/** Undefined if the spare bytes last beyond every horizon. */
+/** Returns the hours until the disk is full, or undefined if the spare bytes last beyond every horizon. */
 export function hoursUntilFull(
   spare: Series,
   retained: readonly RetainedData[],
@@ -52,14 +54,17 @@ function growthsOf(bytes: Series, end: number, periodHours: number, periods: num
   });
 }
 
-/** The mean allows for quiet weekends and for space that was freed. */
+/**
+ * Returns the growth rate that enough periods have reached. It is capped by the mean, which allows for quiet weekends and freed
+ * space.
+ */
 function lastingRate(growths: readonly number[]): number {
   const repeated = growths.toSorted((one, other) => other - one)[LASTING_PERIODS - 1] ?? 0;
   if (repeated <= 0) return 0;
   return Math.max(0, Math.min(repeated, growths.reduce((sum, rate) => sum + rate) / growths.length));
 }
 
-/** Returns the bytes that will be added within a number of hours. */
+/** Returns a function that predicts the bytes that will be added within a number of hours. */
 function futureGrowth(
   { bytes, retentionHours }: RetainedData,
   rate: number,
@@ -78,7 +83,7 @@ function futureGrowth(
       began = start;
   const hoursToLevel = began + retentionHours - now;
   if (hoursToLevel > -2 * periodHours) return (hours) => rate * Math.max(0, Math.min(hours, hoursToLevel));
-  // Retention has had its time, so growth that still goes on has another cause, such as instances that never end.
+  // Retention should have ended the growth by now, so any further growth has another cause, such as instances that never end.
   const [latestRate = 0] = growthsOf(bytes, now, periodHours, 1);
   return (hours) => hours * Math.max(0, Math.min(rate, latestRate));
 }

@@ -22,20 +22,23 @@ interface DiskProblemsOptions {
 }
 
 const HOUR_MS = 3_600_000;
-/** A store is fullest between a backup and the deletion of the oldest one, so it counts with its best of these past hours. */
+/**
+ * The ages, in hours, of the samples among which a backup store's largest free space is taken. A store is briefly fullest between
+ * a backup and the deletion of the oldest one.
+ */
 const CLEANUP_HOURS = [0, 1, 2];
 
 export class DiskProblems {
   #problems: readonly ServerProblem[] = [];
   #samples: readonly DiskSample[] | undefined;
   #sampledHour: number | undefined;
-  /** As of this hour. */
+  /** The sizes of the other data, as measured in the current hour. */
   #otherData: Readonly<Record<string, number>> | undefined;
   #checking: Promise<void> | undefined;
 
   constructor(private readonly options: DiskProblemsOptions) {}
 
-  /** As of the last check, because a broker's report must not wait for a disk. */
+  /** Returns the problems of the last check, because a broker's report must not wait for a disk. */
   list(): readonly ServerProblem[] {
     if (this.#hour !== this.#sampledHour) void this.check();
     return this.#problems;
@@ -86,7 +89,7 @@ export class DiskProblems {
     hasBackups: boolean,
   ): Promise<ServerProblem | undefined> {
     const hours = hoursUntilFull(seriesOf(samples, 'spare'), this.#retained(samples, hasBackups), hour);
-    // A disk that is full already has a reason of its own.
+    // A disk that is already full is reported as a separate problem.
     if (hours === undefined || spare < 0) return undefined;
     this.#otherData ??= await this.options.usage.otherData();
     const parts = Object.entries({ history, ...this.#otherData, ...(hasBackups && { backups }) })
@@ -139,7 +142,7 @@ export class DiskProblems {
   }
 }
 
-/** The newest backup may be unfinished. */
+/** Estimates the size of the next backup. It considers the two newest backups, because the newest may be unfinished. */
 function nextBackupBytes({ backupBytes }: BackupStoreUsage, historyBytes: number): number {
   return Math.max(historyBytes, ...backupBytes.slice(0, 2));
 }

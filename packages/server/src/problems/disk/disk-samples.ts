@@ -5,22 +5,22 @@ import { writeFileAtomically } from '@grevy/broker';
 import { MAX_DISK_SAMPLES } from '../../limits.js';
 import type { Series } from './disk-forecast.js';
 
-/** In bytes, except for the hour since the epoch. */
+/** One measurement of the disk. All fields are in bytes, except `hour`, which counts hours since the epoch. */
 export interface DiskSample {
   readonly hour: number;
   /** The free space above the threshold at which processing stops. */
   readonly spare: number;
   readonly history: number;
-  /** These two are present if backups go to a directory. This is the space that the next backup would leave. */
+  /** The space that the next backup would leave. This field and `backups` are present only if backups go to a directory. */
   readonly spareAfterBackup?: number;
   readonly backups?: number;
 }
 
 const FILE = 'disk-samples.json';
-/** Fewer samples show no trend, so a short-lived server writes no file. */
+/** The minimum number of samples that are stored. Fewer show no trend, so a short-lived server writes no file. */
 const MIN_STORED = 3;
 
-/** The oldest first. Without a readable file, the trend begins anew. */
+/** Reads the stored samples, the oldest first. Without a readable file, the trend starts from scratch. */
 export async function readSamples(dataDirectory: string): Promise<readonly DiskSample[]> {
   try {
     const samples = JSON.parse(await readFile(join(dataDirectory, FILE), 'utf8')) as readonly DiskSample[];
@@ -35,12 +35,12 @@ export async function writeSamples(dataDirectory: string, samples: readonly Disk
     await writeFileAtomically(join(dataDirectory, FILE), JSON.stringify(samples));
 }
 
-/** Replaces the sample of the same hour, and any later ones from before the clock was set back. */
+/** Adds a sample. It replaces the sample of the same hour, and any later ones, which remain if the clock was moved backwards. */
 export function withSample(samples: readonly DiskSample[], sample: DiskSample): readonly DiskSample[] {
   return [...samples.filter(({ hour }) => hour < sample.hour), sample].slice(-MAX_DISK_SAMPLES);
 }
 
-/** An hour in which the broker was down has the sample before it. */
+/** Returns one field of the samples as a series. An hour in which the broker was down gets the previous sample. */
 export function seriesOf(samples: readonly DiskSample[], field: keyof DiskSample): Series {
   const byHour = new Map(samples.map((sample) => [sample.hour, sample]));
   return (hour) => (byHour.get(hour) ?? samples.findLast((sample) => sample.hour < hour))?.[field];

@@ -8,7 +8,7 @@ import { readModelDirectory } from '../../read-model/start-read-model.js';
 export interface BackupStoreUsage {
   readonly freeBytes: number;
   readonly isOnDataDisk: boolean;
-  /** Of each backup, the newest first. */
+  /** The size of each backup, the newest first. */
   readonly backupBytes: readonly number[];
 }
 
@@ -24,7 +24,7 @@ export class DiskUsage {
     return bytesIn(readModelDirectory(this.dataDirectory));
   }
 
-  /** Visits every document, so it is measured only for a problem. */
+  /** Measures the data other than history and backups. It visits every document, so it runs only if there is a problem. */
   async otherData(): Promise<Readonly<Record<string, number>>> {
     const { dataDirectory } = this;
     const partitions = join(dataDirectory, 'partitions');
@@ -38,7 +38,7 @@ export class DiskUsage {
     };
   }
 
-  /** Undefined unless backups go to a directory that can be read. */
+  /** Measures the backup store. Returns undefined unless backups go to a readable directory. */
   async backupStore(): Promise<BackupStoreUsage | undefined> {
     const { backupDirectory: directory, dataDirectory } = this;
     if (directory === undefined) return undefined;
@@ -53,13 +53,16 @@ export class DiskUsage {
   }
 }
 
-/** The names that are numbers, the highest first. */
+/** Returns the numeric names in a directory, the highest first. */
 async function numbersIn(directory: string): Promise<readonly string[]> {
   const names = await readdir(directory).catch(() => []);
   return names.filter((name) => /^\d+$/.test(name)).sort((one, other) => Number(other) - Number(one));
 }
 
-/** Files may be sparse, and may be removed meanwhile. They are read one by one, so that the log never waits for the thread pool. */
+/**
+ * Returns the disk space of the paths, whose files may be sparse or removed meanwhile. Files are read one at a time, so that the
+ * log never waits for the thread pool.
+ */
 async function bytesIn(...paths: readonly string[]): Promise<number> {
   let bytes = 0;
   for (const path of paths) {

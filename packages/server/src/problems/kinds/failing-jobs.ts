@@ -9,12 +9,14 @@ import type { LateJobs, RetriedJob, RetriedJobs } from '@grevy/read-model';
 import type { Finding, ProblemCheck } from '../problem-check.js';
 import { findingOfJobs, maxBy, searchOf, summed, sumOf } from '../summed-groups.js';
 
-/** Of one job, or of the jobs in streaks together. */
+/** The minimum number of failures, either of one job or of all jobs in failure streaks together. */
 const MIN_FAILURES = 5;
-/** The share of failed jobs that are in a streak estimates the failure rate. */
+/** The minimum failure rate, which is estimated as the share of failed jobs that are in a streak. */
 const MIN_FAILURE_RATE = 1 / 3;
 const MIN_DURATION_MS = 15_000;
-/** Of the jobs that were completed after a timeout. The engine finds timeouts about once in `resolutionMs`. */
+/**
+ * The thresholds for jobs that were completed only after a timeout. The engine checks for timeouts about once in `resolutionMs`.
+ */
 const LATE = { periodMs: 3_600_000, minJobs: 10, inTimeToClear: 5, resolutionMs: 1_000 };
 
 export const FAILING_JOBS: ProblemCheck = {
@@ -42,7 +44,7 @@ function retriedFindings(retried: readonly RetriedJobs[], nowMs: number): readon
     const { elementId } = jobs.largest;
     return {
       ...findingOfJobs(jobs),
-      // The search by job type finds no activated jobs.
+      // If no job is backing off, search by element instead, because the search by job type finds no activated jobs.
       ...(backingOff === 0 &&
         elementId !== undefined && { search: searchOf({ state: 'active', at: elementId }) }),
       ...(causeHash === null
@@ -83,7 +85,7 @@ function keepsTimingOut(groups: readonly LateJobs[]): boolean {
   if (sumOf(late, ({ count }) => count) < Math.max(LATE.minJobs, inTime.length)) return false;
   const { lastEndedMs } = maxBy(late, (group) => group.lastEndedMs);
   if (inTime.filter((endedMs) => endedMs > lastEndedMs).length >= LATE.inTimeToClear) return false;
-  // The jobs of a worker that was restarted all time out within one timeout.
+  // The timeouts must span a longer time, because the jobs of a restarted worker all time out within one timeout period.
   const spanMs =
     Math.max(...late.map(({ newestMs }) => newestMs)) - Math.min(...late.map(({ oldestMs }) => oldestMs));
   return spanMs > 2 * Math.max(LATE.resolutionMs, ...late.map(({ timeoutMs }) => timeoutMs ?? 0));

@@ -1,7 +1,7 @@
 /**
- * Old jobs wait, and their queue does not shrink. A queue has the jobs of one type and tenant, because the jobs of one process
- * may wait behind the bulk of another. Jobs under a limit are a queue of their own, because the others overtake them.
- * The jobs of a hung worker count as a backlog too.
+ * Finds queues whose old jobs wait and which do not shrink. A queue has the jobs of one type and tenant, because one process's
+ * jobs may wait behind another's bulk load. Jobs under a limit form a separate queue, because other jobs overtake them. The jobs
+ * of a hung worker count as a backlog too.
  */
 import { type BacklogReason, FEATURE_LEVELS } from '@grevy/protocol';
 import { groupBy } from '@grevy/protocol/group-by';
@@ -16,17 +16,25 @@ const PERIOD_MS = { min: 4 * 60_000, max: HOUR_MS };
 /** Jobs that arrive within this time are one burst. The period begins after the burst of the oldest job. */
 const BURST_MS = 60_000;
 const OLD_MS = PERIOD_MS.min + BURST_MS;
-/** A queue of constant length must not come and go by chance. */
+/**
+ * The ratio of leaving to joining jobs at which a queue counts as shrinking. The margin keeps a constant queue's problem from
+ * flapping.
+ */
 const MIN_LEFT_PER_JOINED = 1.1;
-/** A nightly bulk must be gone before the next one, unless a limit sets its pace. */
+/**
+ * The longest acceptable time to drain a queue. A nightly bulk load must be gone before the next one, unless a limit sets its
+ * pace.
+ */
 const MAX_DRAIN_MS = 24 * HOUR_MS;
-/** See `mayBeLongJobs`. A round is as many jobs as the workers hold. */
+/** The thresholds of `mayBeLongJobs`. A round is the number of jobs that the workers hold at once. */
 const LONG_JOBS = { maxDrainMs: 6 * HOUR_MS, roundsByChance: 3 };
 
 interface Queue {
   readonly oldest: JobQueue;
   readonly waiting: readonly JobQueue[];
-  /** The jobs that workers have taken from it, or else from the other queue of its type, which has the same workers. */
+  /**
+   * The jobs that workers have activated from this queue, or else from the other queue of its type, which has the same workers.
+   */
   readonly held: readonly JobQueue[];
 }
 
@@ -42,7 +50,7 @@ export const GROWING_BACKLOGS: ProblemCheck = {
     const isOld = ({ holder, oldestMs }: JobQueue) => holder === null && nowMs - oldestMs > OLD_MS;
     const hung = await jobsOfHungWorkers(all, context);
     if (hung.length === 0 && !all.some(isOld)) return [];
-    // A missing worker is the explanation that has a kind of its own.
+    // Queues without a worker are left out, because the kind `unserved-jobs` reports them.
     const unserved = new Set(
       (await findingsOf('unserved-jobs')).filter(({ doubt }) => doubt === undefined).map(placeOf),
     );
@@ -78,7 +86,7 @@ export const GROWING_BACKLOGS: ProblemCheck = {
       .map((jobs) =>
         Object.assign(findingOfJobs(jobs), stuck.get(jobs.largest), {
           isPaused: stuck.get(jobs.largest)?.reason === 'PAUSE',
-          // The search by job type finds no activated jobs.
+          // Activated jobs need another search, because the search by job type does not find them.
           ...(jobs.largest.holder !== null && {
             search: searchOf({ state: 'active', at: jobs.largest.elementId }),
           }),
@@ -87,7 +95,7 @@ export const GROWING_BACKLOGS: ProblemCheck = {
   },
 };
 
-/** The IDs of tenants and processes have no spaces. */
+/** Builds a key from tenant, process and job type. Spaces are safe separators, because tenant and process IDs have none. */
 function placeOf(jobs: Pick<Finding, 'tenantId' | 'processDefinitionId' | 'jobType'>): string {
   return `${jobs.tenantId} ${jobs.processDefinitionId} ${jobs.jobType}`;
 }
@@ -112,7 +120,7 @@ function periodOf(ageMs: number): number {
   return Math.min(Math.max(Math.round(ageMs / 2), PERIOD_MS.min), PERIOD_MS.max);
 }
 
-/** Undefined if the queue is being worked off. */
+/** Returns the reason for a queue's backlog, or undefined if the queue is draining. */
 function reasonOf(queue: Queue, flows: readonly QueueFlow[], nowMs: number): BacklogReason | undefined {
   if (flows.every(({ hasWaited }) => hasWaited === 0)) return undefined;
   const isLimited = queue.oldest.isLimited === 1;
@@ -124,15 +132,16 @@ function reasonOf(queue: Queue, flows: readonly QueueFlow[], nowMs: number): Bac
   const isMoving = flows.some(({ left }) => left > 0);
   if (mayBeLongJobs(queue, isMoving, nowMs)) return undefined;
   if (isMoving) return isLimited ? 'LIMIT' : 'SLOW';
-  // A rate such as 100 a day lets nothing leave for longer than the queue is measured.
+  // With a low rate limit, such as 100 a day, no job may leave during the whole measured period.
   const waitsForRate = flows.some(({ ratePeriodMs, sinceMs }) => 2 * ratePeriodMs > nowMs - sinceMs);
   if (!waitsForRate || queue.held.some((jobs) => jobs.isLimited === 1)) return 'STALLED';
   return flows.some(({ joined }) => joined > 0) ? 'LIMIT' : undefined;
 }
 
 /**
- * Until a long job ends, its worker looks like a hung one, and a short queue of such jobs grows by chance. Each job takes at least
- * as long as the present ones have been held, so the doubt ends when the queue would take too long even at that pace.
+ * Returns whether long jobs may explain the queue. Until a long job ends, its worker looks hung, and a short queue may grow by
+ * chance. Jobs take at least as long as the current ones have been held, so the answer is no if draining would take too long even
+ * at that pace.
  */
 function mayBeLongJobs({ waiting, held }: Queue, isMoving: boolean, nowMs: number): boolean {
   if (held.length === 0) return false;

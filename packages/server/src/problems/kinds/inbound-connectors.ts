@@ -1,4 +1,7 @@
-/** Inbound connectors that are down in any process that runs them, because each may have its own share of a topic. */
+/**
+ * Finds inbound connectors that are down in any process that runs them, because each process may consume its own share of a
+ * topic.
+ */
 import { FULL_ACCESS } from '@grevy/protocol';
 import { connectorOverviewOf, NOT_RUNNING } from '@grevy/rest';
 import type { Finding, ProblemCheck } from '../problem-check.js';

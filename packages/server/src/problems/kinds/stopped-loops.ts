@@ -3,7 +3,10 @@ import type { IncidentCause } from '@grevy/read-model';
 import type { ProblemCheck } from '../problem-check.js';
 import { newestOf, RUNNING, searchOf, summed } from '../summed-groups.js';
 
-/** As in engine/src/chains/loop-incident.ts. The main thread of a server must not load the engine. */
+/**
+ * The beginning of the message in engine/src/chains/loop-incident.ts. It is copied, because a server's main thread must not load
+ * the engine.
+ */
 const BEGINNING = 'Stopped a loop';
 
 export const STOPPED_LOOPS: ProblemCheck = {

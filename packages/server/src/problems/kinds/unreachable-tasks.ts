@@ -1,4 +1,6 @@
-/** Open user tasks that are in no known person's inbox. That an operator can find them among all tasks does not count. */
+/**
+ * Finds open user tasks that are in no known person's inbox. It does not count that an operator can find them among all tasks.
+ */
 import { FEATURE_LEVELS } from '@grevy/protocol';
 import type { ProblemCheck } from '../problem-check.js';
 import { searchOf, summed } from '../summed-groups.js';
@@ -10,7 +12,7 @@ const FIRST_SIGN_IN_MS = 24 * 3_600_000;
 export const UNREACHABLE_TASKS: ProblemCheck = {
   featureLevel: FEATURE_LEVELS.GREVY_1_3,
   async find({ ask, gateway, nowMs }) {
-    // Without sign-in, everybody chooses a name and groups.
+    // Without sign-in no task is unreachable, because everybody can choose any name and groups.
     if (gateway.settings.authentication.mode === 'none') return [];
     const open = await ask('addressed-tasks', { isPeriodic: true });
     if (open.length === 0) return [];

@@ -21,18 +21,18 @@ export const UNSERVED_JOBS: ProblemCheck = {
   },
 };
 
-/** The queues and the workers are those of one job type. */
+/** Returns the unserved jobs among the queues and workers of one job type. */
 function unservedAmong(queues: readonly JobQueue[], known: readonly SurveyedWorker[]): readonly Finding[] {
   const byName = groupBy<SurveyedWorker, string | null>(known, ({ worker }) => worker);
   const held = queues.filter(({ holder }) => holder !== null);
-  // Clients have default names, so the workers of different tenants may share one.
+  // A worker's name is not enough to identify it, because workers of different tenants may share a client's default name.
   const holders = held.map(
     (jobs) => byName.get(jobs.holder)?.filter((worker) => mayTake(worker, jobs)) ?? [],
   );
   const present = [
     ...new Set([...known.filter(({ isPolling, isStream }) => isStream ?? isPolling), ...holders.flat()]),
   ];
-  // A gateway that has restarted does not know the tenants and permissions of a worker that has been full since.
+  // A restarted gateway does not know the tenants and permissions of a worker that has been too busy to poll since.
   const isUncertain = holders.some((candidates) => candidates.length === 0);
   const busyProcesses = new Set(held.map(processOf));
   const waiting = queues.filter((jobs) => !busyProcesses.has(processOf(jobs)));
