@@ -10,7 +10,7 @@ import { readFile } from 'node:fs/promises';
 import { MAX_FINDING_LENGTH } from '../limits.js';
 import { jsonMistake } from '../terminal/json-mistake.js';
 
-/** A file that the page can show. A decision table can be shown although it is no valid DMN, and then has no model. */
+/** A file that the page can show. A decision table can be shown even if it is not valid DMN, and then has no model. */
 export type ShownModel = { readonly text: string } & (
   | { readonly kind: 'form'; readonly id: string | undefined }
   | { readonly kind: 'bpmn'; readonly root: XmlElement }

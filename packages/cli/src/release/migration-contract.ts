@@ -53,7 +53,7 @@ export async function withContractVariables(
   ]);
 }
 
-/** @throws Error if the server refuses a request, or is too old */
+/** @throws Error if the server rejects a request, or is too old */
 async function checkVariables(
   contract: Contract,
   rows: readonly ProcessInstance[],

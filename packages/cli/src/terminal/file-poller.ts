@@ -40,7 +40,7 @@ export class FilePoller {
   }
 }
 
-/** @returns a pause that resolves to true when its time is over, and to false at once from the first Ctrl-C on */
+/** Returns a function that sleeps and then resolves to true. After the first Ctrl-C, it resolves to false at once. */
 export function pauseUntilStopped(): (ms: number) => Promise<boolean> {
   const stopped = new AbortController();
   void stopSignal(() => undefined).then(() => stopped.abort());

@@ -8,7 +8,7 @@ export function dashed(name: string): string {
   return name.replace(/(?<=[a-z])[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
 }
 
-/** The name of a flag as the program of this command shows it. */
+/** Returns a flag's name in the spelling of the command's program: camel case for `zbctl`, and dashed for `grevy`. */
 export function spellingIn(command: Command, name: string): string {
   if (command.parent !== null) return spellingIn(command.parent, name);
   return command.name() === 'zbctl' ? name : dashed(name);

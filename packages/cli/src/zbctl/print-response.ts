@@ -1,4 +1,4 @@
-/** How zbctl's commands print a response: JSON, or for those with `--output` a sentence. */
+/** Prints the response of a zbctl command as JSON, or as a sentence if the command's `--output` asks for that. */
 import type { FlagValues } from '../terminal/flag-options.js';
 import type { Flag } from '../terminal/flag.js';
 import { prettyJson } from '../terminal/output.js';

@@ -29,7 +29,10 @@ export async function variablesOf(flags: FlagValues, client: GrevyClient): Promi
   return withoutPlaceholder(editedVariablesOf(flags), client);
 }
 
-/** Works like `variablesOf`, but allows placeholders. It serves the command for which the server keeps the masked values. */
+/**
+ * Returns the text of `--variables`, which must be a JSON object. Placeholders of masked values are allowed, because the server
+ * keeps the stored values for them.
+ */
 export function editedVariablesOf(flags: FlagValues): string {
   return checked(flags.text('variables'));
 }

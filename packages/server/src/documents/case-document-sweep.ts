@@ -121,7 +121,10 @@ export class CaseDocumentSweep {
     return dueTimes;
   }
 
-  /** @returns the holders whose documents were found */
+  /**
+   * Deletes the documents of these references unless something else refers to them.
+   * @returns the keys of the instances and messages whose documents were found
+   */
   async #delete(
     documents: CaseDocuments,
     references: readonly DocumentReference[],

@@ -90,7 +90,10 @@ export class PartitionSteps {
     }
   }
 
-  /** @returns a position that includes all that was confirmed before the wait with this number began */
+  /**
+   * Waits for the read model to catch up.
+   * @returns a log position that includes all records confirmed before the wait with this number began
+   */
   async #catchUp(number: number): Promise<number> {
     if (this.#confirmed.waits >= number) return this.#confirmed.position;
     const waits = this.#waits;

@@ -28,7 +28,10 @@ import { readModelDirectory, spaceCheck } from './start-read-model.js';
 /** The partitions of a file whose logs are on this disk, by their ids. */
 export type LocalPartitions = ReadonlyMap<number, PartitionDirectories>;
 
-/** @returns false if the log does not go back to the checkpoint, so that a gap remains */
+/**
+ * Fills the gap in a partition's read model.
+ * @returns false if the log does not reach back to the checkpoint, so that a gap remains
+ */
 async function fillGap(readModel: Gaps, past: KnownPast, logger: BrokerLogger): Promise<boolean> {
   const { partitionId } = past;
   const { position } = past.checkpoints;

@@ -1,4 +1,4 @@
-/** `grevy secrets`: the references that models can use. It never shows a value. */
+/** `grevy secrets`: lists the secret references that models can use. It never shows a secret's value. */
 import type { RestClient } from '../../rest/rest-client.js';
 import { printResult, type OutputOptions } from '../../terminal/output.js';
 import { joinLines } from '../../terminal/format-text.js';
