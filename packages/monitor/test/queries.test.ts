@@ -465,6 +465,10 @@ describe('a query that is shown', () => {
     await pass(2_000);
     await get('/a');
     expect(requests.at(-1).headers).toHaveProperty('grevy-event');
+    await post('/b/search?searchDepth=5');
+    expect(requests.at(-1).headers).toHaveProperty('grevy-event');
+    await post('/variables/search?truncateValues=false');
+    expect(requests.at(-1).headers).not.toHaveProperty('grevy-event');
     expect(requests[2].body.questions[0]).toEqual({ method: 'GET', path: '/a' });
   });
 

@@ -29,7 +29,8 @@ export class Unreachable extends Error {}
 export const LOST_RESPONSE_ADVICE = 'The change may have been made all the same. Check before you repeat it.';
 
 const ROOT = `${BASE_PATH}/v2`;
-const SEARCH = /\/(search|count|next-step)(\?|$)|\/statistics\/|^\/grevy\/answers$/;
+/** A search of whole variables has another parameter. It must not match, because a form needs values that no cache has kept. */
+const SEARCH = /\/(search|count|next-step)(\?searchDepth=\d+)?$|\/statistics\/|^\/grevy\/answers$/;
 /** For this long after a command of this page, the event that reports its effect may still be missing. */
 const FOLLOW_MS = 2_000;
 
