@@ -1,4 +1,5 @@
-// A copy that 1.5.0 has restored shares the route password of its original, and still has to upgrade broker by broker (ADR 76).
+// A copy that the previous release has restored upgrades broker by broker (ADR 76). Copies of 1.5.0 share the route password of
+// their original, and `cluster/test/older-copy.test.ts` checks that their brokers refuse its contact points.
 import { expect, it, onTestFinished } from 'vitest';
 import { releasedServer } from '@grevy/test-support/clients/toolchains';
 import { NATS_SERVER, RunningCluster } from '@grevy/test-support/cluster/running-cluster';
@@ -9,28 +10,20 @@ import { ManagementCalls } from '@grevy/test-support/server/management-calls';
 const RELEASE = await releasedServer();
 
 it.skipIf(RELEASE === undefined || NATS_SERVER === undefined)(
-  'a broker of such a copy refuses the contact points of production, and is upgraded and rolled back with its own',
+  'a broker of such a copy is upgraded and rolled back, and stays a copy',
   async () => {
     const env = temporaryBackupStore();
     const options = { size: 2, partitionsCount: 1, env, firstEntry: RELEASE };
     const production = await RunningCluster.start(options);
     onTestFinished(() => production.destroy());
     const { managementAddress } = production.broker(0);
-    const backUp = (id: string) =>
-      run('grevy', ['backup', 'create', id, '--management-address', managementAddress]);
-    expect(await backUp('1')).toMatchObject({ exitCode: 0 });
-    let overrides = {};
-    const copy = await RunningCluster.restore({ ...options, envOf: () => overrides }, 1, '--copy');
+    // A broker is ready before the topology has the leader that a backup needs.
+    const backUp = () => run('grevy', ['backup', 'create', '1', '--management-address', managementAddress]);
+    await expect.poll(backUp, { timeout: 60_000 }).toMatchObject({ exitCode: 0 });
+    const copy = await RunningCluster.restore(options, 1, '--copy');
     onTestFinished(() => copy.destroy());
 
     await copy.stopBroker(0);
-    overrides = {
-      ZEEBE_BROKER_CLUSTER_INITIALCONTACTPOINTS: `${copy.contactPoints},${production.contactPoints}`,
-    };
-    await expect(copy.startBroker(0)).rejects.toThrow('leads to another installation');
-    expect(await backUp('2')).toMatchObject({ exitCode: 0 });
-
-    overrides = {};
     const upgraded = await copy.startBroker(0);
     expect(await new ManagementCalls(upgraded.managementAddress).metric('grevy_restored_copy')).toBe(1);
     await copy.stopBroker(0);
