@@ -66,6 +66,8 @@ const client = {
       'readonly installationId?: string | undefined;',
       '/** Whether the server masks variables, from Grevy 1.6 on and over gRPC. It is not enumerable. */',
       'readonly hasMasks?: boolean | undefined;',
+      '/** The members of the cluster that `brokers` lacks. Only present while there are some, from Grevy 1.7 on and over gRPC. */',
+      'readonly downBrokerIds?: readonly number[];',
       '/** Only a restored copy of Grevy has it, from 1.5 on and over gRPC. */',
       'readonly isCopy?: true;',
     ],
