@@ -107,6 +107,54 @@ it('judges a loop that finds its row by the loop counter', { tags: 'long' }, () 
   expect(faultsIn(scene.correct({ items: [B, A, C] }))).toEqual(['TWICE items[1]', 'SKIPPED items[2]']);
 });
 
+describe('the output collection of a loop', () => {
+  const OUTPUT = 'loop.outputCollection=out loop.outputElement="=item.id"';
+  const failed = (loop = SEQUENTIAL, platform = '8.3.0') => failedAtB(task(`${loop} ${OUTPUT}`), platform);
+  const movedIn = ({ kept }) =>
+    kept.flatMap(({ name, rows, changedCount }) =>
+      rows?.problem === 'MOVED' && changedCount > 0 ? `${name} ${rows.names.join()}` : [],
+    );
+
+  it.each([
+    ['correct', { items: [A, FIXED, C, D] }, ['A', 'B', 'C', 'D']],
+    ['edit', { items: [A, B, C, D] }, ['A', 'B', 'C', 'D']],
+    ['correct', { 'items[3]': UNSET }, ['A', 'B']],
+    ['correct', { items: [A, B, C, D], 'out[1]': 'X' }, ['X', 'B', 'C', 'D']],
+  ])('gets the length of a list that is read at each step (%s, %#)', (command, edits, out) => {
+    const scene = failed();
+    const report = scene[command](edits);
+    expect(report.changes).toContainEqual(
+      expect.objectContaining({ kind: 'REFRESHED', name: 'out', changedCount: 1 }),
+    );
+    expect(movedIn(report)).toEqual([]);
+    remainingItems(scene.retry({}));
+    expect(JSON.parse(scene.written('CREATED').findLast(({ name }) => name === 'out').value)).toEqual(out);
+  });
+
+  it('keeps its length if the loop takes no new row', () => {
+    for (const scene of [failed(SEQUENTIAL, '8.9.0'), failed(LOOP)]) {
+      const report = scene.correct({ items: [A, B, C, D] });
+      expect([report.changes.map(({ name }) => name).includes('out'), movedIn(report)]).toEqual([false, []]);
+    }
+  });
+
+  it.each([
+    [SEQUENTIAL, '8.9.0'],
+    [LOOP, '8.9.0'],
+    [LOOP, '8.3.0'],
+  ])('is named if its positions will not match the list (%s, %s)', (loop, platform) => {
+    const moved = (edits: object) => movedIn(failed(loop, platform).correct(edits));
+    expect(moved({ items: [B, A, C] })).toEqual(['out items[1],items[2]']);
+    expect(moved({ items: [D, A, B, C] })).toEqual(['out items[1],items[2],items[3]']);
+    expect(moved({ items: [A, FIXED, C] })).toEqual([]);
+  });
+
+  it('is not named if the loop follows the new order', () => {
+    for (const platform of ['8.3.0', '8.9.0'])
+      expect(movedIn(failed(SEQUENTIAL, platform).correct({ items: [A, C, B] }))).toEqual([]);
+  });
+});
+
 describe('an edit of a loop item', () => {
   tableTest([
     ['a task', task(LOOP)],

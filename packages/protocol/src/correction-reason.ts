@@ -34,8 +34,17 @@ export type KeptValueKind = (typeof KEPT_VALUE_KINDS)[number];
  * - NOT_TAKEN: the rows are new, and the loop will not take them
  * - FINISHED: the loop has processed the rows with their old values
  * - SAME_INPUTS: as FINISHED, and nothing else changes, so the failed item gets the same inputs again
+ * - MOVED: the output collection has the results of the rows at other positions than the changed list has the rows
  */
-export const ROW_PROBLEMS = ['TWICE', 'SKIPPED', 'REMOVED', 'NOT_TAKEN', 'FINISHED', 'SAME_INPUTS'] as const;
+export const ROW_PROBLEMS = [
+  'TWICE',
+  'SKIPPED',
+  'REMOVED',
+  'NOT_TAKEN',
+  'FINISHED',
+  'SAME_INPUTS',
+  'MOVED',
+] as const;
 export type RowProblem = (typeof ROW_PROBLEMS)[number];
 
 export interface NamedRows {

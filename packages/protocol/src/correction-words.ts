@@ -213,6 +213,8 @@ function formatRows(rows: NamedRows): string {
     case 'FINISHED':
     case 'SAME_INPUTS':
       return `not process ${names} again, because it has finished ${them}`;
+    case 'MOVED':
+      return `keep the ${rows.count === 1 ? 'result' : 'results'} of ${names} in the old order`;
     default:
       // Only a newer server sends another problem.
       return `have a problem with ${names} (${String(rows.problem satisfies never)})`;
@@ -260,6 +262,8 @@ export function formatKeptValue(
   const element = `'${elementId}'${count > 1 ? ` (${count} instances)` : ''}`;
   if (rows?.problem === 'SAME_INPUTS')
     return `The failed item of ${element} gets the same inputs again, because the correction changes only ${listed(rows)}, which the loop has finished`;
+  if (rows?.problem === 'MOVED')
+    return `The positions in the output collection '${name}' will not match the list, because the loop ${element} will ${formatRows(rows)}`;
   if (rows !== undefined) return `The loop ${element} will ${formatRows(rows)}`;
   switch (kind) {
     case 'COPY':

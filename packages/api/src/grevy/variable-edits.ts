@@ -128,7 +128,7 @@ export const keptValue = object({
   count: integer,
   /** Whether `refreshCopies` would replace the kept value with the new value. */
   isRefreshable: flag,
-  /** The affected rows of a LOOP and their problem. `NamedRows` of `@grevy/protocol/correction-reason` explains the fields. */
+  /** The affected rows of a loop and their problem. `NamedRows` of `@grevy/protocol/correction-reason` explains the fields. */
   rows: optional(object({ problem: choice(...ROW_PROBLEMS), names: listOf(text), count: integer })),
   /**
    * Whether the finding is uncertain: a RESULT may not have read the changed field, or a CALLED_PROCESS may have changed the

@@ -36,7 +36,7 @@ export async function shownReport(
       hidesEquality || changedCount > 0
         ? {
             ...value,
-            rows: value.rows,
+            rows: hidesEquality && value.kind === 'RESULT' ? undefined : value.rows,
             isUncertain: hidesEquality && value.kind === 'RESULT' ? true : value.isUncertain,
             scopeKey: keyToText(hidesEquality ? scopeKey : changedScopeKey),
             count: hidesEquality ? count : changedCount,

@@ -25,6 +25,7 @@ import { CorrectionRejection } from '../rejection.js';
 import { ChangedLoop } from './changed-loop.js';
 import { type ChangedScope, changeScope, once } from './changed-scope.js';
 import { type ChangedView, influenceOn, type ReachedVariable } from './reached-variables.js';
+import { resizedOutput } from './resized-output.js';
 
 export interface ChangeRequest {
   readonly given: readonly GivenVariable[];
@@ -220,6 +221,9 @@ export class ChangePlan {
       ({ edits, stale, value, previous }) =>
         edits !== undefined || (isRefreshed && (stale === undefined || value !== previous)),
     );
+    const loop = this.loops.get(scope.key);
+    const output = loop && resizedOutput(loop, own);
+    if (output !== undefined) applied.push(output);
     this.applied.push(...applied);
     const writes = new Map(applied.flatMap(writeOf).map((write) => [write.name, write]));
     if (writes.size > 0) this.writes.set(scope.key, writes);

@@ -94,6 +94,21 @@ export class ChangedLoop {
     return this.course.items === this.#present && this.#stored ? this.#future(this.#present) : [];
   }
 
+  /** Whether the request can add, remove or move rows. This follows from the paths, because the values may be masked. */
+  get mayMoveRows(): boolean {
+    return this.influence?.parts.some(({ path }) => path.length <= 1) === true;
+  }
+
+  /** The rows whose results the output collection has, or will get, at another position than theirs in the collection. */
+  get movedResults(): readonly ChangedRow[] {
+    const { items, instances } = this.course;
+    const started = this.#present.slice(0, this.#positionOf(this.body.key));
+    const rows: (ChangedRow | undefined)[] = [...started, ...this.#future(items)].map(({ row }) => row);
+    for (const [key, row] of instances) rows[this.#positionOf(key) - 1] = row;
+    const moved = new Set(rows.filter((row, index) => row !== this.#collection[index]?.row));
+    return this.#collection.flatMap(({ row }) => (moved.has(row) ? row : []));
+  }
+
   itemOf(key: Key): ChangedItem {
     const { influence, course, body } = this;
     const [own, next] = [this.#instances.get(key), course.instances.get(key)];

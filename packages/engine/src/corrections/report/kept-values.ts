@@ -34,7 +34,7 @@ export class KeptValues {
 
   constructor(private readonly plan: ChangePlan) {
     this.#isIncomplete = plan.hasUnvisitedScopes;
-    for (const loop of plan.loops.values()) this.#add(keptRows(plan, loop));
+    for (const loop of plan.loops.values()) this.#add([...keptRows(plan, loop), ...keptOutput(loop)]);
     for (const planned of plan.scopes.values()) {
       const values = this.#ofScope(planned);
       // Without a budget every evaluation fails, which would look like a changed result.
@@ -236,4 +236,15 @@ function keptRows(plan: ChangePlan, loop: ChangedLoop): readonly KeptValue[] {
       ? [{ ...kept, isChanged, isRefreshable: !plan.scopes.get(body.key)?.isRefreshed }]
       : []),
   ];
+}
+
+/** Reports an output collection whose positions will not match those of the loop's rows. */
+function keptOutput(loop: ChangedLoop): readonly KeptValue[] {
+  const { output } = loop.body.element.loop;
+  if (output === undefined) return [];
+  const rows = namedRows('MOVED', loop.movedResults);
+  const isChanged = rows.count > 0;
+  return isChanged || loop.mayMoveRows
+    ? [{ ...placeOf(loop.body), kind: 'RESULT', name: output.collection, rows, isChanged }]
+    : [];
 }

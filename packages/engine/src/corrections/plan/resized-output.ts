@@ -1,0 +1,35 @@
+/** Gives the output collection of a loop one place for each item that the loop takes after a change (spec 13 §9.7). */
+import { JSON_NULL, type JsonText } from '@grevy/protocol';
+import { WHOLE } from '../links.js';
+import { localValue, treeOf } from '../parsed-variables.js';
+import type { ChangedLoop } from './changed-loop.js';
+import type { ReachedVariable } from './reached-variables.js';
+
+/**
+ * Returns the output collection with its new length, or undefined if the request cannot change the number of the loop's items.
+ * @param own the variables of the loop's body that the request reaches
+ */
+export function resizedOutput(
+  loop: ChangedLoop,
+  own: readonly ReachedVariable[],
+): ReachedVariable | undefined {
+  const { body: scope, course } = loop;
+  const { state } = scope.processing;
+  const { output, isSequential } = scope.element.loop;
+  if (output === undefined || !isSequential || state.inputCollections.has(scope.key) || !loop.mayMoveRows)
+    return undefined;
+  const name = output.collection;
+  const previous = localValue(scope, name);
+  const given = own.find((each) => each.name === name);
+  const list = treeOf(scope.processing, given === undefined ? previous : given.value);
+  if (list?.isList !== true) return undefined;
+  const results = Array.from(list.children.values(), ({ text }) => text);
+  // A shorter list loses neither a result nor the place of the running item.
+  const length = Math.max(
+    course.items.length,
+    state.instanceOf(scope.key).loopCounter,
+    results.findLastIndex((text) => text !== JSON_NULL) + 1,
+  );
+  const value = `[${Array.from({ length }, (_, index) => results[index] ?? JSON_NULL).join()}]` as JsonText;
+  return { scope, name, previous, value, parts: [WHOLE], isRepeated: false };
+}
