@@ -317,6 +317,28 @@ describe('a loop over travellers', () => {
     ]);
   });
 
+  it('says how to skip the failed row, and that advice works', { tags: 'long' }, async () => {
+    const key = await failedAtSecond('cruise');
+    const removal = `retry ${key} --unset travellers[2]`;
+    expect((await grevy(removal)).stderr).toMatch(/job-policy pause.*grevy complete job/);
+    const { stdout } = await grevy(`${removal} --force`);
+    expect(stdout).toContain('grevy complete job');
+    expect(stdout).not.toContain('--refresh');
+    await failJobs('cruise');
+    expect((await grevy(`retry ${key} --dry-run`)).stdout).not.toContain('--refresh');
+
+    const filter = { processInstanceKey: key, state: 'ACTIVE' };
+    const [{ jobKey }] = (await post('/incidents/search', { filter })).items;
+    for (const line of [
+      'job-policy pause cruise',
+      `retry ${jobKey}`,
+      `complete job ${jobKey}`,
+      'job-policy resume cruise',
+    ])
+      expect(await grevy(line)).toMatchObject({ exitCode: 0 });
+    expect(await failJobs('cruise')).toMatchObject([{ traveller: { name: 'Cy' } }]);
+  });
+
   it('is not made to skip a row without force', { tags: 'long' }, async () => {
     const key = await failedAtSecond('tour');
     const removal = `set-variables ${key} --unset travellers[1] --expect travellers[1].name=Ann`;
@@ -324,6 +346,18 @@ describe('a loop over travellers', () => {
     expect((await grevy(`${removal} --force`)).stdout).toMatch(/^The loop 'step' will skip travellers\[3\]/);
     expect((await grevy(`${removal} --force`)).stderr).toContain('no longer has the expected value');
   });
+});
+
+it('says that a correction without an incident changes no variable', async () => {
+  const key = await failed('running', '', { total: 10 });
+  await grevy(`retry ${key}`);
+  for (const line of [`retry ${key} --set total=99`, `resolve ${key} --variables {"total":99}`])
+    expect(await grevy(line)).toMatchObject({
+      exitCode: 0,
+      stdout: 'Resolved 0 incidents.\n',
+      stderr: expect.stringMatching(/^No variable was changed.*grevy set-variables/),
+    });
+  expect((await grevy(`retry ${key}`)).stderr).toBe('');
 });
 
 it('does not write an expected value', async () => {

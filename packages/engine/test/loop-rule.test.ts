@@ -175,6 +175,17 @@ describe('an edit of a loop item', () => {
     expect(scene.inputs).toMatchObject([{ item: FIXED, items: [FIXED] }]);
   });
 
+  it('names its list as an old source only if the row has another value, or may be masked', () => {
+    const scene = new Scene(task(LOOP), { items: [B], pin: 'x42' }).fail();
+    scene.edit({ 'items[1].iban': 'right', 'items[1].id': 'x42' });
+    const sources = (edits: object, maskedVariables: string[] = []) =>
+      keptIn(scene.correct(edits, { maskedVariables })).filter((each) => each.startsWith('SOURCE'));
+    expect(sources({ 'item.iban': 'right' }, ['pin'])).toEqual([]);
+    expect(sources({ 'item.iban': 'other' })).toEqual(['SOURCE items p']);
+    expect(sources({ 'item.iban': 'right' }, ['items'])).toEqual(['SOURCE items p']);
+    expect(sources({ 'item.id': 'x42' }, ['pin'])).toEqual(['SOURCE items p']);
+  });
+
   it('stays in an item that differs from its row, or whose key it names', () => {
     const changed = new Scene(task(LOOP), { items: [B] }).fail({ item: { ...B, page: 2 } });
     expect(keptIn(changed.correct({ 'item.iban': 'right' }))).toEqual(['SOURCE items p']);

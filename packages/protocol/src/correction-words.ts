@@ -17,6 +17,8 @@ export interface OptionSyntax {
   scope(elementId: string): string;
   /** The option, such as `--force`, that overrides the rejection of a correction that looks like a mistake. */
   readonly force?: string;
+  /** The commands that skip a failed job. */
+  readonly skipJob?: string;
 }
 
 const PATH_PROBLEMS: Readonly<Record<PathProblem, string>> = {
@@ -56,6 +58,12 @@ export function formatCorrectionReason(
   const override =
     isOverridable(reason) && !offersToKeep(reason) ? `. To apply it as it is, ${forceIt(syntax)}` : '';
   return `Nothing was changed. ${explain(reason, syntax, mayModify)}${override}`;
+}
+
+/** Terminating the item is no way to skip it, because a sequential loop would end with it. */
+export function formatSkipAdvice(syntax: OptionSyntax | undefined): string {
+  const commands = syntax?.skipJob === undefined ? '' : `: ${syntax.skipJob}`;
+  return `To skip a failed job, complete it by hand while its job type is paused${commands}`;
 }
 
 function forceIt(syntax: OptionSyntax | undefined): string {
@@ -107,7 +115,8 @@ function explain(reason: CorrectionReason, syntax: OptionSyntax | undefined, may
     case 'KEPT_LOOP_ITEM': {
       const faults =
         reason.rows?.map(formatRows).join(', and would ') ?? 'take its items from other positions';
-      return `The loop '${reason.stepId}' would ${faults}. Keep the rows that it has started in their places, and remove none that it will still take`;
+      const removesRow = mayModify && reason.rows?.some(({ problem }) => problem === 'REMOVED') === true;
+      return `The loop '${reason.stepId}' would ${faults}. Keep the rows that it has started in their places, and remove none that it will still take${removesRow ? `. ${formatSkipAdvice(syntax)}` : ''}`;
     }
     case 'MASKED_ROW':
       return (

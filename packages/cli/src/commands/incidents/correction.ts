@@ -78,6 +78,10 @@ export class Correction {
     return new Correction(rest, options, edits, json);
   }
 
+  get changesVariables(): boolean {
+    return this.variables !== undefined || this.editArguments.paths.length > 0;
+  }
+
   /** Determines the type of each edit's value from the stored variables. It runs before any incident is corrected. */
   async readTypesIn(incidents: readonly Incident[]): Promise<void> {
     const isSentTwice = [...groupBy(incidents, rootOf).values()].some(

@@ -23,6 +23,10 @@ export interface RetryOptions extends ResolveOptions {
   readonly retries?: string;
 }
 
+/** This is no failure, because a correction that is sent a second time finds no incident either. */
+const NO_INCIDENT_NOTE =
+  'No variable was changed, because no open incident was found. To edit variables without an incident, use "grevy set-variables".\n';
+
 /** Resolves every selected incident. A failed job gets one retry, without which the engine rejects the resolution. */
 export function resolve(words: readonly string[], rest: RestClient, options: ResolveOptions): Promise<void> {
   return again(words, rest, options, undefined, 1);
@@ -82,6 +86,7 @@ async function again(
         };
       },
       concerned: async (found) => {
+        if (found.length === 0 && correction.changesVariables) process.stderr.write(NO_INCIDENT_NOTE);
         await correction.readTypesIn(found);
         return found;
       },

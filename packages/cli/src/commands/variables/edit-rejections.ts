@@ -4,10 +4,12 @@
 import { formatCorrectionReason, isOverridable, type OptionSyntax } from '@grevy/protocol/correction-words';
 import { RestFailure } from '../../rest/rest-client.js';
 
-const FLAG_SYNTAX: OptionSyntax = {
+export const FLAG_SYNTAX: OptionSyntax = {
   refresh: (names) => names.map((name) => `--refresh ${name}`).join(' '),
   scope: (elementId) => `--variable-scope ${elementId}`,
   force: '--force',
+  skipJob:
+    '"grevy job-policy pause TYPE", "grevy retry JOB_KEY", "grevy complete job JOB_KEY", "grevy job-policy resume TYPE"',
 };
 
 /** The options that need Grevy 1.6. */

@@ -1,6 +1,11 @@
 /** Sums up and formats what the requests of one command have changed or would change, and which copies keep an old value. */
 import type { CorrectedStep, CorrectedVariable, KeptValue } from '@grevy/api';
-import { formatKeptValues, MASKED_CHANGE, withMaskedChangeOnce } from '@grevy/protocol/correction-words';
+import {
+  formatKeptValues,
+  formatSkipAdvice,
+  MASKED_CHANGE,
+  withMaskedChangeOnce,
+} from '@grevy/protocol/correction-words';
 import { groupBy } from '@grevy/protocol/group-by';
 import { entryOf } from '@grevy/api/unknown-kind';
 import { MAX_PREVIEWED_STEPS } from '../../limits.js';
@@ -8,6 +13,7 @@ import { counted } from '../../terminal/counted.js';
 import { formatText } from '../../terminal/format-text.js';
 import type { Report } from '../instances/batch-operation.js';
 import { type Edit, withArticle } from './edit-arguments.js';
+import { FLAG_SYNTAX } from './edit-rejections.js';
 import { typeOfJson } from './stored-types.js';
 
 /** The result of an edit. A server of version 1.5 reports only `changes`. */
@@ -74,10 +80,13 @@ export function formatKept(
 ): readonly string[] {
   const isRefreshable = kept.some((each) => each.isRefreshable);
   const hasCopies = isRefreshable || kept.some(({ kind }) => kind === 'COPY');
+  // The item of a removed row has no source from which it could be refreshed.
+  const keepsRemovedRow = !isRefreshable && kept.some(({ rows }) => rows?.problem === 'REMOVED');
+  const refreshAdvice = isDryRun && isRefreshable ? REFRESH_ADVICE : LATE_REFRESH_ADVICE;
   return [
     ...formatKeptValues(kept).map((warning) => `${warning}.`),
     ...(hasMore ? ['More may keep an old value than can be listed.'] : []),
-    ...(hasCopies ? [isDryRun && isRefreshable ? REFRESH_ADVICE : LATE_REFRESH_ADVICE] : []),
+    ...(hasCopies ? [keepsRemovedRow ? `${formatSkipAdvice(FLAG_SYNTAX)}.` : refreshAdvice] : []),
   ];
 }
 

@@ -1,11 +1,14 @@
 /** Replaces the placeholders of masked values in a variable that an operator sets (spec 13 §9.7). */
 import { type Masks, withStoredValues } from '@grevy/forms';
-import { type JsonText, type Key, patternOfMaskedNames, type ValueOf } from '@grevy/protocol';
+import { type JsonText, type Key, patternOfMaskedNames } from '@grevy/protocol';
 import { mayHaveHiddenPart, scalarsOf } from '@grevy/protocol/masked-placeholder';
 import { CorrectionRejection } from '../../corrections/rejection.js';
 import type { EngineState } from '../../state/engine-state.js';
 
-type MaskedCommand = Pick<ValueOf<'VARIABLE_DOCUMENT'>, 'maskedVariables' | 'reportsOutcome'>;
+interface MaskedCommand {
+  readonly maskedVariables: readonly string[];
+  readonly reportsOutcome?: boolean;
+}
 
 /** Caches the masks of each scope per command, because one command may set thousands of variables in a scope. */
 const MASKS_OF_COMMANDS = new WeakMap<MaskedCommand, Map<Key, Masks>>();
@@ -34,7 +37,7 @@ function readMasks(
     for (const { text, isMasked } of scalarsOf(variables, names)) if (isMasked) values.add(text);
   }
   // Corrections and edits report their outcome to a person, who may have copied a masked string from another instance.
-  const allowsOwnText = !reportsOutcome;
+  const allowsOwnText = reportsOutcome !== true;
   return { names, values: [...values].sort((one, other) => other.length - one.length), allowsOwnText };
 }
 

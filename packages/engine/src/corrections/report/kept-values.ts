@@ -1,8 +1,12 @@
 /** Lists what keeps an old value although the request changes its source (spec 13 §9.7). */
 import type { CatchEvent, Expression } from '@grevy/bpmn';
+import { JSON_NULL, type JsonText } from '@grevy/protocol';
 import type { KeptValueKind, NamedRows } from '@grevy/protocol/correction-reason';
 import type { ReportedKeptValue } from '@grevy/protocol/correction-report';
 import { groupBy } from '@grevy/protocol/group-by';
+import { scalarsOf } from '@grevy/protocol/masked-placeholder';
+import type { VariablePath } from '@grevy/protocol/variable-path';
+import { masksAt } from '../../behaviours/variables/masked-values.js';
 import type { ElementContext } from '../../elements/element.js';
 import { isFlowNode } from '../../elements/transitions.js';
 import { MAX_REPORTED_CHANGES } from '../../limits.js';
@@ -113,11 +117,32 @@ export class KeptValues {
         for (const { scope, path, end } of originsOf(scopes, edit.path)) {
           const [name] = path;
           if (end === 'caller') this.#add([{ ...placeOf(scope), kind: 'CALLER', name, isChanged }]);
-          if (!ids.has(`${scope.key} ${name}`) && localValue(scope, name) !== undefined)
-            this.#add([{ ...placeOf(scope), kind: 'SOURCE', name, isChanged }]);
+          const previous = localValue(scope, name);
+          if (ids.has(`${scope.key} ${name}`) || previous === undefined) continue;
+          const isCurrent =
+            edit.value === valueAt({ scope, previous }, path) &&
+            !this.#mayBeHidden(variable, scope, path, edit.value);
+          this.#add([{ ...placeOf(scope), kind: 'SOURCE', name, isChanged: isChanged && !isCurrent }]);
         }
       }
     }
+  }
+
+  /** Whether the sender may not see this value of a source, so that a missing warning would confirm a guess. */
+  #mayBeHidden(
+    copy: GivenVariable,
+    source: ElementContext,
+    path: VariablePath,
+    value: JsonText = JSON_NULL,
+  ): boolean {
+    if (copy.scope.value.processInstanceKey !== source.value.processInstanceKey) return true;
+    const masks = masksAt(source.processing.state, copy.scope.key, this.plan.request);
+    if (masks === undefined) return false;
+    return (
+      path.some((step) => typeof step === 'string' && masks.names.test(step)) ||
+      [...scalarsOf([[path[0], value]], masks.names)].some(({ isMasked }) => isMasked) ||
+      masks.values.some((masked) => value.includes(JSON.stringify(masked).slice(1, -1)))
+    );
   }
 
   /** Builds the list of kept values, with one entry for all instances of an element. */
