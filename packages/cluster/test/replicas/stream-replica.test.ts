@@ -112,7 +112,7 @@ async function broker({ brokers = 1, state = 'ACTIVE', files = {}, ...settings }
       lastEntry: 3,
     }),
   };
-  const context = { logger: loggerTo(lines), statusChanged: vi.fn() };
+  const context = { logger: loggerTo(lines), statusChanged: vi.fn(), jobStreams: {} };
   function heartbeat() {
     membership.announce();
     return decodeHeartbeat(channel.publish.mock.lastCall[1]).partitions[0];
