@@ -17,7 +17,13 @@ import { ChangePlan, type Write } from '../../corrections/plan/change-plan.js';
 import { scopesAround } from '../../corrections/failed-step.js';
 import { CorrectionRejection } from '../../corrections/rejection.js';
 import { reportOn } from '../../corrections/report/report.js';
-import { allWritesOf, finishWrites, updateOf, writeVariables } from '../../corrections/plan/write-plan.js';
+import {
+  allWritesOf,
+  finishWrites,
+  updateOf,
+  writesWhere,
+  writeVariables,
+} from '../../corrections/plan/write-plan.js';
 import type { ElementContext } from '../../elements/element.js';
 import type { Processing } from '../../kernel/processing.js';
 import { Rejection } from '../../kernel/rejection.js';
@@ -70,19 +76,13 @@ export function editVariables(
   processing.expressionBudget.renew();
 
   const task = all.length === 0 ? undefined : taskToUpdate(processing, key);
-  // The given variables are one ordinary update, so conditional events and task listeners see them together.
   // The update of a task ends the command's audit entry, so a removal has to be complete before that update.
-  const isInUpdate = ({ scope: { key: scopeKey }, name, isGiven, isRemoved }: Write) =>
-    isGiven && !(isRemoved && task !== undefined) && scopeKey === ownerOf(name, scope, scopes, request).key;
+  const isEarly = ({ isRemoved }: Write) => isRemoved && task !== undefined;
+  // The given variables are one ordinary update, so conditional events and task listeners see them together.
+  const isInUpdate = (write: Write) =>
+    write.isGiven && !isEarly(write) && write.scope.key === ownerOf(write.name, scope, scopes, request).key;
   const update = { ...updateOf(key, all.filter(isInUpdate)), updateSemantics: request.updateSemantics };
-  const others = new Map(
-    [...plan.writes]
-      .map(
-        ([scopeKey, writes]) =>
-          [scopeKey, new Map([...writes].filter(([, each]) => !isInUpdate(each)))] as const,
-      )
-      .filter(([, writes]) => writes.size > 0),
-  );
+  const others = writesWhere(plan, (write) => !isInUpdate(write) && !isEarly(write));
   if (task !== undefined && !checkUnchanging(processing, task.value, 'update the variables of')) return;
   if (task !== undefined && hasUpdatingListeners(scope)) {
     if (
@@ -98,14 +98,19 @@ export function editVariables(
     return updateVariablesOfTask(processing, task, update, report);
   }
 
+  const early = writesWhere(plan, isEarly);
+  const updates = [...writeVariables(processing, early)];
+  finishWrites(processing, { writes: early, storedItems: [] });
   if (task === undefined) mergeDocument(processing, owner, update);
-  const updates = writeVariables(processing, others);
-  finishWrites(processing, plan);
+  else updateVariablesOfTask(processing, task, update, report);
+  updates.push(...writeVariables(processing, others));
+  finishWrites(processing, {
+    writes: writesWhere(plan, (write) => !isEarly(write)),
+    storedItems: plan.storedItems,
+  });
   if (task === undefined) {
     const eventKey = processing.newEvent('VARIABLE_DOCUMENT', 'UPDATED', update);
     processing.respond('VARIABLE_DOCUMENT', 'UPDATED', eventKey, { ...updateOf(key, []), report });
-  } else {
-    updateVariablesOfTask(processing, task, update, report);
   }
   for (const each of updates) processing.newEvent('VARIABLE_DOCUMENT', 'UPDATED', each);
 }

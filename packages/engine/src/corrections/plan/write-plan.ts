@@ -18,6 +18,17 @@ export function allWritesOf({ writes }: ChangePlan): readonly Write[] {
   return [...writes.values()].flatMap((ofScope) => [...ofScope.values()]);
 }
 
+export function writesWhere(
+  { writes }: ChangePlan,
+  isWanted: (write: Write) => boolean,
+): ChangePlan['writes'] {
+  return new Map(
+    [...writes]
+      .map(([scopeKey, all]) => [scopeKey, new Map([...all].filter(([, write]) => isWanted(write)))] as const)
+      .filter(([, wanted]) => wanted.size > 0),
+  );
+}
+
 export function updateOf(scopeKey: Key, writes: Iterable<Write>): Update {
   const variables = documentFromEntries(Array.from(writes, ({ name, value }) => [name, value]));
   return VALUE_TYPES.VARIABLE_DOCUMENT.value.create({ scopeKey, updateSemantics: 'LOCAL', variables });
@@ -37,7 +48,10 @@ export function writeVariables(processing: Processing, writes: ChangePlan['write
 }
 
 /** Deletes the removed variables and stores the items of loops. It runs after all variables have been written. */
-export function finishWrites(processing: Processing, { writes, storedItems }: ChangePlan): void {
+export function finishWrites(
+  processing: Processing,
+  { writes, storedItems }: Pick<ChangePlan, 'writes' | 'storedItems'>,
+): void {
   for (const [scopeKey, ofScope] of writes) {
     for (const { name, isRemoved } of ofScope.values())
       if (isRemoved) deleteVariable(processing, scopeKey, processing.state.instanceOf(scopeKey).value, name);
