@@ -46,7 +46,7 @@ export class ChainLoops {
   readonly #budgetOfStarts: LoopBudget;
   /** The lowest key of the instances that this chain has started. Keys ascend, so any lower key predates the chain. */
   #firstStartedKey = Infinity;
-  /** The budget of the newest activation, if that was a repetition. It pays for the bytes and deliveries that follow. */
+  /** The loop budget of the newest activation, if that was a repetition. The following bytes and deliveries are charged to it. */
   #repeating: LoopBudget | undefined;
   #loopSteps = 0;
 
@@ -54,7 +54,7 @@ export class ChainLoops {
     this.#budgetOfStarts = new LoopBudget(limits);
   }
 
-  /** The steps of all loops together, beyond those that finite work allows. */
+  /** The total steps of all loops in the chain, not counting the steps that are allowed for non-repeating work. */
   get loopSteps(): number {
     return this.#loopSteps;
   }

@@ -15,9 +15,9 @@ import { ChainLoops } from './chain-loops.js';
 import { Repetitions } from './repetitions.js';
 
 export class Chain {
-  /** Whether the chain could feed itself with messages. */
+  /** Whether the chain has published a message, so that a message that it consumes may be its own. */
   publishesMessages = false;
-  /** Whether the chain takes turns with other work. */
+  /** Whether the chain has grown so large that it must take turns with other work. */
   isLarge = false;
   /** Whether the chain loops or has costly expressions. If so, the scheduler may postpone any of its element commands. */
   isDemanding = false;
@@ -40,7 +40,7 @@ export class Chain {
     return { id, publishesMessages, finiteSteps: 0, repeatedSteps: 0, ...this.loops?.trace };
   }
 
-  /** Continues the chain on this partition, with the trace from another partition's command. */
+  /** Continues the chain on this partition, merging the trace that came with another partition's command. */
   arrived(trace: ChainTrace): void {
     this.#steps += STEP_COSTS.stepsPerDelivery;
     this.publishesMessages ||= trace.publishesMessages;

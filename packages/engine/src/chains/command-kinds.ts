@@ -15,7 +15,7 @@ export function isElementCommand({ valueType, sourceRecordPosition }: AnyRecord)
   );
 }
 
-/** A request that stops the work of a process instance. */
+/** Whether the command cancels or suspends a process instance. */
 export function isRemedy({ valueType, intent }: Pick<AnyRecord, 'valueType' | 'intent'>): boolean {
   return (
     (valueType === 'PROCESS_INSTANCE' && intent === 'CANCEL') ||

@@ -17,11 +17,11 @@ interface LoopStop {
 }
 
 export class LoopBudget {
-  /** By process id: the ids of the elements that were repeated. */
+  /** The ids of the repeated elements, by process id. */
   readonly elementIds = new Map<string, Set<string>>();
   finiteSteps = 0;
   repeatedSteps = 0;
-  /** The commands of this loop that wait for a turn. The scheduler counts them. */
+  /** The number of this loop's commands that the scheduler has postponed. */
   postponedCommands = 0;
   stop: LoopStop | undefined;
   #bytes = 0;

@@ -9,7 +9,7 @@ import type { EngineState } from '../state/engine-state.js';
 import { RecentMap } from './recent-map.js';
 
 interface FiniteScope {
-  /** The scope's process, and those that have called it. */
+  /** The id of the scope's process, and the ids of all processes that have called it. */
   readonly processIds: readonly string[];
   /**
    * The ids of the elements that were activated in the scope. It is undefined for a multi-instance body, which activates its
@@ -23,7 +23,7 @@ type Scope = FiniteScope | 'repeated';
 
 const SCOPE_TYPES = /PROCESS|MULTI_INSTANCE_BODY|CALL_ACTIVITY/;
 
-/** The scope around an element, or the call activity of a process. */
+/** Returns the key of an element's flow scope or, for a called process, of its call activity. */
 export function parentKeyOf(value: ProcessInstanceValue): Key {
   return value.bpmnElementType === 'PROCESS' ? value.parentElementInstanceKey : value.flowScopeKey;
 }

@@ -3,7 +3,10 @@ import { VALUE_TYPES, type Key } from '@grevy/protocol';
 import type { EngineState } from '../state/engine-state.js';
 import type { DueCommand } from './due-command.js';
 
-/** At most `limit` commands, shared among the running operations so that a small one does not wait for a large one. */
+/**
+ * Returns at most `limit` EXECUTE commands, shared among the running operations so that a small one does not wait for a large
+ * one.
+ */
 export function batchOperationSteps({ batchOperations }: EngineState, limit: number): readonly DueCommand[] {
   const running = [];
   for (const operation of batchOperations.withDuty('execute')) {
@@ -17,8 +20,8 @@ export function batchOperationSteps({ batchOperations }: EngineState, limit: num
       key: batchOperationKey,
       value: VALUE_TYPES.BATCH_OPERATION_EXECUTION.value.create({ batchOperationKey }),
     };
-    // The step that finds no item left completes this partition's share. It is written alone, after the effects of the last
-    // items.
+    // An operation without open items still gets one step, which completes it on this partition. That step is written alone, so
+    // that it follows the effects of the last items.
     return Array.from({ length: Math.max(1, Math.min(share, openItems)) }, () => step);
   });
 }

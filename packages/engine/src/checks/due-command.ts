@@ -36,7 +36,7 @@ export function dueKeysOf(command: DueCommand | AnyRecord): readonly Key[] {
   return command.valueType === 'MESSAGE_BATCH' ? command.value.messageKeys : [command.key];
 }
 
-/** Takes due keys while the limit allows, leaving out those that are scheduled. */
+/** Returns up to `limit` due keys, and whether more are due. It skips keys whose command is already in the log. */
 export function takeDueKeys(
   dueKeys: Iterable<number>,
   limit: number,

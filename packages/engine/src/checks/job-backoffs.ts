@@ -4,7 +4,8 @@ import type { EngineState } from '../state/engine-state.js';
 import { takeDue, type DueCommands } from './due-command.js';
 
 /**
- * Finds the backoffs that ended strictly before `now`. In the exact millisecond, the command would be rejected (spec 13 §3.6).
+ * Finds the backoffs that ended strictly before `now`, because a command in the very millisecond of the end is rejected (spec 13
+ * §3.6).
  */
 export function dueJobBackoffs(
   state: EngineState,

@@ -7,7 +7,9 @@ import type { EngineState } from '../state/engine-state.js';
 const RESEND_CYCLES: ReadonlySet<number> = new Set([1, 2, 4, 8, 16]);
 const LONGEST_INTERVAL_CYCLES = 30;
 
-/** How many cycles each pending distribution has been seen in; kept in memory, from 0 after a restart. */
+/**
+ * The number of resend cycles for which each distribution has been pending. The counts are kept in memory, and reset on restart.
+ */
 export type DistributionCycles = Map<string, number>;
 
 /** Runs one cycle, and returns the commands to resend. It drops the counters of distributions that are no longer pending. */

@@ -8,9 +8,9 @@ import { lookupFailure } from './decisions.js';
 
 interface IncidentTexts {
   readonly errorType: ErrorType;
-  /** The words between "Expected to" and the id in an incident message. */
+  /** The phrase that an incident message inserts between "Expected to" and the id of the missing target. */
   readonly action: string;
-  /** The words after "deployed together with the intended" in an incident message. */
+  /** The phrase that ends "deployed together with the intended …" in the incident message for a `deployment` binding. */
   readonly intended: string;
   notDeployed(id: string): string;
 }

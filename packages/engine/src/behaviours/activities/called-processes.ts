@@ -60,7 +60,7 @@ function evaluateBusinessId({
     : failure(`${violation}. It is the result of the expression '${text}'.`);
 }
 
-/** The version of the process that the call activity names; it must have a none start event. */
+/** Returns the process version that the call activity names, or a failure, for example if it has no none start event. */
 function findCalledProcess(context: ElementContext<CallActivity>): ValueOf<'PROCESS'> | Failure {
   const { processing, element, key, value } = context;
   const processId = evaluateString(processing, element.processId, key);
@@ -122,7 +122,10 @@ export function passesVariable(
   return passesLocalVariables(element) && processing.state.localVariable(key, name) !== undefined;
 }
 
-/** Whether the call activity passes its local variables. As in Zeebe 8.3, it does not if it has only loop variables. */
+/**
+ * Whether the call activity passes its local variables on. As in Zeebe 8.3, it does not if they are only multi-instance
+ * variables.
+ */
 function passesLocalVariables({ inputMappings, listeners, flowScope }: CallActivity): boolean {
   return (
     inputMappings !== undefined ||
@@ -164,7 +167,7 @@ function continueTerminatingCaller(caller: ElementContext): void {
   const { state, batch } = processing;
   const depth = ++processing.terminatedCallDepth;
   if (state.hasLostDefinition(value)) {
-    // Without a model, only the termination of the whole instance can end the scopes around the call activity.
+    // The caller's definition is lost, so its scopes can end only through the termination of its whole process instance.
     const instance = state.instanceOf(value.processInstanceKey);
     if (isTerminating(instance)) requestTermination(processing, instance);
   } else if (depth > MAX_TERMINATED_CALL_DEPTH || (depth > 1 && !batch.hasCapacityFor(BATCH_RESERVE_BYTES))) {

@@ -30,7 +30,7 @@ export function evaluateInputCollection(
   if (isFailure(list)) return list;
   const { length } = list.items;
   if (!stores) return { length, event: undefined };
-  // The texts of all items share one limit of memory.
+  // Serializing the items is metered as one evaluation, so that all of them share one memory limit.
   return metered(processing.expressionBudget, () => storedCollection(body, list));
 }
 
@@ -69,7 +69,7 @@ export function itemsOf(body: ElementContext<MultiInstanceBody>, scopeKey: Key):
   const { processing, element, key } = body;
   const stored = processing.state.inputCollections.get(key);
   if (stored?.isTooLarge === false) {
-    // The items were written as JSON texts.
+    // The cast is safe, because the stored items were serialized as JSON.
     return { length: stored.items.length, textAt: (index) => stored.items[index] as JsonText };
   }
   const storedVariable =

@@ -111,7 +111,7 @@ export function withoutOutputCollections(
   let kept = result;
   for (let key: Key | undefined = callActivityKey; key !== undefined; key = state.parentScopeOf(key)) {
     const collection = protectedCollectionOf(state.modelElement(state.instanceOf(key).value));
-    // If an inner scope has a variable of the same name, that variable receives the value, and the collection is safe.
+    // The variable need not be removed if an inner scope has one of the same name, because propagation stops at that scope.
     if (collection !== undefined && passedKeys.every((passed) => !state.localVariable(passed, collection))) {
       kept = documentFromEntries(documentEntries(kept).filter(([name]) => name !== collection));
     }

@@ -18,7 +18,7 @@ import type { EngineState } from '../../state/engine-state.js';
 import { isActive, type ElementInstance } from '../../state/element-instance.js';
 import { acceptsTrigger } from '../../state/stored-triggers.js';
 
-/** An event at the boundary of an activity, or the start of an event sub-process. */
+/** An event that can catch an error or escalation code: a boundary event, or the start event of an event sub-process. */
 export type CodedCatchEvent = BoundaryEvent | StartEvent;
 
 export interface Caught {
@@ -111,8 +111,8 @@ function isOpen(scope: ElementInstance): boolean {
 }
 
 /**
- * Whether the search must skip this start event. A scope that a modification has continued after an interruption starts no more
- * event sub-processes, so nothing would terminate the throwing element.
+ * Whether the search must skip this start event, because its scope was interrupted and then continued by a modification. Such a
+ * scope starts no more event sub-processes, so the throwing element would never be terminated.
  */
 function isDisabled(event: CodedCatchEvent, scope: ElementInstance): boolean {
   const { accepting, interrupted } = scope.eventScope;

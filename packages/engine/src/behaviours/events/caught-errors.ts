@@ -12,8 +12,8 @@ interface ThrownError {
 }
 
 /**
- * Triggers an error catch event. The error is stored only if the event reads it, because a boundary event needs an additional
- * record for that.
+ * Triggers an error catch event. The error's details are stored only if the event's output mappings read them, because storing
+ * them for a boundary event costs an additional record.
  */
 export function triggerErrorEvent(
   scope: ElementContext,

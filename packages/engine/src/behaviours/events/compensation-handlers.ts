@@ -13,9 +13,9 @@ import type { EngineState } from '../../state/engine-state.js';
 const INNER_INSTANCE = 'AD_HOC_SUB_PROCESS_INNER_INSTANCE';
 
 /**
- * Assigns the visible subscriptions to the throw event, and starts their handlers. When the batch is full, one more subscription
- * is assigned so that the event keeps waiting, and a follow-up command continues from there.
- * @param beforeKey set by that command to skip higher keys, which belong to activities that completed after the throw
+ * Assigns the visible subscriptions to the throw event, and starts their handlers. When the batch is full, a follow-up command
+ * continues the work; one more subscription is assigned first, so that the event keeps waiting.
+ * @param beforeKey set by the follow-up command to skip activities that completed after the throw, which have higher keys
  */
 export function startHandlers(thrower: ElementContext, beforeKey: Key = NO_KEY): void {
   const { processing } = thrower;

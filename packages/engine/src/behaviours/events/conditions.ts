@@ -80,7 +80,9 @@ export function evaluateConditions(
   if (met.length > 0) requestTriggers(processing, processInstanceKey, met);
 }
 
-/** Raises an incident for a condition that exceeded the expression budget. It may be true, so it must not count as false. */
+/**
+ * Raises an incident for a condition that exceeded the expression budget. Its result is unknown, so it must not count as false.
+ */
 function suspendOverBudget(processing: Processing, { value }: ConditionalSubscription): void {
   const { state, expressionBudget } = processing;
   const instance = state.instanceOf(value.processInstanceKey);
@@ -160,8 +162,8 @@ function requestTriggers(
 }
 
 /**
- * Whether an incident has stopped the instance's conditional events, because triggers multiplied or a condition exceeded the
- * budget. A process element can have no other CONDITION_ERROR.
+ * Whether an incident has stopped the instance's conditional events, because too many triggers were queued or a condition
+ * exceeded the expression budget. These are the only causes of a CONDITION_ERROR on the process element.
  */
 export function areConditionsSuspended(state: EngineState, processInstanceKey: Key): boolean {
   const incidentKey = state.incidentOfElement(processInstanceKey);

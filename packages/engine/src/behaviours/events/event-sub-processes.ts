@@ -34,8 +34,8 @@ export function triggerEventSubProcess(scope: ElementContext, start: StartEvent)
 }
 
 /**
- * Activates the event sub-process that has interrupted the scope, which would otherwise stay empty for ever. The trigger may be
- * gone: an instance of the same event sub-process that a client has activated can take it just before being terminated.
+ * Activates the event sub-process that has interrupted the scope, so that the scope does not stay empty for ever. This does not
+ * rely on the event trigger, because an instance that a client has activated may already have consumed it.
  */
 export function activateInterruptingEventSubProcess(scope: ElementContext): void {
   const { interruptingElementId } = scope.processing.state.instanceOf(scope.key);

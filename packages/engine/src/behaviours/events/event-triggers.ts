@@ -55,11 +55,11 @@ export function canTriggerElement(
   return flowScope === undefined || !wouldOutliveScope(processing, instance, targetId, flowScope);
 }
 
-/** The part of `canTriggerElement` that the state alone decides. */
+/** Whether the instance accepts a trigger for the event. Unlike `canTriggerElement`, this reads only the state, not the batch. */
 export function waitsForEvent(state: EngineState, instance: ElementInstance, targetId: string): boolean {
   if (!isActive(instance) || !acceptsTrigger(state, instance, targetId)) return false;
   const interruptedBy = state.elementInstances.get(instance.value.flowScopeKey)?.interruptingElementId ?? '';
-  // The event sub-process that has interrupted the scope goes on, and may have event sub-processes of its own.
+  // In an interrupted flow scope, only the interrupting event sub-process continues, so only it can still be triggered.
   return interruptedBy === '' || interruptedBy === instance.value.elementId;
 }
 
@@ -90,7 +90,7 @@ function isYetToListChildren({ batch, command }: Processing, { key }: ElementIns
   );
 }
 
-/** The event of this id among those that the scope waits for. */
+/** Returns the scope's catch event with the given id. */
 export function catchEventById(scope: ElementContext, eventId: string): CatchEvent {
   const event = catchEventsOf(scope.element).find(({ id }) => id === eventId);
   invariant(event !== undefined, `Expected '${scope.element.id}' to wait for the event '${eventId}'`);
@@ -156,7 +156,7 @@ export function activateTriggeredEvent(
   if (start.length + end.length > 0) fireInclusiveJoins(scope.processing, scope.value.flowScopeKey);
 }
 
-/** Activates an event whose trigger has been taken over. The event keeps the trigger's variables and error until it completes. */
+/** Activates a triggered event in a flow scope. The event keeps the trigger's variables and error until it completes. */
 export function activateEvent(
   context: ElementContext,
   event: BoundaryEvent | IntermediateCatchEvent | StartEvent,

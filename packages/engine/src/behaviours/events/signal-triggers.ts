@@ -54,8 +54,8 @@ export function deferSignal(
 }
 
 /**
- * Divides the subscriptions among TRIGGER_BATCH commands. All are written at once, so that a later signal stands behind them on
- * the log. A subscription that is opened meanwhile has a key above their ranges, and does not get the signal.
+ * Divides the subscriptions among TRIGGER_BATCH commands by key range. The commands are written at once, so that a later signal
+ * cannot overtake them. A subscription that is opened meanwhile has a higher key, and does not get the signal.
  */
 export function triggerInFurtherBatches(
   processing: Processing,

@@ -9,7 +9,7 @@ import type { Timer } from '../../state/timers.js';
 import { isParked } from './timer-cycles.js';
 import { cancelTimer, createStartTimer, evaluateFirstOccurrence } from './timers.js';
 
-/** A start timer of a deployment cannot be created although its model was accepted (spec 12 §12.10). */
+/** Thrown if a start timer cannot be created, although its model passed validation (spec 12 §12.10). */
 export class StartTimerError extends Error {
   override readonly name = 'StartTimerError';
 }
@@ -22,8 +22,8 @@ interface PlannedTimer {
 }
 
 /**
- * The timers that a version gets when it becomes the latest. A version with the same file as its predecessor continues the
- * predecessor's timers, so a timer that has had its last run gets no successor. Call this before those timers are canceled.
+ * Plans the start timers of a version that becomes the latest. If it has the same file as its predecessor, it continues the
+ * predecessor's pending timers, so a finished timer does not run again. Call this before those timers are canceled.
  */
 export function planStartTimers(
   state: EngineState,
@@ -88,7 +88,8 @@ function occurrenceOf(
   { definition, kept }: PlannedTimer,
   scopeKey: Key,
 ): TimerOccurrence {
-  // A parked timer is scheduled now, because resolving its incident would look for it in the predecessor.
+  // A parked timer is scheduled anew instead of kept, because resolving its incident would search only the previous version for
+  // it.
   if (kept !== undefined && !isParked(kept))
     return { dueDateMs: kept.dueDate, repetitions: kept.repetitions };
   const first = evaluateFirstOccurrence(processing, definition, scopeKey);

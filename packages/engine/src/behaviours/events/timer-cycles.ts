@@ -1,7 +1,7 @@
 /**
- * Repeats a timer that has fired (spec 12 §12.10). If its cycle cannot be evaluated again, the next occurrence is parked, and the
- * event that the timer has just triggered gets an incident. Resolving that incident schedules the occurrence. For a start
- * timer, so does correcting its cluster variable or resuming its schedule (ADR 129).
+ * Repeats a timer that has fired (spec 12 §12.10). If its cycle cannot be evaluated, the next occurrence is parked (left
+ * unscheduled) until the incident on the triggered event is resolved. A parked start timer is also scheduled when its cluster
+ * variable is corrected or its schedule is resumed (ADR 129).
  */
 import {
   dueDateAfterPause,

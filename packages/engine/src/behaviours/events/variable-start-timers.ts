@@ -69,8 +69,8 @@ function dependentStarts(
 }
 
 /**
- * A cheap test that avoids parsing every model after a restart. It also searches the XML for `timeDate`, because a date that has
- * already fired leaves no timer in the state.
+ * Whether a definition may have start timers, judged without parsing its model. The XML is searched for `timeDate`, because a
+ * date timer that has already fired is no longer in the state.
  */
 function mayHaveStartTimers(
   state: EngineState,

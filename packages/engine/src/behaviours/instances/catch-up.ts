@@ -50,7 +50,8 @@ export function planFlush(processing: Processing, processInstanceKey: Key, parti
   const catchUp = catchUpOf(processing.state, processInstanceKey);
   if (catchUp === undefined) return;
   const { rootKey, partitionIds, flushCount } = catchUp;
-  // Each event needs one flush to fetch its message, and then at most one per partition. New messages must not add more.
+  // Limit the planned flushes, so that new messages cannot postpone an event for ever. An event needs one flush to fetch its
+  // message, and then at most one per partition.
   if (
     partitionIds.includes(partitionId, flushCount) ||
     partitionIds.length > processing.environment.partitionCount
@@ -84,7 +85,7 @@ export function isMessageOutOfTurn(
 ): boolean {
   const catchUp = catchUpOf(state, processInstanceKey);
   if (catchUp === undefined || publishedMs === 0) return false;
-  // Unless the catch-up itself fetched this message, an earlier message may be on its way to another subscription.
+  // A message that the catch-up did not fetch must wait, because an earlier message may be on its way to another subscription.
   const isFetched = subscription.key === catchUp.releasedKey && subscription.state === 'OPENING';
   if (!isFetched && publishedMs <= catchUp.resumedMs) return true;
   const next = state.catchUps.earliestOf(catchUp.rootKey);

@@ -39,7 +39,9 @@ export function startProcess(
   processing.followUp('PROCESS_INSTANCE', 'ACTIVATE_ELEMENT', processInstanceKey, value);
 }
 
-/** The start event that this instance was started by; undefined if it has to start at its none start event. */
+/**
+ * Returns the start event that started this instance, with its trigger. Returns undefined for a start at the none start event.
+ */
 export function triggeredStartEvent(
   context: ElementContext,
   startEvents: readonly StartEvent[],
@@ -50,7 +52,7 @@ export function triggeredStartEvent(
   return event === undefined ? undefined : { event, trigger };
 }
 
-/** The new process instance takes the trigger over and activates the start event. */
+/** Consumes the start trigger of a new process instance, and activates the triggered start event. */
 export function activateTriggeredStartEvent(
   context: ElementContext,
   event: StartEvent,

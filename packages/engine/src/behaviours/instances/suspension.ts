@@ -13,7 +13,10 @@ import type { Processing } from '../../kernel/processing.js';
 import { isSuspended } from '../../state/suspended-elements.js';
 import { instanceOfTimer } from '../../state/timers.js';
 
-/** A signal does not name a process instance, so `signal-triggers.ts` defers it for each subscription. */
+/**
+ * The deferrable value types that name a process instance. Signals name none, so `signal-triggers.ts` defers them per
+ * subscription.
+ */
 type OwnedValueType = Exclude<DeferredValueType, 'SIGNAL'>;
 
 export type DeferredCommand = {
@@ -30,7 +33,7 @@ export type DeferredCommand = {
 const WAITS: { readonly [V in OwnedValueType]: readonly CommandIntentOf<V>[] } = {
   PROCESS_INSTANCE: ['ACTIVATE_ELEMENT', 'COMPLETE_ELEMENT', 'COMPLETE_EXECUTION_LISTENER'],
   PROCESS_INSTANCE_BATCH: ['ACTIVATE'],
-  // The scheduled check may have found the timer due just before the suspension.
+  // A TRIGGER can still arrive if the scheduled check found the timer due just before the suspension.
   TIMER: ['TRIGGER'],
   CONDITIONAL_SUBSCRIPTION: ['TRIGGER', 'TRIGGER_BATCH'],
   COMPENSATION_SUBSCRIPTION: ['CONTINUE'],
@@ -92,7 +95,7 @@ export function releaseCommand(
     key,
     suspensionValue({ processInstanceKey }),
   );
-  // The record has kept the intent of the command as a string.
+  // The cast is safe: the record stores the intent of the deferred command as a plain string.
   const intent = commandIntent as CommandIntentOf<DeferredValueType>;
   if (commandValue !== null)
     processing.followUpInNextBatch(commandValue.type, intent, commandKey, commandValue.value);
@@ -112,7 +115,7 @@ export function deferConditions(processing: Processing, processInstanceKey: Key,
 /** The actor who requested a suspension or resumption, and whether it includes called instances. */
 export type SuspensionRequest = Pick<ProcessInstanceSuspensionValue, 'actor' | 'includesCalledInstances'>;
 
-/** The value of SUSPENDED and RESUMED. */
+/** Builds the record value of a SUSPENDED or RESUMED event. */
 export function changeOf(
   { processInstanceKey, processDefinitionKey, bpmnProcessId, tenantId }: ProcessInstanceValue,
   { actor, includesCalledInstances }: SuspensionRequest,

@@ -19,7 +19,7 @@ import { publishNewJob } from './jobs.js';
 import { linkedResourcesHeader } from './linked-resources.js';
 import { evaluateUserTaskHeaders } from '../user-tasks/user-task-properties.js';
 
-/** A job's properties, evaluated. */
+/** The properties of a job after their expressions have been evaluated. */
 export interface EvaluatedJob {
   readonly type: string;
   readonly retries: number;

@@ -19,8 +19,8 @@ interface KeyedValue {
 }
 
 /**
- * Returns whether a report of a job's outcome has the current lease token, and rejects the command if not.
- * @param verb as in `Expected to <verb> job with key …`
+ * Returns whether a command that reports a job's outcome carries the current lease token, and rejects the command if not.
+ * @param verb the verb in the rejection `Expected to <verb> job with key …`
  */
 export function checkLease(
   processing: Processing,
@@ -41,7 +41,7 @@ export function checkLease(
   return false;
 }
 
-/** As `checkLease`, for an update, which needs no token. */
+/** Checks the lease token like `checkLease`, but accepts a command without a token. Job updates use this. */
 export function checkLeaseIfSent(
   processing: Processing,
   job: KeyedValue,

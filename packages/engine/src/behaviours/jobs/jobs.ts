@@ -131,8 +131,8 @@ export function variablesOfJob(
 }
 
 /**
- * Only the element's own job gets the secrets of its input mappings. A listener does not, and neither does a job inside a
- * sub-process, such as the tool of an agent (ADR 225).
+ * Returns the locations of secret references in a job's variables. Only an element's own job gets the secrets of its input
+ * mappings; listener jobs and jobs inside a sub-process, such as an agent's tools, do not (ADR 225).
  */
 export function secretPlacesOfJob(
   state: EngineState,
@@ -148,7 +148,8 @@ export function secretPlacesOfJob(
   const places = fetched.flatMap((variable) => variable?.secretPlaces ?? NO_SECRET_PLACES);
   if (places.length === 0) return NO_SECRET_PLACES;
   if (!JOB_TYPES_WITH_CREDENTIAL.has(type) || !choosesCredential(state, elementInstanceKey)) return places;
-  // A stored credential replaces these fields. The Modeler leaves them behind, and their secrets may be gone (spec 34 §3.5).
+  // A stored credential replaces the `authentication` fields, so their secrets are not needed. The Modeler leaves these fields in
+  // the model, and their secrets may no longer exist (spec 34 §3.5).
   return places.filter(({ path }) => path[path[0] === 'graphql' ? 1 : 0] !== 'authentication');
 }
 

@@ -44,9 +44,12 @@ export class MappingWithSecrets {
   readonly #mapping: VariableMapping;
   readonly #variables: EvaluationContext;
   readonly #storedInputs: StoredInputs | undefined;
-  /** Both evaluations get the same random numbers, so that a string with `uuid()` in it is the same. */
+  /** The random numbers of the first evaluation. The second evaluation reuses them, so that `uuid()` gives the same result. */
   readonly #randomNumbers: number[] = [];
-  /** The secrets that the mappings name, and those of the cluster variables that the first evaluation has read. */
+  /**
+   * The names of the secrets that the mappings refer to, directly or through cluster variables that the first evaluation has
+   * read.
+   */
   readonly #names = new Set<string>();
 
   constructor(

@@ -16,7 +16,9 @@ import type { EngineState } from '../../state/engine-state.js';
 /** The variables that a message offers to one element. */
 export interface Offer {
   readonly variables: JsonDocument;
-  /** The fingerprint that an inbound element must have to take these variables; empty if any may. */
+  /**
+   * The fingerprint of the connector settings that an element must have to receive these variables. If empty, any element may.
+   */
   readonly offeredTo: string;
 }
 
@@ -51,13 +53,13 @@ export function isMessageFor(message: MessageValue, fingerprint: string): boolea
 }
 
 /**
- * Whether an inbound message duplicates an earlier one. It does not if the earlier one excluded an element that accepts this one,
- * because a caller that only an older version admits must not use up an event id for a newer version.
+ * Whether an inbound message duplicates an earlier one. It does not if the earlier message excluded an element that accepts the
+ * new one. So a caller whom only an older process version admits cannot use up an event id for a newer version.
  */
 export function isRepetitionOf(earlier: MessageValue, { inbound }: MessageValue): boolean {
   const accepting = new Set([inbound, ...inbound.variants].flatMap(({ fingerprints }) => fingerprints));
-  // An exclusion wins, as in `offerOf`. Otherwise a message that both accepts and excludes a fingerprint would never be a
-  // duplicate.
+  // An excluded fingerprint does not count as accepting, as in `offerOf`. Otherwise a message that both accepts and excludes a
+  // fingerprint would never be a duplicate.
   for (const fingerprint of inbound.excludedFingerprints) accepting.delete(fingerprint);
   return !earlier.inbound.excludedFingerprints.some((fingerprint) => accepting.has(fingerprint));
 }

@@ -105,7 +105,7 @@ export function deliverCorrelation(
 
 type Subscriptions = readonly (MessageSubscription | MessageStartEventSubscription)[];
 
-/** The permissions that the sender of a correlation needs, each on the processes of some subscriptions. */
+/** Lists the permissions that the sender of a correlation needs, each with the subscriptions whose processes it must cover. */
 export function requiredPermissions({
   waiting,
   starting,

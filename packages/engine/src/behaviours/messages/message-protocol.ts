@@ -124,7 +124,7 @@ export function rejectCommand(correlate: ProcessSide): AddressedCommand<'MESSAGE
   });
 }
 
-/** As `rejectCommand`, for an element that will subscribe again. */
+/** Builds the reply to a CORRELATE command whose element cannot consume the message now, but will subscribe again. */
 export function declineCommand(correlate: ProcessSide): AnyProtocolCommand {
   return { ...rejectCommand(correlate), intent: 'DECLINE' };
 }

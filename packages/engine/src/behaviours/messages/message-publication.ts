@@ -13,7 +13,9 @@ import { evaluateIdentifier } from './message-subscriptions.js';
 
 export type Message = ValueOf<'MESSAGE'>;
 
-/** Without a time to live, a message would be lost whenever its receiver subscribes slightly too late. */
+/**
+ * The default time to live of a published message. With 0, a message would be lost if its receiver subscribed slightly too late.
+ */
 const DEFAULT_TIME_TO_LIVE_MS = 60 * 60 * 1000;
 
 /** Evaluates the message to publish. It carries the element's local variables, which are the results of its input mappings. */

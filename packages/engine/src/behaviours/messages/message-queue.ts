@@ -43,7 +43,7 @@ export function deliveredCopiesOf(
   const reopening = state.messageSubscriptions
     .inFlight(message)
     .filter(({ value }) => !value.interrupting && value.messageName === message.name);
-  // An earlier message of the queue may end an interrupting subscription.
+  // Interrupting subscriptions count only for the first queued message, because an earlier message may close them.
   const isFirst = state.messageQueues.headOf(message) === undefined;
   const remaining = waiting.filter(({ value }) => isFirst || !value.interrupting);
   return remaining.length + reopening.length + 2 * starting.length;
@@ -105,7 +105,7 @@ function blockerOf(
   { messageSubscriptions, businessIdClaims }: EngineState,
   message: MessageValue,
 ): Blocker | undefined {
-  // If another instance waits behind a busy subscription, it can receive this message concurrently, so nothing is blocked.
+  // A busy subscription does not block the message if another instance of its process is waiting and can receive it instead.
   const hasSuccessor = ({ value }: MessageSubscription) =>
     value.interrupting &&
     value.messageName === message.name &&

@@ -36,7 +36,9 @@ export function canStartByMessage(
   );
 }
 
-/** Whether a message may give its business id to a new instance. A claim on the id of another partition needs feature level 6. */
+/**
+ * Whether a message may give its business id to a new instance. Claiming a unique id from another partition needs `GREVY_1_1`.
+ */
 export function messagesCanGiveBusinessIds({ environment, state }: Processing): boolean {
   return (
     environment.enforcesUniqueBusinessIds !== true ||

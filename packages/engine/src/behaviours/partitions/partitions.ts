@@ -2,7 +2,7 @@
 import type { EngineEnvironment } from '../../kernel/environment.js';
 import type { EngineState } from '../../state/engine-state.js';
 
-/** The view of a partition that both the engine and the processing of a batch provide. */
+/** The state and environment of a partition. Both an engine and a `Processing` satisfy this interface. */
 interface Partition {
   readonly state: EngineState;
   readonly environment: Pick<EngineEnvironment, 'partitionId' | 'partitionCount'>;
@@ -13,7 +13,9 @@ export function currentPartitionCount({ state, environment }: Partition): number
   return Math.max(environment.partitionCount, state.scaling.status.partitionCount);
 }
 
-/** Partitions 1 to this count have the global state. Only the first partition and the newest ones know the latest count. */
+/**
+ * Returns the number of partitions that have the global state. Only partition 1 and the newest partitions know the latest count.
+ */
 export function readyPartitionCount({ state, environment }: Partition): number {
   return Math.max(environment.partitionCount, state.scaling.status.readyPartitionCount);
 }

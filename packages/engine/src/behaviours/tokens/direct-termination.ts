@@ -32,7 +32,8 @@ export function terminateDirectly(context: ElementContext, termination: DirectTe
 }
 
 /**
- * Writes everything before the ELEMENT_TERMINATED of the element itself, which may be terminating already.
+ * Begins or continues the termination of an element, and terminates its contents. It does not write the element's own
+ * ELEMENT_TERMINATED.
  * @returns whether nothing is left in the element, so that it can end
  */
 export function terminateContents(context: ElementContext, termination: DirectTermination): boolean {

@@ -55,9 +55,8 @@ export interface ElementActivation {
 }
 
 /**
- * Enters the scopes of the element from the process inwards, then asks for the element's own activation.
- * Input mappings of the scopes are not applied, and their start events are left out.
- *
+ * Finds or creates the element's scopes from the process inwards, then writes the element's ACTIVATE_ELEMENT command. New scopes
+ * skip their input mappings and start events.
  * @param root the process instance; it is created like the other scopes if it does not exist
  * @returns the keys of all scopes around the element, from the process inwards
  */
@@ -103,7 +102,7 @@ export function waitsForListeners({ state }: ElementInstance, { listeners }: Flo
   return state === 'ELEMENT_COMPLETING' && listeners.end.length > 0;
 }
 
-/** The instance of a scope to go into; undefined when a new one is to be created. */
+/** Returns the existing scope instance in which to activate the element, or undefined if a new instance must be created. */
 function chooseInstance(
   state: EngineState,
   processInstanceKey: Key,
@@ -120,7 +119,7 @@ function chooseInstance(
       : instancesOf(state, parent.key, flowScope);
   if (instances.some(({ key }) => isInside(state, key, ancestorKey))) return undefined;
   if (instances.length > 1) throw new AmbiguousScopeError(flowScope.id);
-  // A scope that waits for execution listeners has not begun or has no token left, so a new scope instance is created.
+  // A scope instance that waits for execution listeners is either starting or ending, so it cannot take the element.
   return instances.find((instance) => !waitsForListeners(instance, flowScope));
 }
 
@@ -149,7 +148,7 @@ function innerInstancesAround(
   );
 }
 
-/** The child of a scope that is the given instance or contains it. */
+/** Returns the direct child of the scope that contains the instance `key`, or that is this instance itself. */
 function childAround(state: EngineState, scopeKey: Key, key: Key): ElementInstance | undefined {
   let instance = state.elementInstances.get(key);
   while (instance !== undefined && instance.value.flowScopeKey !== scopeKey) {

@@ -7,7 +7,7 @@ import { isActive, type ElementInstance } from '../../state/element-instance.js'
 import type { EngineState } from '../../state/engine-state.js';
 import { countTakenFlows } from '../../state/taken-sequence-flows.js';
 
-/** Why the gateway may not be activated in this scope; undefined if it may. */
+/** Returns the reason why the inclusive gateway cannot be activated in this scope, or undefined if it can. */
 export function inclusiveJoinViolation(
   state: EngineState,
   scope: ElementInstance,
@@ -59,7 +59,7 @@ function awaitsToken(
   return false;
 }
 
-/** The elements at which the scope has tokens, apart from those that wait in front of the gateway. */
+/** Yields the elements at which the scope has tokens, except for the tokens that wait at the given gateway. */
 export function* otherTokens(
   state: EngineState,
   scope: ElementInstance,

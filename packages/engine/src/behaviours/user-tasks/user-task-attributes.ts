@@ -7,7 +7,7 @@ import {
   type UserTaskValue,
 } from '@grevy/protocol';
 
-/** The task with the named attributes taken from `source`. */
+/** Returns a copy of the task with the named attributes taken from `source`. */
 export function withAttributes(
   task: UserTaskValue,
   source: UserTaskAttributes,
@@ -21,10 +21,7 @@ export function differingAttributes(a: UserTaskAttributes, b: UserTaskAttributes
   return USER_TASK_ATTRIBUTES.filter((name) => JSON.stringify(a[name]) !== JSON.stringify(b[name]));
 }
 
-/**
- * Validates the attributes that a client has sent, and returns the part of the error message after "but". Attributes that were
- * not sent have their default values.
- */
+/** Validates the attributes that a client has sent. Returns the reason for a rejection, or undefined if they are valid. */
 export function attributeViolation(attributes: UserTaskAttributes): string | undefined {
   const { min, max } = USER_TASK_PRIORITY;
   if (attributes.priority < min || attributes.priority > max)

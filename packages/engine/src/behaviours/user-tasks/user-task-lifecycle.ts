@@ -95,7 +95,8 @@ export function cancelUserTaskWithoutListeners(context: ElementContext): void {
 
 function writeCanceling(processing: Processing, task: UserTask): void {
   rejectRequest(processing, task, 'did not take effect, because the task was canceled');
-  // The assignee of the model has not been assigned yet, and must not become a reader of the canceled task.
+  // A task that is still being created has not been assigned yet. Its assignee is cleared, so that this user cannot read the
+  // task.
   const value = task.state === 'CREATING' ? { ...task.value, assignee: '' } : task.value;
   processing.event('USER_TASK', 'CANCELING', value.userTaskKey, value);
 }

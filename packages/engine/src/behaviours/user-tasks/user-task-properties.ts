@@ -38,7 +38,9 @@ export type FormReference = Pick<UserTaskValue, 'formKey' | 'externalFormReferen
 
 export type UserTaskProperties = UserTaskAttributes & FormReference & Pick<UserTaskValue, 'customHeaders'>;
 
-/** The reserved headers of a job-based task, in the order of spec 10 §4.1; empty results leave their header out. */
+/**
+ * Evaluates the reserved headers of a job-based user task, in the order of spec 10 §4.1. Headers with an empty value are omitted.
+ */
 export function evaluateUserTaskHeaders(
   context: TaskContext,
   definition: UserTaskDefinition,

@@ -14,7 +14,7 @@ import type { EngineState } from '../../state/engine-state.js';
 
 /** The placeholder texts for secrets in one evaluation of input mappings. */
 export interface SecretTexts {
-  /** `camunda.secrets`; undefined if the mappings name none. */
+  /** The value of `camunda.secrets`, or undefined if the mappings name no secret. */
   readonly named: FeelContext | undefined;
   /** Returns the placeholder for a secret that a cluster variable of the kind SECRET_REFERENCE names. */
   readonly textOf: (name: string) => string;

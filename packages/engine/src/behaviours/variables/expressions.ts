@@ -28,7 +28,7 @@ import { caughtErrorFunction } from './caught-error-function.js';
 export type Evaluator = Pick<Processing, 'state' | 'feelRuntime' | 'expressionBudget' | 'loopCaches'>;
 
 /**
- * The variables that a scope sees: looked up by name from the scope upwards, and parsed only when they are read.
+ * Returns a lookup of the variables that are visible in a scope. A variable is parsed only when it is read.
  * @param scopeKey an element instance or, for a start event of a process, its definition, which has no variables
  */
 export function variablesOf(processing: Evaluator, scopeKey: Key): Lookup {

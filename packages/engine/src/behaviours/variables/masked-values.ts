@@ -13,7 +13,10 @@ interface MaskedCommand {
 /** Caches the masks of each scope per command, because one command may set thousands of variables in a scope. */
 const MASKS_OF_COMMANDS = new WeakMap<MaskedCommand, Map<Key, Masks>>();
 
-/** The masked values of a scope, of the scopes around it and of its callers. Undefined if the command names no masks. */
+/**
+ * Returns the masked values of a scope, its enclosing scopes and its callers, or undefined if the command names no masked
+ * variable.
+ */
 export function masksAt(state: EngineState, scopeKey: Key, command: MaskedCommand): Masks | undefined {
   if (command.maskedVariables.length === 0) return undefined;
   const known = MASKS_OF_COMMANDS.get(command) ?? new Map<Key, Masks>();

@@ -92,7 +92,7 @@ function resultOf(
   const result = ownEventTrigger(state, key)?.variables;
   if (result === undefined || result === '{}') return undefined;
   if (resolvedError !== 'IO_MAPPING_ERROR' && resolvedError !== 'EXTRACT_VALUE_ERROR') return result;
-  // Output mappings that have succeeded must not be applied to their own targets.
+  // If the output mappings have already succeeded, their targets hold mapped values. These must not be mapped a second time.
   const mapped = resolvedError === 'IO_MAPPING_ERROR' ? [] : (element.outputMappings?.targets ?? []);
   const localValueOf = (name: string) =>
     mapped.some((target) => target.name === name) ? undefined : state.localVariable(key, name)?.value;
@@ -134,7 +134,8 @@ function propagatesLocalVariables(context: ElementContext<FlowNode>): boolean {
     case 'BOUNDARY_EVENT':
       return element.eventType !== 'ERROR';
     case 'INTERMEDIATE_CATCH_EVENT':
-      // The variables that start listeners have set stay local, so with such listeners the event's variables arrive as its result.
+      // An event with start listeners gets its payload as a result instead, because the variables that the listeners set must
+      // stay local.
       return element.isBehindEventBasedGateway && element.listeners.start.length === 0;
     default:
       return false;

@@ -99,7 +99,8 @@ export function setListItem(
 }
 
 /**
- * Whether only the changed item is logged. A list that outgrows a batch is written whole, so that adding the excess item fails.
+ * Whether a change of the list is logged as a single item. A list that exceeds the batch size is logged whole, so that the write
+ * fails.
  */
 function isWrittenByItem({ state, environment }: Processing, { textLength }: JsonList): boolean {
   return (

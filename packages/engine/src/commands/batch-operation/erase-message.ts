@@ -4,7 +4,10 @@ import { dropClaim } from '../../behaviours/instances/business-id-claims.js';
 import type { Processing } from '../../kernel/processing.js';
 import { NO_MESSAGE } from '../message-batch/expire.js';
 
-/** A resource that does not exist. No decision has this number, so a consumer that acts on `resourceType` deletes nothing. */
+/**
+ * The resource fields of a message's deletion record. They name no existing resource, so a consumer that acts on them deletes
+ * nothing.
+ */
 const NO_RESOURCE = { resourceType: 'DECISION_INSTANCE', decisionNumber: -1 } as const;
 
 export function eraseMessage(

@@ -110,7 +110,9 @@ function reasonOf(
   return rejectionReasonOf(written) ?? message;
 }
 
-/** A rejected command has written nothing but its rejection. */
+/**
+ * Returns the reason if a command was rejected. Only the first record is checked, because a rejected command writes nothing else.
+ */
 function rejectionReasonOf([first]: readonly AnyRecord[]): string | undefined {
   return first?.recordType === 'COMMAND_REJECTION' ? first.rejectionReason : undefined;
 }

@@ -63,7 +63,8 @@ function changeForClient(processing: Processing, changed: Omit<ClockSetting, 'ke
   }
   const records = recordsOf(changed);
   const { command, event, value } = records;
-  // Only a distribution needs a key. Skipping the key gives instances the same keys whether or not a test moves the clock.
+  // A key is needed only to distribute the change. A single partition generates none, so moving the clock in a test does not
+  // shift the keys of instances.
   const key = currentPartitionCount(processing) === 1 ? NO_KEY : processing.newKey();
   apply(processing, key, records);
   distribute(processing, key, {

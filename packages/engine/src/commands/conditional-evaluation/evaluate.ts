@@ -33,7 +33,7 @@ export const evaluateConditional = guarded<'CONDITIONAL_EVALUATION', Candidates>
         return started;
       });
     });
-    // One costly model must not fail the requests that are meant for other processes.
+    // Reject only if every candidate exceeded the budget, so that one costly model does not fail requests for other processes.
     if (undecided > 0 && undecided === candidates.size)
       return processing.rejectAndRespond(
         'INVALID_ARGUMENT',

@@ -50,7 +50,9 @@ function findDecision(
   return lookupFailure(key, `no decision found for key '${key}'`);
 }
 
-/** Variables are parsed when an expression reads them. */
+/**
+ * Returns a lookup of the request's variables, which falls back to cluster variables. A variable is parsed only when it is read.
+ */
 function variablesOf(document: JsonDocument, clusterVariables: Lookup): Lookup {
   const texts = new Map(documentEntries(document));
   return (name: string) => {

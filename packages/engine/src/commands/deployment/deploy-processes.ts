@@ -48,7 +48,7 @@ export function semanticsOf({
   };
 }
 
-/** @throws UpgradeNotFinishedError if an older broker of the cluster would execute the model differently */
+/** Throws `UpgradeNotFinishedError` if an older broker of the cluster would execute the model differently. */
 function checkSemanticsLevel(processing: Processing, { resourceName, semantics }: BpmnResource): void {
   const highestLevel = highestSemanticsLevel(processing);
   if (semantics.requiredLevel <= highestLevel) return;
@@ -57,7 +57,7 @@ function checkSemanticsLevel(processing: Processing, { resourceName, semantics }
   throw new UpgradeNotFinishedError(`'${resourceName}', which has ${features},`);
 }
 
-/** @throws UpgradeNotFinishedError if an older broker would assign the process's signals to the default tenant */
+/** Throws `UpgradeNotFinishedError` if an older broker would assign the process's signals to the default tenant. */
 function checkSignalsOfTenant({ state }: Processing, process: ExecutableProcess, tenantId: string): void {
   if (tenantId === DEFAULT_TENANT_ID || state.featureLevel.has('ENGINE_OF_8_9')) return;
   if (process.elements.some(({ eventType }) => eventType === 'SIGNAL')) {
@@ -65,7 +65,10 @@ function checkSignalsOfTenant({ state }: Processing, process: ExecutableProcess,
   }
 }
 
-/** @throws UpgradeNotFinishedError if an older broker would read a start event's name as a number, and fail to subscribe to it */
+/**
+ * Throws `UpgradeNotFinishedError` if an older broker would read a start event's message or signal name as a number, and so fail
+ * to subscribe to it.
+ */
 function checkNamesOfStartEvents({ state }: Processing, process: ExecutableProcess): void {
   if (state.featureLevel.has('HARDENING')) return;
   for (const { event } of process.startEvents) {

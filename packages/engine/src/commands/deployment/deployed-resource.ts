@@ -42,7 +42,7 @@ export interface NamedResource extends ResourceFile {
 
 export type DeployedResource = BpmnResource | DmnResource | NamedResource;
 
-/** What all new versions of one deployment have in common. */
+/** The tenant and the deployment key, which all new versions of one deployment share. */
 export interface NewVersions {
   readonly tenantId: string;
   readonly deploymentKey: Key;
@@ -79,7 +79,7 @@ export class ResourceOverBudget extends RejectedResource {
   }
 }
 
-/** What the readers of single resources need besides the file. */
+/** The context in which one resource of a deployment is read. */
 export interface ReadContext {
   /** The options for evaluating the expressions of start events. */
   readonly evaluation: ReadBpmnOptions;

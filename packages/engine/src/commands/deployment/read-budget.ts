@@ -13,7 +13,7 @@ const FEEL_TOKEN = /[\p{L}\p{N}_]{1,64}|\S/gu;
 
 const SPLIT = 'Split it into smaller files, and deploy them separately.';
 
-/** For each kind of work: its unit in a message, and what to do if one file has too much of it. */
+/** The texts for an exceeded budget, by kind of work: the name of its unit, and advice for a file that needs too much. */
 const EXPLANATIONS: Readonly<Record<Work, readonly [unit: string, remedy: string]>> = {
   files: ['files', SPLIT],
   xmlNodes: ['XML elements and attributes', SPLIT],

@@ -45,7 +45,7 @@ export function readJsonResource(
   return withUniqueId({ kind, ...file, id, versionTag }, context);
 }
 
-/** Rejects a file whose id an earlier one of the deployment has. */
+/** Returns the resource, or a rejection if an earlier file of the same kind in the deployment has the same id. */
 export function withUniqueId(
   read: NamedResource,
   context: Pick<ReadContext, 'earlier'>,

@@ -95,7 +95,7 @@ export function readEachResource(
   return earlier.map((resource) => ({ resource, rejection: rejections.get(resource) }));
 }
 
-/** The kind of a resource follows from its name's suffix, case-sensitively. */
+/** Reads a resource according to its file extension, which is case-sensitive. */
 function readResource(file: ResourceFile, context: ReadContext): DeployedResource | RejectedResource {
   const { resourceName } = file;
   if (

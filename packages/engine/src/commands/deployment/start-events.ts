@@ -12,14 +12,17 @@ import {
 import type { Processing } from '../../kernel/processing.js';
 import { tenantScoped } from '../../state/process-definition.js';
 
-/** The definitions that a deployment has brought, without duplicates of deployed ones. */
+/** Returns the keys of the definitions that a deployment has created, leaving out duplicates of deployed versions. */
 export function newDefinitionKeys(processes: readonly ProcessMetadata[]): readonly Key[] {
   return processes.flatMap(({ duplicate, processDefinitionKey }) =>
     duplicate ? [] : [processDefinitionKey],
   );
 }
 
-/** @throws StartTimerError when a timer of the new version cannot be evaluated */
+/**
+ * Replaces the start timers of the previous version with the start timers of this version.
+ * @throws StartTimerError if a timer of the new version cannot be evaluated
+ */
 export function replaceStartTimers(processing: Processing, processDefinitionKey: Key): void {
   const { state } = processing;
   const definition = state.processDefinitions.getOrThrow(processDefinitionKey).value;

@@ -10,7 +10,7 @@ export function lacksVersionTag({ state }: Processing, stored: string, ofFile: s
   return stored !== ofFile && state.featureLevel.has('ENGINE_OF_8_9');
 }
 
-/** @throws UpgradeNotFinishedError if a broker could not store the tag */
+/** Throws `UpgradeNotFinishedError` if the file has a version tag that an older broker could not store. */
 export function checkVersionTag({ state }: Processing, resourceName: string, versionTag: string): void {
   if (versionTag === '' || state.featureLevel.has('ENGINE_OF_8_9')) return;
   throw new UpgradeNotFinishedError(`'${resourceName}', which has a version tag,`);

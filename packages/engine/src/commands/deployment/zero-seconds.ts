@@ -2,7 +2,10 @@
 import type { EngineState } from '../../state/engine-state.js';
 import type { BpmnResource, DmnResource } from './deployed-resource.js';
 
-/** Returns false for a model that computes no times, so that redeploying it after an upgrade creates no new version. */
+/**
+ * Whether the file's new definitions keep zero seconds in stored times. This is false for a model that computes no times, so that
+ * redeploying it after an upgrade creates no new version.
+ */
 export function keepsZeroSeconds(state: EngineState, file: BpmnResource | DmnResource): boolean {
   return state.featureLevel.has('GREVY_1_2') && file.computesTimes;
 }

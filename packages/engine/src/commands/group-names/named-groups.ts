@@ -18,7 +18,7 @@ export function changedGroup(
   const groupId = groupIdIn(entity);
   if (groupId === undefined || !state.featureLevel.has('HARDENING')) return undefined;
   const knownName = state.groupNames.nameOf(groupId);
-  // An older version has stored this group, and GROUP_NAMES PUBLISH will send it together with the others.
+  // An existing group with an unknown name was stored by an older version. GROUP_NAMES PUBLISH distributes all such groups.
   if (entity.type === 'CONTAINER' && change !== 'CREATE' && knownName === undefined) return undefined;
   if (change === 'DELETE')
     return entity.type === 'CONTAINER' ? { key, groupId, name: '', isDeleted: true } : undefined;

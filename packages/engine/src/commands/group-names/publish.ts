@@ -11,7 +11,7 @@ export const publishGroupNames: CommandHandler<'GROUP_NAMES'> = {
   process(processing, { value }) {
     const { state, environment } = processing;
     const page: NamedGroup[] = [];
-    // The batch has the page twice: in the event, and in the distribution.
+    // The space is halved, because the batch contains the page twice: in the event and in the distribution record.
     let freeBytes = (environment.limits.maxBatchBytes * GROUP_NAMES_PAGE_BATCH_SHARE) / 2;
     let hasMore = false;
     for (const group of unpublishedGroups(state, value.lastKey)) {

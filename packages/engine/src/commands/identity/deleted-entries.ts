@@ -8,7 +8,7 @@ import { formatChange, type Violation } from './rules.js';
 /** Whether an older version has deleted entries. It did not record which, so any missing entry may have been deleted. */
 export function hasUntrackedDeletions({ identities, initialEntries, purges }: EngineState): boolean {
   const { lastChangeKey, lastDeletionKey } = identities.summary;
-  // A purge also sets the key of the last deletion.
+  // A purge also sets `lastDeletionKey`, so only deletions after the last purge count.
   const hasDeletions = lastChangeKey !== NO_KEY && lastDeletionKey > purges.status.purgedKey;
   return hasDeletions && !initialEntries.has(TRACKING_ID);
 }
@@ -24,8 +24,8 @@ export function trackDeletion(processing: Processing, entity: IdentityEntity): v
 }
 
 /**
- * Rejects a new user who would get the work of a deleted one. Tasks may be assigned before their user is created, whereas requests
- * prove that the name has had an owner, even if an older version has not remembered the deletion.
+ * Rejects a new user who would inherit the tasks or requests of a deleted user with the same name. Tasks count only if the
+ * deletion was recorded, because a task can be assigned before its user exists. Requests always prove an earlier user.
  */
 export function inheritanceOf(
   { initialEntries }: EngineState,

@@ -47,10 +47,10 @@ export const initializeIdentities: CommandHandler<'IDENTITY_SETUP'> = {
     const seenIds: string[] = [];
     const problems: string[] = [];
     for (const entity of entries.flatMap((entry) => entry.entity ?? [])) {
-      // Settings may name members and owners that only the issuer of tokens knows.
+      // Members and owners need not be stored, because the settings may name some that only the identity provider knows.
       const violation = violationOf(state.identities, 'CREATE', entity, true);
       const assignment = assignmentOfEntity(entity);
-      // A ready role that exists may have lost single authorizations, which are restored like other entries.
+      // When restoring, an existing ready role is not skipped, because some of its authorizations may have been deleted.
       if (violation?.rejectionType !== 'ALREADY_EXISTS' || (isRestoring && assignment !== undefined)) {
         const deletion = deletionOf(entity);
         if (deletion !== undefined) {

@@ -64,7 +64,8 @@ export const holdForExport = holdStep('hold the server for an export', {
   check(processing) {
     const { imports, drainingDefinitions } = processing.state;
     if (imports.status.hold === 'EXPORT') return 'done';
-    // A bundle cannot say that a definition is deleted, so the target would start new instances of it.
+    // A deleted definition that is still draining blocks the export. A bundle cannot mark it as deleted, so the target would
+    // start new instances of it.
     const [draining] = drainingDefinitions.all;
     if (draining === undefined) return obstacleOf(processing);
     const key = keyToText(draining.processDefinitionKey);

@@ -44,7 +44,7 @@ export const importInstance = contentHandler((processing, value, hash) => {
     return processing.respond('IMPORT', 'PART_STORED', rootKey, importValue.create({}));
   }
   if (isComplete) return answer(processing, 'REJECTED', { findings: [conflictingContent(subject)] });
-  // A first part with other content begins an incomplete hierarchy anew.
+  // Part 1 is always accepted: if its content differs, the incomplete hierarchy starts again.
   const isNext = part === 1 || (receipt?.partCount === partCount && receipt.hashes.length === part - 1);
   if (!isNext || part > partCount) {
     const finding = importFinding('missing-part', `${subject} cannot take part ${part} of ${partCount} now.`);
@@ -109,7 +109,7 @@ function evaluateCollection(processing: Processing, key: Key, findings: Findings
         ? null
         : { type: 'MULTI_INSTANCE', value: collection.event },
   });
-  // Without the event, the body evaluates its collection for each item, as a source does that has not stored it.
+  // The event is omitted if it does not fit into the batch. The body then evaluates its input collection again for each item.
   if (
     batch.hasCapacityFor(
       estimateRecordSize({ valueType: 'IMPORT', value, rejectionReason: '' }) + BATCH_RESERVE_BYTES,

@@ -57,7 +57,10 @@ export function answer(
  * A command that begins or ends a hold. Clients send it to partition 1, and the status shows when all partitions have applied it.
  */
 export interface HoldStep {
-  /** Validates a client's command. Returns the end of the rejection's sentence, or `done` if the step has already been taken. */
+  /**
+   * Validates a client's command. Returns the reason for a rejection, `done` if the step has already been taken, or else
+   * undefined.
+   */
   check(processing: Processing, value: ImportValue): { readonly violation: string } | 'done' | undefined;
   /** Applies the step on partition 1. */
   start(processing: Processing, value: ImportValue): void;

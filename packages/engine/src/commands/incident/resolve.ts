@@ -80,7 +80,7 @@ function retryFailedStep(
   if (isProcess && instance.state === 'ELEMENT_ACTIVATED') return;
   if (instance?.state === 'ELEMENT_TERMINATING') {
     const terminating = contextOf(processing, ELEMENTS, instance.key, instance.value);
-    // Up to 1.0.0, any element got an incident if its termination was too large.
+    // Elements other than a process can have such an incident too: up to 1.0.0, a termination that was too large raised one.
     if (isProcess) continueAfterListener(terminating);
     else continueTermination(terminating);
     return;

@@ -149,7 +149,7 @@ function raiseTooLargeIncident(processing: Processing, { key, job }: LargeJob): 
   raiseJobIncident(processing, key, job, 'MESSAGE_SIZE_EXCEEDED', message);
 }
 
-/** `512 B`, `4.0 MB`: binary multiples with one decimal. */
+/** Formats a size in binary multiples with one decimal, such as `512 B` or `4.0 MB`. */
 function prettySize(sizeBytes: number): string {
   if (sizeBytes < 1024) return `${sizeBytes} B`;
   let value = sizeBytes / 1024;

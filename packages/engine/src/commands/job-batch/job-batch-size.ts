@@ -16,8 +16,9 @@ export class JobBatchSize {
   readonly #answer: SizeBudget<Job>;
 
   /**
-   * @param freeBytes capacity for the record
-   * @param maxAnswerBytes largest message that the gateway sends
+   * Creates the size budgets for one activation.
+   * @param freeBytes the space that is left for the record
+   * @param maxAnswerBytes the size of the largest response that the gateway can send
    */
   constructor(request: ValueOf<'JOB_BATCH'>, freeBytes: number, maxAnswerBytes: number) {
     const usedBytes = VALUE_TYPES.JOB_BATCH.value.measureSize(request) + BATCH_RESERVE_BYTES;
@@ -29,7 +30,7 @@ export class JobBatchSize {
    * Accepts a job if both the record and the response have capacity for it. No job is added after the first that does not fit.
    */
   take(job: Job, businessId?: string): boolean {
-    // In the record, a business id takes as much space as one more tag would, and the key of the root instance no more than another.
+    // For measuring, the business id and the root instance's key are added as two more tags, which take at least as much space.
     const stored = businessId === undefined ? job : { ...job, tags: [...job.tags, businessId, SPACE_OF_KEY] };
     return this.#record.take(stored) && this.#answer.take(businessId ? stored : job);
   }

@@ -35,7 +35,8 @@ function querySecrets(state: EngineState, query: JobQueueValue): JobQueueValue {
     // JOB COMPLETE also takes the key of a native user task, which has no secrets.
     const task = state.userTasks.native.get(query.reportedJobKey)?.value;
     if (task !== undefined) return { ...query, tenantId: task.tenantId };
-    // A deposed leader lacks the jobs of its successor, and their reports must keep their variables.
+    // A missing job has ended only if this leader has issued its key. A deposed leader does not know newer jobs, and reports for
+    // those jobs must keep their variables.
     return { ...query, hasJobEnded: counterOfKey(query.reportedJobKey) <= state.keys.counter };
   }
   const names = secretPlacesOfJob(state, job, []).flatMap(({ references }) =>
@@ -50,7 +51,7 @@ function querySecrets(state: EngineState, query: JobQueueValue): JobQueueValue {
 }
 
 function needsActivation(state: EngineState, poll: QueriedPoll, nowMs: number): boolean {
-  // The rejection of the activation tells the worker about the hold.
+  // During an import or export hold, the poll must reach the engine, so that the rejection tells the worker about the hold.
   if (state.imports.isOnHold) return true;
   const { type, withLease, skipsLastAttempts } = poll;
   const processIds = poll.isRestricted ? poll.processIds : undefined;
@@ -58,11 +59,15 @@ function needsActivation(state: EngineState, poll: QueriedPoll, nowMs: number): 
   const tenantIds = tenantsOf(poll);
   pollQueues(state, poll, { processIds, withLease, skipsLastAttempts }, nowMs);
   if (nextJobFor(state, { jobType: type, tenantIds, processIds, withLease }) !== undefined) return true;
-  // Only an activation counts the jobs that a worker misses because it takes no leases.
+  // A worker that takes no leases misses leased jobs. An activation is needed then too, because only an activation counts such
+  // jobs.
   return !withLease && state.activatableJobs.countLeased(type, tenantIds, 1) > 0;
 }
 
-/** The first job that an activation of this scope would get. Unlike a query, this does not count as a poll for job policies. */
+/**
+ * Returns the first job that a stream's activation would get. Unlike JOB_QUEUE QUERY, this does not count as a poll for job
+ * policies.
+ */
 export function nextJobFor(
   state: EngineState,
   {

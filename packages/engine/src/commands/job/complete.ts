@@ -44,7 +44,7 @@ export const completeJob = guarded<'JOB', Completed>({
   },
   needs: (subject, _command, granted) =>
     isUserTask(subject) ? toChangeUserTask('COMPLETE', subject, granted) : toUpdateInstance(subject),
-  // The task list's roles may not complete jobs, so only a user task needs this check.
+  // Only user tasks need the task list's check, because task list roles may not complete ordinary jobs at all.
   checkForTaskList: (processing, subject, { value }, granted) =>
     isUserTask(subject) ? completionRejection(processing, subject, value, granted) : undefined,
   process(processing, subject, { value }) {

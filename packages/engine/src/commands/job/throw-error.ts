@@ -50,8 +50,8 @@ export const throwError = guarded<'JOB', KeyedJob>({
       return;
     }
     if (!canTriggerElement(processing, found.instance, found.event.id)) {
-      // Zeebe dumps its event scope into this message. Grevy's scope holds variables of other events, which this client must not
-      // see.
+      // Zeebe prints the whole event scope in this message. Grevy does not, because the scope holds variables that the client
+      // must not see.
       const { key: scopeKey, value: scope } = found.instance;
       processing.rejectAndRespond(
         'INVALID_STATE',

@@ -23,7 +23,7 @@ export const updateJob = guarded<'JOB', KeyedJob>({
     const changesRetries = changedAttributes.includes('retries');
     const changesTimeout = changedAttributes.includes('timeout');
     const changesPriority = changedAttributes.includes('priority');
-    // The level is checked here, because a command that sets priority 0 has no field that reveals it as new to an older broker.
+    // The feature level must be checked here, because a command that sets priority 0 contains no field that marks it as new.
     if (changesPriority && !processing.state.featureLevel.has('ENGINE_OF_8_10'))
       return processing.rejectAndRespond('INVALID_STATE', upgradeNotFinishedMessage('The priority of a job'));
     if (!checkLeaseIfSent(processing, job, 'update', value)) return;

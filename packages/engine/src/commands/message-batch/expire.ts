@@ -15,7 +15,7 @@ export const expireMessages: CommandHandler<'MESSAGE_BATCH'> = {
       const denied = processing.state.businessIdClaims
         .ofMessage(key)
         .filter(({ state }) => state === 'DENIED');
-      // Each dropped claim also sends a command, which takes space in the attachment of the batch.
+      // Dropping a claim also sends a command to another partition, so such a message needs much more free space in the batch.
       if (denied.length > 0) sizeBytes = processing.environment.limits.maxBatchBytes / 2;
       if (!processing.batch.hasCapacityFor(sizeBytes)) return;
       for (const { value } of denied) dropClaim(processing, value);

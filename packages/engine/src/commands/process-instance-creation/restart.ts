@@ -116,7 +116,7 @@ function restoreCompensations(
   activities: readonly CompletedActivity[],
 ): readonly RestoredActivity[] {
   const contexts = new Map(elements.entries());
-  // A scope completes after its content, and so comes later in the list.
+  // Iterate in reverse to create each scope before its children: a scope completes after them, so it comes later in the list.
   for (const [index, { elementId, scopeIndex }] of [...activities.entries()].toReversed()) {
     const scope = contexts.get(scopeIndex);
     invariant(scope !== undefined, `Expected the completed activity '${elementId}' to have a scope`);
@@ -179,7 +179,7 @@ function hasStaleReference(copies: JsonDocument, inputs: JsonDocument): boolean 
   return referencesIn(copiedInputs).some((copy) => !evaluated.has(copy));
 }
 
-/** The path and the text of each string that has a reference. */
+/** Returns the path and the text of each string that contains a secret reference. */
 function referencesIn(document: JsonDocument): readonly string[] {
   const found: string[] = [];
   replaceStrings(document, SECRET_REFERENCE_PREFIX, (text, path) => {
@@ -212,7 +212,7 @@ function continueElement(context: Restored): void {
       `Expected to subscribe to the events of '${element.id}', but one of their expressions fails with the copied variables`,
     );
   }
-  // An element that has gone on before this one may have interrupted the scope.
+  // Skip the element if another restored element has continued first and has interrupted their scope.
   if (continuationViolation(processing.state, key) !== undefined) return;
   if (restored.phase === 'BEFORE_INPUTS') continueActivation(context);
   else if (restored.phase === 'BEFORE_OUTPUTS') continueCompletion(context);

@@ -12,7 +12,7 @@ import {
 
 const PREFIX = 'Expected to create instance of process with runtime instructions but';
 
-/** The reason why the first wrong instruction is rejected, or undefined. */
+/** Returns the reason why the first invalid instruction is rejected, or undefined if all are valid. */
 export function runtimeInstructionViolation(
   process: ExecutableProcess,
   instructions: ValueOf<'PROCESS_INSTANCE_CREATION'>['runtimeInstructions'],

@@ -12,7 +12,7 @@ type StartInstructions = ValueOf<'PROCESS_INSTANCE_CREATION'>['startInstructions
 
 const PREFIX = 'Expected to create instance of process with start instructions but';
 
-/** Every rule is checked for all instructions before the next rule; the first offender is named. */
+/** The rules for start instructions. Each rule is checked for all instructions before the next rule is checked. */
 const RULES: readonly ((element: FlowNode | SequenceFlow | undefined, id: string) => string | undefined)[] = [
   (element, id) => (element === undefined ? `${PREFIX} no element found with id '${id}'.` : undefined),
 
@@ -36,7 +36,7 @@ const RULES: readonly ((element: FlowNode | SequenceFlow | undefined, id: string
       : undefined,
 ];
 
-/** The reason of the first violated rule, or undefined. */
+/** Returns the reason for the first violated rule, or undefined if the instructions are valid. */
 export function startInstructionViolation(
   process: ExecutableProcess,
   instructions: StartInstructions,

@@ -36,7 +36,7 @@ export function activateStartInstructions(
     const awaited = awaitedByJoin.get(element) ?? [];
     if (awaited[0] === undefined) return { elementId: element.id };
     const finished = element.incoming.filter((flow) => !awaited.includes(flow));
-    // An instruction at a join stands for all branches that no other instruction runs.
+    // A start instruction at a join places a token on every incoming flow that no other instruction can reach.
     if (!reachedJoins.has(element))
       for (const flow of finished) takeFlowInto(root, element, scopeKeys.at(-1) ?? root.key, flow);
     reachedJoins.add(element);
@@ -61,7 +61,7 @@ function awaitedFlows(
     .filter((node): node is FlowNode => node !== join && node.elementType !== 'PROCESS');
   return positions.flatMap((node) => {
     const flows = reachable.get(node) ?? [];
-    // A token behind the join that returns through a loop reaches every flow, and belongs to the next pass.
+    // Ignore a token that lies after the join and can return to it only through a loop, because it belongs to the next iteration.
     const isNextPass =
       flows.length === join.incoming.length && reachableFlows(node, process.elements).has(join);
     return isNextPass ? [] : flows;

@@ -3,7 +3,7 @@ import type { CatchEvent } from '@grevy/bpmn';
 import type { ExecutableElement } from '../../elements/element.js';
 import type { MappedInstance, Migration, Violation } from './migration.js';
 
-/** The target's events by the ids of the source's events; those that are not mapped are left out. */
+/** Maps the id of each source catch event to its event in the target process. Unmapped events have no entry. */
 export type CatchEventMapping = ReadonlyMap<string, CatchEvent>;
 
 export function mapCatchEvents(migration: Migration, mapped: MappedInstance): CatchEventMapping | Violation {

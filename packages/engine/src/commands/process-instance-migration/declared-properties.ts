@@ -30,12 +30,13 @@ export interface Declaration {
 export const OMITTED = '…';
 
 /**
- * A function lists what an instance evaluates once, and then keeps. For the other properties, the rule says why none is kept:
- *  - `applied`: the engine reads the property from the model each time that it needs it, or a step of the migration moves it.
- *  - `mapped`: the property is a part of the diagram's structure. The migration follows the mapping, or is rejected.
- *  - `passed`: the property takes effect in a single step, which an instance has either before it or behind it.
- *  - `versioned`: the property selects a version, which the dry run compares with the one that is in use (`keptModels`).
- *  - `structured`: the property is kept too, but its text does not say all, so input-differences.ts compares it.
+ * How a migration treats one property. A function returns the declarations that an instance evaluates once and then keeps. The
+ * other rules say why no declaration is kept:
+ * - `applied`: the engine reads the property from the model each time that it needs it, or a step of the migration moves it.
+ * - `mapped`: the property is a part of the diagram's structure. The migration follows the mapping, or is rejected.
+ * - `passed`: the property takes effect in a single step, which is either still to come or already over.
+ * - `versioned`: the property selects a version, which the dry run compares with the version in use (`keptModels`).
+ * - `structured`: the property is kept too, but its text is not enough to compare it, so input-differences.ts does that.
  */
 type Rule<Value> =
   | 'applied'
@@ -210,7 +211,7 @@ export function conditionText(condition: string, variableEvents: readonly string
   return only === undefined || second !== undefined ? condition : `${condition} (on ${only})`;
 }
 
-/** Listeners that have run are compared by their types alone. */
+/** Returns the declaration of an element's listeners for one event. It contains only their job types. */
 export function listeners(event: string, list: readonly JobDefinition[]): readonly Declaration[] {
   return one('LISTENERS', list.map(({ type }) => textOf(type)).join(', '), event);
 }

@@ -11,8 +11,8 @@ import { OMITTED } from './declared-properties.js';
 import { ATTRIBUTES } from './task-update-plan.js';
 
 /**
- * Notes the denied attributes as kept declarations. The notes have no texts, because the migration has dropped the old
- * declarations, and an attribute may differ only because of its inputs.
+ * Records the attributes of a denied migration update as kept declarations. Their texts are omitted, because the migration has
+ * dropped the old declarations, and an attribute may differ only because its inputs changed.
  */
 export function noteDeniedUpdate(context: ElementContext, { value, change }: UserTask): void {
   if (change.value.action !== MIGRATION_ACTION) return;
