@@ -8,7 +8,7 @@ export class Failure {
   constructor(
     readonly errorType: ErrorType,
     readonly message: string,
-    /** The scope whose variables must be fixed, where it is not the failed element itself. */
+    /** The scope whose variables must be fixed, if that is not the failed element itself. */
     readonly variableScopeKey?: Key,
   ) {}
 }

@@ -22,7 +22,9 @@ interface Computed {
   readonly links: readonly Link[];
 }
 
-/** A loop item gets its value from its row, which only the whole loop can tell (`loops/loop-rows.ts`). */
+/**
+ * The input element of a multi-instance activity. Its value is a row of the collection, which `loops/loop-rows.ts` determines.
+ */
 export interface LoopItem extends Computed {
   readonly isLoopItem: true;
 }
@@ -105,7 +107,10 @@ export function textOf(scope: ElementContext, value: FeelValue | undefined): Jso
   return isFailure(text) ? undefined : text;
 }
 
-/** Whether a part that comes from other variables differs from its expression. A worker's own fields and generated IDs do not count. */
+/**
+ * Whether a stored copy differs from the current result of its expression, in a part that comes from other variables. Fields that
+ * a worker has added and generated IDs are ignored.
+ */
 export function isOutdated(
   { processing }: ElementContext,
   copy: Copy,

@@ -38,7 +38,7 @@ export function findEditedVariables(steps: readonly FailedStep[], correction: Co
       targeted.push({ scope: target.scope, previous: target.value, edit: resolved });
     }
   }
-  // A step outside all edited scopes would be retried without any of the values.
+  // Find a failed step that lies outside all edited scopes, because it would be retried without any of the new values.
   const keys = new Set(edits.flatMap(({ scopeKey, comparesOnly }) => (comparesOnly ? [] : scopeKey)));
   const isEdited = ({ callers, scopes }: FailedStep) =>
     [...callers, ...scopes].some(({ key }) => keys.has(key));
@@ -72,10 +72,13 @@ type Namesakes = readonly [Namesake, ...Namesake[]];
 class TargetFinder {
   /** The steps in each scope. */
   readonly #steps = new Map<Key, FailedStep[]>();
-  /** The variables to which an edit gives a whole value by naming their scope, each as the key of the scope and the name. */
+  /**
+   * The variables that an edit sets as a whole in a named scope. Each entry is the scope's key followed by the variable's name.
+   */
   readonly #ownValues: ReadonlySet<string>;
   /**
-   * Caches one step for each distinct list of same-named variables, by scope and name. The items of a loop mostly share one list.
+   * Caches the same-named variables around the steps, by scope and name. Steps with the same variables, such as loop items, share
+   * one entry.
    */
   readonly #cases = new Map<string, readonly (readonly [FailedStep, Namesakes])[] | Rejection>();
 
@@ -133,7 +136,7 @@ class TargetFinder {
         return forbidden(onProcess('UPDATE_PROCESS_INSTANCE', chosen.value));
       const start = chosen ?? step.scopes[0] ?? step.context;
       const inner = step.scopes.includes(start) ? step.scopes.slice(step.scopes.indexOf(start) + 1) : [];
-      // A value applies down to the next scope that is given its own.
+      // The edit applies to inner scopes too, but stops at the first scope for which the request has a value of its own.
       const end = inner.findIndex(({ key }) => this.#ownValues.has(`${key} ${name}`));
       const namesakes = namesakesIn(start, end < 0 ? inner : inner.slice(0, end), name, step);
       const isOwnCase = namesakes[0].value === undefined || this.scopeId !== '';
@@ -147,7 +150,8 @@ class TargetFinder {
 }
 
 /**
- * Selects the variables to edit, starting from the outermost variable of the name that the others have copied unchanged.
+ * Selects which of several same-named variables an edit changes, starting from the outermost one that the inner scopes have
+ * copied.
  * @param chosen the scope that the sender has named
  */
 function targetsAmong(
@@ -160,7 +164,7 @@ function targetsAmong(
   const [name] = path;
   const [outermost, ...inner] = namesakes;
   const isWholeValue = path.length === 1 && value !== undefined;
-  // A field is edited in the very scope that the sender has named.
+  // An edit of a field, or a removal, applies only to the scope that the sender has named.
   if (chosen !== undefined && !isWholeValue) {
     const result = chosen.key === step.context.key ? step.result.get(name) : undefined;
     return [{ scope: chosen, value: localValue(chosen, name) ?? result }];
@@ -168,19 +172,22 @@ function targetsAmong(
   const areLinked = inner.every((each, at) => isLinked(namesakes[at] ?? outermost, each, edit));
   if (!areLinked)
     return outermost.scope.key === chosen?.key ? [outermost] : ambiguous(name, namesakes, false);
-  // Inner copies normally follow their source. They must be set directly if the source already has the value, or has never had
-  // one.
+  // Inner copies are normally recomputed from the outer variable. They are set directly if that variable is missing, null or
+  // already correct.
   const isSet = isWholeValue && [value, JSON_NULL].includes(outermost.value ?? value);
   const linked = inner.filter((each) => each.isResult === true || (isSet && each.value !== undefined));
   const isInProcess = chosen === undefined && outermost.scope.element.elementType === 'PROCESS';
   return [isInProcess ? inCallers(step, outermost, path) : outermost, ...linked];
 }
 
-/** Goes up the call hierarchy as long as the value was passed unchanged, or the name is known only to a caller. */
+/**
+ * Returns the variable to edit in the calling processes. It goes up the call hierarchy as long as the value was passed down
+ * unchanged, or only a caller has the variable.
+ */
 function inCallers({ callers, scopes }: FailedStep, own: Namesake, path: VariablePath): Namesake {
   const [name] = path;
   let found = own;
-  /** Whether the scopes around the next call activity supply the variable that was found. */
+  /** Whether the scopes around the next call activity are the source of the variable found so far. */
   let isPassed = true;
   let isMissedByMapping = scopes.some((scope) => readsOuter(scope, name));
   for (const scope of callers.toReversed()) {
@@ -202,8 +209,8 @@ function inCallers({ callers, scopes }: FailedStep, own: Namesake, path: Variabl
 }
 
 /**
- * Whether the caller's and the called process's variables agree at a path. A variable that the caller lacks was created by the
- * called process.
+ * Whether a variable has the same value at a path in the caller and in the called process. It is false if the caller lacks the
+ * variable.
  */
 function isSameAt(
   path: VariablePath,

@@ -97,7 +97,7 @@ export function hasOnlyBegun(processing: Processing, key: Key): boolean {
   });
 }
 
-/** The key of the incident of an element instance that has yet to use its inputs. */
+/** Returns the key of the incident of an element instance or its job, unless the instance is already completing. */
 export function incidentBeforeCompletion(state: EngineState, key: Key): Key | undefined {
   const instance = state.instanceOf(key);
   if (instance.state === 'ELEMENT_COMPLETING') return undefined;

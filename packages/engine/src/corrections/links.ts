@@ -16,7 +16,7 @@ export interface Link {
   readonly isCounted?: boolean | undefined;
 }
 
-/** A part of a variable that a request reaches. */
+/** A part of a variable that a correction changes, directly or through mappings. */
 export interface Part {
   readonly path: readonly PathStep[];
   /** The position of an item that is removed, if the part is a list. */
@@ -39,7 +39,7 @@ export const linksOfTarget = memoize((target: MappedTarget): readonly Link[] => 
         add({ at, source: [name, ...fields], passes: leaf.passes === read, isInFilter, isCounted });
         continue;
       }
-      // One field of a context may read another.
+      // This read refers to an earlier field of the same context, so it inherits the links of that field.
       for (const earlier of [...links.values()])
         if (overlap(earlier.at, fields)) add({ ...earlier, at, passes: false });
     }
@@ -57,7 +57,10 @@ export function overlap(one: readonly PathStep[], other: readonly PathStep[]): b
   return isWithin(one, other) || isWithin(other, one);
 }
 
-/** The part of a copy that a link computes from a part of its source's variable. Undefined if the link does not read that part. */
+/**
+ * Maps a part of a link's source variable to the part of the copy that is computed from it, or to undefined if the link does not
+ * read it.
+ */
 export function partThrough({ at, source, passes, isCounted }: Link, part: Part): Part | undefined {
   const { path } = part;
   // In FEEL, a field of a list is the list of that field in all items.
@@ -76,7 +79,10 @@ export function partThrough({ at, source, passes, isCounted }: Link, part: Part)
     : { ...part, path: at, removedItem: undefined };
 }
 
-/** The parts of variables from which a link computes a part of its copy. */
+/**
+ * Maps a path in a link's copy back to the source path that it is computed from, or to undefined if the link does not write that
+ * path.
+ */
 export function sourceThrough(link: Link, path: readonly PathStep[]): VariablePath | undefined {
   if (!overlap(link.at, path)) return undefined;
   return link.passes ? [...link.source, ...path.slice(link.at.length)] : link.source;

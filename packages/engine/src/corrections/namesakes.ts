@@ -19,8 +19,8 @@ export interface Namesake {
 }
 
 /**
- * Returns the variables of a name, outermost first. The first scope is included even without the variable if no scope has it, or
- * a mapping has missed it.
+ * Returns the variables of one name in the given scopes, outermost first. A placeholder in the first scope is added if no scope
+ * has the variable, or if a mapping tried to read it there.
  */
 export function namesakesIn(
   first: ElementContext,
@@ -43,19 +43,23 @@ function namesakeAt(scope: ElementContext, name: string, step: FailedStep): Name
   const result = isStep ? step.result.get(name) : undefined;
   const value = scope.processing.state.localVariable(scope.key, name)?.value ?? result;
   const copy = inputCopiesOf(scope).findLast((each) => each.name === name);
-  // A repeated activation creates its copies anew. If its mappings read the name, a value can only be meant as their source.
+  // A repeated activation recomputes the step's inputs. An input whose mapping reads the same name is skipped, so that the edit
+  // goes to its source.
   const exists =
     isStep && step.repeatsActivation && copy !== undefined ? !readsOuter(scope, name) : value !== undefined;
   return exists ? { scope, value, copy, isResult: result !== undefined } : undefined;
 }
 
-/** Whether a variable has got the value at a path unchanged from the outer one. Equal values alone may be a coincidence. */
+/**
+ * Whether the inner variable received the value at the edit's path unchanged from the outer variable. Equal values alone do not
+ * prove this.
+ */
 export function isLinked(outer: Namesake, inner: Namesake, { path, value }: Edit): boolean {
   const [name] = path;
   const { scope, copy } = inner;
   if (inner.isResult === true) return isSharedResult(outer, inner, name);
   if (passesUnchanged(scope, path)) return true;
-  // A mapping such as `get or else(amount, 0)` passes some values unchanged.
+  // A mapping such as `get or else(amount, 0)` passes only some values unchanged, so it is evaluated with the new value.
   const readsOnlyItsName = inputCopiesOf(scope).every(
     (each) => each.name !== name || (!each.isLoopItem && String(each.sources) === name),
   );
@@ -80,8 +84,8 @@ export function passesUnchanged(scope: ElementContext, [name, ...steps]: Variabl
 }
 
 /**
- * Whether a step's result is a copy of the outer variable. That is so if it was merged without output mappings, or a called
- * process returned it unchanged.
+ * Whether a step's result variable is a copy of the outer variable. That is so if it was merged without output mappings, or if a
+ * called process returned it unchanged.
  */
 function isSharedResult(outer: Namesake, { scope, value }: Namesake, name: string): boolean {
   const { element, processing, key } = scope;

@@ -23,17 +23,19 @@ export interface Origin {
 }
 
 /**
- * Why the trace ends: the scope has the value, the value comes from a caller that the sender may not update, or a called process has
- * another value than its caller now passes.
+ * Why the tracing of a value ends: the scope holds the value (`here`), it comes from a caller that the sender may not update
+ * (`caller`), or the called process's value differs from the caller's (`diverged`).
  */
 type End = 'here' | 'caller' | 'diverged';
 
 interface Read {
-  /** An index in the scopes. */
+  /** The index of the current scope in the list of scopes. */
   readonly level: number;
   readonly path: VariablePath;
   readonly dataSteps: number;
-  /** If a copy does the reading, this is the number of copies before it. It sees no others of its own scope. */
+  /**
+   * If an input mapping reads the path, the number of the scope's copies that precede that mapping. It cannot see the later ones.
+   */
   readonly earlierCopies?: number;
   readonly isInFilter?: boolean;
 }

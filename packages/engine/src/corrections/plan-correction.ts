@@ -27,7 +27,7 @@ export function planCorrection(
     steps.flatMap(({ callers, scopes }) => [...callers, ...scopes].map(({ key }) => key)),
   );
   const unused = new Set(refresh);
-  // A copy that the step does not see is meant only if an edit reaches it.
+  // A name in `refresh` refers to a copy that a failed step sees, or to a shadowed copy that an edit affects.
   const isNamed = (key: Key, name: string, isReached: boolean): boolean => {
     const isMeant = seen.has(`${key} ${name}`) || (isReached && around.has(key) && refresh.includes(name));
     if (isMeant) unused.delete(name);
@@ -40,7 +40,7 @@ export function planCorrection(
   if (unknown !== undefined) return new CorrectionRejection({ kind: 'UNKNOWN_COPY', name: unknown });
   processing.expressionBudget.renew();
   const reason = (correction.isForced ? undefined : findMistake(plan, correction)) ?? findFixedObstacle(plan);
-  // Without a budget every evaluation fails, so the checks would mean nothing.
+  // Once the expression budget is spent, every evaluation fails, so the results of the checks would be meaningless.
   if (processing.expressionBudget.isSpent) return new CorrectionRejection({ kind: 'BUDGET_SPENT' });
   return reason === undefined ? plan : new CorrectionRejection(reason);
 }

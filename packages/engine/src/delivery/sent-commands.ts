@@ -1,8 +1,7 @@
 /**
- * Turns the commands that a batch sends to other partitions into entries of the outbox, as the log stores them (ADR 106).
- *
- * Resources and variables are left out. The batch has them already, and a second copy would halve the size of the largest
- * deployment, signal and message. They are in the state when the batch ends, and the entry gets them from there.
+ * Builds the outbox entries for the commands that a batch sends to other partitions (ADR 106). The logged entries omit resources
+ * and variables, because a second copy in the batch would halve the maximum size of a deployment, signal or message.
+ * `withPayload` restores them from the state.
  */
 import { EMPTY_DOCUMENT, NO_KEY, type CommandRequest } from '@grevy/protocol';
 import type { DueCommand } from '../checks/due-command.js';

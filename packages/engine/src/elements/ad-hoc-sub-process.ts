@@ -28,7 +28,7 @@ import { requestCompletion } from './transitions.js';
 
 type Context = ElementContext<AdHocSubProcess>;
 
-/** What the sub-process does once it is activated, or once a flow in it has ended. */
+/** The next action of an ad-hoc sub-process, after its activation or after a flow in it has ended. */
 type Step =
   | { readonly kind: 'activate'; readonly elements: readonly AdHocActivation[] }
   | { readonly kind: 'askWorker'; readonly job: EvaluatedJob }
@@ -55,7 +55,7 @@ export const adHocSubProcess: ContainerProcessor<AdHocSubProcess, Step, Step> = 
     return 'wait';
   },
 
-  /** The output is written last, so that resolving an incident appends it once. */
+  /** Writes the output only after the next step has been evaluated, so that resolving an incident does not append it twice. */
   beforePathCompletes(context, child) {
     const output = nextOutput(context, child);
     if (isFailure(output)) return output;

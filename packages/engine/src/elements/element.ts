@@ -82,8 +82,8 @@ export type PathEnd =
   | 'endScope';
 
 /**
- * An element that contains others: a process, any kind of sub-process, a multi-instance body.
- * @typeParam End what `beforePathCompletes` hands to `afterPathCompleted`
+ * The hooks of an element that contains others: a process, any kind of sub-process, or a multi-instance body.
+ * @typeParam End the result of `beforePathCompletes`, which is passed to `afterPathCompleted`
  */
 export interface ContainerProcessor<
   E extends ExecutableElement = ExecutableElement,

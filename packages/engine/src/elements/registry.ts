@@ -95,7 +95,7 @@ function taskProcessorOf(
       return businessRuleTask;
     case 'publishMessage':
       if (element.publication !== undefined) return sendTask;
-      // A definition of semantics level 1 fails here, as it does in 8.3 (spec 10 §4.1).
+      // A definition of semantics level 1 cannot publish messages, so it fails here as in Zeebe 8.3 (spec 10 §4.1).
       throw new InvariantError(
         `Expected '${element.id}' to have a task definition: zeebe:publishMessage cannot be executed`,
       );

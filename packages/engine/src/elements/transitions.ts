@@ -15,7 +15,7 @@ import type { ElementContext, ElementRegistry, ExecutableElement, ProcessInstanc
 
 const NO_TAGS: readonly string[] = Object.freeze([]);
 
-/** The context of any living element instance. */
+/** Builds the context of an element instance from its key and record value. */
 export function contextOf(
   processing: Processing,
   elements: ElementRegistry,
@@ -35,7 +35,7 @@ export function isFlowNode(context: ElementContext): context is ElementContext<F
   return context.value.bpmnElementType !== 'PROCESS';
 }
 
-/** The flow scope instance; every element but a process has one while it lives. */
+/** Returns the element's flow scope instance. It throws for a process, which has none. */
 export function flowScopeOf(context: ElementContext): ElementInstance {
   const scope = context.processing.state.elementInstances.get(context.value.flowScopeKey);
   if (scope !== undefined) return scope;
@@ -73,7 +73,7 @@ export function valueFor(
   };
 }
 
-/** The record value of a new process instance; `caller` is the call activity that starts it, if one does. */
+/** Builds the record value of a new process instance. `caller` is the call activity that starts it, if any. */
 export function valueForProcess(
   definition: ValueOf<'PROCESS'>,
   processInstanceKey: Key,

@@ -54,7 +54,7 @@ function raiseVersion(
   const name = tenantScoped(tenantId, id);
   if (resourceType === 'PROCESS') {
     const versions = state.processVersions.get(name) ?? processVersions.create({});
-    // As after a deletion of the latest version, no file counts as a duplicate.
+    // The checksum is cleared, as when the latest version is deleted, so that no deployed file counts as a duplicate.
     state.processVersions.put(name, { ...versions, highestVersion: version, latestChecksum: NO_BYTES });
     return;
   }

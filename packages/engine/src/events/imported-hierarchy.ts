@@ -110,8 +110,8 @@ function change(state: EngineState, key: Key, changeCopy: (instance: ChangedInst
 }
 
 /**
- * Sets the number of active sequence flows of an imported scope. A lower count from the source is kept, because the scope's
- * completion depends on it. A process with an inclusive join always gets a fresh count.
+ * Sets the number of active sequence flows of an imported scope. If the source reports fewer than there are tokens, its count is
+ * kept, because the scope's completion depends on it. A process with an inclusive join ignores the reported count.
  */
 function countActiveFlows(
   state: EngineState,
@@ -231,7 +231,7 @@ const WRITERS: { readonly [T in InstanceEntry['type']]: (target: Target, entry: 
     if (element.elementType === 'PROCESS' && element.startEvents.some(({ id }) => id === targetElementId))
       return state.processStartTriggers.table.insert(key, { processDefinitionKey, trigger });
 
-    // The scope's own entry says whether an event sub-process has interrupted it, because the trigger may predate a migration.
+    // An event sub-process's trigger may predate a migration, so the scope's own entry decides whether the scope is interrupted.
     const isDecidedByScope =
       state.featureLevel.has('GREVY_1_1') &&
       'eventSubProcesses' in element &&

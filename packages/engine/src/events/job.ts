@@ -50,7 +50,7 @@ export const jobRemoved: Applier<'JOB'> = (state, key, value) => {
 
 export const jobTimedOut: Applier<'JOB'> = (state, key, value) => {
   const jobState = waitingStateOf(state, value);
-  // A worker cannot report while the instance is suspended, so that timeout does not count.
+  // A timeout during a suspension is not counted against the job, because its worker could not report.
   put(
     state,
     key,

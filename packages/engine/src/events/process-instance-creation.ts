@@ -26,8 +26,8 @@ export const processInstanceCreated: Applier<'PROCESS_INSTANCE_CREATION'> = (sta
 };
 
 /**
- * The scope instance that the start instructions have activated. Each scope exists once in a new process instance, except
- * that each element directly in an ad-hoc sub-process has an empty inner instance, in the order of the instructions.
+ * Finds the scope instance that the start instructions have activated for `scopeId`. Each scope exists once in a new process
+ * instance, except for the inner instances of an ad-hoc sub-process, which are taken in the order of the instructions.
  */
 function findScope(
   state: EngineState,

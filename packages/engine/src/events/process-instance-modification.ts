@@ -30,7 +30,7 @@ function placeTokenAt(
   const process = state.processModel(processInstance.value.processDefinitionKey);
   const element = process.elementsById.get(elementId);
   if (element === undefined || element.elementType === 'SEQUENCE_FLOW') return;
-  // An inner scope is always younger than the scopes around it.
+  // The innermost scope has the highest key, because it was created after the scopes around it.
   const innermost = ancestorScopeKeys.reduce(
     (highest, key) => (key > highest ? key : highest),
     processInstanceKey,

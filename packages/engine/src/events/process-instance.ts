@@ -45,7 +45,7 @@ export const elementActivating: Applier<'PROCESS_INSTANCE'> = (state, key, logge
     if (isInner) loopCounter = scope.loopCounter + 1;
     const changed = copyOf(scope);
     changed.childCount += 1;
-    // No token leads to a compensation handler.
+    // A compensation handler consumes no token, because no sequence flow leads to it.
     if (state.compensationSubscriptions.ofHandler(key) === undefined) consumeTokens(state, changed, element);
     if (isInner) {
       changed.loopCounter = loopCounter;
@@ -96,7 +96,7 @@ export const elementCompleted: Applier<'PROCESS_INSTANCE'> = (state, key, value)
 };
 
 export const elementTerminated: Applier<'PROCESS_INSTANCE'> = (state, key, value) => {
-  // A process that ends during its start listeners has not taken over the event that started it.
+  // A process that is terminated during its start listeners has not consumed its start trigger, so the trigger is removed here.
   if (value.bpmnElementType === 'PROCESS' && state.featureLevel.has('ENGINE_OF_8_9'))
     state.processStartTriggers.deleteOf(key);
   if (state.isBanned(key) && state.featureLevel.has('GREVY_1_1')) state.bannedInstances.delete(key);
@@ -226,7 +226,7 @@ function trackCompletion(state: EngineState, scope: ChangedInstance, value: Valu
   }
 }
 
-/** How many tokens on sequence flows a new child consumes (the table of spec 10 §2.5). */
+/** Returns the scope's number of active sequence flows after a new child has consumed its tokens (the table of spec 10 §2.5). */
 function activeSequenceFlowsAfter(element: ExecutableProcess | FlowNode, scope: ElementInstance): number {
   const consume = (tokens: number) => Math.max(0, scope.activeSequenceFlows - tokens);
   switch (element.elementType) {
@@ -263,8 +263,8 @@ function activeSequenceFlowsAfterCompletion(value: Value, scope: ElementInstance
 }
 
 /**
- * The start event of an event sub-process takes its trigger from the scope around the event sub-process; it has none if a
- * client has activated the event sub-process.
+ * Moves a trigger from the scope around an event sub-process to its start event. There is no trigger if a client has activated
+ * the event sub-process.
  */
 function adoptTrigger(
   state: EngineState,
@@ -297,7 +297,7 @@ function dropConditionalTriggers(state: EngineState, scope: ChangedInstance, val
   scope.eventScope = { ...scope.eventScope, triggers };
 }
 
-/** Variables of a completed called process become the trigger of its call activity (spec 13 §8.4). */
+/** Stores the variables of a completed called process as the result (an event trigger) of its call activity (spec 13 §8.4). */
 function storeResultOfCalledProcess(state: EngineState, key: Key, value: Value): void {
   if (value.bpmnElementType !== 'PROCESS' || value.parentElementInstanceKey <= 0) return;
   const caller = state.elementInstances.get(value.parentElementInstanceKey);

@@ -2,7 +2,7 @@
 import type { AnyRecord } from '@grevy/protocol';
 import type { EngineState } from '../state/engine-state.js';
 
-/** To be called for every rejection as it is written, and again when the log is replayed. */
+/** Records in memory what a rejection reveals. Call it for every rejection, both when it is written and when it is replayed. */
 export function rememberRejection(
   { messageSubscriptions }: EngineState,
   { valueType, intent, value }: AnyRecord,

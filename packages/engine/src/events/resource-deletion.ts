@@ -27,7 +27,8 @@ function forgetSettled({ deletedResources }: EngineState, key: Key, oldestPendin
   for (const [, row] of deletedResources.entries())
     if (rows.push(row) === MAX_CHECKED_DELETED_RESOURCES) break;
   for (const { resourceKey, distributionKey } of rows) {
-    // A deletion from before feature level 6 has left no key, but is older than this one.
+    // A deletion from before feature level 6 has no distribution key. It is older than this deletion, so it gets this deletion's
+    // key.
     if (distributionKey === NO_KEY) deletedResources.put(resourceKey, { resourceKey, distributionKey: key });
     else if (distributionKey < oldestPendingKey) deletedResources.delete(resourceKey);
   }

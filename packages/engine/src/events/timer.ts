@@ -8,7 +8,7 @@ export const timerCreated: Applier<'TIMER'> = (state, key, value) => {
   state.timers.table.put(key, { key, value, isSuspended: isSuspended(state, value) });
 };
 
-/** TRIGGERED and CANCELED: a repeating timer goes on as a new one. */
+/** Applies TRIGGERED and CANCELED, which both remove the timer. A repeating timer continues as a new timer. */
 export const timerRemoved: Applier<'TIMER'> = (state, key) => {
   state.timers.table.delete(key);
 };

@@ -96,7 +96,7 @@ export function countTaskListener(state: EngineState, elementInstanceKey: Key): 
 export const taskListenerReset: Applier<'PROCESS_INSTANCE_MIGRATION'> = (state, key) =>
   amendChangeOfElement(state, key, (change) => ({ startedListeners: change.startedListeners - 1 }));
 
-/** After an incident of the element all listeners of the change run again (spec 31 §5). */
+/** Resets the listener count of a task's pending change, so that all its listeners run again after an incident (spec 31 §5). */
 export function restartTaskListeners(state: EngineState, elementInstanceKey: Key): void {
   if (state.userTasks.ofElement(elementInstanceKey)?.state === 'CREATED') return;
   amendChangeOfElement(state, elementInstanceKey, () => ({ startedListeners: 0 }));

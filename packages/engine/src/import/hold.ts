@@ -84,7 +84,7 @@ const IS_ALLOWED: Readonly<Record<WithCommands, boolean>> = {
   VARIABLE_DOCUMENT: false,
 };
 
-/** Why a client's command is rejected with INVALID_STATE; undefined if the command may be processed. */
+/** Returns the reason why a hold rejects a client's command with INVALID_STATE, or undefined if the command may be processed. */
 export function holdViolation(
   { imports }: EngineState,
   { valueType, intent }: { readonly valueType: AnyRecord['valueType']; readonly intent: string },

@@ -23,8 +23,8 @@ export function openSignalSubscription(
   { processing, key, value }: ElementContext,
   awaited: AwaitedSignal,
 ): void {
-  // An element has one subscription per signal name. Without DELETED, the read model and exporters would keep the old
-  // subscription.
+  // An element has one subscription per signal name. Write DELETED for a replaced one, or the read model and exporters would keep
+  // it.
   const replaced = processing.state.signalSubscriptions.find(key, awaited.signalName);
   if (replaced !== undefined)
     processing.event('SIGNAL_SUBSCRIPTION', 'DELETED', replaced.key, replaced.value);

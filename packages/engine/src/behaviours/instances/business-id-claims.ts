@@ -84,7 +84,8 @@ export function grantBusinessId(processing: Processing, claim: BusinessIdClaimVa
 }
 
 /**
- * Sends GRANT again to the partition of the id's holder. That partition releases the id if it has lost the instance with its log.
+ * Checks that the holder of a business id still exists, by resending GRANT to its partition. That partition releases the id if
+ * the instance was lost together with its log.
  */
 export function verifyHolder(
   processing: Processing,
@@ -104,8 +105,8 @@ export function verifyHolder(
 }
 
 /**
- * Yields the claim commands that the scheduled check sends again. These include GRANT for a banned instance, which makes it
- * release its id, because a ban has no command of its own to do that.
+ * Yields the claim commands that the scheduled check resends. A banned instance gets GRANT again, which makes it release its
+ * business id; the ban itself does not release the id.
  */
 export function* pendingClaimCommands({
   businessIdClaims,

@@ -25,7 +25,9 @@ export function holderOfBusinessId(
   return undefined;
 }
 
-/** The id that the process instance had when the job was created; empty for none (ADR 106). */
+/**
+ * Returns the business id that the process instance had when the job was created, or an empty string if it had none (ADR 106).
+ */
 export function businessIdOfJob(state: EngineState, jobKey: Key, { processInstanceKey }: JobValue): string {
   const instance = state.elementInstances.get(processInstanceKey)?.value;
   return instance !== undefined && jobKey > instance.businessIdAssignmentKey ? instance.businessId : '';
@@ -56,7 +58,9 @@ export function assignmentRejection(
   return undefined;
 }
 
-/** Writes ASSIGNED. A repetition has the key of the first assignment, or none if the instance was created with the id. */
+/**
+ * Writes ASSIGNED. A repeated assignment reuses the key of the first one, or has no key if the instance was created with the id.
+ */
 export function assignBusinessId(
   processing: Processing,
   { value: instance }: ElementInstance,

@@ -56,7 +56,8 @@ export function passMessageOn(processing: Processing, ended: MessageSubscription
   const { messageSubscriptions } = processing.state;
   const { value } = ended;
   const { messageKey, variables, offeredTo, bpmnProcessId } = value;
-  // A message without a time to live is no longer stored. It may have targeted this instance's business id, so that id is used.
+  // A message without a time to live is no longer stored. Use the ended subscription's business id then, which the message may
+  // have targeted.
   const message = processing.state.messages.table.get(messageKey)?.value;
   const { businessId } = message ?? value;
   const next = messageSubscriptions.firstWaitingOf(value, businessId, bpmnProcessId, (fingerprint) =>
@@ -74,15 +75,17 @@ export function passMessageOn(processing: Processing, ended: MessageSubscription
 }
 
 /**
- * Like `subscriptionHasEnded`, but passes an unbuffered message on, because it exists only in the subscription. Its element, on
- * another partition, may have ended before the message was published. REJECT passes buffered messages on.
+ * Handles the end of a subscription like `subscriptionHasEnded`, but passes an unconsumed unbuffered message on to the next
+ * instance. Such a message exists only in the subscription, whose element on another partition may have ended before it was
+ * published.
  * @param ended the subscription before it ended
  */
 export function passUnbufferedMessageOn(processing: Processing, ended: MessageSubscription): void {
   const { state } = processing;
   const { processInstanceKey, messageKey } = ended.value;
   const isRemote = partitionOfKey(processInstanceKey) !== state.partitionId;
-  // Without the outbox, the acknowledgement of a message that was taken may be lost or late.
+  // A correlating subscription proves that the message is unconsumed only with the outbox. Without it, an acknowledgement may be
+  // lost.
   const isUntaken = ended.correlating && state.featureLevel.has('EXACTLY_ONCE_DELIVERY');
   if (isRemote && isUntaken && !state.messages.table.has(messageKey)) passMessageOn(processing, ended);
   else subscriptionHasEnded(processing, ended);

@@ -127,8 +127,8 @@ export function closeMessageSubscription(
 }
 
 /**
- * Hands an open subscription over to another event; the name and the correlation key that it waits for stay.
- * @param context the element instance as it has been migrated
+ * Moves an open subscription to another catch event. It keeps its message name and correlation key.
+ * @param context the element instance after its migration
  */
 export function migrateMessageSubscription(
   { processing, value }: ElementContext,

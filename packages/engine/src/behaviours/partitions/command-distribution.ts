@@ -27,7 +27,7 @@ export type DistributedCommand = Pick<Distribution, 'valueType' | 'intent'> & {
   readonly commandValue: NonNullable<Distribution['commandValue']>;
 };
 
-/** Whether another partition has distributed this command to us: its key is a key of that partition. */
+/** Whether another partition has distributed this command. Such a command has a key that the other partition generated. */
 export function isDistributed(processing: Processing, command: AnyRecord): boolean {
   return command.key !== NO_KEY && partitionOfKey(command.key) !== processing.environment.partitionId;
 }
@@ -66,7 +66,7 @@ function isDistributable(valueType: string): valueType is DistributedValueType {
   return DISTRIBUTABLE.has(valueType);
 }
 
-/** Tells the distributing partition, after the commit, that its command has been carried out here. */
+/** Acknowledges a distributed command to the partition that sent it. The acknowledgement is sent after the commit. */
 export function acknowledgeDistribution(
   processing: Processing,
   { key, valueType, intent }: Pick<AnyRecord, 'key' | 'valueType' | 'intent'>,

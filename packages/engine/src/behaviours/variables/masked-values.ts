@@ -39,7 +39,8 @@ function readMasks(
     const variables = state.localVariables(key).map(({ name, value }) => [name, value] as const);
     for (const { text, isMasked } of scalarsOf(variables, names)) if (isMasked) values.add(text);
   }
-  // Corrections and edits report their outcome to a person, who may have copied a masked string from another instance.
+  // A correction or edit must not add the mask placeholder as literal text: its sender is a person, who may have copied a masked
+  // string from another instance.
   const allowsOwnText = reportsOutcome !== true;
   return { names, values: [...values].sort((one, other) => other.length - one.length), allowsOwnText };
 }

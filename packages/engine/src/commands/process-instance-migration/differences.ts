@@ -16,7 +16,10 @@ import { isSameDeclaration } from './same-declaration.js';
 export interface Difference extends KeptPropertyValue {
   /** The element instance, the job or the subscription that has the property. */
   readonly ownerKey: Key;
-  /** The declarations that the element instance stores, if they differ from the kept text. */
+  /**
+   * The declarations to store on the element instance for this difference. By default, one declaration with the `kept` text is
+   * stored.
+   */
   readonly notes?: readonly Declaration[] | undefined;
 }
 
@@ -78,8 +81,8 @@ export function isRemedied(migration: Migration, { remedy, elementId }: Differen
 }
 
 /**
- * Stores on the element instance the kept differences that have a remedy, because no model shows them after the migration and the
- * source may be deleted. Headers are left out, because a job or task stores its own.
+ * Stores the unremedied differences on the element instance, so that a later migration can still remedy them after the source
+ * definition is deleted. Headers are left out, because a job or task stores its own headers.
  */
 export function noteKeptDeclarations(context: ElementContext, kept: readonly Difference[]): void {
   const notes = kept

@@ -38,7 +38,7 @@ const HOLDERS = {
   ACTIVE_ELEMENTS: 'activation',
   RESULT: 'result',
   OUTPUT: 'outputs',
-  // Each subscription is compared by itself (event-differences.ts).
+  // The following properties are compared for each subscription, in event-differences.ts.
   MESSAGE_NAME: 'subscription',
   CORRELATION_KEY: 'subscription',
   SIGNAL_NAME: 'subscription',
@@ -63,7 +63,7 @@ export function elementDifferences(
   const remedies = remediesAtStage(mapped, context, job);
   const isOwnJob = job?.jobKind === 'BPMN_ELEMENT' || job?.jobKind === 'AD_HOC_SUB_PROCESS';
   const inputs = inputDifferences(mapped, remedies[HOLDERS.INPUT]);
-  // An input that was never evaluated, because its activation has failed, leaves nothing behind.
+  // The activation has failed, so only inputs that were actually evaluated can differ from the target.
   if (instance.state === 'ELEMENT_ACTIVATING' && job === undefined) {
     return inputs
       .filter(
@@ -92,12 +92,12 @@ function remediesAtStage(
   const restart = restartOf(context);
   switch (mapped.instance.state) {
     case 'ELEMENT_ACTIVATING':
-      // Without the job of a start listener, the element has an incident whose resolution repeats the activation.
+      // An activating element without a start listener's job has an incident, and resolving that incident repeats the activation.
       return { variables: job === undefined ? restart : 'RECREATE_JOB' };
     case 'ELEMENT_ACTIVATED':
       return { variables: restart, activation: restart, ...remediesOfWork(mapped, context, job) };
     case 'ELEMENT_COMPLETING':
-      // The work is done, and only a script or a decision can be repeated without harm. End listeners follow the outputs.
+      // A completing element has done its work. Only the result of a script or a decision can be computed again without harm.
       return { variables: 'NONE', work: 'NONE', activation: 'NONE', result: restart, outputs: job && 'NONE' };
     case 'ELEMENT_TERMINATING':
       return {};
@@ -158,7 +158,7 @@ function isWithoutEffect(
   const { processing } = context;
   const native = processing.state.userTasks.ofElement(instance.key)?.value;
   if ('task' in target && native === undefined && SETTLED_BY_CONVERSION.includes(property)) return true;
-  // Listeners that are still running are compared up to the present one (job-differences.ts).
+  // While a task is still being created, job-differences.ts compares its `creating` listeners instead.
   if (property === 'LISTENERS' && name === 'creating')
     return processing.state.userTasks.ofElement(instance.key)?.state === 'CREATING';
   const task = native ?? jobBasedUserTask(processing, instance.jobKey);

@@ -34,8 +34,7 @@ export function eventDifferences(
     elementId: target.id,
     source: declaredByElement(source),
     target: declaredByElement(target),
-    // Only a static name is read from the subscription. A computed name is compared by its expression, whatever its variables are
-    // now.
+    // Only a static name is read from the subscription. A computed name is compared by its expression, not by its value.
     stored: {
       ...(name !== undefined &&
         nameOf(source)?.kind === 'static' && { [nameProperty]: one(nameProperty, name) }),
@@ -47,8 +46,8 @@ export function eventDifferences(
         : undefined,
   });
   if (differences.some(({ property }) => property !== 'CORRELATION_KEY')) return differences;
-  // The element must restart: it has one subscription per message name, and the old one lasts until its partition confirms the
-  // closing.
+  // A new correlation key alone requires a restart of the element. It can have only one subscription per message name, and the
+  // old subscription lasts until the message partition confirms its closing.
   return differences.map((each) => ({
     ...each,
     remedy: restartOf(context),

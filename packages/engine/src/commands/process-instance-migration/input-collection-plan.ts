@@ -33,10 +33,7 @@ export function planInputCollection(
   return collection.event?.isTooLarge === true ? tooLarge(source.id, target.id) : collection.event;
 }
 
-/**
- * Describes the violation for a collection that is too large to store. Only the variables that its expression read are stored
- * (ADR 271).
- */
+/** Formats the violation for a changed input collection whose items were too large to store, and so cannot be kept (ADR 271). */
 function tooLarge(sourceId: string, targetId: string): Violation {
   return (
     `active element with id '${sourceId}' has an input collection that is too large to be stored, and is mapped to ` +

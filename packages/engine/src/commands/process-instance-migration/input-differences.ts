@@ -17,7 +17,7 @@ export interface InputComparison {
   readonly changed: ReadonlySet<MappedTarget>;
   /** Maps an input or field of the target process to the existing one with the same path. */
   readonly formerOf: ReadonlyMap<MappedTarget, MappedTarget>;
-  /** One finding for each variable that differs in itself, and not only through an input that it reads. */
+  /** One finding for each input whose own mapping differs. An input that only reads a changed input has none. */
   readonly findings: readonly Pick<Difference, 'name' | 'kept' | 'target'>[];
 }
 
@@ -50,7 +50,7 @@ export function inputDifferences(
     property: 'INPUT',
     remedy,
     remedyElementId: target.id,
-    // All inputs have the same remedy, so the first difference has the notes for all.
+    // The first difference carries the stored declarations of all inputs, because all inputs share one remedy.
     notes: index === 0 ? notes : [],
   }));
 }
@@ -74,8 +74,8 @@ function inputsOf(element: ExecutableElement): readonly MappedTarget[] {
 }
 
 /**
- * Returns the inputs that an instance really has, by applying the notes of earlier migrations to the model. If the notes name
- * every input of the model, they set the order. Otherwise the model does, after the inputs that it lacks.
+ * Returns the input mappings with which an instance was activated: the model's mappings, overridden by the declarations (`notes`)
+ * that earlier migrations have stored. The notes determine the order only if they name every input of the model.
  */
 function withNotes(model: readonly MappedTarget[], notes: readonly Declaration[]): readonly MappedTarget[] {
   if (notes.length === 0) return model;
@@ -87,7 +87,10 @@ function withNotes(model: readonly MappedTarget[], notes: readonly Declaration[]
   return mappedTargetsOf({ targets: inputs.map(([name, text]) => ({ name, source: text.slice(1) })) });
 }
 
-/** The notes from which `withNotes` restores the kept inputs: those that differ, or all of them if the order would be lost. */
+/**
+ * Returns the declarations to store so that `withNotes` can restore the kept inputs. These are the differing inputs, or all
+ * inputs if their order would otherwise be lost.
+ */
 function notesOf({ kept, wanted, findings }: InputComparison): readonly Declaration[] {
   if (findings.length === 0) return [];
   const texts = new Map(kept.map((input) => [input.name, textOf(input)]));
@@ -157,7 +160,7 @@ function redirectionsOf(former: MappedTarget, input: MappedTarget): readonly Red
   });
 }
 
-/** The path of the input to which the first name of a read refers; empty for a variable. */
+/** Returns the path of the earlier input that a read begins with, or an empty path if the read refers to an ordinary variable. */
 function namedBy({ path, target, rest }: MappedRead): readonly string[] {
   return target?.path.slice(0, target.path.length + rest.length + 1 - path.length) ?? [];
 }

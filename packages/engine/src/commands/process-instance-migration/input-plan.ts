@@ -78,8 +78,8 @@ export function planInputs(
 }
 
 /**
- * Writes the new inputs. Exporters do not see deletions, so a dropped input is first set to the outer value that the element will
- * see.
+ * Writes the new inputs, and deletes the dropped ones. Exporters do not see deletions, so a dropped input is first set to the
+ * value of the outer variable that it has shadowed.
  */
 export function migrateInputs(context: ElementContext, { values, secretPlaces, dropped }: InputPlan): void {
   const { processing, key, value } = context;
@@ -95,7 +95,10 @@ export function migrateInputs(context: ElementContext, { values, secretPlaces, d
     });
 }
 
-/** Returns the loop variables that were renamed, or overwritten by an input mapping. It adds the item's old name to `hidden`. */
+/**
+ * Returns the loop variables to set again, because they were renamed or an input mapping had overwritten them. It adds the input
+ * element's old name to `hidden`.
+ */
 function loopVariablesOf(
   { target, instance }: MappedInstance,
   context: ElementContext,

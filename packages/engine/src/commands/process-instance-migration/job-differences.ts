@@ -66,7 +66,7 @@ export function targetDefinitionOf(
   const { sources, targets, position } = running;
   const target = targets[position];
   if (sources[position] === undefined || givesType(context, target, job)) return sources[position] && target;
-  // A listener that has only moved in its list is still the same listener, but a listener that has run must not run again.
+  // A listener that has only moved in the list is still the same listener. A listener that has already run must not run again.
   const moved = targets.find((each) => givesType(context, each, job));
   const hasRun = sources
     .slice(0, position)
@@ -86,7 +86,8 @@ export function listenerDifferences(
   if (job === undefined || running === undefined) return [];
   const { event, sources, targets, position } = running;
   const [source, target] = [sources[position], targetDefinitionOf(job, mapped, context)];
-  // The target's list continues after the running listener, so a difference before that point skips or repeats a listener.
+  // The migrated element continues after the running listener. So earlier listeners are compared too: a change among them would
+  // skip or repeat a listener.
   const count = Math.max(0, target !== undefined && target === targets[position] ? position : position + 1);
   const declared = (
     process: ExecutableProcess,

@@ -12,7 +12,7 @@ import { migrationOf } from './migration-plan.js';
 import { isViolation, type Migration } from './migration.js';
 import { migrateModelVariables } from './model-variables.js';
 
-/** Returns the repair with its progress, or undefined after the last part. */
+/** Migrates the next part of the instance. Returns the repair with its new progress, or undefined after the last part. */
 export function migratePart(
   processing: Processing,
   repair: Repair,
@@ -35,7 +35,7 @@ export function migratePart(
     if (isFull()) return { ...repair, migratedPath, migratedVariables };
     const next = nextInstance(migration, migratedPath);
     if (next === undefined) return undefined;
-    // An error of a called instance may have activated an element of the target process in the meantime.
+    // Skip an element that is already in the target process. An error of a called instance can activate one between two parts.
     if (next.value.processDefinitionKey === repair.sourceDefinitionKey) migrateInstance(migration, next);
     migratedPath.push(next.key);
     migratedVariables = 0;
@@ -52,7 +52,7 @@ function nextInstance(
   let finishedKey: Key | undefined;
   for (let scopeKey = path.at(-1); scopeKey !== undefined; scopeKey = path.at(-1)) {
     for (const child of state.childrenOf(scopeKey, finishedKey)) if (child.key !== finishedKey) return child;
-    // In the target process, a join may have nothing left to wait for.
+    // The scope is fully migrated. In the target process, one of its inclusive joins may have no token left to wait for.
     fireInclusiveJoins(processing, scopeKey);
     finishedKey = path.pop();
   }

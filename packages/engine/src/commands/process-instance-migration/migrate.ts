@@ -47,7 +47,7 @@ export const migrateProcessInstance = guarded<'PROCESS_INSTANCE_MIGRATION', Migr
   },
 });
 
-/** Returns the value of MIGRATED; undefined if the command was rejected. */
+/** Migrates the instance and returns the value for MIGRATED, or rejects the command and returns undefined. */
 export function migrateOrReject(
   processing: Processing,
   subject: MigrationSubject,
@@ -62,7 +62,7 @@ export function migrateOrReject(
   // A variable may trigger a conditional event of any element, so all must have been migrated.
   for (const element of plan.elements) migrateModelVariables(element.context, element);
   for (const element of plan.elements) applyRemedies(element);
-  // In the target process, a join may have nothing left to wait for.
+  // In the target process, an inclusive join may have no token left to wait for, so it must fire now.
   for (const { instance, tokens } of plan.elements)
     if (tokens.length > 0) fireInclusiveJoins(processing, instance.key);
   // The instance's business id is now free in the source process.

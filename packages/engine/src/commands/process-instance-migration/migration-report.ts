@@ -10,7 +10,7 @@ import { fingerprintOf } from './fingerprint.js';
 import type { MigrationPlan } from './migration-plan.js';
 import { tokenConflictsOf, tooLarge } from './token-conflicts/token-conflicts.js';
 
-/** A model may have a password in a header or an input, and reports end up in the logs of pipelines. */
+/** Matches texts that look like credentials. They are withheld from reports, which may end up in the logs of build pipelines. */
 const CREDENTIAL = /passw|secret|token|credential|auth|api.?key|access.?key|private.?key|:\/\/[^/\s]*@/i;
 const CHARACTERS_BEFORE_DIFFERENCE = 30;
 
@@ -91,7 +91,7 @@ function reported({
 
 function excerpt(text: string, start: number): string {
   const end = start + KEPT_PROPERTY_REPORT.characters;
-  // A cut must leave no half of a surrogate pair.
+  // Remove any half of a surrogate pair that the cut leaves at either end.
   const part = text.slice(start, end).replace(/^[\uDC00-\uDFFF]|[\uD800-\uDBFF]$/g, '');
   return `${start > 0 ? OMITTED : ''}${part}${end < text.length ? OMITTED : ''}`;
 }

@@ -15,13 +15,16 @@ export interface Migration {
   readonly targetIds: ReadonlyMap<string, string>;
   /** Whether an element without an instruction is mapped to the element with the same id. */
   readonly mapsEqualIds: boolean;
-  /** Catch events of the target whose subscriptions are opened anew if they wait for something else (spec 30 §8.6). */
+  /** The ids of the target's catch events whose subscriptions are reopened if they differ from the target (spec 30 §8.6). */
   readonly resubscribedIds: ReadonlySet<string>;
-  /** Elements of the target whose jobs are created anew if anything about them differs (spec 30 §8.7). */
+  /** The ids of the target's elements whose jobs are recreated if they differ from the target (spec 30 §8.7). */
   readonly recreatedJobIds: ReadonlySet<string>;
   /** User tasks of the target whose open tasks get the target's form (spec 30 §8.8). */
   readonly replacedFormIds: ReadonlySet<string>;
-  /** Native user tasks of the target whose open tasks get what the target has changed (spec 30 §8.8). */
+  /**
+   * The ids of the target's native user tasks whose open tasks are updated with the attributes that the target changes (spec 30
+   * §8.8).
+   */
   readonly updatedTaskIds: ReadonlySet<string>;
   /** False while some broker can only replay the migrations of spec 11 §11.21 (upgrade-rules.ts). */
   readonly isUpgraded: boolean;
@@ -49,7 +52,7 @@ export interface MappedInstance {
   readonly target: ExecutableElement;
 }
 
-/** The id that an element is to have; undefined if it is not mapped. */
+/** Returns the target id of a source element, or undefined if the element is not mapped. */
 export function targetIdOf(
   { target, targetIds, mapsEqualIds }: Migration,
   sourceId: string,
@@ -81,7 +84,7 @@ export function definitionFields({ targetDefinition }: Migration) {
   return { bpmnProcessId, processDefinitionKey };
 }
 
-/** The value of the PROCESS_INSTANCE_MIGRATION events that change a part of a migrated element instance. */
+/** Builds the record value for the PROCESS_INSTANCE_MIGRATION events that change one migrated element instance. */
 export function eventValue({ value }: ElementContext): ValueOf<'PROCESS_INSTANCE_MIGRATION'> {
   const { processInstanceKey, processDefinitionKey: targetProcessDefinitionKey } = value;
   return VALUE_TYPES.PROCESS_INSTANCE_MIGRATION.value.create({

@@ -34,7 +34,10 @@ export class PartialInputs {
   /** The targets that are not evaluated again, keyed by the name under which the expression reads their stored value. */
   readonly #kept = new Map<string, MappedTarget>();
 
-  /** @param renamedVariables the variables of the element's own scope that have another meaning in the target */
+  /**
+   * Marks the inputs that must be evaluated again.
+   * @param renamedVariables the element's local variables whose names have another meaning in the target
+   */
   constructor(
     private readonly context: ElementContext,
     private readonly comparison: InputComparison,
@@ -128,7 +131,7 @@ export class PartialInputs {
     if (resultText(this.context, fresh, 'IO_MAPPING_ERROR') === stored) return fresh;
     const literal = isTemporal(fresh) ? readExpression(`@${stored}`) : undefined;
     const value = literal?.ok === true && literal.node.kind === 'literal' ? literal.node.value : null;
-    // A correction may have stored a string that is no date. Its literal is null.
+    // Fall back to the stored JSON value if it is not a valid date, which a correction may have caused.
     return value ?? fromJson(stored);
   }
 

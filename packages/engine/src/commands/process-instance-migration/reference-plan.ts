@@ -32,7 +32,7 @@ export function planReferences(
     ...(migration.processing.state.runtimeInstructions.get(key)?.afterElementIds ?? []),
   ];
   const eventIds = new Set(eventScope.triggers.map(({ targetElementId }) => targetElementId));
-  // ELEMENT_MIGRATED renames the instance's own result.
+  // The trigger that holds the instance's own result needs no rename here, because ELEMENT_MIGRATED renames it.
   eventIds.delete(value.elementId);
 
   const renames: Rename[] = [];
@@ -70,9 +70,9 @@ function triggeredEvent(
 }
 
 /**
- * Maps the pending trigger of an event sub-process, which stays in the scope while that sub-process is activating. If there is no
- * activating instance, it was terminated, or its activation is still in the log and will find its element by id
- * (commands/process-instance/current-value.ts).
+ * Maps the pending trigger of an event sub-process, which stays in the scope while that sub-process is activating. A trigger
+ * without an activating instance belongs to a terminated instance, or to an activation that is still in the log (see
+ * commands/process-instance/current-value.ts).
  */
 function startOfEventSubProcess(
   migration: Migration,

@@ -1,11 +1,11 @@
 /**
- * Whether two declarations mean the same, however their expressions are formatted (spec 30 §8.6). Element instances have noted
- * declarations as texts since 1.5, so the expressions are found in the texts that declared-properties.ts writes.
+ * Compares two declarations regardless of how their expressions are formatted (spec 30 §8.6). It works on the texts that
+ * declared-properties.ts writes, because element instances have stored declarations in that form since 1.5.
  */
 import { isSameExpression, readExpression } from '@grevy/feel/syntax';
 import type { Declaration } from './declared-properties.js';
 
-/** Connectors evaluate these headers as FEEL. To a worker, every header is only text. */
+/** The task headers that connectors evaluate as FEEL. All other headers are compared as plain text. */
 const EXPRESSION_HEADERS = ['resultExpression', 'errorExpression'];
 
 const TIMER = /^(time\w+) (.*)$/s;

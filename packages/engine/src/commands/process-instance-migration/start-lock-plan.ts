@@ -5,7 +5,9 @@ import { messageStartsOf } from '../../state/latest-versions.js';
 import type { MessageStartLock } from '../../state/message-start-event-subscriptions.js';
 import { eventValue, type MappedInstance, type Migration, type Violation } from './migration.js';
 
-/** The lock as it is before the migration; undefined if there is none to move. */
+/**
+ * Returns the message start lock that the migration has to move, undefined if there is none, or a violation if its key is taken.
+ */
 export function planStartLock(
   { processing, source, target }: Migration,
   { instance }: MappedInstance,

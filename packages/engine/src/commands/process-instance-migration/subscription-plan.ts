@@ -86,7 +86,10 @@ export function planSubscriptions(
   );
 }
 
-/** Message subscriptions are closed after the new ones are opened (spec 11 §11.21.2), all others before. */
+/**
+ * Closes, opens and moves the element's subscriptions. Message subscriptions are closed after the new ones are opened (spec 11
+ * §11.21.2), and the other kinds before.
+ */
 export function migrateSubscriptions(
   context: ElementContext,
   { opened, closed, kept }: SubscriptionPlan,
@@ -109,7 +112,8 @@ function changesIfKept(
   target: CatchEvent,
 ): readonly Difference[] | Violation | undefined {
   const event = catchEventsOf(source).find(({ id }) => id === subscription.eventId);
-  // Earlier releases let an event change its type. An element that has stopped waiting would open no new subscription.
+  // Keep the subscription unchanged if its event type differs, which earlier releases allowed, or if the element no longer waits
+  // for events and so would open no replacement.
   if (event?.eventType !== target.eventType || !waitsForEvents(migration, instance)) return [];
   const changes = eventDifferences(instance, context, subscription, { source: event, target });
   if (!migration.resubscribedIds.has(target.id)) return changes;

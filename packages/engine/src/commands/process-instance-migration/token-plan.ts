@@ -15,7 +15,9 @@ import {
   type Violation,
 } from './migration.js';
 
-/** The tokens of the scope in the target process. Those of an interrupted scope can never move again, and are dropped. */
+/**
+ * Maps the scope's waiting tokens to the target process. The tokens of an interrupted scope are dropped, as they can never move.
+ */
 export function planTokens(
   migration: Migration,
   scope: MappedInstance,

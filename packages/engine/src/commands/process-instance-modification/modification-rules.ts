@@ -222,7 +222,7 @@ const RESOLVED_RULES: readonly Rule[] = [
   ancestorsEncloseElement,
 ];
 
-/** The reason of the first violated rule, or undefined. */
+/** Returns the reason for the first rule that the modification violates, or undefined if it is valid. */
 export function modificationViolation(
   modification: Modification,
   { moves, terminations }: ResolvedInstructions,
@@ -230,7 +230,7 @@ export function modificationViolation(
   const { process, value } = modification;
   const activateInstructions = [
     ...value.activateInstructions,
-    // The target of a move is checked also when no token is at its source.
+    // The target of a move is validated even if its source has no token.
     ...value.moveInstructions.map((move) => activationOf(move, move.ancestorScopeKey)),
     ...moves.map(({ activation }) => activation),
   ];

@@ -23,7 +23,9 @@ import { type Modification, type ResolvedInstructions, resolveInstructions } fro
  */
 const resolvedRequests = new WeakMap<Modification['value'], ResolvedInstructions>();
 
-/** Returns the repair with the instructions that are left, or undefined after the last part. */
+/**
+ * Applies the next part of a modification. Returns the repair with the remaining instructions, or undefined after the last part.
+ */
 export function modifyPart(
   processing: Processing,
   repairKey: Key,
@@ -65,7 +67,7 @@ function countToken(
 ): readonly Key[] {
   const element = process.elementsById.get(instruction.elementId);
   const scopeKey = instruction.ancestorScopeKeys.at(-1) ?? key;
-  // In these cases, the token has been counted already.
+  // The token is already counted if the process has an inclusive join, or if the instruction names a sequence flow.
   if (process.hasInclusiveJoin || element === undefined || element.elementType === 'SEQUENCE_FLOW') return [];
   if (element.incoming.length === 0) return [scopeKey];
   processing.event('PROCESS_INSTANCE_REPAIR', 'TOKEN_COUNTED', scopeKey, referenceTo(key));

@@ -167,7 +167,7 @@ function fitsIntoPart(
 }
 
 /**
- * Returns the activate instructions of MODIFIED.
+ * Applies the activations, moves and terminations, and returns the activate instructions for the MODIFIED event.
  * @param keptScopeKeys scopes that stay although they are left empty, because another part activates an element in them
  */
 export function applyModification(
@@ -283,7 +283,9 @@ function activatedElement(process: ExecutableProcess, elementId: string): FlowNo
   return element;
 }
 
-/** Why a modification cannot be carried out, although its instructions are well-formed. */
+/**
+ * Returns the rejection reason for an error that was thrown while applying a modification, or undefined for an unexpected error.
+ */
 function rejectionReason(processing: Processing, value: Modification, error: unknown): string | undefined {
   if (error instanceof ScopeSubscriptionError) return error.message;
   const key = value.processInstanceKey;

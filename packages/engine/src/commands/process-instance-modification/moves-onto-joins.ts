@@ -29,11 +29,10 @@ interface Join {
 }
 
 /**
- * Takes a flow for each token that is moved onto a join. The command that activates the gateway is written already, and its
- * guard decides whether the gateway fires. Call this after the terminations, so that no join waits for a terminated token.
- *
+ * Takes an incoming flow for each token that is moved onto a join; the gateway's activation command then decides whether it
+ * fires. Call this after the terminations, so that no join waits for a terminated token.
  * @param terminated the element instances that terminate instructions have named
- * @returns the activate instructions of MODIFIED. They name the flow instead of the gateway, for which the applier would place a token.
+ * @returns the activate instructions for MODIFIED. They name the flow instead of the gateway, so that the applier adds no token.
  */
 export function arriveAtJoins(
   root: ElementContext,
@@ -79,8 +78,8 @@ function joinOf(
 }
 
 /**
- * Finds the terminated token that an activation of an inclusive join replaces, which is how a client without move instructions
- * moves it. The join would otherwise fire again for the waiting tokens. A parallel gateway fires at once, as in Zeebe 8.3.
+ * Finds the terminated token that the activation of an inclusive join replaces. Clients without move instructions move a token
+ * this way, and the join must not fire a second time. A parallel gateway fires at once instead, as in Zeebe 8.3.
  */
 function replacedToken(join: Join, terminated: readonly ElementInstance[]): ElementInstance | undefined {
   if (join.gateway.elementType !== 'INCLUSIVE_GATEWAY') return undefined;

@@ -54,7 +54,8 @@ export function dropUntakenTriggers(
     const triggers = scope.eventScope.triggers.filter(
       ({ targetElementId }) => targetElementId === handler.startEvent.id,
     );
-    // The triggers are in the order of their instances. An instance that a client has activated has none.
+    // Find the instance's trigger by position, as triggers are in the order of their instances. A client-activated instance has
+    // no trigger.
     const own = triggers[waiting.filter((child) => child.key < key).length];
     if (own !== undefined && triggers.length > waiting.length)
       writeTriggered(contextOfInstance(root, scope), own);

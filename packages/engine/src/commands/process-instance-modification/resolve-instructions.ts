@@ -17,7 +17,7 @@ export interface Modification {
   readonly value: ValueOf<'PROCESS_INSTANCE_MODIFICATION'>;
 }
 
-/** One token that a move instruction stands for. */
+/** The move of one token. A move instruction resolves to one `Move` for each of its source instances. */
 export interface Move {
   readonly source: ElementInstance;
   readonly activation: ActivateInstruction;
@@ -106,7 +106,7 @@ function outermostBodyLeft(
   )?.key;
 }
 
-/** The scope instances around the source that are terminating or whose elements do not enclose the target, from the inside outwards. */
+/** Returns the scope instances that a moved token leaves, innermost first. These are terminating or do not enclose the target. */
 function scopesLeft(
   { state, process }: Modification,
   move: MoveInstruction,

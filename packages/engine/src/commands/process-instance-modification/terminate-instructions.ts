@@ -57,9 +57,9 @@ export function terminateInstances(
 export function isEmpty(scope: ElementInstance): boolean {
   const { childCount, activeSequenceFlows, interruptingElementId, jobKey, value } = scope;
   if (childCount > 0) return false;
-  // Tokens that wait at the joins of such a scope can never move again.
+  // A terminating or interrupted scope is empty even if tokens wait at its joins, because they can never move again.
   if (isTerminating(scope) || interruptingElementId !== '') return true;
-  // An ad-hoc sub-process that has a job goes on with what its worker decides.
+  // An ad-hoc sub-process with a job is not empty, because its worker decides how it continues.
   const awaitsWorker = value.bpmnElementType === 'AD_HOC_SUB_PROCESS' && jobKey > 0;
   return activeSequenceFlows === 0 && !awaitsWorker;
 }

@@ -17,7 +17,7 @@ export interface SuspensionChange {
   readonly verb: string;
   readonly event: 'SUSPENDED' | 'RESUMED';
   readonly continuation: 'CONTINUE_SUSPENDING' | 'CONTINUE_RESUMING';
-  /** Why the change does not apply to a process instance; undefined if it does. */
+  /** Returns the reason why the instance cannot be suspended or resumed, or undefined if it can. */
   obstacle(state: EngineState, instance: ElementInstance): string | undefined;
   write(processing: Processing, instance: ElementInstance, request: SuspensionRequest): void;
 }
@@ -102,7 +102,7 @@ function continuationHandler(change: SuspensionChange): Handler {
   };
 }
 
-/** The instances to which the change applies, callers first. A call hierarchy never leaves its partition. */
+/** Returns the instances to suspend or resume, callers first. All instances of a call hierarchy are on this partition. */
 export function changedInstances(
   state: EngineState,
   change: SuspensionChange,

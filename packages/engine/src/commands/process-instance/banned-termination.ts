@@ -28,8 +28,8 @@ export function terminateBanned(processing: Processing, { key, value }: ElementI
 }
 
 /**
- * Requests the termination of banned called instances again. A ban may have interrupted it, and a cancellation does not reach
- * them twice.
+ * Requests the termination of banned called instances again. A ban may have interrupted their termination, and a repeated
+ * cancellation would not reach them otherwise.
  */
 export function continueBannedTerminations(processing: Processing, root: ElementInstance): void {
   const { state } = processing;

@@ -36,11 +36,11 @@ export const cancel = guarded<'PROCESS_INSTANCE', ElementInstance>({
     if (command.value.skipsListeners) {
       forceTermination(processing, instance);
     } else if (!isTerminating(instance) || !skipStuckListeners(processing, instance)) {
-      // A terminating instance rejects this command, which leaves the record that every processed command needs.
+      // Write this even for a terminating instance, which rejects it, because every processed command must write a record.
       processing.followUp('PROCESS_INSTANCE', 'TERMINATE_ELEMENT', key, value);
       continueBannedTerminations(processing, instance);
     }
-    // Standalone gateways are upgraded last, and an older one cannot read these fields.
+    // Clear the newer fields, because standalone gateways are upgraded last and an older gateway cannot read them.
     const response = { ...value, startedBy: '', businessIdAssignmentKey: NO_KEY };
     processing.respond('PROCESS_INSTANCE', 'ELEMENT_TERMINATING', key, response);
   },

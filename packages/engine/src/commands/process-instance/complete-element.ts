@@ -18,7 +18,7 @@ export const completeElement: CommandHandler<'PROCESS_INSTANCE'> = {
     }
     processing.event('PROCESS_INSTANCE', 'ELEMENT_COMPLETING', key, value);
     const context = contextOf(processing, ELEMENTS, key, value);
-    // A boundary event is activated without a command, and can trigger itself.
+    // Check boundary events for endless loops here, because they can trigger themselves and have no activation command to check.
     if (value.bpmnElementType !== 'BOUNDARY_EVENT' || !stopIfLooping(context)) continueCompletion(context);
   },
 

@@ -25,7 +25,7 @@ export function completionViolation(state: EngineState, key: Key, value: Value):
   const instance = state.elementInstances.get(key);
   if (instance === undefined) return noInstance(key);
   if (instance.state === 'ELEMENT_COMPLETING' && state.modelElement(value).listeners.end.length > 0) {
-    // A scope may be asked twice to complete, and its listeners must run once.
+    // Reject a second completion request, so that the element's end listeners run only once.
     return wrongState(instance, "'ELEMENT_ACTIVATED'");
   }
   if (instance.state !== 'ELEMENT_ACTIVATED' && instance.state !== 'ELEMENT_COMPLETING') {

@@ -63,7 +63,7 @@ function skipListener(context: ElementContext, hasJob: boolean): void {
   }
 }
 
-/** The elements without a child or a called instance. Only these wait for listeners of a termination. */
+/** Yields the elements that have neither a child nor a called instance. Only such elements can wait for termination listeners. */
 function* leavesOf(state: EngineState, root: ElementInstance): Generator<ElementInstance, void, undefined> {
   const path: Iterator<ElementInstance, unknown>[] = [[root].values()];
   for (let siblings = path.at(-1); siblings !== undefined; siblings = path.at(-1)) {

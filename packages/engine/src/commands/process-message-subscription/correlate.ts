@@ -47,7 +47,8 @@ export const correlateMessage: CommandHandler<'PROCESS_MESSAGE_SUBSCRIPTION'> = 
       return;
     }
     if (state.isBanned(value.processInstanceKey)) return declineMessage(processing, subscription, value);
-    // The message partition resends an unacknowledged command, so even a message without a time to live outlasts the repair.
+    // Rejecting loses no message, even one without a time to live, because the message partition resends an unacknowledged
+    // command.
     if (state.suspensions.isOnlyForRepair(value.processInstanceKey))
       return processing.reject(
         'INVALID_STATE',
@@ -121,7 +122,7 @@ function declineMessage(
   { key, state, value }: ProcessMessageSubscription,
   command: ValueOf<'PROCESS_MESSAGE_SUBSCRIPTION'>,
 ): void {
-  // An opening that is not acknowledged would be repeated, and fetch the message again and again.
+  // Mark the subscription as opened. Otherwise its opening would be resent, and would fetch the same message again and again.
   if (state === 'OPENING') processing.event('PROCESS_MESSAGE_SUBSCRIPTION', 'CREATED', key, value);
   const { messageKey, publishedMs } = command;
   const reopened = { ...value, variables: EMPTY_DOCUMENT, messageKey, publishedMs };

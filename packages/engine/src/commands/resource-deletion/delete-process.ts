@@ -28,7 +28,7 @@ export function deleteProcess(
   const deleted = { ...definition, checksum: NO_BYTES, resource: NO_BYTES };
   processing.newEvent('PROCESS', 'DELETING', deleted);
   const previous = wasLatest ? state.latestProcess(bpmnProcessId, tenantId)?.value : undefined;
-  // As after a deployment, only the first partition runs start timers. Each further one would start an instance of its own.
+  // Only partition 1 runs start timers, as after a deployment. Otherwise every partition would start its own instance.
   const timers =
     previous !== undefined && state.partitionId === 1
       ? planStartTimers(

@@ -75,7 +75,8 @@ function deleteDistributed(processing: Processing, command: RecordOf<'RESOURCE_D
     if (!awaitsDefinitions(processing)) {
       const resource = findResource(processing.state, resourceKey);
       if (resource === undefined) return processing.rejectWith(noSuchResource(resourceKey));
-      // The client has already received a success response, so the definition drains here rather than getting further instances.
+      // A definition with running instances drains instead of rejecting the deletion, because the client already has a success
+      // response.
       const alwaysDrains = processing.state.featureLevel.has('GREVY_1_1');
       if (!alwaysDrains && !checkUnused(processing, command.value)) return;
     }

@@ -34,7 +34,7 @@ export const copyStartEvents = distributedStep('START_EVENTS_COPIED', (processin
   const definitionKeys = entities.flatMap(({ content }) =>
     content !== null && 'processDefinitionKey' in content.value ? [content.value.processDefinitionKey] : [],
   );
-  // The deletion of a later version may already have opened these subscriptions.
+  // Close existing subscriptions first, because the deletion of a later version may already have opened them.
   closeStartEventSubscriptions(processing, [...new Set(definitionKeys)]);
   create(processing, entities);
 });

@@ -27,7 +27,8 @@ export const fireTimer = guarded<'TIMER', MatchingTimers>({
   process(processing, matching) {
     const timer = onlyTimer(processing, matching);
     if (timer === undefined) return;
-    // Counting on from a run that a pause has skipped would shift the cycle.
+    // For a paused start timer, continue from its next run. Continuing from a run that the pause has skipped would shift the
+    // cycle.
     const upcoming =
       isPausedStartTimer(timer) && !isParked(timer.value)
         ? dueDateWithoutMissedRuns(processing, timer.value)

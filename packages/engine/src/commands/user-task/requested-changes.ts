@@ -18,8 +18,8 @@ import type { Processing } from '../../kernel/processing.js';
 import { notFound, type Rejection } from '../../kernel/rejection.js';
 
 /**
- * The task, native or job-based, if it belongs to a tenant of the sender.
- * @param verb as in `Expected to <verb> user task with key …`
+ * Returns the native or job-based user task, or a rejection if it does not exist in the sender's tenants.
+ * @param verb the verb in the rejection `Expected to <verb> user task with key …`
  */
 export function findUserTask(processing: Processing, key: Key, verb: string): UserTaskValue | Rejection {
   const task = processing.state.userTasks.native.get(key)?.value ?? jobBasedUserTask(processing, key);
@@ -81,7 +81,8 @@ export function requestChange(
   value: UserTaskValue,
   response?: ResponseRecord,
 ): void {
-  // A change whose last step would not fit into a batch could never end. That step has the variables up to three times.
+  // Fail now if the change's last step would not fit into a batch, as it could never end. That step writes the variables up to
+  // three times.
   processing.batch.requireCapacityFor(3 * VALUE_TYPES.USER_TASK.value.measureSize(value));
   if (processing.hasRequest) processing.awaitResult(value.userTaskKey, [], { response });
   const instance = processing.state.instanceOf(value.elementInstanceKey);

@@ -44,7 +44,7 @@ export const correctVariables = guarded<'VARIABLE_DOCUMENT', ReadonlyMap<Key, In
     const updates = writeVariables(processing, plan.writes);
     finishWrites(processing, plan);
     const changes = value.reportsOutcome && !value.reportsResult ? changesOf(plan.applied) : [];
-    // An empty correction needs an event too.
+    // A correction that changes no variable still writes one empty UPDATED event.
     const empty = steps.slice(0, 1).map(({ incident }) => updateOf(incident.processInstanceKey, []));
     for (const [index, update] of (updates.length > 0 ? updates : empty).entries()) {
       const key = processing.newEvent('VARIABLE_DOCUMENT', 'UPDATED', update);

@@ -1,4 +1,7 @@
-/** VARIABLE_DOCUMENT UPDATE with `reportsResult`: edits the variables of a scope, and reports what keeps an old value (spec 13 §9.7). */
+/**
+ * VARIABLE_DOCUMENT UPDATE with `reportsResult`: edits the variables of a scope, and reports where an old value remains in use
+ * (spec 13 §9.7).
+ */
 import { documentEntries, type JsonText, type Key, keyToText, NO_KEY, type ValueOf } from '@grevy/protocol';
 import { formatVariablePath } from '@grevy/protocol/variable-path';
 import { mergeDocument } from '../../behaviours/variables/variables.js';
@@ -76,7 +79,7 @@ export function editVariables(
   processing.expressionBudget.renew();
 
   const task = all.length === 0 ? undefined : taskToUpdate(processing, key);
-  // The update of a task ends the command's audit entry, so a removal has to be complete before that update.
+  // Removals are written before the update of a user task, because that update ends the command's audit entry.
   const isEarly = ({ isRemoved }: Write) => isRemoved && task !== undefined;
   // The given variables are one ordinary update, so conditional events and task listeners see them together.
   const isInUpdate = (write: Write) =>

@@ -7,7 +7,10 @@ import { editedValue, type GivenVariable } from '../edited-values.js';
 import { treeOf } from '../parsed-variables.js';
 import { ChangePlan } from '../plan/change-plan.js';
 
-/** Plans the request again with the dropped fields restored, and compares the copies around the steps in the two plans. */
+/**
+ * Finds a step input that becomes null only because an edit drops a field. It plans the request again with the dropped fields
+ * restored, and compares the inputs in both plans.
+ */
 export function findDroppedField(plan: ChangePlan): CorrectionReason | undefined {
   const { request } = plan;
   const given = request.given.map(withDroppedFields);
@@ -54,7 +57,7 @@ function withDroppedFields(variable: GivenVariable): GivenVariable {
     : { ...variable, value: whole, edits: restored };
 }
 
-/** Whether `after` has null in a place where both other values have something else. */
+/** Whether `after` has null at a path at which both `before` and `restored` have another value. */
 function becomesNull(before?: JsonTree, after?: JsonTree, restored?: JsonTree, depth = 0): boolean {
   if (before === undefined || after === undefined || restored === undefined || depth > MAX_PATH_STEPS)
     return false;

@@ -21,8 +21,8 @@ export function findLoopFault({ loops }: ChangePlan): CorrectionReason | undefin
 }
 
 /**
- * Rejects an edit of a finished row instead of the failed row if it overwrites a masked value, which the sender cannot enter
- * again.
+ * Finds an edit that overwrites a masked value in a finished row of a loop while it leaves the failed row unchanged. It is
+ * rejected, because the sender could not enter the masked value again.
  */
 export function findOverwrittenMask(plan: ChangePlan): CorrectionReason | undefined {
   for (const loop of plan.loops.values()) {
@@ -43,7 +43,7 @@ export function missesFailedItems(plan: ChangePlan, { body, editedRows, finished
     const at = all.findIndex(({ key }) => key === body.key);
     return at < 0 ? [] : all.slice(at + 1).flatMap(({ key }) => plan.scopes.get(key) ?? []);
   });
-  // A variable that a call passes on as a whole is no input that the model shows.
+  // Variables that a called process has received wholesale do not count as inputs, because no mapping names them.
   const inputs = inside.flatMap(({ scope, own, repeatedInputs }) =>
     scope.element.elementType === 'PROCESS' ? [] : [...own, ...repeatedInputs],
   );
@@ -51,7 +51,8 @@ export function missesFailedItems(plan: ChangePlan, { body, editedRows, finished
     ({ previous, value, parts }) => value !== previous || parts.some(({ overwritesMask }) => overwritesMask),
   );
   if (inside.length === 0 || changesInput) return false;
-  // The items of a computed collection have no path, so any of the edits may belong to them.
+  // The items of a computed collection have no path, so an edit can be attributed to them only if it is the request's single
+  // variable.
   if (list === undefined) return plan.request.given.length === 1;
   const [origin] = originsOf(scopesAround(body.processing, body.key), [...list, position]);
   const ofList = typeof origin?.path.at(-1) === 'number' ? origin.path.slice(0, -1) : (origin?.path ?? list);

@@ -9,8 +9,9 @@ import type { ChangePlan } from '../plan/change-plan.js';
 import type { ChangedScope } from '../plan/changed-scope.js';
 
 /**
- * Finds outdated copies. Only the sender can decide whether a step may continue with a copy that cannot follow its source.
- * @param checksAll whether the copies that the request does not reach count too
+ * Finds copies (mapped inputs and loop items) around the failed steps that would keep an old value. Only the sender can decide
+ * whether a step may continue with them.
+ * @param checksAll whether to also report outdated copies that the request does not affect
  */
 export function findOutdatedCopies(plan: ChangePlan, checksAll: boolean): CorrectionObstacle | undefined {
   for (const { context, callers, scopes } of plan.request.steps) {
@@ -29,7 +30,7 @@ export function findOutdatedCopies(plan: ChangePlan, checksAll: boolean): Correc
   return undefined;
 }
 
-/** Finds an obstacle because of which the retry would certainly not use the correction. */
+/** Finds a reason why the retried step would certainly not use the corrected value. */
 export function findFixedObstacle({ request, scopes }: ChangePlan): CorrectionObstacle | undefined {
   for (const step of request.steps) {
     const changed = scopes.get(step.context.key);

@@ -55,7 +55,8 @@ class StrayVariable {
     if ([...step.callers.filter(mayUpdate), ...step.scopes].some((scope) => readsOuter(scope, name)))
       return undefined;
     const { incident, context, repeatsActivation } = step;
-    // Any other expression that has failed may well miss the variable, and fails again if it does not.
+    // Check only failed jobs and failed input mappings. Any other failed expression may really lack the variable, and otherwise
+    // fails again.
     if (incident.jobKey < 0 && !(repeatsActivation && incident.errorType === 'IO_MAPPING_ERROR'))
       return undefined;
     const stepId = context.element.id;
@@ -85,7 +86,7 @@ class StrayVariable {
   }
 
   #inCopy(scope: ElementContext, { name, expression, sources, links, isLoopItem }: Copy): Holder | undefined {
-    // The path of a link ends at a filter, so the field of `payees[1].iban` is found in the list.
+    // A link's path ends at a filter, so for `payees[1].iban` the field is searched in the whole list `payees`.
     for (const { source } of isLoopItem || !expression.includes(this.name) ? [] : links) {
       const [variable, ...fields] = source;
       const path = formatVariablePath(source.slice(0, fields.indexOf(this.name) + 2));
@@ -94,7 +95,7 @@ class StrayVariable {
         : this.#holderAt(scope, source);
       if (holder !== undefined) return holder;
     }
-    // A failed activation has stored no copy.
+    // A failed activation has not stored the mapped variable, so its source variables are searched instead.
     if (localValue(scope, name) === undefined)
       return sources.flatMap((source) => this.#holderAt(scope, [source]) ?? [])[0];
     const holder = this.#holderAt(scope, [name]);
@@ -124,7 +125,7 @@ class StrayVariable {
       path.push(step);
       tree = child;
     }
-    // The fields on the way come from the data, where their names may be IDs or may repeat a masked value.
+    // Name the path only if its field names look plain. They come from the data, so they may be IDs or may reveal a masked value.
     const isPlain = (step: PathStep) =>
       typeof step === 'number' || (!this.hasMasks && /^[a-z_]+$/i.test(step));
     const isNamed = path.slice(start.length).every(isPlain);

@@ -9,8 +9,8 @@ import { localValue, parsed } from '../parsed-variables.js';
 import { rowPathOf } from './loop-rows.js';
 
 /**
- * Adds an edit of the list's row for each edit of a loop item, unless the edit names its scope by key, or the request edits that
- * row itself.
+ * For each edit of a loop item, adds the same edit of its row in the input list. It skips edits that name their scope by key, and
+ * rows that the request already edits.
  * @param scopesOf the scopes in which a row may be edited, from the outermost one down to the item's own
  */
 export function withEditsOfRows(

@@ -17,20 +17,29 @@ export type Body = ElementContext<MultiInstanceBody>;
 
 export interface Row {
   readonly text: JsonText;
-  /** The list in a variable that has the row. Undefined for an item that the collection computes, or that its list has lost. */
+  /**
+   * The path of the list that contains the row. It is undefined if the collection computes the item, or if the list no longer
+   * contains it.
+   */
   readonly list: VariablePath | undefined;
   /** The row's position in `list`, or else in the collection, counted from 1. */
   readonly position: number;
 }
 
 export interface Listing {
-  /** The rows of each list from which the collection selects. The last entry has the items that the collection computes. */
+  /**
+   * The rows of each list that the input collection reads. The last entry holds the items that the collection's expression
+   * computes.
+   */
   readonly lists: readonly (readonly Row[])[];
   /** The rows that the collection selects, in its order. */
   readonly selected: readonly Row[];
 }
 
-/** The item that a loop reads at one position. In a stored collection, its text may be older than that of its row. */
+/**
+ * The item that a loop processes at one position. If the collection is stored, the item's text may be older than its row in the
+ * list.
+ */
 export interface Item<OfRow = Row> {
   readonly row: OfRow;
   readonly text: JsonText;
@@ -41,16 +50,16 @@ export interface LoopRows extends Listing {
   /** The row of each instance that has not ended, by instance key. */
   readonly instances: ReadonlyMap<Key, Row>;
   readonly finished: readonly Row[];
-  /** The rows of instances and stored items that no list has any more. */
+  /** The rows of running instances and of stored items that are no longer in any list. */
   readonly lost: ReadonlySet<Row>;
 }
 
-/** These functions return unchanged rows of their first argument. */
+/** The FEEL functions that return unchanged rows of their first argument. */
 const SELECTING_FUNCTIONS = new Set(['assert', 'distinct values', 'remove', 'reverse', 'sort', 'sublist']);
-/** These functions return unchanged rows of all their arguments. */
+/** The FEEL functions that return unchanged rows of all their arguments. */
 const JOINING_FUNCTIONS = new Set(['concatenate', 'get or else', 'union']);
 
-/** The lists whose rows an expression selects. Any other expression computes its items, which may equal a row by chance. */
+/** Returns the paths of the lists from which an expression selects rows. An undefined entry stands for items that it computes. */
 function listsIn(node: Node): readonly (VariablePath | undefined)[] {
   if (node.kind === 'variable') return [[node.name]];
   if (node.kind === 'list' && node.items.length === 0) return [];
@@ -148,7 +157,8 @@ function listRows(body: Body): LoopRows {
   const running = new Set(
     children.flatMap((child) => (child.state === 'ELEMENT_COMPLETING' ? [] : instances.get(child.key))),
   );
-  // If an earlier change has moved the running row of a sequential loop forward, the rows behind that row have not run.
+  // An earlier change may have moved the running row of a sequential loop forward. Rows after it have not run, whatever the loop
+  // counter says.
   const current = isSequential ? items.findIndex(({ row }) => running.has(row)) : -1;
   const passed = items.slice(0, current < 0 ? loopCounter : Math.min(current, loopCounter - 1));
   const finished = passed.map(({ row }) => row).filter((row) => !running.has(row));

@@ -6,27 +6,31 @@ import { JsonTree } from '@grevy/protocol/json-tree';
 export interface Successor {
   /** The row's index in the changed list, counted from 0. */
   readonly index: number;
-  /** Whether the row has lost nearly all of its several distinguishing values, so that it counts as replaced by another row. */
+  /** Whether the row has lost nearly all of its distinguishing values, so that it counts as a different row. */
   readonly isReplaced?: boolean;
-  /** Whether the row seems to have moved, although the row at its old position has kept one of its values. */
+  /** Whether the match is uncertain: the row seems to have moved, but the row at its old position has kept one of its values. */
   readonly isUnclear?: boolean;
 }
 
 interface Options {
-  /** The rows whose successors the request has named. Undefined stands for a removed row. */
+  /** Maps old row indexes to new ones, as far as the request determines them. An undefined value stands for a removed row. */
   readonly known?: ReadonlyMap<number, number | undefined> | undefined;
   /** Whether two rows that have nothing in common are the same if they have the same position. */
   readonly pairsByPosition?: boolean;
 }
 
-/** Of two rows that share equally many values with a third, the one with more strings wins, because IDs and names are strings. */
+/**
+ * The weight of a string when rows are matched by shared values. It breaks ties in favour of strings, because IDs and names are
+ * strings.
+ */
 const WEIGHT_OF_STRING = 1.001;
 
-/** The share of a row's unique values, such as an amount, that another row may have by chance. */
+/** The fraction of a row's unique values, such as an amount, that a different row may share by chance. */
 const KEPT_BY_CHANCE = 0.25;
 
 /**
- * Pairs equal rows first, then the rows that share most of the values which only one old row has, and the rest by position.
+ * Matches the rows of a list before and after a change: first equal rows, then rows that share the most unique values, and the
+ * rest by position.
  * @returns the successor of each old row, or undefined if the changed list lacks that row
  */
 export function successorsOf(
@@ -63,7 +67,7 @@ export function successorsOf(
   return before.map((_, from) => {
     const index = pairs.get(from);
     if (index === undefined || unchanged.has(index)) return index === undefined ? undefined : { index };
-    // Each value is counted twice, with and without the name of its field.
+    // The counts are halved, because each value is listed twice: with and without the name of its field.
     const [own, kept] = [
       (ownValues.get(from)?.length ?? 0) / 2,
       Math.round(likeness.get(index)?.get(from) ?? 0) / 2,
@@ -96,7 +100,10 @@ function likenessOf(text: JsonText | undefined, owners: ReadonlyMap<string, numb
   return scores;
 }
 
-/** The scalars of a row with their weights. Without its name, case and quotes, a scalar is also found in a row that was rewritten. */
+/**
+ * Collects the scalar values of a row with their weights. Each is normalized and also listed without its field name, so that it
+ * is recognized in a rewritten row.
+ */
 function valuesOf(tree: JsonTree, name = '', depth = 0, values = new Map<string, number>()): typeof values {
   if ((tree.isObject || tree.isList) && depth < MAX_PATH_STEPS) {
     for (const [step, child] of tree.children)

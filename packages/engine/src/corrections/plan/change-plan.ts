@@ -34,7 +34,7 @@ export interface ChangeRequest {
   /** Selects the other scopes whose copies are also refreshed. */
   readonly refreshes: 'NONE' | 'FAILED_STEPS' | 'ALL';
   readonly maskedVariables: readonly string[];
-  /** Whether the sender wants a copy computed again, whatever it holds. */
+  /** Whether the sender has asked to recompute this copy (a mapped input or loop item), regardless of its current value. */
   readonly isNamed?: (scopeKey: Key, name: string, isReached: boolean) => boolean;
 }
 
@@ -49,7 +49,9 @@ export interface Write {
 }
 
 export interface PlannedScope extends ChangedScope {
-  /** The view of the parent scope, or of the call activity of a process. */
+  /**
+   * The variables that the parent scope sees before and after the change. For a called process, the parent is its call activity.
+   */
   readonly around: ChangedView;
   readonly isRefreshed: boolean;
   /** Returns the changed loop. It is set only for the body of a loop. */
@@ -65,11 +67,11 @@ export class ChangePlan {
   /** The planned scopes by key. A scope comes before the scopes inside it. */
   readonly scopes = new Map<Key, PlannedScope>();
   readonly writes = new Map<Key, ReadonlyMap<string, Write>>();
-  /** The given variables and the refreshed copies, also those whose values stay. */
+  /** The variables that the request sets and the copies that are recomputed, including those whose values do not change. */
   readonly applied: ReachedVariable[] = [];
   /** The running loops whose collections read a variable that the plan writes, by the keys of their bodies. */
   readonly loops = new Map<Key, ChangedLoop>();
-  /** Whether the limit of scopes or the budget of expressions has ended the search for copies. */
+  /** Whether the search for copies stopped early, because it reached the scope limit or spent the expression budget. */
   hasUnvisitedScopes = false;
   readonly #maskedNames: RegExp | undefined;
   readonly #given = new Map<Key, Map<string, GivenVariable>>();
@@ -107,7 +109,7 @@ export class ChangePlan {
     return new CorrectionRejection({ kind: expressionBudget.isSpent ? 'BUDGET_SPENT' : 'TOO_MANY_SCOPES' });
   }
 
-  /** The loops that get other items in place of those that they have stored. */
+  /** The loops whose stored input collections must be replaced, each with its new items. */
   get storedItems(): readonly (readonly [Body, readonly JsonText[]])[] {
     return [...this.loops.values()].flatMap(({ body, itemsToStore }) =>
       itemsToStore ? [[body, itemsToStore]] : [],
@@ -127,8 +129,8 @@ export class ChangePlan {
   }
 
   /**
-   * Plans the other scopes that the change reaches. A later correction could not distinguish their outdated copies from a
-   * worker's changes.
+   * Plans the remaining scopes that the change affects. This cannot wait, because a later correction could not tell their
+   * outdated copies from values that a worker has changed.
    */
   #visitOthers(): void {
     const { state, environment } = this.processing;
@@ -149,7 +151,7 @@ export class ChangePlan {
     for (const key of keys) this.#visit(key, refreshes === 'ALL');
   }
 
-  /** Plans the scope and those around it, each once. */
+  /** Plans the changes of a scope and of its enclosing scopes, skipping scopes that are already planned. */
   #visit(key: Key, refreshes: boolean, maxBytes = Infinity): void {
     const { processing, request } = this;
     if (this.scopes.has(key)) return;
@@ -202,10 +204,7 @@ export class ChangePlan {
     return once(() => new ChangedLoop({ ...changed.scope, element }, changed, { refreshes, givenItem }));
   }
 
-  /**
-   * Whether the plan writes a variable that the loop's collection reads. Copies that are not refreshed are in the view, but do
-   * not count.
-   */
+  /** Whether the plan writes a variable that the loop's input collection reads. Copies that are not refreshed do not count. */
   #changesCollection({ scope: { element }, reached }: ChangedScope): boolean {
     if (element.elementType !== 'MULTI_INSTANCE_BODY') return false;
     const written = [...reached].filter(

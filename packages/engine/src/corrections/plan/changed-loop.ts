@@ -26,19 +26,19 @@ export interface ChangedItem {
   readonly before: JsonText | undefined;
   /** The item after the change, or undefined if the list no longer has its row. */
   readonly after: JsonText | undefined;
-  /** Whether the instance gets another row, so that nothing of its present item may stay. */
+  /** Whether the instance gets a different row of the list, so that no part of its current item may be kept. */
   readonly isOtherRow?: boolean;
 }
 
 type Items = readonly Item<ChangedRow>[];
 
-/** One way in which the loop can go on. */
+/** One possible way for the loop to continue after the change: its items, and the row of each running instance. */
 interface Course {
   readonly items: Items;
   readonly instances: ReadonlyMap<Key, ChangedRow | undefined>;
-  /** The problems that need `force`. */
+  /** The rows with a problem, which the sender can accept only with `force`. */
   readonly faults: ReadonlyMap<ChangedRow, RowProblem>;
-  /** The rows of the list that the loop will not take, and that it would not have taken without the change either. */
+  /** The rows of the list that the loop will not process, with or without the change. */
   readonly untaken: readonly ChangedRow[];
 }
 
@@ -76,11 +76,11 @@ export class ChangedLoop {
     this.course = this.#bestCourse();
   }
 
-  /** The items that the loop has to store in place of its present ones. Their number never changes. */
+  /** The items that must replace the loop's stored items, or undefined if they stay. The number of items never changes. */
   get itemsToStore(): readonly JsonText[] | undefined {
     const { items, instances } = this.course;
     if (this.#stored === undefined || items === this.#present) return undefined;
-    // The started positions keep the rows that were processed there, because a later change looks them up.
+    // Positions that have already started keep the rows that were processed there, because a later change looks these rows up.
     const started = this.#present
       .slice(0, this.#positionOf(this.body.key))
       .map(({ row, text }) => row.after?.text ?? text);
@@ -99,7 +99,10 @@ export class ChangedLoop {
     return this.influence?.parts.some(({ path }) => path.length <= 1) === true;
   }
 
-  /** The rows whose results the output collection has, or will get, at another position than theirs in the collection. */
+  /**
+   * The rows whose results are, or will be, at a different position in the output collection than the row has in the input
+   * collection.
+   */
   get movedResults(): readonly ChangedRow[] {
     const { items, instances } = this.course;
     const started = this.#present.slice(0, this.#positionOf(this.body.key));
@@ -145,8 +148,8 @@ export class ChangedLoop {
   }
 
   /**
-   * Chooses how the loop continues. Each instance keeps its row, unless that causes a fault and the list keeps its length; it may
-   * then take the row at its position.
+   * Chooses how the loop continues. Each running instance keeps its row. If that causes a fault and the list's length is
+   * unchanged, an instance may instead take the row at its position.
    */
   #bestCourse(): Course {
     const { body, request, influence } = this;
@@ -171,7 +174,7 @@ export class ChangedLoop {
     const [present, collection] = [this.#present, this.#collection];
     const { isSequential, inputCollection } = this.body.element.loop;
     const keepsLength = collection.length === present.length;
-    // Such a loop has stored the variables of its collection instead of the items (ADR 271).
+    // A loop with a collection that is too large has stored the collection's source variables instead of its items (ADR 271).
     if (this.#stored?.isTooLarge === true) return [keepsLength ? collection : present];
     const inPlace = present.map(({ row, text }) => ({ row, text: row.after?.text ?? text }));
     const isReordered = collection.some(({ row }, index) => row !== this.#selectedBefore[index]);
@@ -188,7 +191,7 @@ export class ChangedLoop {
     const faults = new Map<ChangedRow, RowProblem>();
     const instances = new Map<Key, ChangedRow | undefined>();
     const pending = this.#future(items).map(({ row }) => row);
-    // An item that is not refreshed still holds the row that another one has replaced.
+    // If the stored items are not refreshed, a replaced row would still be processed, so it is reported as REMOVED.
     for (const row of pending)
       if (row.isReplaced === true && items === this.#present) faults.set(row, 'REMOVED');
     for (const [key, own] of this.#instances) {
@@ -219,10 +222,10 @@ export class ChangedLoop {
     return { items, instances, faults, untaken: left.filter((row) => !wasPending.has(row)) };
   }
 
-  /** The items from which an instance takes the one at its position. Undefined if the instance keeps its row. */
+  /** Returns the list from which an instance will read its item by position, or undefined if the instance keeps its row. */
   #itemsReadBy(key: Key, items: Items, goesByPosition: boolean): Items | undefined {
     const { body, request } = this;
-    // Without an item, an instance can only find its row in the list by its loop counter.
+    // Without an input element, an instance can find its row only by indexing the list with its loop counter.
     if (body.element.loop.inputElement === undefined) return this.#collection;
     const startsOver =
       goesByPosition &&
@@ -233,7 +236,7 @@ export class ChangedLoop {
   }
 }
 
-/** Names rows by their positions before the change, and never by their values, which may be masked. */
+/** Names rows for a message. It uses their positions before the change, and never their values, which may be masked. */
 export function namedRows(problem: RowProblem, rows: readonly ChangedRow[]): NamedRows {
   const names = rows
     .flatMap(({ before, after }) => before ?? after ?? [])

@@ -12,13 +12,16 @@ export interface ChangedRow {
   readonly after: Row | undefined;
   /** The parts of the row that the request reaches. */
   readonly parts: readonly Part[];
-  /** Whether the row changes, or an edit names it. Counting both avoids revealing whether a guess of a masked value was right. */
+  /**
+   * Whether the row changes or an edit names it. An edit without effect counts too, so that a guess of a masked value is not
+   * confirmed.
+   */
   readonly isEdited: boolean;
   readonly isReplaced?: boolean;
   readonly isUnclear?: boolean;
 }
 
-/** Maps the rows of both listings to their changes. */
+/** Matches the rows of a loop before and after a change, and maps each row of either listing to its `ChangedRow`. */
 export function changedRows(
   body: Body,
   { reached }: ChangedView,
@@ -57,8 +60,8 @@ export function changedRows(
 }
 
 /**
- * Returns the successor of each row as far as edits by path determine it. They do not if they replace a row with another object,
- * or only reorder the rows.
+ * Returns the new index of each row, as far as the paths of the edits determine it. Edits that replace a row with another object,
+ * or that only reorder rows, determine no index.
  */
 function namedSuccessors(
   before: readonly Row[],

@@ -25,15 +25,15 @@ import {
 
 export interface ScopeRequest {
   readonly given: ReadonlyMap<string, GivenVariable>;
-  /** Whether the sender wants a copy computed again, whatever it holds. */
+  /** Whether the sender has asked to recompute this copy (a mapped input or loop item), regardless of its current value. */
   isNamed(name: string, isReached: boolean): boolean;
   /** The loop of which the scope is an instance. */
   readonly loop: (() => ChangedLoop) | undefined;
   /** The names of the variables and fields that the sender cannot see. */
   readonly maskedNames: RegExp | undefined;
-  /** The variables with which a failed step was completed. They are no copies, even if a mapping has their name. */
+  /** The variables with which a failed step was completed. They do not count as copies, even if a mapping has the same name. */
   readonly result: ReadonlyMap<string, JsonText>;
-  /** Whether the copies of the scope are to follow their sources. */
+  /** Whether the scope's copies (mapped inputs and loop item) are recomputed from their changed sources. */
   readonly refreshes: boolean;
   /** Whether to compute all inputs that a failed step gets when its activation is repeated. */
   readonly listsInputs: boolean;
@@ -47,7 +47,7 @@ export interface ChangedScope extends ChangedView {
   readonly own: readonly ReachedVariable[];
   /** The copies that a retry computes anew. */
   readonly repeatedInputs: readonly ReachedVariable[];
-  /** The local variables that equal a changed outer one, although no mapping has copied them. */
+  /** The names of local variables that equal a changed outer variable and shadow it, although no mapping has copied them. */
   readonly hiding: readonly string[];
   /** The copies that still differ from their sources after the request, in parts that it does not reach. */
   readonly outdated: readonly string[];
@@ -73,7 +73,8 @@ export function changeScope(
     [...request.given].map(([name, each]) => [name, reachedByEdits(each, around, request)]),
   );
   const reached = new Map(isProcess ? receivedBy(scope, around, request, given) : around.reached);
-  // A mapping may have missed a variable that is created now, and a repeated one reads all local variables.
+  // A given variable also affects the scope's mappings if it is new, or if the activation is repeated and so reads all local
+  // variables.
   for (const [name, variable] of given)
     if (variable.previous === undefined || repeatsActivation(scope)) reached.set(name, variable);
   const copies = new CopyChanges(scope, around, request, reached, given);
@@ -121,7 +122,10 @@ function reachedByEdits(
   return { scope, name, previous, value, uncovered, parts, isRepeated: value === previous, edits };
 }
 
-/** The masked values that a value does not keep with a placeholder. A right guess counts too, or a dry run would confirm it. */
+/**
+ * Returns the masked parts that the sent value overwrites instead of keeping their placeholder. A correct guess counts as
+ * overwriting too, because a dry run would otherwise confirm the guess.
+ */
 function overwrittenMasks(
   stored: JsonTree | undefined,
   sent: JsonTree | undefined,
@@ -166,7 +170,7 @@ function merged(
   compute: () => { readonly before: JsonText | undefined; readonly after: JsonText | undefined } | undefined,
 ): ReachedVariable {
   const variable = { scope, name, previous, parts, isRepeated, stale };
-  // Asking marks the name as used. A copy whose mapping fails would otherwise be rejected as unknown instead of outdated.
+  // Call `isNamed` first, because it marks the name as used. Otherwise a copy whose mapping fails would be rejected as unknown.
   const isNamed = mayUpdate(scope) && request.isNamed(name, true);
   const texts = mayUpdate(scope) ? compute() : undefined;
   const unrefreshable = { ...variable, value: previous, stale: { ...stale, isRefreshable: false } };
@@ -194,7 +198,7 @@ function withInherited(
   );
   if (influence === undefined || parts === undefined || parts.length === 0) return given;
   const followed = follow({ ...influence, parts });
-  // The positions of the edits refer to the stored lists.
+  // A source that loses a list item cannot be followed, because the edits' list positions refer to the stored lists.
   const canFollow = refreshes && parts.every(({ removedItem }) => removedItem === undefined);
   const value = canFollow ? editedValue({ ...given, previous: followed.value, edits }) : undefined;
   if (!canFollow || typeof value === 'object') return { ...given, stale: { isRefreshable: false } };
@@ -208,7 +212,9 @@ function withInherited(
   };
 }
 
-/** Goes through the copies of a scope in the order of its activation, and puts those that the request reaches into `reached`. */
+/**
+ * Recomputes the copies (loop item and mapped inputs) of a scope in activation order, and adds the affected ones to `reached`.
+ */
 class CopyChanges {
   readonly names = new Set<string>();
   readonly repeatedInputs: ReachedVariable[] = [];
@@ -240,7 +246,8 @@ class CopyChanges {
       const previous = localValue(scope, name);
       const source = readsOuter(scope, name) ? outer.get(name) : undefined;
       if (input?.scope.key === scope.key) reached.delete(name);
-      // The retry would read a local variable of the failed attempt instead of its source.
+      // If the failed attempt has left a local variable of this name, the retry would read that variable instead of the outer
+      // source.
       if (source !== undefined)
         reached.set(name, previous === undefined ? source : { ...source, scope, previous, edits: undefined });
     }
@@ -266,7 +273,7 @@ class CopyChanges {
       ),
       after: once(() => (copy.isLoopItem ? rowOf(item()?.after) : copy.compute(after))),
     };
-    // A migration may have added the mapping.
+    // There is no stored copy to change if a migration has added the mapping after the activation.
     if (stored === undefined && !isComputedAnew) return;
     const current = once(() => (isComputedAnew ? textOf(scope, computed.before()) : stored));
     // Listing the rows of a loop takes time, so that is left out if the request reaches none of its variables.
@@ -282,7 +289,7 @@ class CopyChanges {
       if (!copy.isLoopItem || followed.stale === undefined || !mayUpdate(scope)) return followed;
       const row = item()?.after;
       if (row === undefined) return { ...followed, stale: { isRefreshable: false, isMovedItem: true } };
-      // If the sender repeats the present list, it was corrected before this item failed.
+      // If the sender submits the list unchanged, the list was corrected earlier, and only this item still has the old value.
       const isBehind = inherited.isRepeated && inherited.stale === undefined && row === item()?.before;
       return isBehind && runsOnlyItsJob(scope) ? { ...followed, value: row, stale: undefined } : followed;
     };

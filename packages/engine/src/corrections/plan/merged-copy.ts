@@ -5,7 +5,7 @@ import type { JsonTree } from '@grevy/protocol/json-tree';
 import type { PathStep } from '@grevy/protocol/variable-path';
 import { type Part, WHOLE } from '../links.js';
 
-/** Both the copy and its source have changed in one place, and only a person can tell which is right. */
+/** Signals that a copy and its source have both changed at the same path, so that a person must decide which value is right. */
 export const CONFLICT = Symbol('conflict');
 
 /** The stored value of a copy, and the results of its expression without and with the change. Undefined stands for no value. */
@@ -16,8 +16,8 @@ export interface Versions {
 }
 
 /**
- * Merges the change of a source into its copy, or returns CONFLICT.
- * @param isRepeated whether the source had a given value already, so that `before` may be newer than the copy
+ * Merges the change of a source variable into its stored copy, or returns CONFLICT.
+ * @param isRepeated whether the source already had the given value, in which case `before` may be newer than the copy
  */
 export function mergedCopy(
   versions: Versions,
@@ -42,7 +42,7 @@ export function mergedCopy(
       before: before?.children.get(step),
       after: after?.children.get(step),
     };
-    // A field that only the copy has is a worker's own.
+    // Keep a field that only the stored copy has, because a worker has added it.
     if (inner.before === undefined && inner.after === undefined && isWhole) continue;
     const child = mergedCopy(inner, isWhole ? [WHOLE] : (partsByStep.get(step) ?? []), isRepeated, depth + 1);
     if (child === CONFLICT) return CONFLICT;

@@ -11,9 +11,9 @@ import { parsed, parsedVariablesOf } from '../parsed-variables.js';
 
 export interface Influence {
   readonly parts: readonly Part[];
-  /** Whether the request sets a source of this variable to the value that it already has. */
+  /** Whether the request sets a source of this variable to the value that the source already has. */
   readonly isRepeated: boolean;
-  /** Set if the variable, or one of its sources, cannot take the change. */
+  /** Set if the change cannot be applied to this variable or to one of its sources, so that the variable keeps an old value. */
   readonly stale?: { readonly isRefreshable: boolean; readonly isMovedItem?: boolean } | undefined;
 }
 
@@ -23,7 +23,7 @@ export interface ReachedVariable extends Influence {
   /** The value before the change, or undefined if the variable did not exist. */
   readonly previous: JsonText | undefined;
   readonly value: JsonText | undefined;
-  /** If the variable is removed, this is the value of the outer variable that it has hidden. */
+  /** For a removed variable, the value of the outer variable that it has shadowed. */
   readonly uncovered?: JsonText | undefined;
   /** The edits of a given variable. It is undefined for a copy. */
   readonly edits?: readonly Edit[] | undefined;

@@ -24,7 +24,7 @@ export function resizedOutput(
   const list = treeOf(scope.processing, given === undefined ? previous : given.value);
   if (list?.isList !== true) return undefined;
   const results = Array.from(list.children.values(), ({ text }) => text);
-  // A shorter list loses neither a result nor the place of the running item.
+  // The collection never shrinks so far that it loses a result or the slot of the running item.
   const length = Math.max(
     course.items.length,
     state.instanceOf(scope.key).loopCounter,

@@ -17,7 +17,7 @@ interface Change extends Pick<ReachedVariable, 'scope' | 'name'> {
   readonly path?: VariablePath | undefined;
 }
 
-/** Lists the changes in the form for a gateway that asks for no report. */
+/** Lists the changed variables in the simple format for a gateway that has not asked for a full report. */
 export function changesOf(variables: readonly ReachedVariable[]): readonly VariableChange[] {
   return reportedChanges(variables.filter(({ value, previous }) => value !== previous)).flatMap(
     ({ kind, path: _path, changedCount: _count, ...change }) =>
@@ -50,7 +50,7 @@ function grouped(changes: readonly Change[]): readonly ReportedChange[] {
     const [first] = group;
     if (first === undefined) return [];
     const { element, value } = first.scope;
-    // The masks of one process instance apply to the names of the fields.
+    // Lost fields are named for one process instance only, because each instance has its own masks for their names.
     const ofInstance = group.filter(
       ({ scope }) => scope.value.processInstanceKey === value.processInstanceKey,
     );
@@ -89,7 +89,7 @@ function lostFieldsOf(changes: readonly Change[]): readonly (readonly string[])[
       : differencesOf(old, next, start.slice(1))) {
       if (lost.size > MAX_REPORTED_LOST_FIELDS) break;
       const names = path.filter((step) => typeof step === 'string');
-      // An object that is replaced by another row or another kind of value differs as a whole.
+      // An object that is replaced as a whole is a single difference, so its missing fields are listed here.
       const fields =
         before?.isObject === true
           ? [...before.children.keys()]

@@ -12,8 +12,8 @@ type Words = ReadonlySet<string> | undefined;
 const wordsByDecision = memoize((_processing: Processing) => new Map<string, Words>());
 
 /**
- * Whether a decision may read a variable. It does not if none of its deployed files has the name, except to count rows that stay.
- * Names that are not plain words always count, because they have several spellings.
+ * Whether a decision may read a variable, judged by searching its deployed files for the name. `count(name)` matters only if the
+ * number of rows may change. A name that is not a plain word always counts, because it has several spellings.
  */
 export function mayReadVariable(
   scope: ElementContext,
@@ -42,7 +42,7 @@ function wordsOf({ state }: Processing, id: string): Words {
     const file = state.decisionRequirements.get(decisionRequirementsKey)?.value.resource;
     bytes += file?.length ?? 0;
     const text = file === undefined || bytes > MAX_SEARCHED_DECISION_BYTES ? undefined : decodeUtf8(file);
-    // A null character means UTF-16, and a gap in the numbers is a deleted version.
+    // Give up on a UTF-16 file, which contains null characters, and if a gap in the version numbers shows a deleted version.
     if (text === undefined || text.includes('\0') || version !== index + 1) return undefined;
     for (const word of text.match(/count\(\w+\)|\w+/g) ?? []) words.add(word);
   }

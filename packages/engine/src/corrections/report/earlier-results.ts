@@ -15,11 +15,12 @@ export interface EarlierResult {
   readonly name: string;
   /** The element that computes the variable. */
   readonly elementId: string;
-  /**
-   * Whether a source of the result changes. It is false if the request reaches the result only through parts whose values stay.
-   */
+  /** Whether a value that the result was computed from really changes, rather than only being set again. */
   readonly isChanged: boolean;
-  /** False if the element's own expression names a changed part. Otherwise only a worker, a decision or a function may have read one. */
+  /**
+   * Whether only a worker, a decision or a function may have read a changed value. It is false if the element's own expression
+   * reads one.
+   */
   readonly isUncertain: boolean;
 }
 
@@ -37,7 +38,9 @@ function changesIn({ reached }: ChangedScope): Influences {
   return new Map([...reached].map(([name, variable]) => [name, changeOf(variable)]));
 }
 
-/** The local variables of the scope that an element inside it computes from the scope's changed ones, also through other results. */
+/**
+ * Returns the scope's local variables that its inner elements may have computed from changed variables, directly or indirectly.
+ */
 export function earlierResultsIn(changed: ChangedScope): readonly EarlierResult[] {
   const { scope, reached } = changed;
   if (!('startEvents' in scope.element || scope.element.elementType === 'AD_HOC_SUB_PROCESS')) return [];

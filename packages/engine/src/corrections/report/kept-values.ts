@@ -128,7 +128,7 @@ export class KeptValues {
     }
   }
 
-  /** Whether the sender may not see this value of a source, so that a missing warning would confirm a guess. */
+  /** Whether a source value may be masked for the sender. If so, omitting its warning would confirm that a guess was right. */
   #mayBeHidden(
     copy: GivenVariable,
     source: ElementContext,

@@ -26,7 +26,7 @@ import type { TargetedEdit } from '../edited-values.js';
 import { KeptValues } from './kept-values.js';
 import type { ReachedVariable } from '../plan/reached-variables.js';
 
-/** Estimates of the JSON around the values and the paths. */
+/** The estimated number of JSON characters that the report needs per variable and per part, besides their values and paths. */
 const CHARACTERS_PER_VARIABLE = 200;
 const CHARACTERS_PER_PART = 50;
 
@@ -59,7 +59,10 @@ export function reportOn(
   return JSON.stringify(report);
 }
 
-/** Collects each reported variable once, and whole, because masking a part may depend on the values next to it. */
+/**
+ * Collects the variables of a report. Each appears once and in full, because masking one part may depend on the values next to
+ * it.
+ */
 class ReportedVariables {
   readonly all: ReportedVariable[] = [];
   readonly #indexes = new Map<string, number>();

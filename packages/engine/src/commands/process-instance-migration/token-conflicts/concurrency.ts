@@ -6,7 +6,7 @@ import { memoized } from '@grevy/forms';
 import { closure, forkedFlowsOf, type Spend, type TokenNode } from './token-node.js';
 
 /**
- * Fills `concurrent` of each node, as far as the budget goes.
+ * Fills the `concurrent` set of each node, until the budget is spent.
  * @param sideEvents the non-interrupting boundary events
  */
 export function addConcurrency(

@@ -5,7 +5,10 @@
 import { isInFlow, type Marking } from './scope-tokens.js';
 import { closure, type TokenNode } from './token-node.js';
 
-/** `repeatable`: a non-interrupting event may have started the step, and may start it again. */
+/**
+ * The progress of a step relative to the tokens. `repeatable` means that a non-interrupting event may start it any number of
+ * times.
+ */
 export type Progress = 'passed' | 'pending' | 'repeatable';
 
 /** Returns the progress of each step by id. Active steps are left out, and so are steps on paths that were not taken. */

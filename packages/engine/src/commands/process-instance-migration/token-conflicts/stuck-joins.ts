@@ -21,7 +21,7 @@ export function starvedFlows(
         (each) => each.join === join,
       ),
   );
-  // A flow behind another stuck join gets its token once that join fires.
+  // Flows after another stuck join are not reported, because they get their token once that join fires.
   const behind = closure(
     stuck.map(({ join }) => join),
     'later',

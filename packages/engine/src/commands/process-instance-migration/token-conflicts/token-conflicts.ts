@@ -49,7 +49,7 @@ export function tokenConflictsOf(
   );
 }
 
-/** Creates the TOO_LARGE conflict, which replaces everything that a report has to leave out. */
+/** Creates the TOO_LARGE conflict, which a report shows in place of the conflicts that it has to leave out. */
 export function tooLarge({ target }: Migration): TokenConflictValue {
   return tokenConflict.create({ kind: 'TOO_LARGE', elementId: target.id });
 }
@@ -61,7 +61,7 @@ function* conflictsIn(migration: Migration, scopes: readonly ScopeTokens[]): Gen
     before: new Map([...stepProgress(scope.source)].map(([id, each]) => [mapped(id) ?? '', each])),
     after: stepProgress(scope.target),
   }));
-  // A step may have moved to another scope.
+  // The passed steps of all scopes are combined, because a step may be in another scope in the target.
   const mayHaveRun = passedIn(progress.map(({ before }) => before));
   const countsAsRun = passedIn(progress.map(({ after }) => after));
   for (const { scope, before, after } of progress) {
@@ -87,7 +87,7 @@ function* conflictsIn(migration: Migration, scopes: readonly ScopeTokens[]): Gen
       if (isNewlyAhead && mayHaveRun.has(elementId))
         yield { scope, value: { kind: 'REPEATED_STEP', elementId } };
     }
-    // The conflict of a stuck join covers the steps of its branch.
+    // The steps before a stuck join are not reported separately, because the join's conflict already covers them.
     const covered = new Set([...closure(starved, 'earlier')].flatMap(({ stepIds }) => stepIds));
     for (const [elementId, was] of before) {
       const isLeftBehind =

@@ -6,10 +6,12 @@ export interface TokenNode extends GraphNode {
   readonly element: FlowNode | SequenceFlow;
   readonly next: TokenNode[];
   readonly previous: TokenNode[];
-  /** Like `next` and `previous`, within one round of each loop: the way back into a loop leads to the loop's exits instead. */
+  /**
+   * The successors and predecessors within one loop iteration. An edge back into a loop is replaced by edges to the loop's exits.
+   */
   readonly later: TokenNode[];
   readonly earlier: TokenNode[];
-  /** The nodes that can have a token together with this one. Two triggers of one event do not count. */
+  /** The nodes that can have a token at the same time as this node, not counting tokens from two triggers of one event. */
   readonly concurrent: Set<TokenNode>;
   /** The ids of the steps that a token here runs: the element itself, or all steps inside it. */
   readonly stepIds: string[];
@@ -18,7 +20,7 @@ export interface TokenNode extends GraphNode {
   isRepeatable: boolean;
 }
 
-/** The given nodes, and all to which the edges lead from there. */
+/** Returns the start nodes and all nodes that are reachable from them along the given edges. */
 export function closure(
   start: Iterable<TokenNode>,
   edges: 'next' | 'later' | 'earlier',

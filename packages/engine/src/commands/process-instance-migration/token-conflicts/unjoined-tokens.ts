@@ -26,8 +26,8 @@ export function* unjoinedTokens({ source, target, sourceIds }: ScopeTokens): Gen
 }
 
 /**
- * Whether the target can have both tokens anyway: an event may trigger twice, and a modification may leave a token at a join
- * (spec 10 §2.5).
+ * Whether both tokens can exist in the target although their nodes are not concurrent. That is so if an event triggers twice, or
+ * if a modification has left a token at a join (spec 10 §2.5).
  */
 function mayMeetAnyway(one: TokenNode, other: TokenNode): boolean {
   return (one.isRepeatable && other.isRepeatable) || waitsAtJoin(one) || waitsAtJoin(other);
