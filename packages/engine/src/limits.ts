@@ -2,8 +2,8 @@
 
 export interface EngineLimits {
   /**
-   * Commands that one batch may process, the initial command included (spec 10 §1.2.1).
-   * Further follow-up commands are written unprocessed and start batches of their own.
+   * The maximum number of commands that one batch processes, including the initial command (spec 10 §1.2.1). Further follow-up
+   * commands are written unprocessed and start batches of their own.
    */
   readonly maxCommandsInBatch: number;
   /**
@@ -11,13 +11,16 @@ export interface EngineLimits {
    * a single command that exceeds it is rejected with EXCEEDED_BATCH_RECORD_SIZE or raises an incident.
    */
   readonly maxBatchBytes: number;
-  /** Levels of called processes below a root instance; a call activity beyond them gets an incident (spec 30 §7.4). */
+  /** The maximum depth of called processes below a root instance. A deeper call activity gets an incident (spec 30 §7.4). */
   readonly maxCallDepth?: number;
-  /** Steps that a call hierarchy may repeat without waiting; then its loop gets an incident (ADR 266). */
+  /** The number of steps that a call hierarchy may repeat without waiting, before its loop gets an incident (ADR 266). */
   readonly maxLoopSteps?: number;
-  /** Bytes that such a loop may write. The limit grows in proportion when `maxLoopSteps` exceeds its default. */
+  /** The number of bytes that a loop may write without waiting. It grows in proportion if `maxLoopSteps` exceeds its default. */
   readonly maxLoopBytes?: number;
-  /** Steps after which a chain is large: its repetitions are counted, and other commands may overtake it. */
+  /**
+   * The number of steps after which a chain of commands counts as large: its repetitions are counted, and other commands may
+   * overtake it.
+   */
   readonly largeChainSteps?: number;
   /**
    * The number of conditional triggers of one process instance that may be queued ahead of those of a new variable change. Beyond
@@ -39,24 +42,24 @@ export const DEFAULT_LIMITS: EngineLimits = {
  */
 export const READ_BUDGET = {
   files: 2_000,
-  /** XML elements and attributes. */
+  /** The maximum number of XML elements and attributes. */
   xmlNodes: 250_000,
-  /** Flow nodes, sequence flows and decisions. */
+  /** The maximum number of flow nodes, sequence flows and decisions. */
   elements: 20_000,
-  /** Words and symbols of distinct FEEL texts. */
+  /** The maximum number of tokens in all distinct FEEL expressions. */
   feelTokens: 300_000,
-  /** The steps for evaluating the expressions and timers of start events. */
+  /** The maximum number of steps for evaluating the expressions and timers of start events. */
   evaluationSteps: 500_000,
   /** The number of times that validation rules look up a part of a file. */
   lookups: 10_000_000,
-  /** The characters in the text of the rejection. */
+  /** The maximum number of characters in the error messages of a rejection. */
   errorCharacters: 2_000_000,
 };
 
 /** The default maximum message size. `READ_BUDGET` grows in proportion for deployments that are larger than this. */
 export const BYTES_PER_READ_BUDGET = 4 * 1024 * 1024;
 
-/** Characters of a FEEL text that count as one more token, so that long words and blanks are not free. */
+/** This many characters of a FEEL text count as one more token, so that long words and whitespace are charged too. */
 export const CHARACTERS_PER_FEEL_TOKEN = 16;
 
 /** The default of `expressionTimeoutMs`, as in Camunda. */
@@ -65,7 +68,7 @@ export const DEFAULT_EXPRESSION_TIMEOUT_MS = 5_000;
 /** Error messages of failed jobs and thrown errors are cut to this many characters (spec 13 §3.2). */
 export const MAX_ERROR_MESSAGE_CHARACTERS = 10_000;
 
-/** Characters of a command that the rejection after an unexpected error quotes (spec 10 §1.5.1). */
+/** The maximum number of characters of a command that its rejection quotes after an unexpected error (spec 10 §1.5.1). */
 export const MAX_QUOTED_COMMAND_CHARACTERS = 1_024;
 
 /** Longest text, in characters, that a rejected command keeps when it is too large to be written whole. */
@@ -90,14 +93,14 @@ export const ANSWERED_JOB_BYTES = 256;
 export const MAX_CHILDREN_PER_BATCH_COMMAND = 200;
 
 /**
- * Elements that one list, job result or request activates in an ad-hoc sub-process. They are activated in one batch, all or
- * none. A longer list raises an incident, and a larger result or request is rejected.
+ * The maximum number of elements that one list, job result or request activates in an ad-hoc sub-process, all in one batch. A
+ * longer list raises an incident, and a larger result or request is rejected.
  */
 export const MAX_AD_HOC_ACTIVATIONS = 2_000;
 
 /**
- * Items in the output collection of an ad-hoc sub-process; the flow that would add another gets an incident. Workers and
- * exporters get the whole variable with each item, so a sub-process that never ends would cost more with every step.
+ * The maximum number of items in the output collection of an ad-hoc sub-process; adding another raises an incident. Workers and
+ * exporters get the whole variable with each item, so an endless sub-process would cost more with every step.
  */
 export const MAX_AD_HOC_OUTPUT_ITEMS = 10_000;
 
@@ -111,8 +114,8 @@ export const MAX_TERMINATED_CALL_DEPTH = 1_000;
 export const DEFAULT_MAX_CALL_DEPTH = 1_000;
 
 /**
- * Keys in the `elementInstancePath` of a record; a deeper element has empty paths. Recursion would otherwise cost quadratically,
- * and the paths do not count towards the size of a batch (ADR 45).
+ * The maximum number of keys in the `elementInstancePath` of a record; a deeper element gets empty paths. Without this limit, the
+ * paths of a recursion would grow quadratically, and they do not count towards the batch size (ADR 45).
  */
 export const MAX_ELEMENT_PATH_LENGTH = 64;
 
@@ -131,8 +134,8 @@ export const DEFAULT_LARGE_CHAIN_STEPS = 2_000;
 export const MULTIPLYING_BATCH = { leftCommands: 4, repeatedShare: 1 / 2 };
 
 /**
- * Converts other work into chain steps, where one follow-up command is one step. Texts are estimated at three bytes per
- * character.
+ * The rates at which bytes, expression time and deliveries are converted into the steps of a chain. One follow-up command is one
+ * step, and texts are estimated at three bytes per character.
  */
 export const STEP_COSTS = { bytesPerStep: 4096, stepsPerExpressionMs: 25, stepsPerDelivery: 50 };
 
@@ -155,10 +158,10 @@ export const MAX_REMEMBERED_ROOTS = 2_000;
  */
 export const MAX_START_EDGES = 200;
 
-/** A loop counts as multiplying its tokens if its waiting commands exceed its finite steps by this number. */
+/** A loop counts as multiplying its tokens if its postponed commands exceed its non-repeated steps by this number. */
 export const MULTIPLYING_LOOP_COMMANDS = 200;
 
-/** The number of steps that each step of finite work adds to the budget of its loop. */
+/** The number of steps that a loop's budget gains for each step of non-repeated work. */
 export const REPEATED_STEPS_PER_FINITE_STEP = 20;
 
 /** Once the expressions of a batch have cost about this many milliseconds, its remaining commands start batches of their own. */
@@ -181,28 +184,32 @@ export const MAX_NAMED_LOOP_ELEMENTS = 8;
 /** The default of `maxQueuedTriggers`. */
 export const DEFAULT_MAX_QUEUED_TRIGGERS = 20_000;
 
-/** Conditional events that one command triggers, or writes a TRIGGER for. More are left to further commands (ADR 129). */
+/**
+ * The maximum number of conditional events that one command triggers or requests a TRIGGER for. Further commands handle the rest
+ * (ADR 129).
+ */
 export const MAX_TRIGGERS_PER_COMMAND = 100;
 
-/** Waiting elements that one command triggers for a signal that does not fit into one batch (spec 12 §12.13.2). */
+/** The number of waiting elements that one command triggers if a signal does not fit into one batch (spec 12 §12.13.2). */
 export const SIGNAL_TRIGGERS_PER_COMMAND = 100;
 
 /**
- * A compact batch (ADR 271) may take this many bytes of the log beyond the limit of a batch, so that the largest accepted value fits
- * with the records around it. Decoded, it may be this many times as large. A command that needs more is split or raises an incident.
+ * A compact batch (ADR 271) may exceed the batch limit by this many stored bytes, so that the largest accepted value fits with
+ * the records around it. The next constant limits its decoded size, as a multiple. A command that needs more is split or raises
+ * an incident.
  */
 export const COMPACT_BATCH_RESERVE_BYTES = 64 * 1024;
 export const MAX_COMPACT_BATCH_EXPANSION = 16;
 
-/** An estimate of what a record without long values takes in a compact batch, on the safe side. */
+/** A generous estimate of the bytes that a record without long values takes in a compact batch. */
 export const COMPACT_RECORD_BYTES = 64;
 
 /** The number of elements or instructions in one part of a large migration or modification. It is halved until a part fits. */
 export const REPAIR_PART_SIZE = 1_000;
 
 /**
- * The part of a batch that a message of `zeebe:publishMessage` may fill; a larger one raises an incident. The partition that
- * receives it repeats its variables in several records, and could only reject it after the sender has gone on.
+ * The share of a batch that a `zeebe:publishMessage` message may fill; a larger one raises an incident. The receiving partition
+ * repeats its variables in several records, and could reject it only after the sender has continued.
  */
 export const MAX_PUBLISHED_MESSAGE_SHARE = 0.2;
 
@@ -239,12 +246,15 @@ export const MAX_REMEMBERED_LISTS = 32;
 export const MAX_REMEMBERED_ITEMS = 1_000_000;
 
 /**
- * The number of message lookups for which the engine caches how far the buffered messages have expired
+ * The number of message index subgroups for which the engine caches which messages have already expired
  * (state/messages-by-address.ts).
  */
 export const MAX_PASSED_PLACES = 1_000;
 
-/** Message subscriptions that have ended and that the engine remembers; beyond it the older half is forgotten (state/ended-subscriptions.ts). */
+/**
+ * The number of ended message subscriptions that the engine remembers. Beyond it, the older half is forgotten
+ * (state/ended-subscriptions.ts).
+ */
 export const MAX_REMEMBERED_SUBSCRIPTIONS = 10_000;
 
 /**
@@ -254,8 +264,8 @@ export const MAX_REMEMBERED_SUBSCRIPTIONS = 10_000;
 export const MAX_CHECKS_OF_DOUBTED = 12;
 
 /**
- * Deletions of history that a partition remembers for read models that have missed them; beyond it the oldest is forgotten.
- * An applier uses it, so it must not change.
+ * The number of history deletions that a partition remembers for read models that have missed them. Beyond it, the oldest is
+ * forgotten. An applier uses this number, so it must not change.
  */
 export const MAX_REMEMBERED_HISTORY_DELETIONS = 100_000;
 
@@ -287,13 +297,13 @@ export const MAX_IDENTITY_ENTRIES = 250_000;
 /** A gateway gets the identity data in pages of about this size. */
 export const IDENTITY_PAGE_BYTES = 256 * 1024;
 
-/** People whose sign-in at a provider is remembered. Every gateway holds them in memory. */
+/** The maximum number of people whose sign-in at an identity provider is remembered. Every gateway holds them in memory. */
 export const MAX_REMEMBERED_PEOPLE = 250_000;
 
-/** Expired people that one command deletes. The gateway sends another one for the rest. */
+/** The maximum number of expired people that one command deletes. The gateway sends another command for the rest. */
 export const MAX_EXPIRED_PEOPLE_PER_COMMAND = 1_000;
 
-/** Expired sign-outs that one new sign-out removes. The next one removes the rest. */
+/** The maximum number of expired sign-outs that a new sign-out removes. Later sign-outs remove the rest. */
 export const MAX_EXPIRED_SIGN_OUTS_PER_COMMAND = 100;
 
 /**
@@ -315,13 +325,13 @@ export const GROUP_NAMES_PAGE_BATCH_SHARE = 1 / 4;
  */
 export const MAX_COUNTED_SKIPPED_JOBS = 100;
 
-/** Parts of one imported hierarchy; a hierarchy with more is rejected. Clients send parts of about a megabyte. */
+/** The maximum number of parts of one imported call hierarchy; more are rejected. Clients send parts of about a megabyte. */
 export const MAX_IMPORT_PARTS = 1_000;
 
-/** Findings that are reported for one hierarchy or resource. Further ones are left out. */
+/** The maximum number of findings that an import reports for one hierarchy or resource. Further findings are left out. */
 export const MAX_IMPORT_FINDINGS = 20;
 
-/** Tokens that an import places on one sequence flow; more are rejected. */
+/** The maximum number of tokens that an import places on one sequence flow; more are rejected. */
 export const MAX_IMPORTED_TOKENS = 1_000_000;
 
 /**
@@ -353,10 +363,10 @@ export const MAX_JOB_POLICIES_PER_TYPE = 250;
  */
 export const MAX_JOB_POLICIES_PER_PROCESS = 100;
 
-/** Jobs that one command examines while it fills a new job queue. */
+/** The number of jobs that one command examines while it fills a new job queue. */
 export const JOB_QUEUE_PAGE_KEYS = 500;
 
-/** Jobs that one step of a retry or a release examines, and how many of them it changes. */
+/** The number of jobs that one step of a bulk retry or release examines, and the number that it may change. */
 export const JOB_RECOVERY_STEP = { examinedJobs: 2_000, changedJobs: 500 } as const;
 
 /**
@@ -371,7 +381,10 @@ export const MAX_UNUSED_PERMITS = 256;
  */
 export const RATE_BUCKETS = 32;
 
-/** Activations under a rate that a leader remembers. An older one that turns out to be undelivered still counts for the rate. */
+/**
+ * The number of rate-limited activations that a leader remembers for a refund. An older one still counts, even if it was not
+ * delivered.
+ */
 export const MAX_REFUNDABLE_ACTIVATIONS = 10_000;
 
 /** How long a poll counts as a worker that waits for permits. A gateway repeats a long poll every 10 s. */

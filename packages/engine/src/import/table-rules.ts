@@ -3,11 +3,11 @@ import type { ImportEntry } from '@grevy/protocol';
 import type { TableName } from '../state/table-scopes.js';
 
 /**
- * The type of the entries that carry the rows of a table, or why the table needs none:
- *  - `derived`: the import fills it from the entries of other tables.
- *  - `not moved`: the rows are about the definitions and instances of one installation, and have no meaning in another.
- *  - `progress`: of the running import.
- *  - `untouched`: an import neither needs the table to be empty nor changes it, and an abort leaves it as it is.
+ * The type of the import entries that carry the rows of a table, or the reason why the table needs no entries:
+ * - `derived`: the import fills the table from the entries of other tables.
+ * - `not moved`: the rows concern the definitions and instances of one installation, and have no meaning in another.
+ * - `progress`: the table tracks the running import.
+ * - `untouched`: the table need not be empty for an import, and neither an import nor an abort changes it.
  */
 type ImportRule = ImportEntry['type'] | 'derived' | 'not moved' | 'progress' | 'untouched';
 
@@ -50,7 +50,7 @@ export const IMPORT_RULES = {
   'message-subscriptions': 'derived',
   'tagged-versions': 'derived',
 
-  // An export lists a banned instance as a finding. No correlation is open while the partitions are at rest.
+  // These tables are not moved: an export reports a banned instance as a finding, and idle partitions have no open correlation.
   'banned-instances': 'not moved',
   'deleted-resources': 'not moved',
   'idempotency-keys': 'not moved',
@@ -58,7 +58,7 @@ export const IMPORT_RULES = {
   'catch-ups': 'not moved',
   'missed-events': 'not moved',
   'queued-messages': 'not moved',
-  // An instance with a deferred command is a finding, and an export does not begin while a definition drains.
+  // An export reports an instance with a deferred command as a finding, and does not begin while a definition is draining.
   repairs: 'not moved',
   'deferred-commands': 'not moved',
   'draining-definitions': 'not moved',
@@ -66,7 +66,7 @@ export const IMPORT_RULES = {
   'import-parts': 'progress',
   'import-receipts': 'progress',
 
-  // The command line moves these through the usual commands.
+  // The command-line tool copies the following tables with ordinary commands, not through the import.
   'cluster-variables': 'untouched',
   'cluster-variables-last-change': 'untouched',
   'global-listeners': 'untouched',

@@ -4,7 +4,10 @@ import type { Processing } from '../kernel/processing.js';
 import { isUndelivered } from './undelivered.js';
 
 const JITTER = 1.2;
-/** Derives the jitter from a key. The fractional parts of this number's multiples spread evenly, even for evenly spaced keys. */
+/**
+ * The factor that derives a backoff's jitter from a job key. The fractional parts of its multiples spread evenly, even for evenly
+ * spaced keys.
+ */
 const GOLDEN_RATIO = 0.618_033_988_749_895;
 
 /**
@@ -20,7 +23,7 @@ export function backoffOfFailure({ state, environment }: Processing, key: Key, f
   const { initialBackoffMs, backoffFactorPercent, maxBackoffMs } = backoff;
   const factor = backoffFactorPercent / 100;
   const jitterShare = ((key % 2 ** 31) * GOLDEN_RATIO) % 1;
-  // Failures are only counted under a policy, so the default grows from the job's previous backoff, without its jitter.
+  // Without a policy, failures are not counted. The backoff then grows from the job's previous backoff, with its jitter removed.
   const nominalMs =
     policy === undefined
       ? Math.max(initialBackoffMs, (factor * value.retryBackoff) / (1 + (JITTER - 1) * jitterShare))

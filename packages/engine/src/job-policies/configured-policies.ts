@@ -23,7 +23,10 @@ const FIELDS: readonly (readonly (keyof JobPolicyValue)[])[] = [
   ['rateActivations', 'ratePeriodMs'],
 ];
 
-/** The values of the CONFIGURE commands that are due. Removals come last, so that jobs which move to another policy stay limited. */
+/**
+ * Returns the values for the CONFIGURE commands that are due. Removals come last, so that jobs which move to another policy stay
+ * limited.
+ */
 export function editedPolicies(
   state: EngineState,
   settings: readonly InputOf<'JOB_POLICY'>[] = [],

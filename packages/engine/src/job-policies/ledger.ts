@@ -12,7 +12,10 @@ export function balanceOf({ balances }: PermitLedger, partitionId: number): Perm
   return balances.find((each) => each.partitionId === partitionId);
 }
 
-/** Adds a partition's report to the ledger. Activations are timed at their report, so only the coordinator's clock matters. */
+/**
+ * Adds a partition's report to the ledger. Activations get the time of their report, so that only the coordinator's clock
+ * matters.
+ */
 export function withReport(
   ledger: PermitLedger,
   policy: JobPolicyValue,
@@ -34,7 +37,8 @@ export function withReport(
 }
 
 /**
- * Refunds an activation from the first report after it, which has counted it. Nothing is refunded once its rate period is over.
+ * Removes one activation from the rate count. It is subtracted from the first report after the activation, which has counted it.
+ * Nothing is refunded once its rate period is over.
  */
 export function withRefund(
   ledger: PermitLedger,
@@ -66,7 +70,7 @@ export function allocated(ledger: PermitLedger, policy: JobPolicyValue, nowMs: n
   return { ...ledger, balances, activations };
 }
 
-/** Returns the time at which `allocated` next has work to do without another report, or Infinity if it never has. */
+/** Returns the time at which permits can next be granted without a further report, or Infinity if there is no such time. */
 export function nextAllocationMs(ledger: PermitLedger, policy: JobPolicyValue, nowMs: number): number {
   if (!mayGrant(ledger, policy) || !ledger.balances.some(lacksPermits) || freeSlots(ledger, policy) <= 0)
     return Infinity;

@@ -10,8 +10,8 @@ export class PermitBudget {
   constructor(private readonly policies: JobPolicies) {}
 
   /**
-   * Whether a job may be activated; the result is the same for its whole subgroup. A job that predates a restriction must first
-   * join the queue.
+   * Whether the policies allow a job to be activated. A job that is older than the restriction of its type must first join the
+   * queue.
    */
   admits({ value, policyState }: Job): boolean {
     if (!policyState.isQueued) return this.policies.queueOf(value)?.isRestricted !== true;
@@ -26,7 +26,7 @@ export class PermitBudget {
     return governingJobPolicies(ofType, scope);
   }
 
-  /** How many more activations all of these policies allow. */
+  /** Returns how many more activations all of the given policies allow. */
   available(policies: readonly JobPolicyValue[]): number {
     if (policies.some(({ paused }) => paused)) return 0;
     const permitsOf = ({ limitKey }: JobPolicyValue) =>

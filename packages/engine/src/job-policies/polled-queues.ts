@@ -34,7 +34,10 @@ export function pollQueues(
   return queueIds.length === 0 ? undefined : new PermitBudget(jobPolicies);
 }
 
-/** Decides whether a poll may take from a job's subgroup. Queued jobs of a subgroup belong to one process, so they need one permission. */
+/**
+ * Returns a predicate for whether a poll may take jobs from a job's subgroup. The queued jobs of a subgroup belong to one
+ * process, so one permission check covers them all.
+ */
 export function admissionOf(
   budget: PermitBudget | undefined,
   processIds: readonly string[] | undefined,

@@ -12,7 +12,7 @@ import type { WorkerScope } from '../state/recent-polls.js';
 import { PermitBudget } from './permit-budget.js';
 import { isOnLastAttempt } from './timeouts.js';
 
-/** Jobs that have the same policies, narrowest first. */
+/** A number of jobs that have the same policies. The policies are listed narrowest first. */
 interface JobCount {
   readonly policies: readonly JobPolicyValue[];
   readonly count: number;
@@ -51,8 +51,8 @@ export class QueueView {
   }
 
   /**
-   * Returns the report for a policy, or undefined if the coordinator is up to date. The report gives up the permits that exceed
-   * the demand.
+   * Returns the report for a policy, or undefined if the coordinator is up to date. The report returns surplus permits to the
+   * coordinator.
    */
   reportOf(policy: JobPolicyValue, isForced = false): PermitBalance | undefined {
     const { balance, owesReport } = this.#state.jobPolicies.accounts.getOrThrow(policy.limitKey);

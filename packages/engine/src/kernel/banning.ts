@@ -22,7 +22,7 @@ export function dropIfBanned(processing: Processing, command: AnyRecord): boolea
   const processInstanceKey = bannableInstanceOf(command);
   if (processInstanceKey === undefined || !state.isBanned(processInstanceKey)) return false;
   if (!processing.hasRequest) return !passesBan(state, command);
-  // A guarded handler rejects the request after it has compared tenants and permissions.
+  // A handler with permission checks rejects the request itself, after it has checked the sender's tenants and permissions.
   if (handlerOf(command)?.comparesPermissions === true) return false;
   processing.rejectWith(bannedRejection(processInstanceKey));
   return true;

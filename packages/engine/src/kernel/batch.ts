@@ -89,7 +89,7 @@ export class Batch {
     return this.#budget.hasCapacityFor(bytes + ENTRY_FRAME_BYTES);
   }
 
-  /** @throws BatchSizeExceededError unless an entry of this size can still be appended */
+  /** Throws `BatchSizeExceededError` unless an entry of this size can still be appended. */
   requireCapacityFor(bytes: number): void {
     if (this.hasCapacityFor(bytes)) return;
     throw new BatchSizeExceededError(this.maxBytes - this.#budget.freeBytes + bytes, this.maxBytes);

@@ -55,7 +55,10 @@ export class CompactBudget implements BatchBudget {
   }
 }
 
-/** These events repeat the variables of a message that has been delivered, which would leave no capacity for the next message. */
+/**
+ * The events that repeat the variables of a delivered message. In a compact batch, that would leave no capacity for the next
+ * message.
+ */
 const REPEATS_MESSAGE: { readonly [V in ValueType]?: readonly EventIntentOf<V>[] } = {
   MESSAGE_SUBSCRIPTION: ['CORRELATED'],
   PROCESS_MESSAGE_SUBSCRIPTION: ['DELETING', 'MIGRATED'],
@@ -80,7 +83,7 @@ export class CompactProcessing extends Processing {
   }
 }
 
-/** The size of these requests depends on the process instance, so their sender cannot reduce it. */
+/** The value types of requests whose batch size depends on the process instance, so that their sender cannot reduce it. */
 const REPAIRS: readonly ValueType[] = [
   'AD_HOC_SUB_PROCESS_INSTRUCTION',
   'INCIDENT',

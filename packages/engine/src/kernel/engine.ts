@@ -74,8 +74,8 @@ export class Engine {
   ) {
     checkedLimits(environment.limits);
     this.chains = new Chains(environment);
-    // The setting applies even before LOWEST_KEY RAISED, which cannot be written until every broker of the cluster has been heard
-    // from.
+    // Apply the configured lowest key at once. LOWEST_KEY RAISED can be written only after every broker of the cluster has been
+    // heard from.
     state.keys.setLowestCounter(environment.lowestKeyCounter ?? 0);
   }
 
@@ -104,7 +104,7 @@ export class Engine {
         return this.#commit(processing, repetitions);
       } catch (error) {
         this.state.rollback();
-        // If it is the attachment that does not fit, all commands have completed, and the limit must still shrink.
+        // The limit must shrink even if all commands have completed, which happens if only the batch's attachment does not fit.
         commandLimit = Math.min(processing.batch.completedCommands, commandLimit - 1);
         if (!(error instanceof BatchSizeExceededError) || commandLimit === 0) {
           return this.#handleError(processing, (isCompact) => begin(1, isCompact), error);
@@ -193,7 +193,8 @@ export class Engine {
         'INVALID_STATE',
         'Expected the scopes around the element to be active, but one is terminating.',
       );
-    // Only element commands can be postponed, so a loop must not run inside the batch of any other command.
+    // In a looping or costly chain, other commands run without their follow-ups, because the scheduler can postpone only element
+    // commands.
     const runsAlone = isDoomed || (chain.isDemanding && !isElementCommand(initialCommand));
     for (
       let next: AnyRecord | undefined = processing.initialCommand;

@@ -24,7 +24,7 @@ export interface EngineSettings {
   readonly allowsPurge?: boolean;
   /** Whether a candidate group that is the name of a group is replaced by the ID of that group (ADR 137). Default: true. */
   readonly resolvesGroupNames?: boolean;
-  /** Every partition issues only keys whose counter is above this one (ADR 145). */
+  /** A lower bound for generated keys: every partition issues only keys whose counter is above this value (ADR 145). */
   readonly lowestKeyCounter?: number | undefined;
   /** The global task listeners of the configuration (spec 31 §6). */
   readonly globalListeners?: readonly InputOf<'GLOBAL_LISTENER'>[];
@@ -39,7 +39,7 @@ export interface EngineSettings {
 export interface EngineEnvironment extends EngineSettings {
   readonly partitionId: number;
   /**
-   * The partition count of the first start, over which messages are hashed. The state knows of added partitions:
+   * The partition count at the cluster's first start, over which messages are hashed. For the current count, see
    * behaviours/partitions/partitions.ts.
    */
   readonly partitionCount: number;
@@ -47,7 +47,7 @@ export interface EngineEnvironment extends EngineSettings {
   readonly brokerVersion: string;
   /** The clock for decisions, in epoch milliseconds (spec 14 §7.2). If absent, decisions use the time of the command. */
   readonly systemTimeMs?: () => number;
-  /** Whether clients may change the clock. If not, the partition ignores a setting that its log has (ADR 154). */
+  /** Whether clients may change the clock. If not, the partition also ignores any clock setting in its log (ADR 154). */
   readonly isClockAdjustable?: boolean;
   /** Randomness for expressions: a number in [0, 1). */
   random(): number;

@@ -13,7 +13,7 @@ export class BatchSizeExceededError extends Error {
   }
 }
 
-/** A replayed event of a version (or kind) that this engine does not know; it must fail loudly (spec 03 §11). */
+/** Thrown if a replayed event has a version or kind that this engine does not know. Replay must then fail (spec 03 §11). */
 export class UnknownEventError extends Error {
   override readonly name = 'UnknownEventError';
 }

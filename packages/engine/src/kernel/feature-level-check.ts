@@ -1,9 +1,11 @@
-/** The last guard of a rolling upgrade: no batch leaves the engine that would stop an older follower (ADR 107). */
+/**
+ * A final safety check during a rolling upgrade: the engine writes no batch that an older follower could not replay (ADR 107).
+ */
 import { LATEST_FEATURE_LEVEL, requiredFeatureLevel, type AnyRecord } from '@grevy/protocol';
 import { invariant } from '../failure.js';
 import type { EngineState } from '../state/engine-state.js';
 
-/** @throws InvariantError if a handler has written a record that the current feature level does not allow */
+/** Throws `InvariantError` if a handler has written a record that the current feature level does not allow. */
 export function checkFeatureLevel(state: EngineState, records: readonly AnyRecord[]): void {
   const level = state.featureLevel.current;
   if (level === LATEST_FEATURE_LEVEL) return;

@@ -14,7 +14,7 @@ import {
   MIN_REMEMBERED_ITEMS,
 } from '../limits.js';
 
-/** A list that an expression gave, and the variables that it read for it. */
+/** The cached result of a list expression, with the variables that the evaluation has read. */
 export interface EvaluatedList {
   readonly expression: FeelExpression;
   readonly reads: ReadonlyMap<string, JsonVariable | undefined>;

@@ -65,7 +65,7 @@ export function waitsOf({ earlierWaits = [], requestId, fetchVariables }: Awaite
   return [...earlierWaits, { requestId, fetchVariables }];
 }
 
-/** On whose behalf a command is processed. */
+/** The fields of a record that identify the client on whose behalf a command is processed. */
 export type CommandOrigin = Pick<AnyRecord, 'authorizedTenants' | 'sender' | 'operationReference'>;
 
 export class Processing {
@@ -137,7 +137,10 @@ export class Processing {
     return this.#command.authorizedTenants.includes(tenantId);
   }
 
-  /** The processes on which the sender of the current command has a permission, other than as a requester; undefined for all. */
+  /**
+   * Returns the ids of the processes on which the sender has a permission, or undefined for all processes. Permissions that the
+   * sender has only as a requester do not count.
+   */
   permittedProcessIds(permission: PermissionOn<'PROCESS_DEFINITION'>): readonly string[] | undefined {
     const permissions = this.#command.sender?.permissions;
     return permissions && permittedIds(unlimitedPermissions(permissions), `PROCESS_DEFINITION.${permission}`);
@@ -155,7 +158,7 @@ export class Processing {
 
   /**
    * Appends an event and applies it to the state.
-   * @param version the newest by default; a handler names it where the newest needs a feature level (ADR 221)
+   * @param version the event version, by default the newest; handlers pass it if the newest needs a feature level (ADR 221)
    */
   event<V extends ValueType>(
     valueType: V,

@@ -33,11 +33,11 @@ export type PostCommitTask =
   /** Wake waiting job-activation requests of the type (spec 13 §2.3). Without a tenant, the jobs may be of several. */
   | { readonly kind: 'jobs-available'; readonly jobType: string; readonly tenantId?: string | undefined }
   | { readonly kind: 'push-job'; readonly push: JobPush }
-  /** For the metrics: a poll without leases has left leased jobs waiting (spec 36 §4). */
+  /** Count in the metrics the leased jobs that a poll without leases has skipped (spec 36 §4). */
   | { readonly kind: 'jobs-skipped'; readonly jobType: string; readonly count: number }
   /** Send a command to another partition. It may get lost: the outbox, or else a check, sends it again (ADR 106). */
   | { readonly kind: 'send-command'; readonly command: CommandRequest }
-  /** For the server's log: the first incident of an endless loop (ADR 266). */
+  /** Report the first incident of an endless loop in the server's log (ADR 266). */
   | { readonly kind: 'loop-stopped'; readonly rootKey: Key; readonly errorMessage: string }
   /** The partition's clock has changed, with effect from its next turn (ADR 154). */
   | { readonly kind: 'clock-changed' }

@@ -69,7 +69,7 @@ function withoutResources({ valueType, value }: AnyRecord): AnyRecord['value'] {
   return valueType === 'DEPLOYMENT' ? { ...value, resources: [] } : value;
 }
 
-/** The value without lists, bytes, documents and long texts: what is left identifies the command. */
+/** Returns the command's value without its lists, bytes and long texts. The remaining fields still identify the command. */
 function emptied({ value }: AnyRecord): AnyRecord['value'] {
   const fields = Object.entries(value).map(([name, field]: [string, unknown]) => {
     if (Array.isArray(field)) return [name, []];

@@ -96,7 +96,7 @@ export function onProcess(
   return { permission: `PROCESS_DEFINITION.${permission}`, resourceId: bpmnProcessId };
 }
 
-/** What most commands need: the permission to update instances of the process to which their subject belongs. */
+/** Returns the permission that most commands need: to update instances of the process to which their subject belongs. */
 export function toUpdateInstance(subject: {
   readonly value: { readonly bpmnProcessId: string };
 }): readonly NeededPermission[] {

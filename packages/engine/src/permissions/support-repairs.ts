@@ -38,12 +38,12 @@ export function redirectionIn(
     const { bpmnProcessId, bpmnElementType, elementId } = state.instanceOf(scope.key).value;
     const previous = state.localVariable(scope.key, name)?.value;
     if (unlimited.includes(bpmnProcessId) || (value === previous && !isRemoved)) continue;
-    // This variable would hide the cluster variables, and so the stored credentials, from input mappings.
+    // A variable named `camunda` would shadow the cluster variables, and so the stored credentials, in input mappings.
     if (name === CAMUNDA_VARIABLE) return forbidden(`set or remove the variable '${name}'`);
     if (previous === undefined || bpmnElementType === 'PROCESS') continue;
     const before = targetsOf(name, previous);
-    // A missing ID can make a whole URL null. If a recomputed mapping then gives its first host, that host comes from the model
-    // and is allowed.
+    // A recomputed mapping may add a host where there was none, such as in a URL that was null. That host comes from the model,
+    // so it is allowed.
     const fields = new Set(before.map(([field]) => field));
     const after = isRemoved ? [] : targetsOf(name, value).filter(([field]) => isGiven || fields.has(field));
     if ((name === CREDENTIAL_INPUT || String(before) !== String(after)) && hasSecrets(scope.key))

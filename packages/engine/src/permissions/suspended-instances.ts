@@ -17,7 +17,7 @@ import { instanceOfTimer } from '../state/timers.js';
 
 const JOB_RESULTS: readonly string[] = ['COMPLETE', 'FAIL', 'THROW_ERROR', 'REPORT_SECRET_ERROR'];
 
-/** Returns whether the current command has been rejected. */
+/** Rejects the current command if it changes a suspended process instance, and returns whether it did. */
 export function rejectIfSuspended(processing: Processing): boolean {
   const { state, command } = processing;
   if (state.suspensions.isEmpty) return false;
@@ -75,7 +75,7 @@ export function elementsChangedBy(
         return [command.key, ...command.value.otherIncidentKeys].map(
           (key) => state.incidents.get(key)?.value,
         );
-      // The variables of a user task are an update of the task, which calls its listeners.
+      // Setting the variables of a user task counts as a change, because it updates the task and calls its listeners.
       return [state.userTasks.ofElement(command.value.scopeKey)?.value];
     case 'PROCESS_INSTANCE_MODIFICATION': {
       const { processInstanceKey, terminateInstructions } = command.value;

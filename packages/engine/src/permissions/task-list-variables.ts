@@ -20,7 +20,7 @@ import type { EngineState } from '../state/engine-state.js';
 import { latestForm } from '../state/latest-versions.js';
 import { variableOf, visibleVariables } from '../state/variable-scopes.js';
 
-/** The JSON text of a form; undefined if the model names no form, or an external one. */
+/** The result of a form lookup: the form's JSON text, a rejection, or undefined if the model names no form or an external one. */
 type FoundForm = string | undefined | Rejection;
 
 const MISSING_FORM = new Rejection(
@@ -93,8 +93,8 @@ export function submissionRejection(
 }
 
 /**
- * The variables of a completion, with the masked values that its form keeps. Such a completion is checked whoever sends it,
- * or a masked value could be moved into a visible field or into another row.
+ * Returns the variables of a completion, with the masked values that the form has kept put back. Such a completion is validated
+ * for every sender, because a masked value could otherwise be moved into a visible field or another row.
  */
 export function variablesOfCompletion(
   processing: Processing,

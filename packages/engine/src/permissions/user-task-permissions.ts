@@ -8,10 +8,16 @@ import {
 } from '@grevy/protocol';
 import { type NeededPermission, onProcess } from './guarded.js';
 
-/** `CLAIM` is a sender's claim for themselves, or the return of their own task. */
+/**
+ * The kinds of change that have their own permission. `CLAIM` covers senders who assign a task to themselves or unassign
+ * themselves.
+ */
 export type UserTaskChange = 'UPDATE' | 'CLAIM' | 'COMPLETE';
 
-/** A change needs `UPDATE_USER_TASK` on the process, unless the sender has a lesser permission that covers the task. */
+/**
+ * Returns the permission that a change of a task needs: `UPDATE_USER_TASK` on the process, or none if a narrower permission
+ * covers it.
+ */
 export function toChangeUserTask(
   change: UserTaskChange,
   task: UserTaskValue,

@@ -14,7 +14,7 @@ function isActivatable({ state }: Job): boolean {
   return state === 'ACTIVATABLE';
 }
 
-/** The next job of one sorted sequence. */
+/** The next job of one of the sorted job sequences that a poll merges, with the rest of that sequence. */
 interface Head {
   readonly key: number;
   readonly priority: number;
@@ -64,7 +64,7 @@ export class ActivatableJobs {
       : this.#merged(sequences, admits);
   }
 
-  /** How many jobs wait for a worker with leases, counted up to `limit`. */
+  /** Counts the activatable jobs that only a worker with leases can take, up to `limit`. */
   countLeased(type: string, tenantIds: readonly string[], limit: number): number {
     let count = 0;
     for (const tenantId of distinct(tenantIds)) {

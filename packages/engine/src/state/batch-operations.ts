@@ -11,10 +11,10 @@ const completedPartition = object((field) => ({ partitionId: field.int() }));
 
 export const batchOperation = object((field) => ({
   value: field.object(VALUE_TYPES.BATCH_OPERATION_CREATION.value),
-  /** CREATED while the selection is being logged. */
+  /** The state of the operation. It is CREATED while the selected items are still being written to the log. */
   state: field.enumeration(['CREATED', 'ACTIVE', 'SUSPENDED'], 'CREATED'),
   lastChunkNumber: field.int(0),
-  /** The stored chunks are those from `firstChunk` up to, but without, `endChunk`. None of them is empty. */
+  /** The stored chunks have the indexes from `firstChunk` (inclusive) to `endChunk` (exclusive). No stored chunk is empty. */
   firstChunk: field.int(0),
   endChunk: field.int(0),
   /** Index of the next item in the first chunk. */

@@ -32,7 +32,8 @@ export function boundVersion(
   const { definitions, versions } = TABLES[kind];
   const keys = state[versions].get(tenantScoped(tenantId, id))?.keys ?? [];
   if (binding.type === 'latest') return keys.at(-1);
-  // A deployment takes its key after those of its definitions. An imported one may have taken it before them, as Camunda's do.
+  // Search on both sides of the deployment's key: it is normally above its definitions' keys, but may be below them if imported
+  // from Camunda.
   const deploymentKey = deploymentKeyOf(state, referrer);
   if (deploymentKey === NO_KEY) return undefined;
   const first = Math.max(

@@ -17,7 +17,7 @@ const ownClaim = object((field) => ({
 export type OwnClaim = Infer<typeof ownClaim>;
 
 const waitingClaim = object((field) => ({
-  /** A key of this partition, which gives the order of arrival. */
+  /** A key that this partition generated when the claim arrived. It orders the claims by arrival. */
   key: field.key(),
   value: field.object(VALUE_TYPES.BUSINESS_ID_CLAIM.value),
 }));
@@ -57,7 +57,7 @@ export class BusinessIdClaims {
     ]);
   }
 
-  /** The claims that have no reply yet. The table may change between two steps. */
+  /** Yields this partition's claims that have no reply yet. The table may change during the iteration. */
   *requested(): Generator<BusinessIdClaimValue, void, undefined> {
     for (const key of this.#requested.keysOf(REQUESTED)) yield this.own.getOrThrow(key).value;
   }
@@ -78,7 +78,7 @@ export class BusinessIdClaims {
       : [...this.#byMessage.keysOf(messageKey)].map((key) => this.own.getOrThrow(key));
   }
 
-  /** The claim of the oldest message that has not expired. */
+  /** Returns the waiting claim on a business id that belongs to the oldest unexpired message. */
   firstWaitingFor(id: BusinessIdEntry, now: number): WaitingClaim | undefined {
     for (const key of this.#waitingById.keysOf(businessIdText(id), '')) {
       const claim = this.waiting.getOrThrow(key);

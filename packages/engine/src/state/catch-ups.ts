@@ -10,9 +10,9 @@ const catchUp = object((field) => ({
   rootKey: field.key(),
   resumedMs: field.long(),
   step: field.long(0),
-  /** The timer or the subscription that was released last, and may therefore take its event. */
+  /** The key of the timer or subscription that the catch-up has released last, and whose event may therefore take effect now. */
   releasedKey: field.key(NO_KEY),
-  /** The partitions whose replies have to arrive before the next event is chosen, and how many of them were sent FLUSH. */
+  /** The partitions that must reply before the next event is chosen. The first `flushCount` of them have been sent FLUSH. */
   partitionIds: field.ints(),
   flushCount: field.int(0),
 }));

@@ -70,7 +70,7 @@ export class ClusterVariables {
   delete(changeKey: Key, { tenantId, name }: ClusterVariable): void {
     const key = this.#byName.first(tenantScoped(tenantId, name));
     if (key !== undefined) this.table.delete(key);
-    // A partition that is being added gets copies of old values between the new changes.
+    // The last change key must not decrease: a partition that is being added receives copies of old values between newer changes.
     if (!this.hasApplied(changeKey)) this.#lastChange.put(ONLY_ROW, { key: changeKey });
   }
 }

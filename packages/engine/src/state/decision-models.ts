@@ -16,7 +16,7 @@ export class DecisionModels {
     private readonly capacity = DEFAULT_CACHED_DECISION_MODELS,
   ) {}
 
-  /** Takes a model that a deployment has just read, so that it is not parsed again. */
+  /** Caches a model that a deployment has just read, so that it is not parsed again. */
   remember(key: Key, model: DmnModel): void {
     this.#byKey.delete(key);
     this.#byKey.set(key, model);
@@ -29,7 +29,7 @@ export class DecisionModels {
     this.#byKey.delete(key);
   }
 
-  /** The graph with this key; undefined when its stored resource is no valid DMN (any more). */
+  /** Returns the model of a decision requirements graph, or undefined if its stored resource is not valid DMN. */
   get(key: Key): DmnModel | undefined {
     const model = this.#byKey.get(key) ?? this.#read(key);
     if (model !== undefined) this.remember(key, model);

@@ -6,7 +6,7 @@ import type { TableSet } from './table/table-set.js';
 import type { Table } from './table/table.js';
 
 const drainingDefinition = object((field) => ({
-  /** One entry for each partition that has instances; never empty. */
+  /** One entry for each partition on which the definition still has instances. The list is never empty. */
   partitions: field.listOf(VALUE_TYPES.PROCESS_DRAINING.value),
 }));
 
@@ -24,12 +24,12 @@ export class DrainingDefinitions {
     return this.#table.size === 0;
   }
 
-  /** One entry for each partition on which the definition drains. */
+  /** Returns one entry for each partition on which the definition is draining. */
   of(processDefinitionKey: Key): readonly ProcessDrainingValue[] {
     return this.#table.get(processDefinitionKey)?.partitions ?? [];
   }
 
-  /** The entry of this partition, if the definition drains here. */
+  /** Returns this partition's entry, or undefined if the definition is not draining on this partition. */
   ownOf(processDefinitionKey: Key): ProcessDrainingValue | undefined {
     if (this.isEmpty) return undefined;
     return this.of(processDefinitionKey).find(({ partitionId }) => partitionId === this.partitionId);

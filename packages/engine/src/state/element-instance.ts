@@ -3,7 +3,10 @@ import { formerProcess, keptDeclaration, NO_KEY, VALUE_TYPES } from '@grevy/prot
 import { object, STORED_ONLY_SINCE_1_5, type Infer } from '@grevy/protocol/schema';
 import { eventScope } from './event-scope.js';
 
-/** COMPLETED and TERMINATED are no states: those events remove the instance. */
+/**
+ * The stored states of an element instance. ELEMENT_COMPLETED and ELEMENT_TERMINATED are missing, because they remove the
+ * instance.
+ */
 const ELEMENT_STATES = [
   'ELEMENT_ACTIVATING',
   'ELEMENT_ACTIVATED',
@@ -49,7 +52,10 @@ export const elementInstance = object((field) => ({
   awaitedScopes: field.keys(),
   /** The start time in epoch milliseconds, or 0 for an instance from a release that did not store it. */
   startedMs: field.long(0),
-  /** In a process with an inclusive join: the targets of the tokens that are on their way (token-positions.ts). */
+  /**
+   * The ids of the elements that tokens are moving to. It is filled only in a process with an inclusive join
+   * (token-positions.ts).
+   */
   approachedElementIds: field.identifiers(),
   /** How many execution listeners of its present activation, completion or termination have been given a job. */
   startedListeners: field.int(0),
@@ -109,7 +115,7 @@ export function isTerminating(instance: ElementInstance): boolean {
   return instance.state === 'ELEMENT_TERMINATING';
 }
 
-/** Whether TERMINATE_ELEMENT is legal: everything that is not already terminating. */
+/** Whether TERMINATE_ELEMENT is allowed, which it is unless the instance is already terminating. */
 export function canTerminate(instance: ElementInstance): boolean {
   return instance.state !== 'ELEMENT_TERMINATING';
 }

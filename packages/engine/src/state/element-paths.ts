@@ -23,7 +23,7 @@ export const NO_PATHS: ElementPaths = {
   callingElementPath: EMPTY_LIST,
 };
 
-/** The value of an event as it goes to the log: with the paths, if events of its kind have them. */
+/** Returns an event's value for the log, with the element paths added if events of its kind have them. */
 export function withElementPaths<V extends ValueType>(
   state: EngineState,
   valueType: V,
@@ -47,7 +47,7 @@ export function withElementPaths<V extends ValueType>(
   ) as ValueOf<V>;
 }
 
-/** The value of a record as the state keeps it. */
+/** Returns a record value without its element paths, which is how the state stores it. */
 export function withoutElementPaths<Value extends ElementPaths>(
   schema: { with(original: Value, changes: ElementPaths): Value },
   value: Value,

@@ -38,7 +38,7 @@ export class EndedSubscriptions {
     this.#ended.add(textOf(elementInstanceKey, messageName));
   }
 
-  /** A subscription is opened; it is doubted if it has ended before. */
+  /** Records that a subscription was opened. If it had already ended before, it is marked as doubted (see the file header). */
   open(subscriptionKey: Key, elementInstanceKey: Key, messageName: string): void {
     if (this.#ended.size === 0 && this.#endedBefore.size === 0) return;
     const text = textOf(elementInstanceKey, messageName);

@@ -296,7 +296,7 @@ export class EngineState {
     return instance;
   }
 
-  /** The direct children of a scope, ascending by key; it tolerates changes between two steps. */
+  /** Yields the direct children of a scope in ascending key order. The table may change during the iteration. */
   *childrenOf(scopeKey: Key, fromKey?: Key): Generator<ElementInstance, void, undefined> {
     for (const key of this.#childrenByScope.keysOf(scopeKey, fromKey)) {
       const child = this.elementInstances.get(key);
@@ -345,7 +345,7 @@ export class EngineState {
 
   // Variables
 
-  /** The scope around a scope; a process instance has none. */
+  /** Returns the key of a scope's flow scope, or undefined for a process instance. */
   parentScopeOf(scopeKey: Key): Key | undefined {
     const parent = this.elementInstances.get(scopeKey)?.value.flowScopeKey;
     return parent !== undefined && parent > 0 ? parent : undefined;
@@ -387,7 +387,7 @@ export class EngineState {
     return versions === undefined ? undefined : this.processDefinitions.get(versions.latestKey);
   }
 
-  /** A definition that can get new instances: one that is not draining. */
+  /** Returns the definition if it can get new instances, which means that it exists and is not draining. */
   activeProcess(processDefinitionKey: Key): ProcessDefinition | undefined {
     const definition = this.processDefinitions.get(processDefinitionKey);
     return definition?.deleting === true ? undefined : definition;

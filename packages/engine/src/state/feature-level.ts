@@ -31,7 +31,10 @@ export class FeatureLevel {
     return this.current >= FEATURE_LEVELS[level];
   }
 
-  /** @throws UnknownEventError if this version does not know the level */
+  /**
+   * Raises the feature level, unless it is already at least as high.
+   * @throws UnknownEventError if this version does not know the level
+   */
   raise(level: number): void {
     if (level > LATEST_FEATURE_LEVEL) {
       throw new UnknownEventError(

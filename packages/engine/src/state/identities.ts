@@ -71,7 +71,9 @@ export class Identities {
     return this.#entityAt(this.#byId.first(id));
   }
 
-  /** The mapping rule for the same claim and value, or the authorization for the same owner and resource. */
+  /**
+   * Returns the stored mapping rule with the same claim and value, or the stored authorization with the same owner and resource.
+   */
   withSameSubject(entity: IdentityEntity): IdentityEntity | undefined {
     const subject = subjectOf(entity);
     return subject === undefined ? undefined : this.#entityAt(this.#bySubject.first(subject));
@@ -113,7 +115,7 @@ export class Identities {
     this.#summary.put(ONLY_ROW, { ...this.summary, areReadyRolesUpgraded: true });
   }
 
-  /** A purge has emptied the tables. As after any deletion, gateways have to copy everything again. */
+  /** Records that a purge has emptied the tables. As after any deletion, gateways then have to copy all identity data again. */
   markPurged(purgeKey: Key): void {
     this.#summary.put(ONLY_ROW, { ...UNCHANGED, lastDeletionKey: purgeKey });
   }

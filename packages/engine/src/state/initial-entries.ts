@@ -9,7 +9,7 @@ import type { TableSet } from './table/table-set.js';
 /** A row has no fields, because only its ID matters. */
 const remembered = object(() => ({}));
 
-/** The ID of a marker row, which shows that all deletions from before the first row have been taken into account. */
+/** The ID of a marker row. If it exists, deletions are tracked completely, including any from before the tracking began. */
 export const TRACKING_ID = 'TRACKING';
 
 /**

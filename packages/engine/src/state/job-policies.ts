@@ -178,7 +178,8 @@ export class JobPolicies {
 
   /** Deletes and returns the policy with this scope. */
   delete(changeKey: Key, scope: JobPolicyScope): JobPolicyValue | undefined {
-    // A partition that is being added gets copies of old policies between the new changes.
+    // The last change key must not decrease: a partition that is being added receives copies of old policies between newer
+    // changes.
     if (!this.hasApplied(changeKey)) this.#lastChange.put(ONLY_ROW, { key: changeKey });
     const key = this.#keyOf(scope);
     return key === undefined ? undefined : this.table.delete(key);

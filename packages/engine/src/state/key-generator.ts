@@ -1,11 +1,10 @@
 /**
  * Generates the partition's keys (spec 03 §3.1).
- *
  * Invariants:
- *  1. The counter is incremented before use, so the first key has counter 1.
- *  2. Keys taken by a batch that is rolled back are taken again by the next one.
- *  3. Replay raises the counter to the highest key of this partition that it may have given to a record.
- *  4. The floor changes the counter only when a key is taken, so replicas with another floor stay equal.
+ * 1. The counter is incremented before use, so the first key has counter 1.
+ * 2. Keys taken by a batch that is rolled back are taken again by the next one.
+ * 3. Replay raises the counter to the highest key that this partition may have generated for a record.
+ * 4. The configured lowest counter takes effect only when a key is taken, so replicas with different settings stay equal.
  */
 import { counterOfKey, makeKey, partitionOfKey, type Key } from '@grevy/protocol';
 

@@ -6,8 +6,8 @@ import type { TableSet } from './table/table-set.js';
 
 const RAISED_ROW = 'partition';
 /**
- * The row for a skipped counter. It is separate because the partition has issued keys below a skip, which imported history must
- * not use.
+ * The row for the counter after a skip of keys. It is stored separately, because the partition has itself issued keys below a
+ * skip, so imported history must not use that range.
  */
 const SKIPPED_ROW = 'skipped';
 
@@ -27,8 +27,8 @@ export class LowestKey {
   }
 
   /**
-   * The lowest counter for added partitions. It includes skips, because a restore may have undone an earlier partition with the
-   * same id.
+   * The lowest key counter for a partition that is added. It includes skipped keys, because a restore may have removed an earlier
+   * partition with the same id.
    */
   get counterOfAddedPartitions(): number {
     return Math.max(this.counter, this.#table.get(SKIPPED_ROW)?.counter ?? 0);

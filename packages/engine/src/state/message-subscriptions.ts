@@ -122,7 +122,10 @@ export class MessageSubscriptions {
       : [this.#waitingWithId, addressTextWithId(address, businessId)];
   }
 
-  /** Subscriptions whose message is on its way to another partition: one for each process, message name and kind of event. */
+  /**
+   * Returns the subscriptions whose message is on its way to another partition: one for each process, message name and kind of
+   * event.
+   */
   inFlight(address: QueueAddress): readonly MessageSubscription[] {
     return this.#inFlight.headsOf(queueText(address)).flatMap((key) => this.#get(key) ?? []);
   }

@@ -167,7 +167,7 @@ export class Messages {
     for (const key of this.markedFor(address, fromProcessId)) this.mark(key, toProcessId);
   }
 
-  /** The messages that a migrated instance may have received under another process id, and that its present process has not. */
+  /** Returns the messages that a migrated instance may have received under a former process id, but not under its current one. */
   receivedInFormerProcesses(subscription: ValueOf<'MESSAGE_SUBSCRIPTION'>): readonly Key[] {
     return subscription.formerProcesses.flatMap(({ processId, leftMs }) =>
       this.markedFor(subscription, processId).filter((key) => {

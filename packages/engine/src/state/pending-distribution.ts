@@ -5,7 +5,7 @@ import { object, type Infer } from '@grevy/protocol/schema';
 const pendingPartition = object((field) => ({ partitionId: field.int() }));
 
 export const pendingDistribution = object((field) => ({
-  /** As in COMMAND_DISTRIBUTION STARTED: the command with its whole value. */
+  /** The value of the COMMAND_DISTRIBUTION STARTED event, which contains the whole command. */
   started: field.object(VALUE_TYPES.COMMAND_DISTRIBUTION.value),
   /** Partitions that have not acknowledged it, ascending. */
   pending: field.listOf(pendingPartition),

@@ -31,7 +31,7 @@ export class People {
     return this.#entries.size;
   }
 
-  /** The key of the last deletion, or else of the first entry, so that a purge changes it too. */
+  /** A key that changes with every deletion and every purge. It is the key of the last deletion, or else of the first entry. */
   get generationKey(): Key {
     return this.#summary.get(ONLY_ROW)?.generationKey ?? NO_KEY;
   }

@@ -14,7 +14,7 @@ export class ProcessModels {
 
   constructor(private readonly resourceOf: (key: Key) => ValueOf<'PROCESS'> | undefined) {}
 
-  /** Takes a model that a deployment has just read, so that it is not parsed again. */
+  /** Caches a model that a deployment has just read, so that it is not parsed again. */
   remember(key: Key, process: ExecutableProcess): void {
     this.#byKey.set(key, process);
     this.#recent = undefined;
@@ -43,7 +43,10 @@ export class ProcessModels {
   }
 }
 
-/** The element that a PROCESS_INSTANCE record is about; a multi-instance activity shares its id with its body. */
+/**
+ * Returns the model element of a PROCESS_INSTANCE record. A multi-instance activity and its body share an id, so the record's
+ * element type decides between them.
+ */
 export function elementOfRecord(
   process: ExecutableProcess,
   value: ValueOf<'PROCESS_INSTANCE'>,

@@ -6,7 +6,7 @@ import type { StringTable } from './table/string-table.js';
 import type { TableSet } from './table/table-set.js';
 
 const purgeStatus = object((field) => ({
-  /** The change ids of the last CLEARED, PURGED and COMPLETED; 0 if there was none. */
+  /** The change ids of the last CLEARED, PURGED and COMPLETED events. Each is 0 if there has been no such event. */
   clearedId: field.long(0),
   purgedId: field.long(0),
   completedId: field.long(0),

@@ -1,4 +1,7 @@
-/** The latest activations that rates have counted, in case they reach no worker (spec 38 §4). They are not stored. */
+/**
+ * Remembers, in memory only, the latest job activations that rate limits have counted, so that they can be refunded if they reach
+ * no worker (spec 38 §4).
+ */
 import type { JobPolicyValue, Key } from '@grevy/protocol';
 import { MAX_REFUNDABLE_ACTIVATIONS } from '../limits.js';
 

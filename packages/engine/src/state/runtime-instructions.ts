@@ -4,6 +4,6 @@ import { object } from '@grevy/protocol/schema';
 export const runtimeInstructions = object((field) => ({
   /** The instance is terminated when one of these elements ends. */
   afterElementIds: field.identifiers(),
-  /** Whether one of those elements has ended, so that the termination has been requested. */
+  /** Whether an element in `afterElementIds` has ended, so that the instance's termination has been requested. */
   isInterrupted: field.boolean(false),
 }));

@@ -18,7 +18,10 @@ const unused = new FinalizationRegistry((name: string) => {
   if (models.get(name)?.process.deref() === undefined) models.delete(name);
 });
 
-/** The model of a deployed process. @throws {InvariantError} when its resource cannot be read any more */
+/**
+ * Returns the shared model of a deployed process, and parses it if necessary.
+ * @throws {InvariantError} if its resource can no longer be read
+ */
 export function sharedModel(definition: ValueOf<'PROCESS'>): ExecutableProcess {
   const { bpmnProcessId, resource, checksum, semanticsLevel, runsUserTasksAsJobs } = definition;
   const name = `${bpmnProcessId} ${semanticsLevel} ${runsUserTasksAsJobs} ${checksum.join()}`;

@@ -16,7 +16,10 @@ export function acceptsTrigger(
   return !interrupted || isBoundaryTarget(state.modelElement(instance.value), targetElementId);
 }
 
-/** The first trigger for the instance itself: the result of its job, its message, its called process. */
+/**
+ * Returns the first trigger that targets the instance itself. It holds the result of the instance's job, message or called
+ * process.
+ */
 export function ownEventTrigger(state: EngineState, key: Key): EventTrigger | undefined {
   const instance = state.elementInstances.get(key);
   return instance?.eventScope.triggers.find(
@@ -24,7 +27,7 @@ export function ownEventTrigger(state: EngineState, key: Key): EventTrigger | un
   );
 }
 
-/** The first trigger, if it is for another element than the instance itself. */
+/** Returns the instance's first trigger if that targets another element, such as a boundary event. */
 export function pendingEvent(state: EngineState, key: Key): EventTrigger | undefined {
   const instance = state.elementInstances.get(key);
   const trigger = instance?.eventScope.triggers[0];

@@ -22,12 +22,12 @@ export function isSuspended(state: EngineState, element: ElementReference): bool
   });
 }
 
-/** The state of a job that waits for a worker. */
+/** Returns the state for a job that waits for a worker: SUSPENDED if its element is suspended, and ACTIVATABLE otherwise. */
 export function waitingStateOf(state: EngineState, job: ElementReference): JobState {
   return isSuspended(state, job) ? 'SUSPENDED' : 'ACTIVATABLE';
 }
 
-/** An element instance and all inside of it, without called instances. */
+/** Yields an element instance and all its descendants, without the instances of called processes. */
 export function* elementsWithin(
   state: EngineState,
   scopeKey: Key,

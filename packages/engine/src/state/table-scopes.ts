@@ -21,7 +21,8 @@ export const TABLE_SCOPES = {
   'group-names': 'copied',
   'job-policies': 'copied',
 
-  // The numbers of deleted versions are not derived. Only the first partition needs them, because it takes all deployments.
+  // A new partition does not learn the numbers of deleted versions. Only partition 1 needs them, because it takes all
+  // deployments.
   'process-versions': 'derived',
   'decision-requirements-versions': 'derived',
   'decision-versions': 'derived',
@@ -53,7 +54,8 @@ export const TABLE_SCOPES = {
   'compaction-point': 'local',
   timers: 'local',
   'paused-schedules': 'local',
-  // These two guard against late distributions, and none from before the announcement goes to a new partition.
+  // These two tables guard against late distributions. A new partition needs no copy, because it gets no distribution from before
+  // it was added.
   'deleted-resources': 'local',
   'group-names-status': 'local',
   'banned-instances': 'local',
@@ -77,7 +79,7 @@ export const TABLE_SCOPES = {
   inbox: 'local',
   incidents: 'local',
   'input-collections': 'local',
-  // A copied policy opens the partition's own queue and account.
+  // Job queues and permit accounts are not copied, because applying a copied policy creates them.
   'job-permit-accounts': 'local',
   'job-permit-ledgers': 'local',
   'job-queues': 'local',

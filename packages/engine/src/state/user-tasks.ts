@@ -14,7 +14,9 @@ import { GroupIndex } from './table/group-index.js';
 import type { TableSet } from './table/table-set.js';
 import type { Table } from './table/table.js';
 
-/** COMPLETED and CANCELED are no states: those events remove the task. The order is stored: append only. */
+/**
+ * The stored states of a user task; COMPLETED and CANCELED remove the task instead. States are stored by index, so only append.
+ */
 const USER_TASK_STATES = ['CREATING', 'CREATED', 'ASSIGNING', 'UPDATING', 'COMPLETING', 'CANCELING'] as const;
 export type UserTaskState = (typeof USER_TASK_STATES)[number];
 

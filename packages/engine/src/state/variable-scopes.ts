@@ -16,7 +16,7 @@ export interface VariableScopes {
   localVariables(scopeKey: Key): readonly Variable[];
 }
 
-/** A variable as seen from a scope: the innermost scope that has it wins. */
+/** Returns the variable that is visible from a scope under this name, which is the one in the innermost scope. */
 export function visibleVariable(state: VariableScopes, scopeKey: Key, name: string): Variable | undefined {
   for (let scope: Key | undefined = scopeKey; scope !== undefined; scope = state.parentScopeOf(scope)) {
     const variable = state.localVariable(scope, name);
@@ -38,7 +38,7 @@ export function scopeOfVariable(state: VariableScopes, scopeKey: Key, name: stri
   return scope;
 }
 
-/** The variables of one scope alone. */
+/** Returns the local variables of one scope as a document. */
 export function localDocument(state: VariableScopes, scopeKey: Key): JsonDocument {
   return documentFromEntries(
     inStorageOrder(state.localVariables(scopeKey)).map(({ name, value }) => [name, value]),
@@ -46,8 +46,8 @@ export function localDocument(state: VariableScopes, scopeKey: Key): JsonDocumen
 }
 
 /**
- * All variables visible from a scope, inner scopes first; an inner variable hides outer ones of its name.
- * With a fetch list only the named ones; names that do not exist are left out.
+ * Returns all variables that are visible from a scope, inner scopes first. If `fetchVariables` is not empty, it returns only the
+ * variables with those names.
  */
 export function visibleVariables(
   state: VariableScopes,

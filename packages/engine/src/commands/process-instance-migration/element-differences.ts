@@ -97,7 +97,8 @@ function remediesAtStage(
     case 'ELEMENT_ACTIVATED':
       return { variables: restart, activation: restart, ...remediesOfWork(mapped, context, job) };
     case 'ELEMENT_COMPLETING':
-      // A completing element has done its work. Only the result of a script or a decision can be computed again without harm.
+      // A completing element has done its work, and only a script or a decision can be repeated without harm. Its output mappings
+      // have already been applied if an end listener's job is running.
       return { variables: 'NONE', work: 'NONE', activation: 'NONE', result: restart, outputs: job && 'NONE' };
     case 'ELEMENT_TERMINATING':
       return {};

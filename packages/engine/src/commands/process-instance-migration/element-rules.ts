@@ -131,8 +131,8 @@ function kindOf({ loop }: MultiInstanceBody): string {
 }
 
 /**
- * Rejects switching an active ad-hoc sub-process to or from a job worker. It would either lack the job that asks a worker, or
- * keep a job that outlives its completion.
+ * Rejects adding or removing the job worker of an active ad-hoc sub-process. The sub-process would either have no job for its new
+ * worker, or keep a job that outlives it.
  */
 function changedSteering({ instance, source, target }: MappedInstance): Violation | undefined {
   if (source.elementType !== 'AD_HOC_SUB_PROCESS' || target.elementType !== 'AD_HOC_SUB_PROCESS')

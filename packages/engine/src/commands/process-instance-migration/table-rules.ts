@@ -3,11 +3,11 @@ import type { TableName } from '../../state/table-scopes.js';
 import type { MigrationStep } from './element-records.js';
 
 /**
- * The step that moves the rows of a table, or why the table needs none:
- *  - `rejected`: the migration is rejected while such a row stands in its way.
- *  - `under way`: a command or a response that was sent before the migration. Its receiver goes by the migrated subscription.
- *  - `keys only`: a row belongs to an instance, and names neither a process nor an element.
- *  - `no instance`: no row belongs to a process instance.
+ * The migration step that moves the rows of a table, or the reason why the table needs no step:
+ * - `rejected`: the migration is rejected while such a row conflicts with it.
+ * - `under way`: the row is a command or response from before the migration, and its receiver uses the migrated subscription.
+ * - `keys only`: a row belongs to an instance, but names neither a process nor an element.
+ * - `no instance`: no row belongs to a process instance.
  */
 type MigrationRule = MigrationStep | 'rejected' | 'under way' | 'keys only' | 'no instance';
 

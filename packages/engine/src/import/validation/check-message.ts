@@ -48,7 +48,7 @@ export function checkMessage(
         'has an impossible deadline, time to live or publication time',
       );
   } else if (partitionOfKey(key) !== partitionId) {
-    // Only the end of an instance on the same partition removes a lock.
+    // A start lock must be on the partition of its instance, because only the end of that instance removes it.
     findings.add(
       'routing-differs',
       subject,

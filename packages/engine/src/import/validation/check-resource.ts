@@ -129,11 +129,12 @@ function readFile({ state, environment, feelRuntime }: Processing, entry: FileEn
       allowsStraightThroughLoops: environment.allowsStraightThroughLoops === true,
     })[0];
   const read = readWith({ variables: clusterVariablesOf(state, tenantId) });
-  // A file that is bound to others of its deployment has both a resource and a rejection, because it is read alone.
+  // A rejection is ignored if the file itself was read. It only reports `deployment` bindings, which fail because the file is
+  // read alone.
   if (read?.resource !== undefined) return read.resource;
   const problem = read?.rejection?.block.trim();
-  // Without cluster variables, expressions that read them are not checked. So a second read shows whether these variables cause
-  // the error.
+  // Read the file again without cluster variables, which skips the expressions that use them. If that succeeds, a variable is
+  // missing.
   throw readWith({})?.resource === undefined
     ? new ResourceViolation('rejected-model', `cannot be deployed: ${problem}`)
     : new ResourceViolation(
@@ -201,7 +202,7 @@ function completedProcess(
   return { ...entry, value };
 }
 
-/** The versions of the same process with the next lower and the next higher key. */
+/** Returns the versions of the same process with the next lower and the next higher key. */
 function neighboursOf(
   state: EngineState,
   { tenantId, bpmnProcessId, processDefinitionKey }: ValueOf<'PROCESS'>,

@@ -19,7 +19,7 @@ export function checkCompensation(hierarchy: Hierarchy, instance: Node, { key, v
     activity !== undefined && 'compensations' in activity ? activity.compensations : undefined;
   const handlerIds =
     compensations === undefined ? [] : ['', ...compensations.map(({ handler }) => handler.id)];
-  // Once the handler runs, a migration need not map the activity.
+  // A subscription whose handler is already running is not checked, because a migration may have left its activity unmapped.
   if (value.throwEventInstanceKey === NO_KEY && !handlerIds.includes(compensationHandlerId)) {
     const problem = `needs an activity '${compensableActivityId}' with the handler '${compensationHandlerId}'`;
     return findings.add('model-mismatch', SUBJECT, key, problem);

@@ -50,7 +50,7 @@ function nodeOf(
   const reject = (kind: FindingKind, problem: string): undefined => {
     hierarchy.report(kind, entry, problem);
   };
-  // Timers and subscriptions name their owner by a key that may also be that of a definition.
+  // The key must not be that of a definition either, because timers and subscriptions use one field for both kinds of owner.
   const isInState =
     state.elementInstances.has(key) ||
     state.processDefinitions.has(key) ||
@@ -123,7 +123,7 @@ function checkProcessInstance(hierarchy: Hierarchy, node: Node, caller: Node | u
       );
     if (environment.enforcesUniqueBusinessIds !== true || value.businessId === '') return;
     const owner = subscriptionPartition(value.businessId, environment.partitionCount);
-    // From feature level 6 on, the release claims the id from its owner.
+    // From feature level 6 on, another partition may own the business id, because releasing the import claims the id from it.
     if (owner !== environment.partitionId && !hierarchy.state.featureLevel.has('GREVY_1_1'))
       hierarchy.report(
         'routing-differs',

@@ -159,7 +159,7 @@ const RULES: Rules = {
     );
     if (node === undefined) return;
     subscribe(hierarchy, node, 'MESSAGE', value.elementId);
-    // The release must be able to open every subscription, and writes each one up to twice into a batch.
+    // Limit the size, because releasing the import must open every subscription, and writes each up to twice into a batch.
     const { maxBatchBytes } = hierarchy.environment.limits;
     if (utf8Size(value.messageName + value.correlationKey) > maxBatchBytes * IMPORT_PAGE_BATCH_SHARE)
       hierarchy.findings.add(
@@ -230,7 +230,7 @@ const RULES: Rules = {
 
   EVENT_TRIGGER(hierarchy, { key, scopeKey, targetElementId }) {
     const { state, environment } = hierarchy;
-    // The result of a called process has the key of that ended process, so the key is not claimed.
+    // `claimKey` is not used here, because the result of a called process reuses the key of that ended process.
     const violation = keyViolation(state, key, environment.partitionId);
     if (violation !== undefined) return hierarchy.findings.add('invalid-key', 'The event', key, violation);
     if (state.processStartTriggers.table.has(key) || !hierarchy.claimName('EVENT_TRIGGER', key, ''))

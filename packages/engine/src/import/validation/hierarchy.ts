@@ -7,7 +7,10 @@ import type { EngineState } from '../../state/engine-state.js';
 import type { FindingKind, Findings } from '../findings.js';
 import { keyViolation } from './source-values.js';
 
-/** An element instance whose place in the model has been checked. The rules of the other entries fill in what it has. */
+/**
+ * An element instance whose position in the model has been checked. Later rules add its job, user task, incident and other
+ * entries.
+ */
 export interface Node {
   readonly entry: ImportedElementInstance;
   readonly process: ExecutableProcess;

@@ -132,7 +132,7 @@ function counterViolation(node: Node): Violation {
   if (entry.activeSequenceFlows < NOT_REPORTED)
     return ['inconsistent-entry', 'has a negative number of tokens'];
   if (isEnding(node)) return undefined;
-  // The source may count fewer: an element that a modification activates takes a token that was never counted.
+  // A lower count is accepted, because an element that a modification activates consumes a token that was never counted.
   if (entry.activeSequenceFlows > tokenCountOf(node))
     return ['not-at-rest', 'has a token on its way to an element'];
   for (const flowId of tokens?.keys() ?? []) {
@@ -204,7 +204,7 @@ function waitsWhileActive(node: Node): boolean {
       children.length > 0 &&
       children.every((child) => isTerminating(child) || child.element.id === interruptingElementId)
     );
-  // A client may activate the elements of an ad-hoc sub-process at any time.
+  // An empty ad-hoc sub-process counts as waiting, because a client may activate its elements at any time.
   if (element.elementType === 'AD_HOC_SUB_PROCESS') return true;
   if (isContainer(element)) return children.length + tokenCountOf(node) > 0;
   if (element.elementType === 'EVENT_BASED_GATEWAY') return subscribedEventIds !== undefined;
@@ -219,7 +219,8 @@ function waitsWhileActive(node: Node): boolean {
 function triggerViolation({ entry, element, triggeredElementIds }: Node): Violation {
   const hasTriggerFor = ({ id }: { readonly id: string }) => triggeredElementIds?.has(id) === true;
   if (entry.state === 'ELEMENT_ACTIVATED') {
-    // An event sub-process takes its event over later, when the scope has no other children or its own activation succeeds.
+    // A trigger of an event sub-process may still be pending, until the scope's other children have ended or its activation
+    // succeeds.
     const waiting =
       'eventSubProcesses' in element
         ? element.eventSubProcesses.filter(({ startEvent }) => hasTriggerFor(startEvent))
@@ -241,7 +242,7 @@ function triggerViolation({ entry, element, triggeredElementIds }: Node): Violat
 
 function missingSubscription(node: Node): Violation {
   const { entry, element, children, subscribedEventIds } = node;
-  // A scope subscribes when its start event completes.
+  // A scope that is still at its start event has no subscriptions yet, because they are opened when that event completes.
   const isStarting = children.some((child) => child.element.elementType === 'START_EVENT');
   if (entry.state !== 'ELEMENT_ACTIVATED' || isEnding(node) || isStarting) return undefined;
   const events = catchEventsOf(element);
@@ -250,7 +251,7 @@ function missingSubscription(node: Node): Violation {
     const mayBeOver = event.eventType === 'TIMER' && 'interrupting' in event && !event.interrupting;
     const isClosed = entry.acceptsOnlyBoundaryEvents && event.elementType === 'START_EVENT';
     if (mayBeOver || isClosed || isSubscribed(event)) return false;
-    // Of two events that wait for one name, only the second has a subscription.
+    // If two events wait for the same message or signal name, only the second has a subscription.
     return !events.some((other) => isSubscribed(other) && mayHaveSameName(event, other));
   });
   return missing && ['missing-subscription', `does not wait for its event '${missing.id}'`];

@@ -1,4 +1,4 @@
-/** Which keys, times and tenant ids a source can have given. */
+/** Validates the keys, timestamps and tenant ids in imported entries. */
 import {
   counterOfKey,
   MAX_EPOCH_MS,

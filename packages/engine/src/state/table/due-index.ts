@@ -17,19 +17,19 @@ export class DueIndex<V extends Entity> implements TableIndex<V> {
     this.#order = order;
   }
 
-  /** The first number of the order of the earliest entity: when something is due next. */
+  /** The earliest due time, which is the first number of the lowest order. It is undefined if the index is empty. */
   get earliest(): number | undefined {
     const position = this.#members.first();
     return position === NO_TUPLE ? undefined : this.#members.at(position, 0);
   }
 
-  /** The first number of the order of the earliest entity above a bound. */
+  /** Returns the earliest due time that is later than `bound`. */
   earliestAfter(bound: number): number | undefined {
     const position = this.#members.seek(bound, Infinity, Infinity, Infinity);
     return position === NO_TUPLE ? undefined : this.#members.at(position, 0);
   }
 
-  /** The earliest key among those whose order begins with this number. */
+  /** Returns the key of the first entity that is due exactly at the given time. */
   firstWith(first: number): number | undefined {
     const position = this.#members.seek(first, -Infinity, -Infinity, -Infinity);
     return position !== NO_TUPLE && this.#members.at(position, 0) === first

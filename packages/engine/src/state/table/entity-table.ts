@@ -98,7 +98,10 @@ export abstract class EntityTable<K extends number | string, S extends number | 
     return page === undefined ? undefined : this.#read(page, this.slot(key), key);
   }
 
-  /** The entity of a key that must exist. @throws InvariantError when it does not. */
+  /**
+   * Returns the entity with this key.
+   * @throws InvariantError if there is none
+   */
   getOrThrow(key: K): V {
     const value = this.get(key);
     if (value === undefined) throw new InvariantError(`Table '${this.name}' holds nothing under key ${key}`);
@@ -179,7 +182,7 @@ export abstract class EntityTable<K extends number | string, S extends number | 
   }
 
   forgetChanges(): void {
-    // The stacks keep their capacity; only the references are dropped.
+    // Clear the undo stack in place, so that it releases its values but keeps its capacity.
     for (let depth = 0; depth < this.#undoDepth; depth++) this.#undoValues[depth] = undefined;
     this.#undoDepth = 0;
   }
@@ -238,7 +241,7 @@ export abstract class EntityTable<K extends number | string, S extends number | 
     const slot = this.slot(key);
     const value = this.#codec.decode(bytes);
     page.stored.add(slot);
-    // The next checkpoint has to store which keys the page has.
+    // List the page as dirty, because the next checkpoint has to store which keys it contains.
     if (this.#storage !== undefined) this.#list(page, this.#generation);
     if (keep) {
       page.hot.set(slot, value);

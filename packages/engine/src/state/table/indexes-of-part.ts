@@ -5,7 +5,10 @@ import type { Entity } from './table-codec.js';
 import type { TableIndex } from './table-index.js';
 
 export class IndexesOfPart<V extends Entity> implements TableIndex<V> {
-  /** @param partOf returns the part of an entity that the indexes read */
+  /**
+   * Creates the group of indexes.
+   * @param partOf returns the part of an entity that the indexes read
+   */
   constructor(
     private readonly partOf: (value: V) => object,
     private readonly indexes: readonly TableIndex<V>[],

@@ -8,7 +8,10 @@ export class MultiGroupIndex<V extends Entity> implements TableIndex<V> {
   readonly parts = this.#members.parts;
   readonly #groups: (value: V) => readonly string[];
 
-  /** @param groups a pure function of the entity, which names no group twice */
+  /**
+   * Creates the index.
+   * @param groups a pure function that returns the groups of an entity, without duplicates
+   */
   constructor(groups: (value: V) => readonly string[]) {
     this.#groups = groups;
   }

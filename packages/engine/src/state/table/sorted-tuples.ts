@@ -182,7 +182,9 @@ export class SortedTuples implements IndexPart {
     this.#write(this.#directory, chunkIndex, data[0] ?? 0, data[1] ?? 0, data[2] ?? 0, data[3] ?? 0);
   }
 
-  /** Negative when the tuple at `index` is below the given one, 0 when equal, positive when above. */
+  /**
+   * Compares the tuple at `index` with the given one. The result is negative if it is lower, 0 if equal, and positive if higher.
+   */
   #compare(data: Float64Array, index: number, a: number, b: number, c: number, d: number): number {
     const width = this.#width;
     const offset = index * width;

@@ -14,12 +14,12 @@ import {
 import type { SlotSet } from './slot-set.js';
 import type { TableChange } from './table-change.js';
 
-/** The entry with the number of entities, followed by the numbers of the pages. */
+/** The key of the checkpoint entry that holds the number of entities and the list of page numbers. */
 const SUMMARY_KEY = 'summary';
 
 /** The storage that lets a table evict its pages from memory. */
 export interface PageStorage<S> {
-  /** The pages of which the checkpoint has entities. */
+  /** The numbers of the pages that have entities in the checkpoint. */
   readonly numbers: ReadonlySet<number>;
   /** The number of entities in the checkpoint. The table sets it when a checkpoint begins. */
   entityCount: number;

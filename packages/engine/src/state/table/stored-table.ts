@@ -19,9 +19,9 @@ export interface StoredTable {
   nextChanges(maxEntries: number, maxBytes: number): TableChange<number | string>[];
   /** Ends the checkpoint. When it failed, everything that was frozen is dirty again. */
   endCheckpoint(succeeded: boolean): void;
-  /** Continues from the newest checkpoint without reading an entity. Its index parts have been restored. */
+  /** Restores the table from the newest checkpoint without reading any entity. Its index parts must already be restored. */
   restore(): void;
-  /** Takes an entity of a checkpoint at recovery; `keep` tells whether it stays in memory. */
+  /** Loads one entity from a checkpoint during recovery. `keep` says whether the entity stays in memory. */
   load(key: number | string, bytes: Uint8Array, keep: boolean): void;
   /**
    * Evicts clean entities that were last used before `epoch`, one page per step, and yields how many were evicted. They are read

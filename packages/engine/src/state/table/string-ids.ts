@@ -31,7 +31,7 @@ const KEPT_SHARD_SIZE = 2;
 /** The estimated heap bytes of a string entry, apart from its characters. */
 const USE_BYTES = 120;
 
-/** The entry with the next number, and the count of the strings. */
+/** The key of the checkpoint entry that holds the next free id and the number of strings. */
 const SUMMARY_KEY = 0;
 
 /** The value of `storedCount` while a checkpoint is being written, and after a checkpoint has failed. */
@@ -40,7 +40,7 @@ const UNKNOWN = -1;
 interface StringUse {
   readonly id: number;
   count: number;
-  /** The count in the newest checkpoint, 0 if it does not have the string. */
+  /** The string's reference count in the newest checkpoint, or 0 if the checkpoint does not contain the string. */
   storedCount: number;
 }
 

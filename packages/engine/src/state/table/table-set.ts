@@ -131,12 +131,12 @@ export class TableSet {
     return storedTables.filter((name) => (this.#tables.get(name)?.indexParts.length ?? 0) === 0);
   }
 
-  /** Whether the indexes were built from the entities, and the next checkpoint has to replace whatever the store has of them. */
+  /** Whether the indexes were rebuilt from the entities, so that the next checkpoint has to replace all stored indexes. */
   get hasUnstoredIndexes(): boolean {
     return this.#hasUnstoredIndexes;
   }
 
-  /** Takes one entity of a checkpoint at recovery. It stays in memory while half of the budget is free. */
+  /** Loads one entity from a checkpoint during recovery. Entities stay in memory until half of the budget is used. */
   load(tableName: string, key: number | string, bytes: Uint8Array): void {
     const table = this.#tables.get(tableName);
     if (table === undefined) throw new InvariantError(`The checkpoint has an unknown table '${tableName}'`);

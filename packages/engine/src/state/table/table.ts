@@ -12,7 +12,9 @@ import type { TableIndex } from './table-index.js';
 /** Keys per page; a power of two. */
 const PAGE_SIZE = 1024;
 
-/** Entities by key (`partition * 2^45 + counter`). Keys of other partitions are fine; few are expected. */
+/**
+ * A table of entities by numeric key (`partition * 2^45 + counter`). It also accepts keys of other partitions, but expects few.
+ */
 export class Table<V extends Entity> extends EntityTable<number, number, V> {
   override readonly indexParts: readonly IndexPart[];
   readonly #base: number;

@@ -6,10 +6,10 @@
 import { bytesOfNumbers, NOTHING_STORED, numbersOfBytes, requireEntry } from './index-part.js';
 import type { TableChange } from './table-change.js';
 
-/** The data of a chunk that only the checkpoint has. */
+/** The placeholder for the data of an evicted chunk, which only the checkpoint has. */
 export const EVICTED: Float64Array = new Float64Array(0);
 
-/** The entry that lists the chunks in their order. Their own ids begin at 1. */
+/** The key of the checkpoint entry that lists the chunks in order. Chunk ids begin at 1, so they never collide with it. */
 const DIRECTORY_KEY = 0;
 
 export interface Chunk {
@@ -38,7 +38,7 @@ export class TupleChunks {
    */
   #spareData: Float64Array | undefined;
   #droppedIds: number[] = [];
-  /** What the running checkpoint writes and deletes. */
+  /** The chunks that the running checkpoint writes, and the ids of the chunks that it deletes. */
   #frozen: { readonly chunks: ReadonlySet<Chunk>; readonly droppedIds: readonly number[] } | undefined;
 
   constructor(width: number, tuplesPerChunk: number) {
@@ -69,7 +69,7 @@ export class TupleChunks {
     chunk.data.set(numbers);
   }
 
-  /** The chunks of the newest checkpoint, none of them in memory, and their first tuples. */
+  /** Reads the directory of the newest checkpoint, and returns its chunks, all evicted, with their first tuples. */
   restore(): { readonly chunks: Chunk[]; readonly firstTuples: Float64Array } {
     const stored = numbersOfBytes(requireEntry(this.read, DIRECTORY_KEY));
     const count = stored.length / (2 + this.#width);
