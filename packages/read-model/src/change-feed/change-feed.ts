@@ -11,7 +11,7 @@ export interface FeedState extends ChangeFeedRow {
   readonly phase: FeedPhase;
   /** The change id of the last purge that the partition has reached. */
   readonly purgeId: number;
-  /** The time between the oldest and the newest record that is not acknowledged. */
+  /** The time between the oldest and the newest of the records that the exporter has not acknowledged. */
   readonly backlogMs: number;
 }
 

@@ -34,7 +34,10 @@ export type RowBatch = { readonly table: ExportedTable; readonly characters: num
       /** The rows as a JSON list of lists, with the columns of `EXPORTED_TABLES`. */ readonly json: string;
     }
   | { readonly kind: 'rows'; readonly rows: readonly ExportedRow[] }
-  /** The variables that the filters leave out. The target may have them from a time with other filters. */
+  /**
+   * The keys of the variables that the filters exclude. The target database may still have them from an export with other
+   * filters.
+   */
   | { readonly kind: 'filtered'; readonly keys: readonly string[] }
 );
 
@@ -159,7 +162,7 @@ export class ExportReader {
     const filtered: string[] = [];
     let rows: ExportedRow[] = [];
     let characters = 0;
-    // A row leaves the list when it is completed, so that its large value can be freed with its batch.
+    // Rows are popped from the list as they are processed, so that a large value can be freed together with its batch.
     const parsed = parseRows(table, json).reverse();
     for (let row = parsed.pop(); row !== undefined; row = parsed.pop()) {
       const { name, variable_key: variableKey } = row;

@@ -17,7 +17,10 @@ export class FeedRecorder {
   #minMs = Infinity;
   #maxMs = -Infinity;
 
-  /** @param hasGap whether rows are being restored, which changes them without records */
+  /**
+   * Creates the recorder of one partition.
+   * @param hasGap whether a gap is being restored, which changes rows without records
+   */
   constructor(
     private readonly partitionId: number,
     private hasGap: boolean,
@@ -59,8 +62,8 @@ export class FeedRecorder {
   }
 
   /**
-   * Resets the recorder after a commit. Deletions during a gap are kept until the gap is filled, because only then does the
-   * position show that they have happened.
+   * Resets the recorder after a commit. While a gap is being restored, deletions are kept, because the feed's position covers
+   * them only once the gap is filled.
    */
   written(tables: Tables, { isRestoring }: RecordedWrite): void {
     tables.noted.written({ keepsDeletions: isRestoring });

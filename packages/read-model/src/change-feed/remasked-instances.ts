@@ -36,7 +36,7 @@ export interface RemaskedInstances {
   readonly byChanges: readonly number[];
   /**
    * The instances that are affected by deletions. Only their masked rows are exported again, because the deleted history may have
-   * contained the value by which a copy was recognized.
+   * held the masked value that those rows repeat.
    */
   readonly byDeletions: readonly number[];
 }

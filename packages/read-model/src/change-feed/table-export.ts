@@ -5,7 +5,10 @@ import { KEYS_PER_PARTITION } from '../storage/column-values.js';
 import type { Database } from '../storage/sqlite.js';
 import type { ChangedKind } from './changed-keys.js';
 
-/** Keys are decimal strings, times are epoch milliseconds, booleans are 0 and 1, and a JSON value is a string with its text. */
+/**
+ * The value of an exported column. Keys are decimal strings, times are epoch milliseconds, booleans are 0 and 1, and JSON is
+ * text.
+ */
 export type ExportedValue = string | number | null | readonly string[];
 
 export type ExportedRow<Column extends string = string> = Record<Column, ExportedValue>;
@@ -39,7 +42,7 @@ export interface TableExport<Column extends string = string> {
   readonly dependentKeys?: string;
   /** Hides the values of masked variables in a row. A table without this function has only ids, names from models and times. */
   mask?(row: ExportedRow<Column>, context: ExportContext): void;
-  /** A condition for the rows that need `prepare`. */
+  /** An SQL condition that selects the rows for which `prepare` must be called. */
   readonly isIncomplete?: string;
   /** Completes a row before it is masked. */
   prepare?(row: ExportedRow<Column>, context: ExportContext): void;

@@ -1,4 +1,4 @@
-/** The retention and merge rules of the change feed's tables. None of their rows is taken from an older file. */
+/** The retention and merge rules of the change feed's tables. Their rows are never merged from an older database file. */
 import { FEED_DELETION_RETENTION_MS } from '../limits.js';
 import { type MergeRules, PRESENT } from '../restoring/restoring.js';
 import type { TableRules } from '../retention/table-rule.js';

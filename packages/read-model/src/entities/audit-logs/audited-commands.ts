@@ -31,9 +31,9 @@ export interface AuditRule<V extends ValueType> {
   readonly awaitsOwnEvent?: true;
 }
 
-/** No client sends the commands of this value type. */
+/** Marks a value type whose commands no client sends. */
 const INTERNAL = 'internal';
-/** The command of this value type is a complete entry. */
+/** Marks a value type whose command is itself a complete audit entry. */
 const REPORTED = 'reported';
 /**
  * The commands of this value type are not audited from the log. The gateway reports the denied ones, and the messages and signals
